@@ -3,6 +3,7 @@ import { createEffect, Match, Switch } from "solid-js";
 import { lazyComponent } from "./lazy-component.ts";
 import type { Connection, createNaraClient } from "./nara-client.ts";
 import { createPageContext, PageContextProvider } from "./page-context.ts";
+import type { Translation } from "./texts/languages.ts";
 import { applyAura, tintBrowserFrame } from "./theme/apply-aura.ts";
 import { readLastLooks, writeLastLooks } from "./theme/last-looks.ts";
 import { Views } from "./views/views.tsx";
@@ -23,8 +24,8 @@ const AmongReaders = lazyComponent(
   async () => (await import("./village/among-readers.tsx")).AmongReaders,
 );
 
-export const App = (props: { readonly host: Connection }) => {
-  const context = createPageContext(props.host);
+export const App = (props: { readonly host: Connection; readonly translation: Translation }) => {
+  const context = createPageContext(props.host, props.translation);
   const { client } = context;
   const lastLooks = readLastLooks(window);
   createEffect(() => {

@@ -3,7 +3,7 @@ import type { MemoryMode } from "../nara/identity/memory-mode.ts";
 import type { ForgetReason } from "../nara/ledger/ledger-types.ts";
 import type { Belief, ReasonStatus } from "../nara/projections/reasons.ts";
 import type { BeliefView, NeighbourView, ReasonView } from "../nara/view/view.ts";
-import { pointsText } from "./clout/clout-texts.ts";
+import { withSign } from "./texts/amounts.ts";
 import { duration, onlineLabel, timeAgo } from "./texts.ts";
 
 /** "Hey there" for the kind `hey-there`. */
@@ -68,7 +68,7 @@ export const valueText = (belief: Belief, value: number, nowMs: number): string 
     case "uptime":
       return value > 0 ? duration(value * 1000) : unknown;
     case "clout":
-      return pointsText(value);
+      return withSign(value);
   }
 };
 

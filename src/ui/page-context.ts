@@ -1,4 +1,4 @@
-/** What all components of the page share: the client, the renderer of avatars, and the clock. */
+/** What all components of the page share: the client, the language, the renderer of avatars, and the clock. */
 import {
   type Accessor,
   createContext,
@@ -12,9 +12,12 @@ import { createInstaller, type Installer } from "./install/installer.ts";
 import { createLandscapeMotion } from "./landscape-motion.ts";
 import type { Absence } from "./last-visit/absence.ts";
 import { type Connection, createNaraClient, type NaraClient } from "./nara-client.ts";
+import type { Translation } from "./texts/languages.ts";
+import type { Topic } from "./texts/topic.ts";
 
 export interface PageContext {
   readonly client: NaraClient;
+  readonly translation: Translation;
   readonly avatars: AvatarRenderer;
   /** Wall clock in ms, updated each second while the page is visible. */
   readonly now: Accessor<number>;
@@ -46,8 +49,9 @@ export type PageFlag =
 
 export const PageContextProvider = createContext<PageContext>();
 
-export const createPageContext = (host: Connection): PageContext => ({
+export const createPageContext = (host: Connection, translation: Translation): PageContext => ({
   client: createNaraClient(host),
+  translation,
   avatars: createAvatarRenderer(window, createLandscapeMotion(document)),
   now: createClock(window),
   reducedMotion: window.matchMedia("(prefers-reduced-motion: reduce)").matches,
@@ -61,6 +65,10 @@ export const usePage = (): PageContext => {
   if (page === undefined) throw new Error("This component is not inside PageContextProvider.");
   return page;
 };
+
+/** These texts in the language of the page. */
+export const useTexts = <Texts extends Topic>(english: Texts): Texts =>
+  usePage().translation.of(english);
 
 const createClock = (page: Window): Accessor<number> => {
   const [now, setNow] = createSignal(Date.now());

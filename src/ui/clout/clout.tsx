@@ -5,45 +5,36 @@ import { askNara } from "../ask-nara.ts";
 import { Face } from "../avatar/face.tsx";
 import { Bar } from "../bar.tsx";
 import { Dialog } from "../dialog.tsx";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
 import { Segments } from "../segments.tsx";
-import { timeAgo } from "../texts.ts";
+import { withSign } from "../texts/amounts.ts";
+import { cloutTexts } from "../texts/en/clout.ts";
+import { commonTexts } from "../texts/en/common.ts";
 import { Link } from "../views/navigation.tsx";
 import "./clout.css";
-import {
-  hasClout,
-  type Judge,
-  moveText,
-  ownPlaceText,
-  placesFor,
-  pointsFor,
-  pointsText,
-  tasteText,
-} from "./clout-texts.ts";
-
-const judges = [
-  { value: "mine", label: "Your nara" },
-  { value: "neighbours", label: "Its neighbours" },
-] as const;
+import { hasClout, type Judge, ownPlaceText, placesFor, pointsFor, tasteText } from "./ladder.ts";
 
 export const Clout = () => {
   const { client } = usePage();
+  const texts = useTexts(cloutTexts);
+  const judges = (["mine", "neighbours"] as const).map((value) => ({
+    value,
+    label: texts.judges[value],
+  }));
   const [judge, setJudge] = createSignal<Judge>("mine");
   const clout = askNara("clout", () => ({}), {
     everyMs: 10_000,
     key: "name",
   });
   return (
-    <Dialog id="clout" class="clout" title="Clout">
-      <p class="story-line">
-        Good teases and postcards that return bring clout. Every nara has its own taste.
-      </p>
-      <Segments label="Whose opinion" options={judges} chosen={judge()} onChoose={setJudge} />
+    <Dialog id="clout" class="clout" title={texts.title}>
+      <p class="story-line">{texts.introduction}</p>
+      <Segments label={texts.whoseOpinion} options={judges} chosen={judge()} onChoose={setJudge} />
       <Show when={clout.trouble()}>{(why) => <p class="help trouble">{why()}</p>}</Show>
       <Show when={clout.value()}>
         {(found) => (
           <>
-            <p role="status">{ownPlaceText(found(), client.view.me.name, judge())}</p>
+            <p role="status">{ownPlaceText(texts, found(), client.view.me.name, judge())}</p>
             <Show when={hasClout(found().steps.map(pointsFor(judge())))}>
               <Ladder steps={found().steps} judge={judge()} />
             </Show>
@@ -104,6 +95,8 @@ interface StepProps {
 
 const Step = (props: StepProps) => {
   const { client, now } = usePage();
+  const texts = useTexts(cloutTexts);
+  const { timeAgo } = useTexts(commonTexts);
   const isMine = (): boolean => props.step.name === client.view.me.name;
   return (
     <li class="step" data-mine={isMine() ? "" : undefined}>
@@ -113,36 +106,33 @@ const Step = (props: StepProps) => {
           <Face name={props.step.name} size={44} />
           <span class="step-name">
             <bdi>{props.step.name}</bdi>
-            <Show when={isMine()}> (you)</Show>
+            <Show when={isMine()}> {texts.you}</Show>
             <Show when={props.moved !== 0}>
-              <span class="step-moved" title={moveText(props.moved)}>
+              <span class="step-moved" title={texts.moved(props.moved)}>
                 <span aria-hidden="true">{props.moved > 0 ? "▲" : "▼"}</span>
-                <span class="hidden">{moveText(props.moved)}</span>
+                <span class="hidden">{texts.moved(props.moved)}</span>
               </span>
             </Show>
             <Show when={props.points > 0}>
               <Bar percent={(100 * props.points) / props.highest} />
             </Show>
           </span>
-          <strong>{pointsText(props.points)}</strong>
+          <strong>{withSign(props.points)}</strong>
         </summary>
-        <Show
-          when={props.step.changes.length > 0}
-          fallback={<p class="soft">Nothing has changed its clout yet.</p>}
-        >
-          <ul class="changes" aria-label="What changed the opinion of your nara">
+        <Show when={props.step.changes.length > 0} fallback={<p class="soft">{texts.noChanges}</p>}>
+          <ul class="changes" aria-label={texts.changes}>
             <For each={props.step.changes}>
               {(change) => (
                 <li>
-                  <strong>{pointsText(change.points)}</strong>
+                  <strong>{withSign(change.points)}</strong>
                   <span>
                     <Link view="event" subject={change.id}>
                       <bdi>{change.text}</bdi>
                     </Link>
                     <span class="soft">
                       {" "}
-                      {change.times > 1 ? `${change.times} times, last ` : ""}
-                      {timeAgo(now(), change.atMs)}. {tasteText(change, isMine())}
+                      {texts.changedWhen(change.times, timeAgo(now(), change.atMs))}{" "}
+                      {tasteText(texts, change, isMine())}
                     </span>
                   </span>
                 </li>
@@ -152,7 +142,7 @@ const Step = (props: StepProps) => {
         </Show>
         <Show when={!isMine()}>
           <Link view="nara" subject={props.step.name}>
-            Visit <bdi>{props.step.name}</bdi>
+            {texts.visit(props.step.name)}
           </Link>
         </Show>
       </details>
@@ -162,18 +152,19 @@ const Step = (props: StepProps) => {
 
 /** The neighbours that probably like my nara most and least. */
 const Fans = (props: { readonly opinions: CloutView["opinionsOfMe"] }) => {
+  const texts = useTexts(cloutTexts);
   const fan = () => props.opinions[0];
   const critic = () => (props.opinions.length > 1 ? props.opinions.at(-1) : undefined);
   return (
     <Show when={fan()}>
       {(most) => (
         <section aria-labelledby="fans-title">
-          <h3 id="fans-title">What they probably think of you</h3>
+          <h3 id="fans-title">{texts.fans}</h3>
           <ul class="fans">
-            <Fan name={most().name} points={most().points} label="likes your nara most" />
+            <Fan name={most().name} points={most().points} label={texts.likesMost} />
             <Show when={critic()}>
               {(least) => (
-                <Fan name={least().name} points={least().points} label="likes your nara least" />
+                <Fan name={least().name} points={least().points} label={texts.likesLeast} />
               )}
             </Show>
           </ul>
@@ -196,7 +187,7 @@ const Fan = (props: FanProps) => (
       <Link view="nara" subject={props.name}>
         <bdi>{props.name}</bdi>
       </Link>{" "}
-      {props.label} ({pointsText(props.points)})
+      {props.label} ({withSign(props.points)})
     </span>
   </li>
 );

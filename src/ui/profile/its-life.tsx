@@ -3,8 +3,8 @@ import { For, type JSX, Show } from "solid-js";
 import type { Barrio, LifeView } from "../../nara/view/view.ts";
 import { askNara } from "../ask-nara.ts";
 import { Face } from "../avatar/face.tsx";
-import { placeText } from "../clout/clout-texts.ts";
 import { usePage } from "../page-context.ts";
+import { ordinal } from "../texts/en/clout.ts";
 import { duration } from "../texts.ts";
 import { Link } from "../views/navigation.tsx";
 import "./its-life.css";
@@ -59,7 +59,7 @@ const Life = (props: ItsLifeProps & { readonly life: LifeView }) => {
             </span>
             <span>
               Your nara thinks it is{" "}
-              <Link view="clout">{placeText(props.life.place)} in the village</Link>.
+              <Link view="clout">{ordinal(props.life.place)} in the village</Link>.
             </span>
           </li>
         </Show>

@@ -6,6 +6,7 @@
 import { render } from "solid-js/web";
 import type { HostState } from "../../worker/protocol.ts";
 import { App } from "../app.tsx";
+import { preferredLanguage, translateDocument } from "../texts/page-language.ts";
 import { createFakeHost, greeting, newbornState, offlinePlaza, runningState } from "./fake-host.ts";
 import { sampleEntry, sampleNeighbour } from "./sample-view.ts";
 
@@ -46,7 +47,8 @@ if (landscape !== null) document.querySelector("#landscape")?.replaceWith(landsc
 
 const host = createFakeHost(first());
 const root = document.querySelector("#page");
-if (root !== null) render(() => <App host={host} />, root);
+const translation = await translateDocument(window, preferredLanguage(window));
+if (root !== null) render(() => <App host={host} translation={translation} />, root);
 
 if (scene === "offline") host.sendDelta({ plaza: offlinePlaza(now), clockSkewMs: 130_000 });
 if (scene === "games") {

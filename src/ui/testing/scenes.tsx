@@ -6,6 +6,7 @@ import { render } from "solid-js/web";
 import { withDelta } from "../../worker/protocol.ts";
 import { App } from "../app.tsx";
 import { type SceneName, sceneNameOf, scenes } from "../scene/scenes.ts";
+import { preferredLanguage, translateDocument } from "../texts/page-language.ts";
 import { createFakeHost, runningState } from "./fake-host.ts";
 import { sampleNews } from "./sample-news.ts";
 
@@ -19,7 +20,8 @@ if (landscape !== null) document.querySelector("#landscape")?.replaceWith(landsc
 let state = runningState(8, Date.now(), Number(asked.get("mine") ?? 5));
 const host = createFakeHost(state);
 const root = document.querySelector("#page");
-if (root !== null) render(() => <App host={host} />, root);
+const translation = await translateDocument(window, preferredLanguage(window));
+if (root !== null) render(() => <App host={host} translation={translation} />, root);
 
 let isMine = true;
 

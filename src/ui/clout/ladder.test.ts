@@ -1,12 +1,7 @@
 import { expect, test } from "vitest";
-import {
-  moveText,
-  ownPlaceText,
-  placesFor,
-  placeText,
-  pointsFor,
-  pointsText,
-} from "./clout-texts.ts";
+import { withSign } from "../texts/amounts.ts";
+import { cloutTexts, ordinal } from "../texts/en/clout.ts";
+import { ownPlaceText, placesFor, pointsFor } from "./ladder.ts";
 
 const step = (name: string, points: number, byNeighbours: number) => ({
   ...{ name, points, byNeighbours, pointsBefore: 0, changes: [] },
@@ -16,25 +11,24 @@ test("my nara and its neighbours can disagree about its place", () => {
   const steps = [step("ann", 5, 1), step("bob", 3, 4), step("carol", 1, 2)];
   expect([...placesFor(steps, pointsFor("neighbours")).keys()]).toEqual(["bob", "carol", "ann"]);
   const clout = { steps, opinionsOfMe: [{ name: "bob", points: 1 }] };
-  expect(ownPlaceText(clout, "ann", "mine")).toBe("Your nara puts itself 1st of 3.");
-  expect(ownPlaceText(clout, "ann", "neighbours")).toMatch(/3rd of 3/);
+  expect(ownPlaceText(cloutTexts, clout, "ann", "mine")).toBe("Your nara puts itself 1st of 3.");
+  expect(ownPlaceText(cloutTexts, clout, "ann", "neighbours")).toMatch(/3rd of 3/);
 });
 
 test("without clout there are no places", () => {
   const opinionsOfMe = [{ name: "bob", points: 0 }];
   const clout = { steps: [step("ann", 0, 0), step("bob", 0.01, 2)], opinionsOfMe };
-  expect(ownPlaceText(clout, "ann", "mine")).toBe("Nobody has clout yet.");
-  expect(ownPlaceText(clout, "ann", "neighbours")).toMatch(/2nd of 2/);
+  expect(ownPlaceText(cloutTexts, clout, "ann", "mine")).toBe("Nobody has clout yet.");
+  expect(ownPlaceText(cloutTexts, clout, "ann", "neighbours")).toMatch(/2nd of 2/);
 });
 
 test("places and points are written as people write them", () => {
-  expect([1, 2, 3, 4, 11, 12, 21, 111].map(placeText)).toEqual([
+  expect([1, 2, 3, 4, 11, 12, 21, 111].map(ordinal)).toEqual([
     ...["1st", "2nd", "3rd", "4th", "11th", "12th", "21st", "111th"],
   ]);
-  expect([2.14, -0.31, 0.01, -0.01].map(pointsText)).toEqual(["+2.1", "−0.3", "0", "0"]);
-  expect([2, -1, 0].map(moveText)).toEqual([
+  expect([2.14, -0.31, 0.01, -0.01].map(withSign)).toEqual(["+2.1", "−0.3", "0", "0"]);
+  expect([2, -1].map(cloutTexts.moved)).toEqual([
     "up 2 places in the last hour",
     "down 1 place in the last hour",
-    "",
   ]);
 });

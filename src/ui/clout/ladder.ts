@@ -1,0 +1,51 @@
+/** The order of the ladder, and which sentences describe it. */
+import type { CloutChange, CloutStep, CloutView } from "../../nara/view/view.ts";
+import { withSign } from "../texts/amounts.ts";
+import type { cloutTexts } from "../texts/en/clout.ts";
+
+/** Whose opinion the ladder shows. */
+export type Judge = "mine" | "neighbours";
+
+/** The steps with their place, the highest first. */
+export const placesFor = (
+  steps: readonly CloutStep[],
+  pointsOf: (step: CloutStep) => number,
+): ReadonlyMap<string, number> =>
+  new Map(
+    [...steps]
+      .sort((one, other) => pointsOf(other) - pointsOf(one) || (one.name < other.name ? -1 : 1))
+      .map(({ name }, at) => [name, at + 1]),
+  );
+
+export const pointsFor =
+  (judge: Judge) =>
+  ({ points, byNeighbours }: CloutStep): number =>
+    judge === "mine" ? points : byNeighbours;
+
+/** Whether anybody has clout. The order of naras without clout means nothing. */
+export const hasClout = (points: readonly number[]): boolean =>
+  points.some((one) => withSign(one) !== "0");
+
+/** Whether my nara liked it. "" if it does not matter. @param isOwn my nara did it itself. */
+export const tasteText = (
+  { taste }: typeof cloutTexts,
+  { isMatterOfTaste, points }: CloutChange,
+  isOwn: boolean,
+): string => {
+  if (!isMatterOfTaste) return "";
+  if (isOwn) return points > 0 ? taste.proud : taste.sorry;
+  return points > 0 ? taste.liked : taste.disliked;
+};
+
+/** Where my nara is, in one sentence for each opinion. */
+export const ownPlaceText = (
+  texts: typeof cloutTexts,
+  { steps, opinionsOfMe }: CloutView,
+  myName: string,
+  judge: Judge,
+): string => {
+  if (judge === "neighbours" && opinionsOfMe.length === 0) return texts.nobodyToAsk;
+  if (!hasClout(steps.map(pointsFor(judge)))) return texts.nobodyHasClout;
+  const place = placesFor(steps, pointsFor(judge)).get(myName) ?? steps.length;
+  return texts.ownPlace[judge](place, steps.length);
+};

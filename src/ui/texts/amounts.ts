@@ -1,0 +1,41 @@
+/** How all languages round and group numbers and times. */
+
+export type TimeUnit = "s" | "min" | "h" | "days" | "years";
+
+/** A duration in its largest whole unit. There are always at least two days or years. */
+export const largestUnit = (ms: number): readonly [number, TimeUnit] => {
+  const seconds = Math.max(0, Math.floor(ms / 1000));
+  if (seconds < 60) return [seconds, "s"];
+  const minutes = Math.floor(seconds / 60);
+  if (minutes < 60) return [minutes, "min"];
+  const hours = Math.floor(minutes / 60);
+  if (hours < 48) return [hours, "h"];
+  const days = Math.floor(hours / 24);
+  return days < 730 ? [days, "days"] : [Math.floor(days / 365), "years"];
+};
+
+/** 0 for the last ten seconds, and negative for a time that is clearly in the future. */
+export const roundedAgeMs = (nowMs: number, atMs: number): number => {
+  const seconds = Math.floor((nowMs - atMs) / 1000);
+  if (seconds < -5) return seconds * 1000;
+  // Not each second, because each change costs a frame (docs/decisions/battery.md).
+  return 1000 * (seconds < 60 ? Math.max(0, Math.floor(seconds / 10) * 10) : seconds);
+};
+
+/** "20 000". */
+export const withThinSpaces = (count: number): string =>
+  count.toLocaleString("en").replaceAll(",", "\u202f");
+
+/** One of five words for a trait from 0 to 100. */
+export const fifthOf = (trait: number, words: readonly string[]): string =>
+  words[Math.min(4, Math.max(0, Math.floor(trait / 20)))] ?? "";
+
+/** "+2.1", "0", "−0.3". */
+export const withSign = (points: number): string => {
+  const rounded = Math.round(Math.abs(points) * 10) / 10;
+  if (rounded === 0) return "0";
+  return `${points > 0 ? "+" : "−"}${rounded}`;
+};
+
+export const buzzLevel = (buzz: number) =>
+  buzz < 15 ? "quiet" : buzz < 60 ? "humming" : buzz < 120 ? "buzzing" : "allAbuzz";

@@ -1,0 +1,42 @@
+/** The ladder of clout. */
+
+/** "1st", "2nd", "3rd", "11th". */
+export const ordinal = (place: number): string => {
+  const isTeen = Math.floor(place / 10) % 10 === 1;
+  return `${place}${isTeen ? "th" : (["th", "st", "nd", "rd"][place % 10] ?? "th")}`;
+};
+
+export const cloutTexts = {
+  topic: "clout" as const,
+  title: "Clout",
+  introduction: "Good teases and postcards that return bring clout. Every nara has its own taste.",
+  whoseOpinion: "Whose opinion",
+  judges: { mine: "Your nara", neighbours: "Its neighbours" },
+  nobodyToAsk: "No neighbour is online to ask.",
+  nobodyHasClout: "Nobody has clout yet.",
+  ownPlace: {
+    mine: (place: number, all: number) => `Your nara puts itself ${ordinal(place)} of ${all}.`,
+    neighbours: (place: number, all: number) =>
+      `Its neighbours probably put it ${ordinal(place)} of ${all}.`,
+  },
+  you: "(you)",
+  /** @param places negative if the nara went down */
+  moved: (places: number) => {
+    const count = Math.abs(places) === 1 ? "1 place" : `${Math.abs(places)} places`;
+    return `${places > 0 ? "up" : "down"} ${count} in the last hour`;
+  },
+  noChanges: "Nothing has changed its clout yet.",
+  changes: "What changed the opinion of your nara",
+  changedWhen: (times: number, ago: string) =>
+    times > 1 ? `${times} times, last ${ago}.` : `${ago}.`,
+  taste: {
+    proud: "Your nara is proud of it.",
+    sorry: "Your nara is sorry for it.",
+    liked: "Your nara liked it.",
+    disliked: "Your nara did not like it.",
+  },
+  visit: (name: string) => `Visit ${name}`,
+  fans: "What they probably think of you",
+  likesMost: "likes your nara most",
+  likesLeast: "likes your nara least",
+};

@@ -1,0 +1,6 @@
+/** All Spanish texts. They are loaded as one file. */
+import type { Topic } from "../topic.ts";
+import { clout } from "./clout.ts";
+import { common } from "./common.ts";
+
+export const spanish: readonly Topic[] = [clout, common];

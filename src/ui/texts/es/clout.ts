@@ -1,0 +1,35 @@
+import type { cloutTexts } from "../en/clout.ts";
+
+export const clout: typeof cloutTexts = {
+  topic: "clout",
+  title: "Fama",
+  introduction:
+    "Las buenas bromas y las postales que vuelven dan fama. Cada nara tiene su propio gusto.",
+  whoseOpinion: "Según quién",
+  judges: { mine: "Tu nara", neighbours: "Sus vecinos" },
+  nobodyToAsk: "No hay ningún vecino en línea a quien preguntar.",
+  nobodyHasClout: "Nadie tiene fama todavía.",
+  ownPlace: {
+    mine: (place, all) => `Tu nara se pone en el puesto ${place} de ${all}.`,
+    neighbours: (place, all) =>
+      `Sus vecinos probablemente lo ponen en el puesto ${place} de ${all}.`,
+  },
+  you: "(tú)",
+  moved: (places) => {
+    const count = Math.abs(places) === 1 ? "1 puesto" : `${Math.abs(places)} puestos`;
+    return `${places > 0 ? "subió" : "bajó"} ${count} en la última hora`;
+  },
+  noChanges: "Nada ha cambiado su fama todavía.",
+  changes: "Qué cambió la opinión de tu nara",
+  changedWhen: (times, ago) => (times > 1 ? `${times} veces, la última ${ago}.` : `${ago}.`),
+  taste: {
+    proud: "Tu nara está orgulloso.",
+    sorry: "Tu nara lo siente.",
+    liked: "A tu nara le gustó.",
+    disliked: "A tu nara no le gustó.",
+  },
+  visit: (name) => `Visitar a ${name}`,
+  fans: "Lo que probablemente piensan de ti",
+  likesMost: "es quien más quiere a tu nara",
+  likesLeast: "es quien menos quiere a tu nara",
+};

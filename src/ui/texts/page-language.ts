@@ -1,0 +1,40 @@
+/** Chooses the language of a document, and stores the choice of the person. */
+import {
+  firstKnownLanguage,
+  type Language,
+  languages,
+  loadTranslation,
+  type Translation,
+} from "./languages.ts";
+
+const storageKey = "nara-tab:language";
+
+/** What the person has chosen, or else what the browser prefers. */
+export const preferredLanguage = (page: Window): Language =>
+  firstKnownLanguage([storedLanguage(page), ...page.navigator.languages]);
+
+/** Loads the texts, and tells the browser the language and the direction of the document. */
+export async function translateDocument(page: Window, language: Language): Promise<Translation> {
+  const translation = await loadTranslation(language);
+  page.document.documentElement.lang = translation.language;
+  page.document.documentElement.dir = languages[translation.language].direction;
+  return translation;
+}
+
+/** It applies to pages that are loaded afterwards. @returns false if the browser forbids storage */
+export function storeLanguage(page: Window, language: Language): boolean {
+  try {
+    page.localStorage.setItem(storageKey, language);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function storedLanguage(page: Window): string {
+  try {
+    return page.localStorage.getItem(storageKey) ?? "";
+  } catch {
+    return "";
+  }
+}
