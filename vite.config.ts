@@ -74,7 +74,8 @@ export default defineConfig({
     plugins: () => [terse],
     rolldownOptions: {
       checks: { pluginTimings: false },
-      output: { entryFileNames: namesOfWorkers },
+      // Annotations are for bundlers, and none reads the built worker.
+      output: { entryFileNames: namesOfWorkers, comments: { annotation: false } },
     },
   },
 });

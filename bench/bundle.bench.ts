@@ -9,6 +9,7 @@ const maxFirstPaintKb = 40;
 const maxWorkerKb = 140;
 /** The web API. Only naras whose owners make it public load it. */
 const maxOptionalKb = 10;
+const maxSpanishKb = 6;
 const maxMqttJsKb = 110;
 
 buildIfNeeded();
@@ -17,10 +18,12 @@ report("scripts for first paint", scriptsForFirstPaint(page, "index.html"), maxF
 report("worker", [worker], maxWorkerKb);
 const laterScripts = scriptsOfWorker(page, worker).filter((script) => script !== worker);
 const isMqttJs = (script: string): boolean => basename(script).startsWith("mqtt");
+const isSpanish = (script: string): boolean => basename(script).startsWith("spanish");
+report("Spanish texts of the worker", laterScripts.filter(isSpanish), maxSpanishKb);
 report("mqtt.js", laterScripts.filter(isMqttJs), maxMqttJsKb);
 report(
   "optional scripts of the worker",
-  laterScripts.filter((script) => !isMqttJs(script)),
+  laterScripts.filter((script) => !isMqttJs(script) && !isSpanish(script)),
   maxOptionalKb,
 );
 

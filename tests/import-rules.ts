@@ -49,6 +49,7 @@ const mayPageImport = (target: string, typeOnly: boolean): boolean =>
 const pageFilesForServer = [
   "src/ui/avatar/paint.ts",
   "src/ui/avatar/portrait.ts",
+  "src/ui/texts/en/drops.ts",
   "src/ui/texts.ts",
   "src/ui/theme/tokens.ts",
 ];
@@ -59,6 +60,7 @@ const pageFilesForServer = [
  */
 const naraFolders: readonly string[] = [
   "base",
+  "texts",
   "codec",
   "identity",
   "events",

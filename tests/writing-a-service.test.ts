@@ -31,7 +31,7 @@ test("all files and drop reasons on the page exist", () => {
     said.split("`, `"),
   );
   expect(reasons).toContain("broken_seal");
-  for (const reason of reasons) expect(read("src/nara/base/drops.ts")).toContain(`  ${reason}: "`);
+  for (const reason of reasons) expect(read("src/nara/base/drops.ts")).toContain(`"${reason}"`);
 });
 
 test("all names and files in backticks exist", () => {

@@ -1,6 +1,7 @@
 /** Connects a nara to a server: to its relay, and to its plaza or another one. */
 import type { KeyPair, Plaza, Ports } from "../nara/base/ports.ts";
 import type { Identity } from "../nara/identity/identity.ts";
+import type { CurrentTexts } from "../nara/texts/texts.ts";
 import { createTunnelClient, type TunnelClient } from "./mesh/tunnel-client.ts";
 import { noMesh } from "./no-mesh.ts";
 import { withNewClientIds } from "./plaza/client-ids.ts";
@@ -9,6 +10,8 @@ import { createWebSocketPlaza } from "./plaza/mqtt-web-socket.ts";
 export interface ServerConnectionParts extends Pick<Ports, "clock" | "random"> {
   readonly identity: Identity;
   readonly keyPair: KeyPair;
+  /** The default is English. */
+  readonly texts?: CurrentTexts;
   /** `ws://` or `wss://`. */
   readonly plazaUrl: string;
   /** `ws://…/tunnel` or `wss://…/tunnel`; "" for none. */
@@ -30,7 +33,7 @@ const noRelay: TunnelClient = {
 export function connectToServer(parts: ServerConnectionParts): ServerConnection {
   const { identity, keyPair, plazaUrl, relayUrl, clock, random } = parts;
   const { name, id } = identity;
-  const plazaAlone = createWebSocketPlaza({ url: plazaUrl });
+  const plazaAlone = createWebSocketPlaza({ url: plazaUrl, texts: parts.texts });
   if (relayUrl === "") return { plaza: withNewClientIds(plazaAlone), mesh: noRelay };
   const mesh = createTunnelClient({
     clock,

@@ -6,6 +6,8 @@ import { newSyncEvent } from "./events/sync-event.ts";
 import { memoryProfile } from "./identity/memory-mode.ts";
 import { createSimulatedCrypto } from "./testing/simulated-crypto.ts";
 import { withDelta } from "./view/view-parts.ts";
+import { english } from "./texts/texts.ts";
+import { spanish } from "./texts/es/spanish.ts";
 
 const crypto = createSimulatedCrypto();
 
@@ -297,4 +299,26 @@ test("with less room a nara forgets immediately, and says so in what it publishe
   expect(published("nara/newspaper", "alice").at(-1)).toMatchObject({
     Status: { memory_mode: "custom", memory_max_events: 2 },
   });
+});
+
+test("after a change of the language, earlier lines, the search and refusals are in the new one", async () => {
+  const { clock, join } = network();
+  let texts = english;
+  const alice = join("alice", { texts: () => texts });
+  await clock.pass({ seconds: 20 });
+  join("bob");
+  await clock.pass({ seconds: 20 });
+  alice.setTransport("gossip");
+  const before = alice.view().timeline;
+  const found = (words: string) => alice.recall.page({ kinds: [], name: "", words, cursor: "", limit: 9 }).total;
+
+  texts = spanish;
+  const { timeline, plaza, mesh } = alice.view();
+  expect(timeline.map(({ id }) => id)).toEqual(before.map(({ id }) => id));
+  expect(timeline.filter(({ text }, at) => text === before[at]?.text)).toEqual([]);
+  expect(timeline.map(({ text }) => text)).toContain("conoces a bob");
+  expect(plaza).toMatchObject({ reason: "elegiste no usar la plaza" });
+  expect(mesh.trouble).toBe("este nara no está conectado a la malla");
+  expect([found("bob dice buenas"), found("bob says hey there")]).toEqual([1, 0]);
+  expect(await alice.tease("zoe")).toEqual({ ok: false, refusal: spanish.refusals.notMet("zoe") });
 });

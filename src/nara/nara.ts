@@ -33,6 +33,7 @@ import type { EarlierLife } from "./services/presence/own-state.ts";
 import type { RockPaperScissors } from "./services/rock-paper-scissors/rock-paper-scissors.ts";
 import type { Social } from "./services/social/social.ts";
 import type { Stash } from "./services/stash/stash.ts";
+import { alwaysEnglish, type CurrentTexts } from "./texts/texts.ts";
 import { meshView } from "./view/mesh-view.ts";
 import { createRecall, type Recall } from "./view/recall.ts";
 import type { MeView, TransportChoice } from "./view/view.ts";
@@ -45,6 +46,8 @@ export type { WebApiFactory } from "./nara-requests.ts";
 export interface NaraParts {
   readonly identity: Identity;
   readonly ports: Ports;
+  /** The language of the view and of refusals. The default is English. */
+  readonly texts?: CurrentTexts;
   /** How much the nara remembers at first. The default is `short`, which suits a page. */
   readonly memory?: MemoryProfile;
   /** The machine on which the nara runs. Without it, the Status says nothing about the machine. */
@@ -132,7 +135,7 @@ export interface Nara extends MemoryOwner {
 }
 
 export function createNara(parts: NaraParts): Nara {
-  const { identity, ports } = parts;
+  const { identity, ports, texts = alwaysEnglish } = parts;
   const settings: ChangeableSettings = {
     memory: parts.memory ?? memoryProfile("short"),
     manners: parts.manners ?? openManners,
@@ -147,18 +150,22 @@ export function createNara(parts: NaraParts): Nara {
   const feed = createViewFeed(() => ({
     identity,
     clock: ports.clock,
+    texts,
     runtime,
     presence,
     memory: () => recall.memory(settings.memory.mode),
     mesh: () =>
-      meshView({
-        mesh: runtime.mesh,
-        transport,
-        isWebApiOn: requests.webApi() !== undefined,
-        zines: services.gossip.counts(),
-        recoveryProgress: services.recovery.recoveryProgress(),
-        lastRecovery: services.recovery.lastRecovery(),
-      }),
+      meshView(
+        {
+          mesh: runtime.mesh,
+          transport,
+          isWebApiOn: requests.webApi() !== undefined,
+          zines: services.gossip.counts(),
+          recoveryProgress: services.recovery.recoveryProgress(),
+          lastRecovery: services.recovery.lastRecovery(),
+        },
+        texts(),
+      ),
     postcards: services.postcards.view,
     stash: services.stash.view,
     checkpoints: services.checkpoints.view,
@@ -188,6 +195,7 @@ export function createNara(parts: NaraParts): Nara {
     keyPair,
     identity,
     me: { name: identity.name, id: identity.id, publicKey: encodeBase64(keyPair.publicKey) },
+    texts,
     capacity: settings.memory.maxEvents,
     isReadOnly: () => settings.manners.readOnly,
     services: services.inOrder,
@@ -206,6 +214,7 @@ export function createNara(parts: NaraParts): Nara {
   });
   const recall = createRecall({
     myName: identity.name,
+    texts,
     clock: ports.clock,
     ledger,
     projections: runtime.projections,
@@ -228,17 +237,14 @@ export function createNara(parts: NaraParts): Nara {
   requests.setWebApi(parts.webApi);
   /** For everything that the nara would have to send because its owner wants it. */
   const refusalIfReadOnly = () =>
-    settings.manners.readOnly
-      ? refuse("Your nara only listens. You can change this in the settings, under Behaviour.")
-      : undefined;
+    settings.manners.readOnly ? refuse(texts().refusals.readOnly) : undefined;
   let stopAnswering: Cancel = () => {};
   const stop = (): Promise<void> => runtime.stop().finally(stopAnswering);
 
   ledger.onAdd(({ event }) => feed.remembered(event));
   ledger.onForget(feed.memoryChanged);
   mesh.onChange(feed.meshChanged);
-  const joinOrLeavePlaza = (): void =>
-    runtime.setPlazaEnabled(transport.mode() !== "gossip", "you chose not to use the plaza");
+  const joinOrLeavePlaza = (): void => runtime.setPlazaEnabled(transport.mode() !== "gossip");
   joinOrLeavePlaza();
   transport.onChange(() => {
     joinOrLeavePlaza();
@@ -297,7 +303,7 @@ export function createNara(parts: NaraParts): Nara {
       return { startTimeS, restarts, lastRestartS };
     },
     async sendPostcard(message) {
-      const sent = refusalIfReadOnly() ?? (await services.postcards.send(message));
+      const sent = refusalIfReadOnly() ?? (await services.postcards.send(message, texts()));
       return sent.ok ? accept(undefined) : sent;
     },
     stash: {
@@ -305,7 +311,8 @@ export function createNara(parts: NaraParts): Nara {
         const refused = refusalIfReadOnly();
         if (refused !== undefined) return refused;
         const written = await services.stash.write(text);
-        return written.ok ? written : refuse(nobodyKeepsNote);
+        // The refusals of the stash are those of the reference's web API.
+        return written.ok ? written : refuse(texts().refusals.nobodyKeepsNote);
       },
       note: services.stash.note,
       earlier: services.stash.earlier,
@@ -322,6 +329,3 @@ export function createNara(parts: NaraParts): Nara {
     remember: (events) => runtime.intake.take(events, { path: "import", from: identity.name }),
   };
 }
-
-/** Replaces the stash's refusals, which are those of the reference's web API. */
-const nobodyKeepsNote = "Nobody can keep your note right now. Try again in a minute.";

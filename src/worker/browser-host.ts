@@ -8,9 +8,11 @@ import type { Log, Ports } from "../nara/base/ports.ts";
 import { encodeBase64 } from "../nara/codec/base64.ts";
 import { unknownHost } from "../nara/identity/host.ts";
 import { createNara } from "../nara/nara.ts";
+import type { CurrentTexts } from "../nara/texts/texts.ts";
 import { createBrowserMachine } from "./browser-machine.ts";
 import { eventsAboutItself } from "./guest-memories.ts";
 import { createHost, type Host } from "./host.ts";
+import { createHostLanguage } from "./host-language.ts";
 import type { NaraMaker } from "./hosted-nara.ts";
 import { createIndexedDbValues, createValuesInMemory, type KeyValues } from "./key-values.ts";
 import type { Locks } from "./locks.ts";
@@ -29,16 +31,19 @@ export type WorkerScope = Pick<WorkerGlobalScope, "addEventListener" | "crypto" 
 export function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
   // Starts to load it early. If this fails, the plaza loads it again and reports the error.
   loadMqttJs().catch(() => {});
+  const { texts, chooseLanguage } = createHostLanguage();
   const shared = { clock: createSystemClock(), random: createSystemRandom(), log: logToConsole };
   logUncaughtErrors(scope, shared.log);
   const stored = createIndexedDbValues(scope.name);
   const values = villageOf(scope.name) === "" ? stored : withMemoryInstead(stored);
   return createHost({
     ...shared,
+    texts,
+    chooseLanguage,
     workerName: scope.name,
-    store: createSoulStore(values),
+    store: createSoulStore(values, texts),
     locks,
-    maker: createNaraMaker({ ...shared, values }, scope.crypto.subtle),
+    maker: createNaraMaker({ ...shared, values, texts }, scope.crypto.subtle),
     deviceGib: (scope.navigator as { readonly deviceMemory?: number }).deviceMemory,
     close: () => scope.close(),
   });
@@ -47,7 +52,11 @@ export function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
 type SharedPorts = Pick<Ports, "clock" | "random" | "log">;
 
 async function createNaraMaker(
-  { values, ...shared }: SharedPorts & { readonly values: KeyValues },
+  {
+    values,
+    texts,
+    ...shared
+  }: SharedPorts & { readonly values: KeyValues; readonly texts: CurrentTexts },
   subtle: SubtleCrypto | undefined,
 ): Promise<NaraMaker> {
   const crypto = await chooseCrypto(subtle, shared.clock);
@@ -57,10 +66,18 @@ async function createNaraMaker(
     create(identity, settings, continuation) {
       const keyPair = crypto.keyPair(identity.soul.seed);
       const { plazaUrl, relayUrl } = settings;
-      const connection = connectToServer({ identity, keyPair, plazaUrl, relayUrl, ...shared });
+      const connection = connectToServer({
+        identity,
+        keyPair,
+        plazaUrl,
+        relayUrl,
+        texts,
+        ...shared,
+      });
       const isInVillage = settings.village !== "";
       const nara = createNara({
         identity,
+        texts,
         ...settings,
         ...continuation,
         // The readers of a website learn nothing about the machines of others.
@@ -69,13 +86,13 @@ async function createNaraMaker(
         checkpointSchedule: "when-asked",
         ports: { ...shared, crypto, ...connection },
       });
-      const setPublicWebApi = createWebApiSwitch(nara, shared.log);
+      const setPublicWebApi = createWebApiSwitch(nara, shared.log, texts);
       if (settings.publicWebApi) void setPublicWebApi(true);
       // The browser stores nothing about other readers.
       const kept = { nara, identity, clock: shared.clock };
       const notes = isInVillage ? createValuesInMemory() : values;
       const visits = createVisits({ ...kept, values: notes });
-      const outbox = createOutbox({ ...kept, values: notes });
+      const outbox = createOutbox({ ...kept, texts, values: notes });
       const endWith = (stopped: Promise<void>): Promise<void> => {
         visits.stop();
         outbox.stop();

@@ -22,17 +22,14 @@ export type CommandHandlers = {
 
 export function createCommandHandlers(
   runner: NaraRunner,
-  { clock, random, store }: Pick<NaraRunnerParts, "clock" | "random" | "store">,
+  { clock, random, store, texts }: Pick<NaraRunnerParts, "clock" | "random" | "store" | "texts">,
 ): CommandHandlers {
   /** For commands that change which nara runs, or its settings. They run one after the other. */
   const inTurn =
     <Input, Result>(work: (input: Input) => Promise<Outcome<Result>>) =>
     async (input: Input): Promise<Outcome<Result>> => {
       const answer = await runner.inTurn(() => work(input));
-      return (
-        answer ??
-        refuse("An error occurred. The browser's console has the details. Please try again.")
-      );
+      return answer ?? refuse(texts().host.error);
     };
 
   /** For commands that need a running nara. They run immediately. */
@@ -62,13 +59,13 @@ export function createCommandHandlers(
   const renamed = (typed: string): Outcome<Identity> => {
     const present = runner.identity();
     if (!present.ok) return present;
-    const next = renamedIdentity(present.value, typed.trim());
+    const next = renamedIdentity(present.value, typed.trim(), texts());
     if (!next.ok) return next;
     const { name, id } = next.value;
     const nara = runner.nara();
     const neighbours = nara.ok ? nara.value.view().neighbours : [];
     return neighbours.some((neighbour) => neighbour.name === name && neighbour.id !== id)
-      ? refuse(`One of your neighbours is called ${name}. Choose another name.`)
+      ? refuse(texts().host.takenName(name))
       : next;
   };
 
@@ -95,11 +92,11 @@ export function createCommandHandlers(
       return accept({ soul: present.value.soulText, name: present.value.name });
     }),
     "inspect-soul": inTurn(async ({ soul, name }) => {
-      const identity = identityOf({ soul: soul.trim(), name: name.trim() });
+      const identity = identityOf({ soul: soul.trim(), name: name.trim() }, texts());
       return identity.ok ? accept(inspected(identity.value)) : identity;
     }),
     "import-soul": inTurn(async ({ soul, name }) => {
-      const next = identityOf({ soul: soul.trim(), name: name.trim() });
+      const next = identityOf({ soul: soul.trim(), name: name.trim() }, texts());
       return next.ok ? runner.changeIdentity(next.value) : next;
     }),
     "start-anew": inTurn(() => runner.changeIdentity(mintIdentity(random.bytes(32)))),
@@ -115,7 +112,7 @@ export function createCommandHandlers(
       const replaced = (await replacedNaras()).find(
         ({ identity }) => id === undefined || identity.id === id,
       );
-      if (replaced === undefined) return refuse("It is too late. The old nara was deleted.");
+      if (replaced === undefined) return refuse(texts().host.tooLate);
       return runner.changeIdentity(replaced.identity, { settings: replaced.settings });
     }),
     "bring-here": inTurn(runner.bringHere),
@@ -129,16 +126,16 @@ export function createCommandHandlers(
       return accept({ parcel: await packNara(moving, nara.memories(), code, { clock, random }) });
     }),
     "inspect-parcel": async ({ parcel, code }) => {
-      const moving = await unpackNara(parcel, code);
+      const moving = await unpackNara(parcel, code, texts());
       if (!moving.ok) return moving;
-      const identity = identityOf(moving.value);
+      const identity = identityOf(moving.value, texts());
       if (!identity.ok) return identity;
       return accept({ ...inspected(identity.value), plazaUrl: moving.value.settings.plazaUrl });
     },
     "unpack-nara": inTurn(async ({ parcel, code }) => {
-      const moving = await unpackNara(parcel, code);
+      const moving = await unpackNara(parcel, code, texts());
       if (!moving.ok) return moving;
-      const next = identityOf(moving.value);
+      const next = identityOf(moving.value, texts());
       if (!next.ok) return next;
       // How much a nara can remember depends on the device.
       const { memory } = await store.readSettings();
@@ -168,7 +165,7 @@ export function createCommandHandlers(
         const running = runner.nara();
         return running.ok && running.value === nara;
       };
-      const report = await importEvents(dump, nara, stillRuns);
+      const report = await importEvents(dump, nara, stillRuns, texts());
       if (!report.ok) return report;
       return accept({ report: report.value, refusals: importRefusals(report.value) });
     }),

@@ -1,5 +1,6 @@
 /** Connects a page to the host of its nara. */
 import { after } from "../adapters/clock.ts";
+import type { Language } from "../nara/texts/languages.ts";
 import { createHostLink, type HostLink } from "./host-link.ts";
 import { choosePageLocks, openWorker } from "./open-worker.ts";
 import { protocolVersion } from "./protocol.ts";
@@ -21,13 +22,19 @@ const reloadedAtProtocol = "nara: reloaded at protocol";
  *
  * @param workerName whose nara it is (worker-names.ts).
  * @param bringsNara the person may bring a nara from another device. So the host creates none.
+ * @param language in which the nara makes its texts.
  */
-export function connectToHost(workerName: string, bringsNara: boolean): HostConnection {
+export function connectToHost(
+  workerName: string,
+  bringsNara: boolean,
+  language: Language,
+): HostConnection {
   const link = createHostLink({
     clock: { after },
     locks: choosePageLocks(),
     origin: location.origin,
     bringsNara,
+    language,
     pageLock: `page ${[...crypto.getRandomValues(new Uint32Array(4))].join("-")}`,
     // Timers of hidden pages are slow, so these cannot tell whether a worker is silent.
     openWorker: (isLastSilent) =>

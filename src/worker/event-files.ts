@@ -6,6 +6,7 @@ import { errorMessage } from "../nara/base/error-message.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Clock } from "../nara/base/ports.ts";
 import type { SyncEvent } from "../nara/events/sync-event.ts";
+import type { Texts } from "../nara/texts/texts.ts";
 
 /** JSON lines, one event each (docs/protocol/ui-and-api.md §c, Backup tool). */
 const fileType = "application/x-ndjson";
@@ -33,6 +34,7 @@ export async function importEvents(
   dump: Blob,
   nara: Pick<MemoryOwner, "remember">,
   stillRuns: () => boolean,
+  texts: Texts,
 ): Promise<Outcome<RestoreReport>> {
   const textOf = async function* (): AsyncIterable<string> {
     const decoder = new TextDecoder();
@@ -47,8 +49,7 @@ export async function importEvents(
   try {
     return accept(await restoreMemories(textOf, remember));
   } catch (error) {
-    const why = errorMessage(error);
-    return refuse(`The import stopped before the end of the file: ${why}. Please try again.`);
+    return refuse(texts.host.importStopped(errorMessage(error)));
   }
 }
 

@@ -17,6 +17,7 @@ test("a page takes its lock before it says hello, and holds it", async () => {
       protocol: protocolVersion,
       pageLock: "page 1",
       bringsNara: false,
+      language: "en",
       outlivesPages: true,
       origin: "https://nara.example",
     },
@@ -210,6 +211,7 @@ function setUp({ hasLocks = true } = {}) {
     origin: "https://nara.example",
     pageLock: "page 1",
     bringsNara: false,
+    language: "en",
     openWorker,
   });
   link.onMessage((message) => heard.push(message));

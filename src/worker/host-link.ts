@@ -3,6 +3,7 @@
  * the host does not answer. The page holds a lock while it is open, so the host notices its end.
  */
 import type { Cancel, Clock } from "../nara/base/ports.ts";
+import type { Language } from "../nara/texts/languages.ts";
 import type { Locks } from "./locks.ts";
 import {
   type NaraCopy,
@@ -48,6 +49,7 @@ export interface HostLinkParts {
   /** Different for every page. */
   readonly pageLock: string;
   readonly bringsNara: boolean;
+  readonly language: Language;
   /** @param isLastSilent the last worker did not answer, so it may be frozen. */
   openWorker(isLastSilent: boolean): WorkerPort;
 }
@@ -185,7 +187,7 @@ export function createHostLink(parts: HostLinkParts): HostLink {
   const sendHello = (pageLock: string): void => {
     if (worker === undefined) return;
     const { outlivesPages } = worker;
-    const { origin, bringsNara } = parts;
+    const { origin, bringsNara, language } = parts;
     worker.post({
       type: "hello",
       protocol: protocolVersion,
@@ -193,6 +195,7 @@ export function createHostLink(parts: HostLinkParts): HostLink {
       outlivesPages,
       origin,
       bringsNara,
+      language,
       copy,
     });
   };

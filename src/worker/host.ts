@@ -5,6 +5,7 @@
  * | what happens | what the host does |
  * |---|---|
  * | the first page says hello | starts the nara |
+ * | a page says hello in another language | loads its texts first, and sends all pages a new snapshot |
  * | the last page leaves, and the worker outlives it | waits {@link reloadWaitMs}, says chau, closes the worker |
  * | the last page leaves, and the worker ends with it | says chau immediately |
  * | the page that owns the worker leaves, and others remain | closes the worker without a chau; another page continues the nara |
@@ -17,12 +18,13 @@ import type { NaraViewDelta } from "../nara/view/view-parts.ts";
 import { mergeDeltas } from "../nara/view/view-parts.ts";
 import { createCommandHandlers } from "./command-handlers.ts";
 import type { CommandName } from "./commands.ts";
+import type { HostLanguage } from "./host-language.ts";
 import { createNaraCopies } from "./nara-copies.ts";
 import { createNaraRunner, type NaraRunnerParts } from "./nara-runner.ts";
 import { parseToHost } from "./parse-to-host.ts";
 import { type CommandCall, type PagePort, protocolVersion, type ToHost } from "./protocol.ts";
 
-export interface HostParts extends Omit<NaraRunnerParts, "onState" | "onDelta"> {
+export interface HostParts extends Omit<NaraRunnerParts, "onState" | "onDelta">, HostLanguage {
   /** Ends the worker. */
   close(): void;
 }
@@ -75,6 +77,14 @@ export function createHost(parts: HostParts): Host {
     for (const page of pages) if (page.updates === "waiting") sendState(page);
   };
 
+  const sendStateToAll = (): void => {
+    pendingDeltas = [];
+    cancelFrame?.();
+    cancelFrame = undefined;
+    seq += 1;
+    for (const page of pages) if (page.updates !== "nothing") sendState(page);
+  };
+
   const runner = createNaraRunner({
     ...parts,
     onDelta: (delta) => {
@@ -82,13 +92,7 @@ export function createHost(parts: HostParts): Host {
       pendingDeltas.push(delta);
       cancelFrame ??= clock.after(frameMs, sendFrame);
     },
-    onState: () => {
-      pendingDeltas = [];
-      cancelFrame?.();
-      cancelFrame = undefined;
-      seq += 1;
-      for (const page of pages) if (page.updates !== "nothing") sendState(page);
-    },
+    onState: sendStateToAll,
   });
 
   const handlers = createCommandHandlers(runner, parts);
@@ -135,10 +139,14 @@ export function createHost(parts: HostParts): Host {
     outlivesPages = hello.outlivesPages;
     page.stopWatching();
     page.stopWatching = watchPage(page, hello.pageLock);
-    runner.start(hello);
-    copies.receiveHello(page.port, hello.copy);
-    if (pendingDeltas.length === 0) sendState(page);
-    else page.updates = "waiting";
+    parts.chooseLanguage(hello.language, (isChanged) => {
+      if (isChanged) sendStateToAll();
+      if (!pages.has(page)) return;
+      runner.start(hello);
+      copies.receiveHello(page.port, hello.copy);
+      if (pendingDeltas.length === 0) sendState(page);
+      else page.updates = "waiting";
+    });
   };
 
   /** The page holds the lock while it is open, so the host gets the lock when the page is closed. */
@@ -168,7 +176,7 @@ export function createHost(parts: HostParts): Host {
   ): Promise<void> => page.port.post({ type: "result", id, result: await handlers[name](input) });
 
   const receive = (page: ConnectedPage, message: unknown): void => {
-    const parsed = parseToHost(message, protocolVersion);
+    const parsed = parseToHost(message, protocolVersion, parts.texts());
     if (parsed === undefined) return;
     switch (parsed.type) {
       case "hello":

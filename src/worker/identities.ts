@@ -4,13 +4,18 @@ import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Random } from "../nara/base/ports.ts";
 import { identityOf } from "../nara/identity/given-identity.ts";
 import { type Identity, mintIdentity } from "../nara/identity/identity.ts";
+import type { Texts } from "../nara/texts/texts.ts";
 import type { NamedSoul, ReplacedSoul, SoulStore } from "./soul-store.ts";
 
 /** The refusal holds what is stored, as far as it can be shown, and a sentence that says what is wrong. */
 export type LoadedIdentity = Outcome<Identity, { readonly stored: string; readonly why: string }>;
 
 /** The identity that is stored in this browser. The first time, it is minted and stored. */
-export async function loadIdentity(store: SoulStore, random: Random): Promise<LoadedIdentity> {
+export async function loadIdentity(
+  store: SoulStore,
+  random: Random,
+  texts: Texts,
+): Promise<LoadedIdentity> {
   let read = await store.read();
   let minted: Identity | undefined;
   if (read.is === "none") {
@@ -21,14 +26,11 @@ export async function loadIdentity(store: SoulStore, random: Random): Promise<Lo
     read = await store.read();
   }
   if (read.is === "none") {
-    return refuse({
-      stored: "",
-      why: "The storage of this browser lost a soul that was just written. Load the page again.",
-    });
+    return refuse({ stored: "", why: texts.host.lostSoul });
   }
   if (read.is === "unreadable") return refuse({ stored: read.stored, why: read.why });
   if (read.kept.soul === minted?.soulText) return accept(minted);
-  const identity = identityOf(read.kept);
+  const identity = identityOf(read.kept, texts);
   return identity.ok ? identity : refuse({ stored: read.kept.soul, why: identity.refusal });
 }
 
@@ -55,13 +57,12 @@ export async function keepReplaced(
   store: SoulStore,
   replaced: ReplacedSoul,
   next: NamedSoul,
+  texts: Texts,
 ): Promise<Outcome<undefined>> {
   const isOther = (one: NamedSoul): boolean => !isSameSoul(one, replaced);
   const recent = await recentlyReplaced(store, replaced.replacedAtMs);
   if (recent.filter((one) => isOther(one) && !isSameSoul(one, next)).length >= maxReplaced) {
-    return refuse(
-      `This browser keeps ${maxReplaced} replaced naras already, each for a day. Bring one of them back, or try again later.`,
-    );
+    return refuse(texts.host.tooManyReplaced(maxReplaced));
   }
   return store.changeReplaced((all) => [replaced, ...all.filter(isOther)]);
 }

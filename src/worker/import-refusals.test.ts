@@ -15,5 +15,4 @@ test("invalid lines and refused events are counted together, the most frequent r
     ["malformed", 2],
     ["unknown_kind", 2],
   ]);
-  expect(told[0]?.meaning).toBe("it was received before");
 });

@@ -115,6 +115,7 @@ function setUp() {
       origin: "https://nara.example",
       pageLock: `page ${tabs}`,
       bringsNara: false,
+      language: "en",
       openWorker: host.openPort,
     });
     const tab = watch(link);

@@ -11,6 +11,7 @@ import { waitAtMost } from "../nara/base/wait-at-most.ts";
 import { identityOf } from "../nara/identity/given-identity.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import { isGeneratedName } from "../nara/identity/names.ts";
+import type { CurrentTexts, Texts } from "../nara/texts/texts.ts";
 import type { NaraViewDelta } from "../nara/view/view-parts.ts";
 import { exportEvents, importEvents } from "./event-files.ts";
 import { type HostedNara, howToApply, type NaraMaker, startSettings } from "./hosted-nara.ts";
@@ -37,6 +38,7 @@ export interface NaraRunnerParts {
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
+  readonly texts: CurrentTexts;
   readonly store: SoulStore;
   readonly locks: Locks;
   /** A promise, because it takes time to find out which cryptography the browser supports. */
@@ -122,7 +124,7 @@ type Running = Extract<Phase, { is: "running" }>;
 const stopTimeoutMs = 3000;
 
 export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
-  const { clock, random, store, locks } = parts;
+  const { clock, random, store, locks, texts } = parts;
   const queue = createWorkQueue((why) => parts.log({ level: "error", service: "host", text: why }));
   let phase: Phase = { is: "stopped" };
   let isStarted = false;
@@ -141,7 +143,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
   const hasSameLock = async (one: Identity, other: Identity): Promise<boolean> =>
     (await lockOf(one)) === (await lockOf(other));
 
-  const load = (): Promise<LoadedIdentity> => loadIdentity(store, random);
+  const load = (): Promise<LoadedIdentity> => loadIdentity(store, random, texts());
 
   /** Runs the stored nara. If another host runs it, waits until that host ends. */
   const runStored = async (stopsBefore: number, copy?: NaraCopy): Promise<void> => {
@@ -183,7 +185,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     const stored = await store.readSettings();
     const maker = await parts.maker;
     if (stopsBefore !== stops) return unlock();
-    const plaza = checkPlazaUrl(stored.plazaUrl, origin);
+    const plaza = checkPlazaUrl(stored.plazaUrl, origin, texts());
     const settings = { ...stored, plazaUrl: plaza.ok ? plaza.value : "" };
     const nara = maker.create(identity, startSettingsOf(settings, villageVisit), {
       earlierLife: life,
@@ -194,7 +196,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     void recentlyReplaced(store, msOf(clock.nowNs()));
     const stopWatching = nara.watch(parts.onDelta);
     enter({ is: "running", identity, nara, settings, villageVisit, stopWatching, unlock });
-    if (memories !== undefined) void importEvents(memories, nara, () => isRunning(nara));
+    if (memories !== undefined) void importEvents(memories, nara, () => isRunning(nara), texts());
   };
 
   const startSettingsOf = (settings: Settings, villageVisit: VillageVisit | undefined) => {
@@ -231,15 +233,13 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
   const goToVillage = async (village: string): Promise<Outcome<void>> => {
     const stopsBefore = stops;
     const old = phase;
-    if (old.is !== "running") return refuse(whyNoNara(old));
+    if (old.is !== "running") return refuse(whyNoNara(old, texts()));
     if (village === (old.villageVisit?.village ?? "")) return accept(undefined);
     if (village !== "" && !isGeneratedName(old.identity.name)) {
-      return refuse(
-        `Readers of websites only see generated names, so nobody would see ${old.identity.name}.`,
-      );
+      return refuse(texts().host.hiddenName(old.identity.name));
     }
     const { memories } = await copyOf(old);
-    if (stopsBefore !== stops || !isRunning(old.nara)) return refuse(whyNoNara(phase));
+    if (stopsBefore !== stops || !isRunning(old.nara)) return refuse(whyNoNara(phase, texts()));
     await stopNara(old);
     const [continuation, villageVisit] =
       village === "" ? [{ memories }, undefined] : [{}, { village, memories }];
@@ -264,17 +264,16 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
   const changeIdentity: NaraRunner["changeIdentity"] = async (next, continuation) => {
     const stopsBefore = stops;
     const old = phase;
-    if (old.is === "stopped" || old.is === "elsewhere") return refuse(whyNoNara(old));
+    if (old.is === "stopped" || old.is === "elsewhere") return refuse(whyNoNara(old, texts()));
     const isSame = "identity" in old && isSameIdentity(next, old.identity);
     if (isSame && old.is === "running" && continuation === undefined) return accept(undefined);
     if (!("identity" in old) && (await isReadableNow())) {
       await runStored(stopsBefore);
-      return refuse("Another tab has stored a soul in the meantime, so nothing was changed here.");
+      return refuse(texts().host.storedMeanwhile);
     }
     const keepsLock = "identity" in old && (await hasSameLock(old.identity, next));
     const unlock = keepsLock ? old.unlock : await locks.tryTake(await lockOf(next));
-    if (unlock === undefined)
-      return refuse(`${next.name} runs in another tab. Close that tab first.`);
+    if (unlock === undefined) return refuse(texts().host.closeOtherTab(next.name));
     const replaced = isSame || !("identity" in old) ? undefined : old.identity;
     const written = await replaceSoul(next, replaced, continuation?.settings);
     if (!written.ok) {
@@ -299,7 +298,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
       const replacedAtMs = msOf(clock.nowNs());
       const settings = await store.readSettings();
       const replaced = { ...namedSoulOf(old), settings, replacedAtMs };
-      const kept = await keepReplaced(store, replaced, namedSoulOf(next));
+      const kept = await keepReplaced(store, replaced, namedSoulOf(next), texts());
       if (!kept.ok) return kept;
     }
     const written = await store.write(namedSoulOf(next));
@@ -315,9 +314,9 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
   const changeSetting = async ({ setting, value }: SettingChange): Promise<Outcome<void>> => {
     const stopsBefore = stops;
     const old = phase;
-    if (old.is !== "running") return refuse(whyNoNara(old));
+    if (old.is !== "running") return refuse(whyNoNara(old, texts()));
     const settings: Settings = { ...old.settings, [setting]: value };
-    const plaza = checkPlazaUrl(settings.plazaUrl, origin);
+    const plaza = checkPlazaUrl(settings.plazaUrl, origin, texts());
     if (!plaza.ok) return plaza;
     const apply = howToApply[setting];
     if (apply === "restart" && value === old.settings[setting]) return accept(undefined);
@@ -365,8 +364,9 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
       });
     },
 
-    nara: () => (phase.is === "running" ? accept(phase.nara) : refuse(whyNoNara(phase))),
-    identity: () => ("identity" in phase ? accept(phase.identity) : refuse(whyNoNara(phase))),
+    nara: () => (phase.is === "running" ? accept(phase.nara) : refuse(whyNoNara(phase, texts()))),
+    identity: () =>
+      "identity" in phase ? accept(phase.identity) : refuse(whyNoNara(phase, texts())),
     inTurn: queue.run,
     changeIdentity,
     bringHere,
@@ -376,17 +376,10 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
   };
 }
 
-function whyNoNara(phase: Phase): string {
-  if (phase.is === "elsewhere") {
-    return `${phase.identity.name} runs in another tab. Use that tab, or close it.`;
-  }
-  if (phase.is === "on-other-device") {
-    return `${phase.identity.name} is on another device now. Bring it back first.`;
-  }
-  if (phase.is === "soul-unreadable" || phase.is === "no-nara") {
-    return "There is no nara yet. Import a soul or create a new nara first.";
-  }
-  return "Your nara is starting. Please wait.";
+function whyNoNara(phase: Phase, { host }: Texts): string {
+  if (phase.is === "elsewhere") return host.useOtherTab(phase.identity.name);
+  if (phase.is === "on-other-device") return host.onOtherDevice(phase.identity.name);
+  return phase.is === "soul-unreadable" || phase.is === "no-nara" ? host.noNara : host.starting;
 }
 
 function stateOf(phase: Phase): HostState {

@@ -4,6 +4,7 @@ import { createVirtualClock } from "../nara/testing/virtual-clock.ts";
 import { sampleView } from "../ui/testing/sample-view.ts";
 import { createOutbox } from "./outbox.ts";
 import { createMemoryValues } from "./testing/memory-values.ts";
+import { alwaysEnglish } from "../nara/texts/texts.ts";
 
 /** A nara whose connection and neighbours a test can change. */
 function openPage(clock = createVirtualClock(), values = createMemoryValues(), id = "id") {
@@ -23,7 +24,7 @@ function openPage(clock = createVirtualClock(), values = createMemoryValues(), i
       return connection.answer;
     },
   };
-  const outbox = createOutbox({ nara, identity: { id }, values, clock });
+  const outbox = createOutbox({ nara, identity: { id }, values, clock, texts: alwaysEnglish });
   outbox.start();
   return { outbox, sent, connection, clock, values };
 }

@@ -8,6 +8,7 @@ import type { Cancel, Clock } from "../nara/base/ports.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { Nara } from "../nara/nara.ts";
 import { whyInvalidMessage } from "../nara/services/postcards/postcard-text.ts";
+import type { CurrentTexts } from "../nara/texts/texts.ts";
 import { isConnected } from "./is-connected.ts";
 import type { KeyValues } from "./key-values.ts";
 
@@ -28,6 +29,7 @@ export interface Outbox {
 export interface OutboxParts {
   readonly nara: Pick<Nara, "view" | "sendPostcard">;
   readonly identity: Pick<Identity, "id">;
+  readonly texts: CurrentTexts;
   readonly values: KeyValues;
   readonly clock: Pick<Clock, "after">;
 }
@@ -42,7 +44,7 @@ const unsentPostcards = v.object({
   messages: v.array(v.string()),
 });
 
-export function createOutbox({ nara, identity, values, clock }: OutboxParts): Outbox {
+export function createOutbox({ nara, identity, values, clock, texts }: OutboxParts): Outbox {
   let cancelTry: Cancel = () => {};
 
   const read = async (): Promise<readonly string[]> => {
@@ -81,16 +83,16 @@ export function createOutbox({ nara, identity, values, clock }: OutboxParts): Ou
         const sent = await nara.sendPostcard(message);
         return sent.ok ? accept({ isWaiting: false }) : sent;
       }
-      const why = whyInvalidMessage(message.trim());
+      const why = whyInvalidMessage(message.trim(), texts());
       if (why !== undefined) return refuse(why);
       const waiting = await read();
       if (waiting.length >= maxWaiting) {
-        return refuse(`There is no connection, and ${maxWaiting} postcards wait already.`);
+        return refuse(texts().host.outboxFull(maxWaiting));
       }
       try {
         await write([...waiting, message]);
       } catch {
-        return refuse("There is no connection, and this browser cannot keep the postcard.");
+        return refuse(texts().host.noOutbox);
       }
       sendLater();
       return accept({ isWaiting: true });

@@ -1,6 +1,8 @@
 /** Parses the messages of pages. */
 import * as v from "valibot";
 import { maxStringBytes } from "../nara/base/limits.ts";
+import { type Language, loadTexts } from "../nara/texts/languages.ts";
+import type { Texts } from "../nara/texts/texts.ts";
 import { type CommandName, commands, memoryDump } from "./commands.ts";
 import { earlierLife } from "./moving/parcel.ts";
 import type { CommandCall, ToHost } from "./protocol.ts";
@@ -24,6 +26,7 @@ const hello = v.object({
   outlivesPages: v.boolean(),
   origin: webOrigin,
   bringsNara: v.boolean(),
+  language: v.picklist(Object.keys(loadTexts) as Language[]),
   copy: v.optional(v.object({ naraId: text, life: earlierLife, memories: memoryDump })),
 });
 
@@ -47,7 +50,11 @@ const envelope = v.object({
  *
  * @param protocol the host's own version. A hello of another version needs only its number.
  */
-export function parseToHost(message: unknown, protocol: number): ParsedMessage | undefined {
+export function parseToHost(
+  message: unknown,
+  protocol: number,
+  texts: Texts,
+): ParsedMessage | undefined {
   const asHello = v.safeParse(hello, message);
   if (asHello.success) return asHello.output;
   const asForeign = v.safeParse(otherProtocolHello, message);
@@ -59,6 +66,7 @@ export function parseToHost(message: unknown, protocol: number): ParsedMessage |
       outlivesPages: false,
       origin: "",
       bringsNara: false,
+      language: "en",
     };
   }
   if (v.is(leaving, message)) return { type: "leaving" };
@@ -72,7 +80,7 @@ export function parseToHost(message: unknown, protocol: number): ParsedMessage |
     return {
       type: "bad-command",
       id,
-      why: `This is not possible: ${parsed.issues[0].message}.`,
+      why: texts.host.invalidInput(parsed.issues[0].message),
     };
   }
   return { type: "command", id, ...({ name, input: parsed.output } as CommandCall) };

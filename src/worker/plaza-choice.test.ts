@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { english } from "../nara/texts/texts.ts";
 import { checkPlazaUrl, plazaAddresses, villageAddresses } from "./plaza-choice.ts";
 
 const secure = "https://nara.example";
@@ -13,7 +14,7 @@ test("wss is always allowed, ws only from a page without https or to the same ma
     ["ws://[::1]:9001/mqtt", secure],
     ["ws://192.168.1.7:9001/mqtt", plain],
   ] as const) {
-    expect(checkPlazaUrl(`  ${url}\n`, origin)).toEqual({ ok: true, value: url });
+    expect(checkPlazaUrl(`  ${url}\n`, origin, english)).toEqual({ ok: true, value: url });
   }
 });
 
@@ -26,16 +27,16 @@ test.each([
   ["ws://127.evil.example/mqtt", secure],
   ["ws://10.0.0.1/mqtt", secure],
 ])("%s from a page of %s is refused", (url, origin) => {
-  const checked = checkPlazaUrl(url, origin);
+  const checked = checkPlazaUrl(url, origin, english);
   expect(checked).toMatchObject({ ok: false, refusal: expect.stringContaining(url) });
 });
 
 test("an address with a fragment is refused", () => {
-  expect(checkPlazaUrl("wss://broker.example/mqtt#x", secure).ok).toBe(false);
+  expect(checkPlazaUrl("wss://broker.example/mqtt#x", secure, english).ok).toBe(false);
 });
 
 test("without a choice it is the server of the page", () => {
-  expect(checkPlazaUrl("  ", secure)).toEqual({ ok: true, value: "" });
+  expect(checkPlazaUrl("  ", secure, english)).toEqual({ ok: true, value: "" });
   expect(plazaAddresses("", secure).plazaUrl).toBe("wss://nara.example/mqtt");
   expect(plazaAddresses("", plain).plazaUrl).toBe("ws://192.168.1.5:8080/mqtt");
   expect(plazaAddresses("wss://broker.example/", plain).plazaUrl).toBe("wss://broker.example/");

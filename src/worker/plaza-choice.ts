@@ -2,6 +2,7 @@
 import { parsePlazaUrl } from "../adapters/plaza/plaza-url.ts";
 import { socketUrl } from "../adapters/server-connection.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
+import type { Texts } from "../nara/texts/texts.ts";
 import { hasServer, plazaOfStaticPage } from "./static-host.ts";
 
 /** A nara server has a plaza and a relay at these paths. */
@@ -14,16 +15,15 @@ const relayPath = `${import.meta.env.BASE_URL}tunnel`;
  * @param pageOrigin web origin of the page. Pages with https can open only `wss://`, or `ws://` to
  *   the same machine (mixed content).
  */
-export function checkPlazaUrl(typed: string, pageOrigin: string): Outcome<string> {
+export function checkPlazaUrl(typed: string, pageOrigin: string, texts: Texts): Outcome<string> {
   const text = typed.trim();
   if (text === "") return accept("");
   const parsed = parsePlazaUrl(text, ["wss", "ws"]);
-  if (!parsed.ok) return parsed;
+  if (!parsed.ok) return refuse(texts.host.badAddress(parsed.refusal));
   const { scheme, host, address } = parsed.value;
-  if (text.includes("#"))
-    return refuse(`The address "${address}" must not contain "#". Remove that part.`);
+  if (text.includes("#")) return refuse(texts.host.hashInAddress(address));
   if (pageOrigin.startsWith("https:") && scheme === "ws" && !isLoopback(host)) {
-    return refuse(`This page uses https, so the address "${address}" must begin with wss://.`);
+    return refuse(texts.host.insecureAddress(address));
   }
   return accept(text);
 }

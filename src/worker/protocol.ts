@@ -18,6 +18,7 @@
  * builds never talk to each other: after an update, old pages reload, and an old host ends.
  */
 import type { Outcome } from "../nara/base/outcome.ts";
+import type { Language } from "../nara/texts/languages.ts";
 import type { NaraView, NaraViewDelta } from "../nara/view/view-parts.ts";
 import type { CommandInputs, CommandName } from "./commands.ts";
 import type { MovingNara } from "./moving/parcel.ts";
@@ -53,6 +54,8 @@ export type ToHost =
       readonly origin: string;
       /** The person may bring a nara from another device, so do not create one. */
       readonly bringsNara: boolean;
+      /** The host uses the language of the last hello for all its pages. */
+      readonly language: Language;
       /** The latest one that the page got. */
       readonly copy?: NaraCopy | undefined;
     }

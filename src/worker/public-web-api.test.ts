@@ -8,6 +8,7 @@ import { createInMemoryPlaza } from "../nara/testing/in-memory-plaza.ts";
 import { textOf } from "../nara/testing/mesh-nara.ts";
 import { createSeededRandom } from "../nara/testing/seeded-random.ts";
 import { createVirtualClock } from "../nara/testing/virtual-clock.ts";
+import { alwaysEnglish } from "../nara/texts/texts.ts";
 import { createWebApi } from "../nara/web-api/web-api.ts";
 import { createWebApiSwitch } from "./public-web-api.ts";
 
@@ -45,7 +46,7 @@ const shown = [
 
 test("the web API answers at the mesh address only while it is public, without a restart", async () => {
   const { nara, ask } = alice();
-  const setPublicWebApi = createWebApiSwitch(nara, () => {});
+  const setPublicWebApi = createWebApiSwitch(nara, () => {}, alwaysEnglish);
   const statuses = () => Promise.all(shown.map(async (path) => (await ask(path))[0]));
   expect(await statuses()).toEqual(shown.map(() => 404));
   expect(nara.view().mesh.isWebApiOn).toBe(false);
@@ -69,7 +70,7 @@ test("the view shows whether the web API is public", async () => {
   nara.watch(({ mesh }) => {
     if (mesh !== undefined) told.push(mesh.isWebApiOn);
   });
-  const setPublicWebApi = createWebApiSwitch(nara, () => {});
+  const setPublicWebApi = createWebApiSwitch(nara, () => {}, alwaysEnglish);
   await setPublicWebApi(true);
   await clock.pass({ seconds: 2 });
   await setPublicWebApi(false);
@@ -83,6 +84,7 @@ test("the web API stays off if it was switched off while it was loading", async 
   const setPublicWebApi = createWebApiSwitch(
     nara,
     () => {},
+alwaysEnglish,
     () =>
       new Promise((resolve) => {
         loaded = resolve;
@@ -101,6 +103,7 @@ test("an error while loading is refused with a sentence, and the nara runs on", 
   const setPublicWebApi = createWebApiSwitch(
     nara,
     ({ text }) => void logged.push(text),
+alwaysEnglish,
     () => Promise.reject(new Error("gone after a deploy")),
   );
   expect(await setPublicWebApi(true)).toMatchObject({

@@ -6,11 +6,13 @@
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Log } from "../nara/base/ports.ts";
 import type { Nara, WebApiFactory } from "../nara/nara.ts";
+import type { CurrentTexts } from "../nara/texts/texts.ts";
 
 /** @param load loads the module of the web API. Tests pass another function. */
 export function createWebApiSwitch(
   nara: Pick<Nara, "setWebApi">,
   log: Log,
+  texts: CurrentTexts,
   load: () => Promise<{ readonly createWebApi: WebApiFactory }> = () =>
     import("../nara/web-api/web-api.ts"),
 ): (publicWebApi: boolean) => Promise<Outcome<void>> {
@@ -27,7 +29,7 @@ export function createWebApiSwitch(
       return accept(undefined);
     } catch (error) {
       log({ level: "warn", service: "host", text: `the web API was not loaded: ${String(error)}` });
-      return refuse("The web API could not be loaded. Load the page again to try once more.");
+      return refuse(texts().host.noWebApi);
     }
   };
 }

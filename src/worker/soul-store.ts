@@ -6,6 +6,7 @@
 import * as v from "valibot";
 import { errorMessage } from "../nara/base/error-message.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
+import type { CurrentTexts, Texts } from "../nara/texts/texts.ts";
 import { createValuesInMemory, type KeyValues } from "./key-values.ts";
 import { parseSettings, type Settings } from "./settings.ts";
 
@@ -58,15 +59,19 @@ const replacedSoul = v.object({
   replacedAtMs: v.number(),
 });
 
-export function createSoulStore(values: KeyValues): SoulStore {
+export function createSoulStore(values: KeyValues, texts: CurrentTexts): SoulStore {
+  const tryToWrite = async (work: () => Promise<unknown>): Promise<Outcome<undefined>> => {
+    const outcome = await attempt(work);
+    return outcome.ok ? accept(undefined) : refuse(texts().host.cannotWrite(outcome.refusal));
+  };
   return {
     read: async () => {
       const stored = await attempt(() => values.get(soulKey));
       if (!stored.ok) {
-        const why = `The storage of this browser cannot be read: ${stored.refusal}.`;
+        const why = texts().host.cannotRead(stored.refusal);
         return { is: "unreadable", stored: "", why };
       }
-      return readSoul(stored.value);
+      return readSoul(stored.value, texts());
     },
     write: (kept) => tryToWrite(() => values.set(soulKey, { ...kept })),
     writeIfNone: (kept) =>
@@ -103,15 +108,11 @@ export function withMemoryInstead(values: KeyValues): KeyValues {
   };
 }
 
-function readSoul(stored: unknown): StoredSoul {
+function readSoul(stored: unknown, texts: Texts): StoredSoul {
   if (stored === undefined) return { is: "none" };
   if (v.is(namedSoul, stored))
     return { is: "kept", kept: { soul: stored.soul, name: stored.name } };
-  return {
-    is: "unreadable",
-    stored: printable(stored),
-    why: "The stored value is not a soul with a name.",
-  };
+  return { is: "unreadable", stored: printable(stored), why: texts.host.notASoul };
 }
 
 /** Earlier versions of the page stored only one soul, without a list. */
@@ -126,14 +127,6 @@ function parseReplacedSouls(stored: unknown): readonly ReplacedSoul[] {
 function printable(stored: unknown): string {
   const text = typeof stored === "string" ? stored : (JSON.stringify(stored) ?? String(stored));
   return text.slice(0, maxShownCharacters);
-}
-
-async function tryToWrite(work: () => Promise<unknown>): Promise<Outcome<undefined>> {
-  const outcome = await attempt(work);
-  if (outcome.ok) return accept(undefined);
-  return refuse(
-    `The storage of this browser cannot be written: ${outcome.refusal}. Free some space and try again.`,
-  );
 }
 
 async function attempt<T>(work: () => Promise<T>): Promise<Outcome<T>> {

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { dropMeanings } from "../../src/nara/base/drops.ts";
+import { dropTexts } from "../../src/ui/texts/en/drops.ts";
 
 const folder = fileURLToPath(new URL(".", import.meta.url));
 const root = fileURLToPath(new URL("../../", import.meta.url));
@@ -50,7 +50,7 @@ test("each drop reason in the table exists", () => {
   const words = rows.flatMap(({ reasons }) => reasons.split(", "));
   const reasons = words.filter((word) => !word.includes(" ") && word.includes("_"));
   expect(reasons.length).toBeGreaterThan(30);
-  expect(reasons.filter((reason) => !(reason in dropMeanings))).toEqual([]);
+  expect(reasons.filter((reason) => !(reason in dropTexts.meanings))).toEqual([]);
 });
 
 test("each attack on the mesh has its test", () => {
@@ -80,7 +80,7 @@ test("each reason in the table of the mesh exists", () => {
     textIn(`${root}src/server`, isCode, true) + textIn(`${root}src/tunnel`, isCode, true);
   // The code names the reasons of cancelled exchanges without `egress: `.
   const isCounted = (reason: string): boolean =>
-    reason in dropMeanings ||
+    reason in dropTexts.meanings ||
     code.includes(`"${reason}"`) ||
     code.includes(`"${reason.replace(/^egress: /, "")}"`);
   const reasons = meshRows.flatMap(({ reasons }) =>

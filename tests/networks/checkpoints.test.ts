@@ -195,7 +195,7 @@ test("if the plaza is lost during a vote there is no checkpoint, and a later vot
 
 test("a vote with too few voters fails and reports their number", async () => {
   const { network, alice, all } = await joinEight();
-  for (const nara of all.slice(5)) nara.runtime.setPlazaEnabled(false, "the way there is broken");
+  for (const nara of all.slice(5)) nara.runtime.setPlazaEnabled(false);
   expect(alice.checkpoints.ask().ok).toBe(true);
   await network.clock.pass({ minutes: 5 });
   expect(alice.view().checkpoints.ballot?.outcome).toEqual({

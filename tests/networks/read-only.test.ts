@@ -75,7 +75,7 @@ test.each([
 test("a read-only nara marks silent naras MISSING without a ping (§5)", async () => {
   const { network, clock, ana, bob } = await startNaras();
   // Bob loses the plaza without a chau, but he could still be called.
-  bob.runtime.setPlazaEnabled(false, "his way there is broken");
+  bob.runtime.setPlazaEnabled(false);
   await clock.pass({ minutes: 15 });
   expect(onlineStates(ana).bob).toBe("MISSING");
   expect(requestsBy(network, "ana")).toEqual([]);

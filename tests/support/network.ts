@@ -50,6 +50,7 @@ export interface Network {
       readonly device?: string;
       readonly earlierLife?: NaraParts["earlierLife"];
       readonly onReplaced?: () => void;
+      readonly texts?: NaraParts["texts"];
       /** Gets the chaus that the nara leaves with its relay. Without it, there is no relay. */
       readonly leaveChau?: (event: string) => void;
       /** The caller starts the nara, because it needs memories first. */

@@ -23,6 +23,7 @@ import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
 import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createVirtualClock, type VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
+import { english } from "../../src/nara/texts/texts.ts";
 import type { Signer } from "./signers.ts";
 
 /** Age of the earlier checkpoint in the ledger: 25 h. */
@@ -71,7 +72,7 @@ export async function createVoter(parts: {
     booting: () => parts.booting === true,
     hasMissedMessages: () => listeningService.running.hasMissedMessages(),
     onChange: () => {},
-    onNote: ({ text }) => void notes.push(text),
+    onNote: ({ words }) => void notes.push(words(english).text),
   });
   const runtime = createRuntime({
     vault: createVault(new Uint8Array(32), createSeededRandom(1)),

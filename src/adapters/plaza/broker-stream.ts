@@ -5,7 +5,7 @@ import { connect as connectTls } from "node:tls";
 import { createWebSocketStream, WebSocket } from "ws";
 import { messageBounds } from "./message-bounds.ts";
 import type { PlazaUrl } from "./plaza-url.ts";
-import { reasonOf, reasonOfWebSocket } from "./reasons.ts";
+import { reasonOfNodeSocket, reasonOfWebSocket } from "./reasons.ts";
 
 /** As long as the MQTT handshake that follows may take (mqtt-plaza.ts). */
 const openTimeoutMs = 10_000;
@@ -59,7 +59,7 @@ function openSocket(url: PlazaUrl, insecure: boolean): BrokerStream {
   return {
     stream: socket,
     opened,
-    reason: () => (fault === undefined ? undefined : reasonOf(fault, url.address)),
+    reason: () => (fault === undefined ? undefined : reasonOfNodeSocket(fault, url.address)),
   };
 }
 
@@ -93,6 +93,6 @@ function openWebSocket(url: PlazaUrl, insecure: boolean): BrokerStream {
   return {
     stream,
     opened,
-    reason: () => (fault === undefined ? closeReason : reasonOf(fault, url.address)),
+    reason: () => (fault === undefined ? closeReason : reasonOfNodeSocket(fault, url.address)),
   };
 }

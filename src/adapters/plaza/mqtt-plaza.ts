@@ -6,6 +6,7 @@
 import type { Duplex } from "node:stream";
 import type { IClientOptions, MqttClient } from "mqtt";
 import type { Plaza, PlazaAttempt, PlazaLink } from "../../nara/base/ports.ts";
+import type { CurrentTexts } from "../../nara/texts/texts.ts";
 import { leftReason, reasonOf } from "./reasons.ts";
 
 /** docs/protocol/presence-and-life.md §1: the reference's library defaults. */
@@ -46,6 +47,8 @@ export interface MqttPlazaSettings {
    * programs that write many packets. It applies to the whole process.
    */
   readonly writeCache: boolean;
+  /** The language of the reasons for closing. The default is English. */
+  readonly texts?: CurrentTexts | undefined;
   openConnection(): BrokerConnection;
 }
 
@@ -74,7 +77,7 @@ function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink
     const weLeft = life === "closing";
     life = "closed";
     const explanation = weLeft ? leftReason : await connection?.explain();
-    const faultReason = reasonOf(fault, settings.address);
+    const faultReason = reasonOf(fault, settings.address, settings.texts?.());
     markEnded();
     attempt.onClosed({
       reason: explainsRefusal(fault) ? faultReason : (explanation ?? faultReason),

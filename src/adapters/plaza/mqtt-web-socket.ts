@@ -1,6 +1,7 @@
 /** The plaza over a WebSocket, for browsers (docs/decisions/mqtt-in-the-worker.md). */
 import type { Plaza } from "../../nara/base/ports.ts";
-import { type BrokerConnection, createMqttPlaza } from "./mqtt-plaza.ts";
+import type { CurrentTexts } from "../../nara/texts/texts.ts";
+import { type BrokerConnection, createMqttPlaza, type MqttPlazaSettings } from "./mqtt-plaza.ts";
 import { parsePlazaUrl } from "./plaza-url.ts";
 import { reasonOf, reasonOfWebSocket } from "./reasons.ts";
 import { createWebSocketStream } from "./web-socket-stream.ts";
@@ -11,7 +12,7 @@ const protocols = ["mqtt"];
 /** Longest wait for the `close` event, which follows an `error` event and has the reason. */
 const closeEventTimeoutMs = 1_000;
 
-export interface WebSocketPlazaSettings {
+export interface WebSocketPlazaSettings extends Pick<MqttPlazaSettings, "texts"> {
   /** `ws://` or `wss://`. It may contain a user and a password. */
   readonly url: string;
   /** Opens a socket. The default is the WebSocket of the browser. */
@@ -28,12 +29,13 @@ export function createWebSocketPlaza(settings: WebSocketPlazaSettings): Plaza {
     address,
     user,
     password,
+    texts: settings.texts,
     writeCache: false,
-    openConnection: () => connectionOn(openSocket(address, protocols), address),
+    openConnection: () => connectionOn(openSocket(address, protocols), address, settings.texts),
   });
 }
 
-function connectionOn(socket: WebSocket, address: string): BrokerConnection {
+function connectionOn(socket: WebSocket, address: string, texts?: CurrentTexts): BrokerConnection {
   let isOpened = false;
   let fault: unknown;
   socket.addEventListener("open", () => {
@@ -49,14 +51,14 @@ function connectionOn(socket: WebSocket, address: string): BrokerConnection {
   return {
     stream,
     explain: async () => {
-      if (fault !== undefined) return reasonOf(fault, address);
+      if (fault !== undefined) return reasonOf(fault, address, texts?.());
       let timer: ReturnType<typeof setTimeout> | undefined;
       const timeout = new Promise<undefined>((resolve) => {
         timer = setTimeout(() => resolve(undefined), closeEventTimeoutMs);
       });
       const closeEvent = await Promise.race([closed, timeout]);
       clearTimeout(timer);
-      return closeEvent && reasonOfWebSocket(closeEvent, isOpened, address);
+      return closeEvent && reasonOfWebSocket(closeEvent, isOpened, address, texts?.());
     },
   };
 }

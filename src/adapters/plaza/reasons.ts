@@ -1,14 +1,7 @@
 /** Turns what libraries and sockets report into one short sentence for a person. */
+import { english, type Texts } from "../../nara/texts/texts.ts";
 
-/** CONNACK return codes of MQTT 3.1.1 (§3.2.2.3). */
-const connackReasons: Readonly<Record<number, string>> = {
-  1: "the plaza does not speak MQTT 3.1.1",
-  2: "the plaza does not accept this name",
-  3: "the server cannot reach its broker",
-  4: "wrong user or password",
-  5: "the plaza does not let us in: user or password missing or wrong",
-};
-
+/** Only Node has these codes, so no page shows them. */
 const networkReasons: Readonly<Record<string, string>> = {
   ECONNREFUSED: "nobody answers at",
   ENOTFOUND: "there is no such host:",
@@ -25,16 +18,20 @@ const connackTimeout = "connack timeout";
 const keepaliveTimeout = "Keepalive timeout";
 
 export const leftReason = "left the plaza";
-export const lostReason = "the connection to the plaza was lost";
 /** A server closes WebSockets with this reason if it cannot reach its broker. Details follow a colon. */
 export const unreachablePrefix = "plaza unreachable";
 
 /** @param address of the plaza, without credentials. */
-export function reasonOf(fault: unknown, address: string): string {
-  const { code, message } = faultParts(fault);
-  if (typeof code === "number") {
-    return connackReasons[code] ?? `the plaza refused the connection (code ${code})`;
-  }
+export function reasonOf(fault: unknown, address: string, { connection }: Texts = english): string {
+  const { code, message = "" } = faultParts(fault);
+  if (typeof code === "number") return connection.refused(code);
+  if (message === connackTimeout) return connection.timeout(address);
+  return message === keepaliveTimeout ? connection.silentPlaza : connection.lost(message);
+}
+
+/** The same for the sockets of Node, which say more. */
+export function reasonOfNodeSocket(fault: unknown, address: string): string {
+  const { code, message = "" } = faultParts(fault);
   if (typeof code === "string") {
     const known = networkReasons[code];
     if (known !== undefined) return `${known} ${address}`;
@@ -43,11 +40,9 @@ export function reasonOf(fault: unknown, address: string): string {
     }
     if (code === "EPROTO" || code.startsWith("ERR_SSL")) return `${address} does not speak TLS`;
   }
-  if (message === connackTimeout) return `no answer in time from ${address}`;
-  if (message === keepaliveTimeout) return "the plaza stopped answering";
-  const refused = /Unexpected server response: (\d+)/.exec(message ?? "");
+  const refused = /Unexpected server response: (\d+)/.exec(message);
   if (refused !== null) return `${address} answers, but not with a plaza (HTTP ${refused[1]})`;
-  return message === undefined || message === "" ? lostReason : `${lostReason} (${message})`;
+  return reasonOf(fault, address);
 }
 
 /**
@@ -59,16 +54,17 @@ export function reasonOfWebSocket(
   closed: { readonly code: number; readonly reason: string },
   opened: boolean,
   address: string,
+  { connection }: Texts = english,
 ): string | undefined {
   const reason = closed.reason.replace(/[\p{C}\s]+/gu, " ").trim();
   if (reason.startsWith(unreachablePrefix)) {
     const details = reason.slice(unreachablePrefix.length).replace(/^[:\s]+/, "");
-    return details === "" ? connackReasons[3] : `${connackReasons[3]}: ${details}`;
+    return connection.noBroker(details);
   }
-  if (reason !== "") return reason;
-  if (!opened) return `nobody answers at ${address}`;
-  if (closed.code === 1001) return "the plaza's server is going away";
-  if (closed.code === 1012) return "the plaza's server is restarting";
+  if (reason !== "") return connection.closedByPlaza(reason);
+  if (!opened) return connection.nobodyAnswers(address);
+  if (closed.code === 1001) return connection.goingAway;
+  if (closed.code === 1012) return connection.restarting;
   return undefined;
 }
 

@@ -29,9 +29,5 @@ export const chau = eventKind("chau", {
   priority: () => 1,
   alwaysSampled: () => true,
   isFetchedAfterSleep: true,
-  describe: (p) => ({
-    icon: "👋",
-    text: `${p.From} says chau`,
-    detail: "and leaves the door on the latch",
-  }),
+  describe: (p, { events }) => ({ icon: "👋", ...events.chau(p.From) }),
 });

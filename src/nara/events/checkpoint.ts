@@ -125,10 +125,14 @@ export const checkpoint = eventKind("checkpoint", {
   priority: () => 0,
   alwaysSampled: () => true,
   isFetchedAfterSleep: true,
-  describe: (p) => ({
+  describe: (p, { events }) => ({
     icon: "📸",
-    text: `${p.voter_ids?.length ?? 0} naras agreed how long ${p.subject} has lived`,
-    detail: `checkpoint: ${p.observation.restarts} restarts, ${p.observation.total_uptime / 3600n} h awake`,
+    ...events.checkpoint(
+      p.subject,
+      p.voter_ids?.length ?? 0,
+      p.observation.restarts,
+      p.observation.total_uptime / 3600n,
+    ),
   }),
 });
 

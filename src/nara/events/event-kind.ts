@@ -2,14 +2,14 @@
 import type { DropReason } from "../base/drops.ts";
 import type { PlazaQos } from "../base/ports.ts";
 import type { GoType } from "../codec/go-types.ts";
+import type { Texts } from "../texts/texts.ts";
+import type { Words } from "../texts/texts.ts";
 
 /**
  * An event in words, for one line of the timeline (docs/protocol/ui-and-api.md §b, event table).
  */
-export interface EventDescription {
+export interface EventDescription extends Words {
   readonly icon: string;
-  readonly text: string;
-  readonly detail: string;
 }
 
 /**
@@ -93,7 +93,8 @@ export interface EventKind<
    * for those from which opinions are computed, because there are ten times as many of all others.
    */
   readonly isFetchedAfterSleep: boolean;
-  describe(payload: Payload): EventDescription;
+  /** Chooses an icon, and one of the texts in texts/en/events.ts. */
+  describe(payload: Payload, texts: Texts): EventDescription;
 }
 
 type Given = "type" | "kind";

@@ -35,9 +35,5 @@ export const heyThere = eventKind("hey-there", {
   priority: () => 1,
   alwaysSampled: () => true,
   isFetchedAfterSleep: true,
-  describe: (p) => ({
-    icon: "👋",
-    text: `${p.From} says hey there`,
-    detail: "and pulls up a chair",
-  }),
+  describe: (p, { events }) => ({ icon: "👋", ...events.heyThere(p.From) }),
 });

@@ -5,6 +5,7 @@
 
 import { maxFutureNs, maxRestarts } from "../base/limits.ts";
 import { bool, int64, omitEmpty, struct, text, uint64, type ValueOf } from "../codec/go-types.ts";
+import type { Texts } from "../texts/texts.ts";
 import { type EventDescription, eventKind, type Priority } from "./event-kind.ts";
 
 const payload = struct({
@@ -79,7 +80,7 @@ function whyInvalid(p: ObservationPayload): string | undefined {
     case "first-seen":
       return p.start_time > 0n ? undefined : "start_time must be after 1970";
     case "status-change":
-      return stateDescriptions.has(p.online_state)
+      return Object.hasOwn(stateIcons, p.online_state)
         ? undefined
         : `"${p.online_state}" is not an online state`;
     default:
@@ -120,38 +121,13 @@ function priority(p: ObservationPayload): Priority {
   return p.type === "status-change" ? 1 : 2;
 }
 
-const stateDescriptions: ReadonlyMap<
-  string,
-  Omit<EventDescription, "text"> & { readonly verb: string }
-> = new Map([
-  ["ONLINE", { icon: "🟢", verb: "is here", detail: "the lamp is lit again" }],
-  ["OFFLINE", { icon: "🔴", verb: "is away", detail: "the shutters are closed" }],
-  ["MISSING", { icon: "❓", verb: "is missing", detail: "nobody has heard a step" }],
-]);
+const stateIcons = { ONLINE: "🟢", OFFLINE: "🔴", MISSING: "❓" };
 
-function describe(p: ObservationPayload): EventDescription {
-  if (p.type === "restart") {
-    const detail =
-      p.restart_num > 1n ? `for the ${ordinal(p.restart_num)} time` : "a first time for everything";
-    return { icon: "🔄", text: `${p.subject} woke up again`, detail };
-  }
-  if (p.type === "first-seen") {
-    return {
-      icon: "✨",
-      text: `${p.subject} is new around here`,
-      detail: "never seen before tonight",
-    };
-  }
-  const description = stateDescriptions.get(p.online_state);
-  return {
-    icon: description?.icon ?? "❓",
-    text: `${p.subject} ${description?.verb ?? "is somewhere"}`,
-    detail: description?.detail ?? "",
-  };
-}
-
-function ordinal(count: bigint): string {
-  const lastTwo = count % 100n;
-  if (lastTwo >= 11n && lastTwo <= 13n) return `${count}th`;
-  return `${count}${{ 1: "st", 2: "nd", 3: "rd" }[Number(count % 10n)] ?? "th"}`;
+function describe(p: ObservationPayload, { events }: Texts): EventDescription {
+  if (p.type === "restart") return { icon: "🔄", ...events.restart(p.subject, p.restart_num) };
+  if (p.type === "first-seen") return { icon: "✨", ...events.firstSeen(p.subject) };
+  // Valid events have no other states.
+  const state =
+    p.online_state === "ONLINE" || p.online_state === "OFFLINE" ? p.online_state : "MISSING";
+  return { icon: stateIcons[state], ...events.state[state](p.subject) };
 }

@@ -34,20 +34,14 @@ export const ping = eventKind("ping", {
   target: (p) => p.target,
   priority: () => 4,
   isFetchedAfterSleep: false,
-  describe: (p) => ({
+  describe: (p, { events }) => ({
     icon: "🏓",
-    text: `${p.observer} measured the distance to ${p.target}`,
-    detail: `${goFixed(p.rtt, 1)} ms, ${closeness(p.rtt)}`,
+    ...events.ping(p.observer, p.target, goFixed(p.rtt, 1), distanceOf(p.rtt)),
   }),
 });
 
 /**
  * The limits of 10, 50, 150 and 300 ms are those of docs/protocol/ui-and-api.md §b, event table.
  */
-function closeness(rttMs: number): string {
-  if (rttMs < 10) return "close enough to share a coat";
-  if (rttMs < 50) return "a stone's throw";
-  if (rttMs < 150) return "the next village over";
-  if (rttMs < 300) return "beyond the hills";
-  return "somewhere across the sea";
-}
+const distanceOf = (rttMs: number): number =>
+  [10, 50, 150, 300].filter((limit) => rttMs >= limit).length;

@@ -11,13 +11,6 @@ const payload = struct({
   via: text,
 });
 
-const channels: ReadonlyMap<string, string> = new Map([
-  ["zine", "between the lines of a zine"],
-  ["mesh", "out on the mesh"],
-  ["ping", "by its echo"],
-  ["sync", "in somebody's memories"],
-]);
-
 export const seen = eventKind("seen", {
   payloadKey: "seen",
   payload,
@@ -33,9 +26,5 @@ export const seen = eventKind("seen", {
   freeTexts: (p) => [p.via],
   priority: () => 3,
   isFetchedAfterSleep: false,
-  describe: (p) => ({
-    icon: "👀",
-    text: `${p.observer} came across ${p.subject}`,
-    detail: channels.get(p.via) ?? `by way of ${p.via}`,
-  }),
+  describe: (p, { events }) => ({ icon: "👀", ...events.seen(p.observer, p.subject, p.via) }),
 });

@@ -3,6 +3,7 @@
  * (docs/protocol/events-and-ledger.md §1, §2)
  */
 import { omitEmpty, struct, text, type ValueOf } from "../codec/go-types.ts";
+import type { Texts } from "../texts/texts.ts";
 import { distinctNames, eventKind } from "./event-kind.ts";
 import { quip } from "./quips.ts";
 import { type Stamp, stamps } from "./stamps.ts";
@@ -28,18 +29,17 @@ const icons: ReadonlyMap<string, string> = new Map([
   ["service", "💬"],
 ]);
 
-/**
- * What an event with a reason that is not used in teases says (docs/protocol/events-and-ledger.md §2,
- * Actually emitted).
- */
-const sentences: ReadonlyMap<string, (actor: string, target: string) => string> = new Map([
-  ["online", (_, target) => `${target} is here`],
-  ["offline", (_, target) => `${target} has left`],
-  ["journey-pass", (actor, target) => `${actor} passed on a postcard of ${target}`],
-  ["journey-complete", (_, target) => `a postcard of ${target} has returned`],
-  ["journey-timeout", (_, target) => `a postcard of ${target} got lost on the way`],
-  ["stash-stored", (actor, target) => `${actor} keeps a note of ${target}`],
-]);
+type SocialAction = keyof Texts["events"]["social"];
+
+/** Reasons that are not used in teases (docs/protocol/events-and-ledger.md §2, Actually emitted). */
+const newsReasons: readonly SocialAction[] = [
+  "online",
+  "offline",
+  "journey-pass",
+  "journey-complete",
+  "journey-timeout",
+  "stash-stored",
+];
 
 const stillHere = "still-here";
 
@@ -67,28 +67,25 @@ export const isEvidence = (payload: SocialPayload): boolean =>
 /** What the owner of a nara can tell another nara: a wave, or a stamp for a postcard that it carried. */
 export type WaveOrStamp = "wave" | `stamp ${Stamp}`;
 
-const wavesAndStamps: ReadonlyMap<
-  string,
-  { readonly action: string; readonly icon: string; readonly does: string }
-> = new Map([
-  ["wave", { action: "wave", icon: "👋", does: "waves at" }],
-  ...stamps.map((icon) => {
-    const does = "answers the postcard of";
-    return [`stamp ${icon}`, { action: "stamp", icon, does }] as const;
-  }),
+const wavesAndStamps = new Map<string, { readonly action: SocialAction; readonly icon: string }>([
+  ["wave", { action: "wave", icon: "👋" }],
+  ...stamps.map((icon) => [`stamp ${icon}`, { action: "stamp", icon }] as const),
 ]);
 
 /** Everything that `socialAction` returns, without "". */
 export const socialActions: readonly string[] = [
-  ...["tease", ...sentences.keys()],
+  ...["tease", ...newsReasons],
   ...new Set([...wavesAndStamps.values()].map(({ action }) => action)),
 ];
 
 /** What happened exactly: "tease", "stamp" and so on; "" for a reason that this program does not know. */
-export const socialAction = ({ type, reason }: Pick<SocialPayload, "type" | "reason">): string => {
+export const socialAction = ({
+  type,
+  reason,
+}: Pick<SocialPayload, "type" | "reason">): SocialAction => {
   if (type === "tease") return "tease";
-  if (sentences.has(reason)) return reason;
-  return (type === "observation" && wavesAndStamps.get(reason)?.action) || "";
+  const news = newsReasons.find((one) => one === reason);
+  return news ?? ((type === "observation" && wavesAndStamps.get(reason)?.action) || "");
 };
 
 /** Like evidence, these events are kept by naras of every personality, and change nobody's clout. */
@@ -129,18 +126,18 @@ export const social = eventKind("social", {
   freeTexts: (p) => [p.reason],
   priority: () => 2,
   isFetchedAfterSleep: false,
-  describe: ({ type, actor, target, reason }) => {
-    const waveOrStamp = type === "observation" ? wavesAndStamps.get(reason) : undefined;
-    if (waveOrStamp !== undefined) {
-      return { icon: waveOrStamp.icon, text: `${actor} ${waveOrStamp.does} ${target}`, detail: "" };
-    }
-    const icon = icons.get(type) ?? "💬";
-    const sentence = sentences.get(reason)?.(actor, target);
-    if (type !== "tease" && sentence !== undefined) {
-      const isReport = isNotice({ type, reason }) && actor !== target;
-      return { icon, text: sentence, detail: isReport ? `${actor} noticed it` : "" };
-    }
-    const text = type === "tease" ? `${actor} teases ${target}` : `${actor} talks about ${target}`;
-    return { icon, text, detail: quip(reason, target) || reason };
+  describe: (p, texts) => {
+    const { type, actor, target, reason } = p;
+    const action = socialAction(p);
+    const text = texts.events.social[action](actor, target);
+    const icon =
+      (type === "observation" && wavesAndStamps.get(reason)?.icon) || icons.get(type) || "💬";
+    if (action === "tease" || action === "")
+      return { icon, text, detail: quip(reason, target, texts) || reason };
+    return {
+      icon,
+      text,
+      detail: isNotice(p) && actor !== target ? texts.events.noticed(actor) : "",
+    };
   },
 });

@@ -27,6 +27,7 @@ import {
 import { hashId } from "../codec/hash-id.ts";
 import { type JsonLimits, type JsonReader, plazaLimits } from "../codec/json-reader.ts";
 import { type PlainReader, plainReader, plainStruct, plainWord } from "../codec/plain-form.ts";
+import { english, type Texts } from "../texts/texts.ts";
 import type { EventDescription, EventKind, Priority } from "./event-kind.ts";
 import {
   type EventKindName,
@@ -206,8 +207,8 @@ export const isAlwaysSampled = (event: SyncEvent): boolean =>
 export const bringsKey = (event: SyncEvent): boolean => kindOf(event).embeddedKey !== undefined;
 
 /** Describes the event in words. */
-export const describeEvent = (event: SyncEvent): EventDescription =>
-  kindOf(event).describe(event.payload);
+export const describeEvent = (event: SyncEvent, texts: Texts = english): EventDescription =>
+  kindOf(event).describe(event.payload, texts);
 
 /** The kind of the event. */
 export const kindOf = (event: SyncEvent): EventKind<EventPayload> => eventKinds[event.kind];

@@ -1,38 +1,37 @@
 /** Creates identities from souls and names that people give, or says what is wrong with them. */
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
+import { english, type Texts } from "../texts/texts.ts";
 import { createIdentity, type Identity, identityNamed } from "./identity.ts";
 import { isGenericName, isNameWeGive } from "./names.ts";
 import { bindSoul, parseSoul } from "./soul.ts";
 
 /** Reads a soul and its name. Refusals never contain the soul, because it is secret. */
-export function identityOf(given: {
-  readonly soul: string;
-  readonly name: string;
-}): Outcome<Identity> {
+export function identityOf(
+  given: {
+    readonly soul: string;
+    readonly name: string;
+  },
+  texts: Texts = english,
+): Outcome<Identity> {
   const parsed = parseSoul(given.soul);
-  if (!parsed.ok) return refuse(soulError(given.soul, parsed.refusal));
+  if (!parsed.ok) return refuse(soulError(given.soul, parsed.refusal, texts));
   const identity = identityNamed(parsed.value, given.name);
-  return identity === undefined ? refuse(nameError(given.name)) : accept(identity);
+  return identity === undefined ? refuse(nameError(given.name, texts)) : accept(identity);
 }
 
 /** The same seed bound to another name. */
-export function renamedIdentity(present: Identity, name: string): Outcome<Identity> {
-  if (!isNameWeGive(name)) return refuse(nameError(name));
-  if (isGenericName(name)) {
-    return refuse(`“${name}” is a name that many machines have. Choose another one.`);
-  }
+export function renamedIdentity(present: Identity, name: string, texts: Texts): Outcome<Identity> {
+  if (!isNameWeGive(name)) return refuse(nameError(name, texts));
+  if (isGenericName(name)) return refuse(texts.host.genericName(name));
   return accept(createIdentity(bindSoul(present.soul.seed, name), name));
 }
 
-function soulError(text: string, refusal: "not base58" | "not 40 bytes"): string {
-  if (text === "") return "This is not a soul, because it is empty.";
-  if (refusal === "not 40 bytes") {
-    return `This is not a soul. It has ${text.length} characters, but a soul has about 55.`;
-  }
-  const foreign = [...text].find((character) => !/[1-9A-HJ-NP-Za-km-z]/.test(character));
-  return `This is not a soul. A soul cannot contain “${foreign}” (base58).`;
+function soulError(text: string, refusal: "not base58" | "not 40 bytes", { host }: Texts): string {
+  if (text === "") return host.emptySoul;
+  if (refusal === "not 40 bytes") return host.soulLength(text.length);
+  return host.soulCharacter(
+    [...text].find((character) => !/[1-9A-HJ-NP-Za-km-z]/.test(character)) ?? "",
+  );
 }
 
-function nameError(name: string): string {
-  return `“${name.slice(0, 80)}” cannot be a name. Use 1 to 63 small letters, digits and hyphens, and do not begin with a hyphen.`;
-}
+const nameError = (name: string, { host }: Texts): string => host.badName(name.slice(0, 80));

@@ -98,7 +98,7 @@ test("it disconnects with `leave`, and connects again with `start`", async () =>
   const { clock, broker, connection, states, opened } = alice();
   connection.start();
   await clock.advance(10);
-  connection.leave("enough of crowds");
+  connection.leave(() => "enough of crowds");
   await clock.pass({ hours: 1 });
   expect(broker.clients()).toEqual([]);
   expect(states.at(-1)).toMatchObject({

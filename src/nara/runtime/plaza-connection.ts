@@ -37,8 +37,8 @@ const subscribePausesMs = [1000, 2000];
 export interface PlazaConnection {
   /** Connects. Can be called again after `leave`. */
   start(): void;
-  /** Disconnects until `start` is called. @param reason for people */
-  leave(reason: string): void;
+  /** Disconnects until `start` is called. @param reason for people, in their present language */
+  leave(reason: () => string): void;
   /** Sends what is still waiting, and disconnects for ever. */
   stop(): Promise<void>;
   /** Returns false while the plaza is not open. The message is lost then, as in the reference. */
@@ -156,7 +156,15 @@ export function createPlazaConnection(parts: PlazaConnectionParts): PlazaConnect
       const leaving = link;
       link = undefined;
       lostAtMs = undefined;
-      setState({ state: "offline", address, sinceMs: wallMs(), reason, nextTryAtMs: 0 });
+      setState({
+        state: "offline",
+        address,
+        sinceMs: wallMs(),
+        get reason() {
+          return reason();
+        },
+        nextTryAtMs: 0,
+      });
       void leaving?.close();
     },
     async stop() {

@@ -18,6 +18,7 @@ import { createLedger, type Ledger } from "../ledger/ledger.ts";
 import { createMesh, type Mesh } from "../mesh/mesh.ts";
 import { createProjections, type Projections } from "../projections/projections.ts";
 import type { CloutGiver } from "../projections/social-weight.ts";
+import { alwaysEnglish, type CurrentTexts } from "../texts/texts.ts";
 import { createEventGate } from "../trust/gate.ts";
 import { createIgnoredTeases, type IgnoredTeases } from "../trust/ignored-teases.ts";
 import { createIntake, type Intake } from "../trust/intake.ts";
@@ -87,12 +88,8 @@ export interface Runtime {
    */
   stop(): Promise<void>;
   plaza(): PlazaView;
-  /**
-   * Connects to the plaza, or stays away from it.
-   *
-   * @param reason for people, why the nara stays away
-   */
-  setPlazaEnabled(isWanted: boolean, reason?: string): void;
+  /** Connects to the plaza, or stays away from it. */
+  setPlazaEnabled(isWanted: boolean): void;
   /** See `ClockSkew`. */
   clockSkewMs(): number | null;
   /** Handles a runtime message that was received over the mesh. */
@@ -106,6 +103,7 @@ export interface RuntimeParts {
   readonly keyPair: KeyPair;
   readonly vault: Vault;
   readonly me: Self;
+  readonly texts?: CurrentTexts;
   /** The soul and personality of this nara. They decide its opinions and which events it keeps. */
   readonly identity: CloutGiver;
   /** Largest number of events in the ledger. */
@@ -123,7 +121,7 @@ export interface RuntimeParts {
 }
 
 export function createRuntime(parts: RuntimeParts): Runtime {
-  const { ports, me, keyPair } = parts;
+  const { ports, me, keyPair, texts = alwaysEnglish } = parts;
   const { clock, random } = ports;
   const keyring = createKeyring(me, clock.monotonicMs, parts.onConflict, (publicKey) =>
     standing.hasKey(publicKey),
@@ -307,6 +305,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     clock,
     random,
     log: createLogger(ports.log, name),
+    texts,
     ledger,
     projections,
     keyring,
@@ -365,9 +364,9 @@ export function createRuntime(parts: RuntimeParts): Runtime {
       await connection.stop();
     },
     plaza: () => connection.state(),
-    setPlazaEnabled(isWanted, reason = "this nara does not use the plaza") {
+    setPlazaEnabled(isWanted) {
       isPlazaEnabled = isWanted;
-      if (!isWanted) connection.leave(reason);
+      if (!isWanted) connection.leave(() => texts().connection.offPlaza);
       else if (hasStarted && !hasStopped) connection.start();
     },
     clockSkewMs: clockSkew.medianMs,

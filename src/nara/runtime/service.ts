@@ -12,6 +12,7 @@ import type { Vault } from "../identity/seal.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import type { Mesh } from "../mesh/mesh.ts";
 import type { Projections } from "../projections/projections.ts";
+import type { CurrentTexts } from "../texts/texts.ts";
 import type { Intake } from "../trust/intake.ts";
 import type { IntakeSource } from "../trust/judgement.ts";
 import type { Keyring } from "../trust/keyring.ts";
@@ -81,6 +82,8 @@ export interface ServiceContext extends Vault {
   readonly clock: Pick<Clock, "nowNs" | "monotonicMs">;
   readonly random: Random;
   readonly log: Logger;
+  /** For the owner of the nara. Logs and answers to other naras do not use them. */
+  readonly texts: CurrentTexts;
   readonly ledger: Ledger;
   /** What the events in the ledger say. It is always up to date. */
   readonly projections: Omit<Projections, "stop">;

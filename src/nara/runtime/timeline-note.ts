@@ -1,10 +1,14 @@
-import type { EventDescription } from "../events/event-kind.ts";
+import type { Wording } from "../texts/texts.ts";
+import type { Words } from "../texts/texts.ts";
 
 /** A line of the timeline that does not come from an event in the ledger. */
-export interface TimelineNote extends EventDescription {
+export interface TimelineNote {
   readonly kind: "howdy" | "howdy-sent" | "met" | "trend" | "game" | "checkpoint";
   /** The name of the nara that the line is about; "" for none. */
   readonly about: string;
+  readonly icon: string;
+  /** Chooses one of the texts in texts/en/timeline.ts. */
+  readonly words: Wording<Words>;
   /** What happened exactly: the result of a game, or what this nara does with a trend. */
   readonly action?: string;
 }

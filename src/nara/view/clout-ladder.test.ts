@@ -7,6 +7,7 @@ import { zeroStatus } from "../neighbours/status.ts";
 import { createProjections } from "../projections/projections.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { cloutLadder } from "./clout-ladder.ts";
+import { english } from "../texts/texts.ts";
 
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
 const minute = 60_000_000_000n;
@@ -26,7 +27,7 @@ function ladderAfter(eventsAt: (nowNs: bigint) => readonly SyncEvent[], names: r
   const projections = createProjections(ledger, giver, clock);
   for (const event of eventsAt(clock.nowNs())) ledger.add(event);
   const neighbours = () => names.map(online);
-  return cloutLadder({ myName: "ann", clock, ledger, projections, neighbours });
+  return cloutLadder({ myName: "ann", clock, ledger, projections, neighbours }, english);
 }
 
 const postcard = (tsNs: bigint, target: string, how: string) =>

@@ -8,6 +8,7 @@ import { isOnline, type Neighbour } from "../neighbours/neighbourhood.ts";
 import { expectedClout } from "../projections/expected-clout.ts";
 import type { Projections } from "../projections/projections.ts";
 import { dependsOnResonance } from "../projections/social-weight.ts";
+import type { Texts } from "../texts/texts.ts";
 import type { CloutChange, CloutView } from "./view.ts";
 
 export interface CloutOrderParts {
@@ -31,7 +32,7 @@ const maxEvents = 5000;
 const maxJudges = 30;
 const comparedWithS = 3600;
 
-export function cloutLadder(parts: CloutLadderParts): CloutView {
+export function cloutLadder(parts: CloutLadderParts, texts: Texts): CloutView {
   const { myName, clock, ledger, projections } = parts;
   const nowS = secondsOf(clock.nowNs());
   const events = provenOnly(ledger).newest(maxEvents, ({ kind }) => kind === "social");
@@ -51,7 +52,7 @@ export function cloutLadder(parts: CloutLadderParts): CloutView {
   };
 
   const before = projections.clout.scoresAt(nowS - comparedWithS);
-  const changes = changesByName(events, projections, nowS);
+  const changes = changesByName(events, projections, nowS, texts);
   const steps = cloutOrder(parts)
     .filter(([name], at) => at < maxSteps || name === myName)
     .map(([name, points]) => ({
@@ -91,6 +92,7 @@ function changesByName(
   events: readonly SyncEvent[],
   { clout }: Pick<Projections, "clout">,
   nowS: number,
+  texts: Texts,
 ): ReadonlyMap<string, Changes> {
   const found = new Map<string, Map<string, CloutChange>>();
   for (const event of events) {
@@ -99,7 +101,7 @@ function changesByName(
     const { name, points } = contribution;
     const ofNara = found.get(name) ?? new Map<string, CloutChange>();
     found.set(name, ofNara);
-    const { text } = describeEvent(event);
+    const { text } = describeEvent(event, texts);
     // The nara may like one tease and dislike the next one.
     const key = `${points < 0} ${text}`;
     const sum = ofNara.get(key) ?? {

@@ -1,6 +1,7 @@
 /** Creates the part of the view about the mesh. */
 import type { Mesh } from "../mesh/mesh.ts";
 import type { Transport } from "../mesh/transport-mode.ts";
+import type { Texts } from "../texts/texts.ts";
 import type { MeshAbility, MeshView } from "./view.ts";
 
 export interface MeshViewParts
@@ -9,7 +10,7 @@ export interface MeshViewParts
   readonly transport: Pick<Transport, "chosen" | "mode">;
 }
 
-export function meshView({ mesh, transport, ...services }: MeshViewParts): MeshView {
+export function meshView({ mesh, transport, ...services }: MeshViewParts, texts: Texts): MeshView {
   const mode = transport.mode();
   const address = mesh.address();
   const missing: MeshAbility[] = [];
@@ -19,7 +20,7 @@ export function meshView({ mesh, transport, ...services }: MeshViewParts): MeshV
   if (mode === "gossip") missing.push("plaza");
   return {
     address,
-    trouble: mesh.trouble(),
+    trouble: mesh.trouble() && texts.connection.noMesh(mesh.trouble()),
     chosen: transport.chosen(),
     mode,
     missing,

@@ -8,6 +8,7 @@ import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { createIgnoredTeases } from "../trust/ignored-teases.ts";
 import { createRecall } from "./recall.ts";
 import type { MemoryQuery, TimelineEntry } from "./view.ts";
+import { alwaysEnglish } from "../texts/texts.ts";
 
 const s = 1_000_000_000n;
 const everything: MemoryQuery = { kinds: [], name: "", words: "", cursor: "", limit: 10 };
@@ -21,6 +22,7 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
   const ignoredTeases = createIgnoredTeases("me");
   for (const event of events) ledger.add(event);
   const recall = createRecall({
+texts: alwaysEnglish,
     ...{ myName: "ann", clock, ledger, projections, ignoredTeases },
     neighbours: () => [],
     hasStanding: () => true,

@@ -22,6 +22,7 @@ import type { MemoryMode } from "../identity/memory-mode.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import type { Projections } from "../projections/projections.ts";
 import type { Belief, Reason } from "../projections/reasons.ts";
+import type { CurrentTexts, Texts } from "../texts/texts.ts";
 import type { IgnoredTeases } from "../trust/ignored-teases.ts";
 import type { IntakeSource } from "../trust/judgement.ts";
 import { acquaintance } from "./acquaintance.ts";
@@ -70,6 +71,7 @@ export interface Recall {
 
 export interface RecallParts extends Pick<LifeParts, "myName" | "neighbours" | "hasStanding"> {
   readonly clock: Pick<Clock, "nowNs">;
+  readonly texts: CurrentTexts;
   readonly ledger: Remembered;
   readonly projections: Projections;
   /** See `pastProjections`. */
@@ -108,8 +110,9 @@ const nsPerMs = 1_000_000n;
 const maxSearched = 20_000;
 
 export function createRecall(parts: RecallParts): Recall {
-  const { clock, ledger, projections, ignoredTeases } = parts;
+  const { clock, ledger, projections, ignoredTeases, texts } = parts;
   const entryOf = (event: SyncEvent): TimelineEntry => ({
+    ...descriptionOf(event, texts()),
     ...lineOf(event, parts.myName),
     id: event.id,
     atMs: msOf(event.tsNs),
@@ -148,7 +151,7 @@ export function createRecall(parts: RecallParts): Recall {
     page({ kinds, name, words, cursor, limit }) {
       const start = readCursor(cursor);
       const isWanted = ofKinds(kinds);
-      const found = words === "" ? undefined : idsWith(words, ledger);
+      const found = words === "" ? undefined : idsWith(words, ledger, texts());
       const fits = (event: SyncEvent): boolean =>
         isWanted(event) && (found === undefined || found.has(event.id));
       const named = name === "" ? undefined : (other: string) => other.includes(name);
@@ -181,7 +184,7 @@ export function createRecall(parts: RecallParts): Recall {
       );
       const isOnline = (name: string): boolean =>
         projections.online.statusOf(name, clock.nowNs()) === "ONLINE";
-      return whileAway({ ...query, events, isOnline });
+      return whileAway({ ...query, events, isOnline }, texts());
     },
     event(id) {
       const event = ledger.get(id) ?? ignoredTeases.get(id);
@@ -210,7 +213,7 @@ export function createRecall(parts: RecallParts): Recall {
         };
       });
     },
-    clout: () => cloutLadder(parts),
+    clout: () => cloutLadder(parts, texts()),
     acquaintance: (name) => acquaintance(name, parts),
     life: (name) => lifeOf(name, parts),
     distances: () => distances(parts.place(), parts.neighbours()),
@@ -224,20 +227,20 @@ export function createRecall(parts: RecallParts): Recall {
   };
 }
 
-const descriptionOf = (event: SyncEvent): EventDescription =>
+/** The icon and the words of an event in the timeline. */
+export const descriptionOf = (event: SyncEvent, texts: Texts): EventDescription =>
   event.kind === "social" && isEvidence(event.payload)
-    ? { icon: "🕯️", text: `${event.payload.actor} is still here`, detail: "a light in the window" }
-    : describeEvent(event);
+    ? { icon: "🕯️", ...texts.events.stillHere(event.payload.actor) }
+    : describeEvent(event, texts);
 
-/** The line of an event in the timeline. */
+/** The rest of its line. */
 export function lineOf(
   event: SyncEvent,
   myName: string,
-): Omit<TimelineEntry, "id" | "atMs" | "signed"> {
+): Omit<TimelineEntry, "id" | "atMs" | "signed" | keyof EventDescription> {
   const [actor, target] = [actorOf(event), targetOf(event)];
   const about = isReport(event) ? target : actor || target;
   return {
-    ...descriptionOf(event),
     kind: event.kind,
     about,
     actor,
@@ -284,13 +287,13 @@ const effectsOf = (event: SyncEvent, projections: Projections): readonly EventEf
     );
 
 /** The ids of the events whose text contains these words. */
-function idsWith(words: string, ledger: Remembered): ReadonlySet<string> {
+function idsWith(words: string, ledger: Remembered, texts: Texts): ReadonlySet<string> {
   const wanted = words.toLowerCase();
   return new Set(
     ledger
       .newest(maxSearched)
       .filter((event) => {
-        const { text, detail } = descriptionOf(event);
+        const { text, detail } = descriptionOf(event, texts);
         return `${text} ${detail}`.toLowerCase().includes(wanted);
       })
       .map(({ id }) => id),

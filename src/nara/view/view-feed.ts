@@ -13,8 +13,10 @@ import type { Neighbour } from "../neighbours/neighbourhood.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { TimelineNote } from "../runtime/timeline-note.ts";
 import type { Presence } from "../services/presence/presence.ts";
+import type { CurrentTexts, Texts, Wording } from "../texts/texts.ts";
+import type { Words } from "../texts/texts.ts";
 import type { KeyConflict } from "../trust/keyring.ts";
-import { isReport, lineOf } from "./recall.ts";
+import { descriptionOf, isReport, lineOf } from "./recall.ts";
 import type { MeView, NeighbourView, PlazaView, TimelineEntry } from "./view.ts";
 import type { NaraView, NaraViewDelta } from "./view-parts.ts";
 import { viewParts } from "./view-parts.ts";
@@ -51,9 +53,14 @@ type ProvidedPartReaders = { readonly [Part in ProvidedPart]: () => NaraView[Par
 export interface ViewFeedParts extends ProvidedPartReaders {
   readonly identity: Identity;
   readonly clock: Pick<Clock, "nowNs" | "after">;
+  readonly texts: CurrentTexts;
   readonly runtime: Runtime;
   readonly presence: Presence;
 }
+
+type NewLine = Pick<TimelineEntry, "kind" | "about" | "icon" | "isMine"> &
+  Pick<TimelineNote, "words"> &
+  Partial<TimelineEntry>;
 
 /** Smaller changes come from the network, not from a clock. */
 const minSkewChangeMs = 1000;
@@ -75,6 +82,9 @@ const sameNewsMs = 600_000;
 export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
   const watchers = new Set<(delta: NaraViewDelta) => void>();
   let timeline: NaraView["timeline"] = [];
+  /** The texts that the lines of `timeline` have. */
+  let timelineTexts: Texts | undefined;
+  const wordings = new WeakMap<TimelineEntry, Wording<Words>>();
   let lines = 0;
   let lastMeText = "";
   let lastSkewMs: number | null = null;
@@ -100,27 +110,51 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
   };
   const nowMs = (): number => msOf(parts().clock.nowNs());
 
-  const addLine = (
-    line: Omit<TimelineEntry, "id" | "atMs" | "signed" | "isEvent"> & Partial<TimelineEntry>,
-  ): void => {
+  const inWords = (
+    line: Omit<TimelineEntry, keyof Words>,
+    words: Wording<Words>,
+  ): TimelineEntry => {
+    const entry = { ...line, ...words(parts().texts()) };
+    wordings.set(entry, words);
+    return entry;
+  };
+
+  /** The lines in the present language. */
+  const currentTimeline = (): NaraView["timeline"] => {
+    if (timelineTexts !== parts().texts()) {
+      timelineTexts = parts().texts();
+      timeline = timeline.map((entry) => inWords(entry, wordings.get(entry) ?? (() => entry)));
+    }
+    return timeline;
+  };
+
+  const addLine = ({ words, ...line }: NewLine): void => {
     lines += 1;
-    const entry = { id: `line-${lines}`, atMs: nowMs(), signed: true, isEvent: false, ...line };
-    timeline = viewParts.timeline.apply(timeline, [entry]);
+    const entry = inWords(
+      { id: `line-${lines}`, atMs: nowMs(), signed: true, isEvent: false, ...line },
+      words,
+    );
+    timeline = viewParts.timeline.apply(currentTimeline(), [entry]);
     if (timeline.includes(entry)) notify({ timeline: [entry] });
   };
 
   const addEvent = (event: SyncEvent): void => {
-    const line = lineOf(event, parts().identity.name);
-    if (parts().clock.nowNs() - event.tsNs > maxTimelineAgeNs || isOldNews(event, line)) return;
+    if (parts().clock.nowNs() - event.tsNs > maxTimelineAgeNs) return;
+    const words = (texts: Texts) => descriptionOf(event, texts);
+    const line = { ...lineOf(event, parts().identity.name), ...words(parts().texts()) };
+    if (isOldNews(event, line)) return;
     const signed = parts().runtime.ledger.trustOf(event.id)?.tier !== "vouched";
-    addLine({ ...line, id: event.id, atMs: Math.min(nowMs(), msOf(event.tsNs)), signed });
+    addLine({ ...line, words, id: event.id, atMs: Math.min(nowMs(), msOf(event.tsNs)), signed });
   };
 
   /**
    * Whether the timeline needs no line for an event: it only shows that somebody is online, or
    * another nara has reported the same.
    */
-  const isOldNews = (event: SyncEvent, { text, about }: ReturnType<typeof lineOf>): boolean => {
+  const isOldNews = (
+    event: SyncEvent,
+    { text, about }: Pick<TimelineEntry, "text" | "about">,
+  ): boolean => {
     if (event.kind === "ping") return true;
     if (event.kind === "social" && isEvidence(event.payload)) return true;
     if (!isReport(event)) return false;
@@ -131,7 +165,9 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
       entry.text === text ||
       (reason === "offline" && entry.kind === "chau" && entry.about === about);
     const atMs = msOf(event.tsNs);
-    return timeline.some((entry) => saysSame(entry) && Math.abs(entry.atMs - atMs) < sameNewsMs);
+    return currentTimeline().some(
+      (entry) => saysSame(entry) && Math.abs(entry.atMs - atMs) < sameNewsMs,
+    );
   };
 
   const conflictsChanged = (name: string): void => {
@@ -152,7 +188,7 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
           .neighbours()
           .filter(({ isMet }) => isMet)
           .map((neighbour) => neighbourView(neighbour, parts())),
-        timeline,
+        timeline: currentTimeline(),
         plaza: runtime.plaza(),
         drops: runtime.drops.all().filter(({ reason }) => isSuspicious(reason)),
         clockSkewMs: runtime.clockSkewMs(),
@@ -195,9 +231,9 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
     plazaChanged(plaza) {
       notify({ plaza });
       if (plaza.state === "open") {
-        addLine({ ...plazaLine, icon: "⛲", text: "you step onto the plaza" });
+        addLine({ ...plazaLine, icon: "⛲", words: (texts) => texts.timeline.plazaOpen });
       } else if (wasOpen) {
-        addLine({ ...plazaLine, icon: "🌧️", text: "the plaza is out of reach" });
+        addLine({ ...plazaLine, icon: "🌧️", words: (texts) => texts.timeline.plazaLost });
       }
       wasOpen = plaza.state === "open";
     },
@@ -215,8 +251,7 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
         kind: "key-conflict",
         about: name,
         icon: "🎭",
-        text: `somebody else calls itself ${name}`,
-        detail: "it has a different key, so your nara ignores it",
+        words: (texts) => texts.timeline.keyConflict(name),
         isMine: false,
       });
     },
@@ -224,7 +259,7 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
   return feed;
 }
 
-const plazaLine = { kind: "plaza", about: "", detail: "", isMine: true } as const;
+const plazaLine = { kind: "plaza", about: "", isMine: true } as const;
 
 function meView({ identity, runtime, presence }: ViewFeedParts): MeView {
   const own = presence.own;

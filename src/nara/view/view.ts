@@ -38,6 +38,7 @@ export type {
   PostcardsView,
   PostcardUnderWay,
 } from "../services/postcards/postcards-view.ts";
+import type { Language } from "../texts/languages.ts";
 export type { LastRecoveryView, RecoveryProgressView } from "../services/recovery/recovery-view.ts";
 export type { GamesView, Score } from "../services/rock-paper-scissors/games-view.ts";
 export type { ConfidantView, StashView } from "../services/stash/stash-view.ts";
@@ -97,6 +98,8 @@ export interface EmbeddedNara extends Omit<NaraLooks, "barrio" | "chattiness"> {
   readonly isOnline: boolean;
   /** What it said last to another nara, such as "hey there"; "" if unknown. Never free text. */
   readonly lastWords: string;
+  /** The same in the other languages. */
+  readonly lastWordsIn: Readonly<Record<Exclude<Language, "en">, string>>;
 }
 
 /** The kind of an event, or what else a line of the timeline is about. */

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { whileAway } from "./while-away.ts";
+import { english } from "../texts/texts.ts";
 
 const at = (minute: number): bigint => BigInt(minute) * 60_000_000_000n;
 const tease = (minute: number, actor: string, target: string) =>
@@ -23,7 +24,7 @@ const told = (events: readonly SyncEvent[], online: readonly string[] = []) =>
     events,
     before: [known("ann"), known("bob"), known("zoe", false)],
     isOnline: (name) => online.includes(name),
-  }).map(({ text }) => text);
+  }, english).map(({ text }) => text);
 
 test("nothing happened", () => {
   expect(told([])).toEqual([]);
@@ -94,6 +95,6 @@ test("each line names its latest event", () => {
   const [line] = whileAway({
     ...{ myName: "me", before: [], isOnline: () => false },
     events: [latest, tease(6, "ann", "me")],
-  });
+  }, english);
   expect(line).toMatchObject({ eventId: latest.id, atMs: 480_000, naraCount: 1 });
 });

@@ -2,6 +2,7 @@
 import { msOf } from "../base/nanoseconds.ts";
 import { socialAction } from "../events/social.ts";
 import { actorOf, describeEvent, type SyncEvent, targetOf } from "../events/sync-event.ts";
+import type { Texts } from "../texts/texts.ts";
 import type { AwayLine, AwayQuery } from "./view.ts";
 
 export interface AwayParts extends Pick<AwayQuery, "myName" | "before"> {
@@ -19,7 +20,36 @@ const maxNames = 3;
 /** What happened among the others is only told if there are fewer lines without it. */
 const enoughLines = 3;
 
-export function whileAway({ myName, events, before, isOnline }: AwayParts): readonly AwayLine[] {
+export function whileAway(
+  { myName, events, before, isOnline }: AwayParts,
+  texts: Texts,
+): readonly AwayLine[] {
+  const { timeline } = texts;
+  const lineAbout = (
+    naraCount: number,
+    event: SyncEvent,
+    icon: string,
+    text: string,
+  ): AwayLine => ({
+    eventId: event.id,
+    atMs: msOf(event.tsNs),
+    naraCount,
+    icon,
+    text,
+    detail: isTease(event) ? describeEvent(event, texts).detail : "",
+  });
+  /** One line for all of them, or none. */
+  const together = (
+    found: ReadonlyMap<string, Events>,
+    icon: string,
+    say: (names: string, isOne: boolean) => string,
+  ): readonly AwayLine[] => {
+    const [latest] = [...found.values()][0] ?? [];
+    if (latest === undefined) return [];
+    const names = timeline.list([...found.keys()].slice(0, maxNames), found.size - maxNames);
+    return [lineAbout(found.size, latest, icon, say(names, found.size === 1))];
+  };
+
   const known = new Set(before.map(({ name }) => name));
   const wereOnline = new Set(before.filter(({ isOnline }) => isOnline).map(({ name }) => name));
   const teases = events.filter(isTease);
@@ -37,16 +67,13 @@ export function whileAway({ myName, events, before, isOnline }: AwayParts): read
 
   const teasesOfMe = [...didToMe("tease")]
     .slice(0, maxTeasers)
-    .map(([name, [latest, ...earlier]]) => {
-      const times = earlier.length === 0 ? "" : ` ${earlier.length + 1} times`;
-      return lineAbout([name], latest, "😈", `${name} teased you${times}`);
-    });
+    .map(([name, [latest, ...earlier]]) =>
+      lineAbout(1, latest, "😈", timeline.teasedYou(name, earlier.length + 1)),
+    );
   const checkpoints = events
     .filter((event) => event.kind === "checkpoint" && targetOf(event) === myName)
     .slice(0, 1)
-    .map((event) =>
-      lineAbout([], event, "📸", "your neighbours agreed how long your nara has lived"),
-    );
+    .map((event) => lineAbout(0, event, "📸", timeline.agreed));
   const arrivals = byName(
     events.filter((event) => event.kind === "hey-there" && actorOf(event) !== myName),
     actorOf,
@@ -59,24 +86,22 @@ export function whileAway({ myName, events, before, isOnline }: AwayParts): read
   const leavers = only(gone, (name) => wereOnline.has(name));
   const lines = [
     ...teasesOfMe,
-    ...together(didToMe("wave"), "👋", "waved at you", "waved at you"),
-    ...together(didToMe("stamp"), "💌", "answered your postcard", "answered your postcard"),
+    ...together(didToMe("wave"), "👋", timeline.waved),
+    ...together(didToMe("stamp"), "💌", timeline.stamped),
     ...checkpoints,
-    ...together(newcomers, "🌱", "is new here", "are new here"),
-    ...together(returned, "🌤️", "is back", "are back"),
-    ...together(leavers, "🌙", "left", "left"),
+    ...together(newcomers, "🌱", timeline.areNew),
+    ...together(returned, "🌤️", timeline.areBack),
+    ...together(leavers, "🌙", timeline.left),
   ];
   const visitors = only(arrivals, (name) => gone.has(name) && !wereOnline.has(name));
   const restarted = only(here, (name) => wereOnline.has(name));
   const gossip = teases
     .filter((event) => known.has(actorOf(event)) && known.has(targetOf(event)))
-    .map((event) =>
-      lineAbout([actorOf(event)], event, "😈", `${actorOf(event)} teased ${targetOf(event)}`),
-    );
+    .map((event) => lineAbout(1, event, "😈", timeline.teased(actorOf(event), targetOf(event))));
   const amongOthers = [
-    ...together(visitors, "🐾", "came and left again", "came and left again"),
+    ...together(visitors, "🐾", timeline.visited),
     ...gossip,
-    ...together(restarted, "🌅", "woke up again", "woke up again"),
+    ...together(restarted, "🌅", timeline.wokeUp),
   ].slice(0, Math.max(0, enoughLines - lines.length));
   return [...lines, ...amongOthers].slice(0, maxLines);
 }
@@ -113,41 +138,3 @@ const only = (
   found: ReadonlyMap<string, Events>,
   isWanted: (name: string) => boolean,
 ): ReadonlyMap<string, Events> => new Map([...found].filter(([name]) => isWanted(name)));
-
-/** One line for all of them, or none. */
-function together(
-  found: ReadonlyMap<string, Events>,
-  icon: string,
-  ifOne: string,
-  ifMany: string,
-): readonly AwayLine[] {
-  const [latest] = [...found.values()][0] ?? [];
-  if (latest === undefined) return [];
-  const names = [...found.keys()];
-  return [
-    lineAbout(names, latest, icon, `${listOf(names)} ${names.length === 1 ? ifOne : ifMany}`),
-  ];
-}
-
-/** "a", "a and b", "a, b and c", "a, b, c and 2 others". */
-function listOf(names: readonly string[]): string {
-  const others = names.length - maxNames;
-  const shown = names.slice(0, maxNames);
-  if (others > 0) shown.push(others === 1 ? "1 other" : `${others} others`);
-  const last = shown.pop();
-  return shown.length === 0 ? `${last}` : `${shown.join(", ")} and ${last}`;
-}
-
-const lineAbout = (
-  names: readonly string[],
-  event: SyncEvent,
-  icon: string,
-  text: string,
-): AwayLine => ({
-  eventId: event.id,
-  atMs: msOf(event.tsNs),
-  naraCount: names.length,
-  icon,
-  text,
-  detail: isTease(event) ? describeEvent(event).detail : "",
-});

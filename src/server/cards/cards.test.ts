@@ -11,6 +11,7 @@ const looks = {
   aura: { primary: "#2FB5A0", secondary: "#0E6E8C" },
   personality: { agreeableness: 50, sociability: 50, chill: 50 },
   ...{ flair: "", trend: "", trendEmoji: "", nickname: "", lastWords: "" },
+  lastWordsIn: { es: "" },
 };
 
 /** Cards whose pictures are their texts. */

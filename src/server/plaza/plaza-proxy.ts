@@ -6,9 +6,10 @@ import { openBrokerStream } from "../../adapters/plaza/broker-stream.ts";
 import { withNewClientIds } from "../../adapters/plaza/client-ids.ts";
 import { createNodePlaza } from "../../adapters/plaza/mqtt-node.ts";
 import type { PlazaUrl } from "../../adapters/plaza/plaza-url.ts";
-import { lostReason, reasonOf, unreachablePrefix } from "../../adapters/plaza/reasons.ts";
+import { reasonOf, unreachablePrefix } from "../../adapters/plaza/reasons.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Plaza } from "../../nara/base/ports.ts";
+import { english } from "../../nara/texts/texts.ts";
 import type { ClientCountLimits, PlazaClientLimits } from "../limits.ts";
 import { closeCode } from "./client-connection.ts";
 import type { BrokerConnection } from "./client-session.ts";
@@ -66,7 +67,7 @@ export function createPlazaProxy(parts: PlazaProxyParts): Outcome<PlazaProxy> {
           log({ level: "warn", service: "plaza", text: `${clientId} was refused: ${why}` });
           return { closeReason: { code: closeCode.policy, reason: why } };
         }
-        const why = reason() ?? lostReason;
+        const why = reason() ?? english.connection.lost("");
         const level = answered ? "info" : "warn";
         log({
           level,

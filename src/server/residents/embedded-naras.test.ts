@@ -23,6 +23,7 @@ test("residents know how a nara looks, whether it is online, and what it said la
   await carol.tease("bob");
   await network.clock.advance(10_000);
   expect(known.find("carol")?.lastWords).toBe("somebody had to say something");
+  expect(known.find("carol")?.lastWordsIn.es).toBe("alguien tenía que decir algo");
 
   await Promise.all([carol.stop(), network.clock.advance(10_000)]);
   expect(known.find("carol")).toMatchObject({ isOnline: false, lastWords: "chau" });

@@ -5,6 +5,8 @@ import type { Ledger } from "../../nara/ledger/ledger.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline, type Neighbour } from "../../nara/neighbours/neighbourhood.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
+import { english, type Texts } from "../../nara/texts/texts.ts";
+import { spanish } from "../../nara/texts/es/spanish.ts";
 
 export type { EmbeddedNara } from "../../nara/view/view.ts";
 
@@ -50,17 +52,17 @@ const describeNeighbour = (neighbour: Neighbour, lastWords: LastWords): Embedded
   ...looksOf({ ...neighbour.status, name: neighbour.name }),
   nickname: neighbour.status.nickname,
   isOnline: isOnline(neighbour),
-  lastWords: lastWords.of(neighbour.name),
+  ...lastWords.of(neighbour.name),
 });
 
 const describeResident = (resident: AskedResident, lastWords: LastWords): EmbeddedNara => ({
   ...looksOf(resident.me()),
   nickname: "",
   isOnline: true,
-  lastWords: lastWords.of(resident.name),
+  ...lastWords.of(resident.name),
 });
 
-type EmbeddedLooks = Omit<EmbeddedNara, "nickname" | "isOnline" | "lastWords">;
+type EmbeddedLooks = Omit<EmbeddedNara, "nickname" | "isOnline" | "lastWords" | "lastWordsIn">;
 
 /** Without everything else that is known about the nara. */
 const looksOf = (nara: EmbeddedLooks): EmbeddedLooks => {
@@ -70,14 +72,14 @@ const looksOf = (nara: EmbeddedLooks): EmbeddedLooks => {
 
 interface LastWords {
   /** "" if the ledger contains none, or has forgotten the last ones. */
-  of(name: string): string;
+  of(name: string): Pick<EmbeddedNara, "lastWords" | "lastWordsIn">;
 }
 
 /** Remembers who said what last, because a search takes up to 20 ms in a large ledger. */
 function followLastWords(ledger: Ledger): LastWords {
   const latest = new Map<string, SyncEvent>();
   const add = (event: SyncEvent): void => {
-    if (wordsIn(event) === "") return;
+    if (wordsIn(event, english) === "") return;
     const before = latest.get(event.emitter);
     if (before === undefined || before.tsNs <= event.tsNs) latest.set(event.emitter, event);
   };
@@ -89,15 +91,14 @@ function followLastWords(ledger: Ledger): LastWords {
   return {
     of: (name) => {
       const event = latest.get(name);
-      return event === undefined ? "" : wordsIn(event);
+      return { lastWords: wordsIn(event, english), lastWordsIn: { es: wordsIn(event, spanish) } };
     },
   };
 }
 
 /** Others may tease for any reason, but only the known reasons have a quip. */
-function wordsIn(event: SyncEvent): string {
-  if (event.kind === "hey-there") return "hey there";
-  if (event.kind === "chau") return "chau";
-  if (event.kind !== "social" || event.payload.type !== "tease") return "";
-  return quip(event.payload.reason, event.payload.target);
+function wordsIn(event: SyncEvent | undefined, texts: Texts): string {
+  if (event?.kind === "hey-there" || event?.kind === "chau") return texts.events.said[event.kind];
+  if (event?.kind !== "social" || event.payload.type !== "tease") return "";
+  return quip(event.payload.reason, event.payload.target, texts);
 }

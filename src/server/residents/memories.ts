@@ -7,10 +7,10 @@ import {
   type RestoreReport,
   restoreMemories,
 } from "../../nara/backup/restore.ts";
-import { dropMeanings } from "../../nara/base/drops.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { isSigned, type SyncEvent } from "../../nara/events/sync-event.ts";
+import { dropTexts } from "../../ui/texts/en/drops.ts";
 import { errorCode } from "../error-code.ts";
 import type { Options } from "../options.ts";
 import { replaceFile } from "./replace-file.ts";
@@ -129,7 +129,8 @@ function summary({ events, remembered, refused }: RestoreReport): string {
 
 function badLinesText(file: string, { lines, events, firstBad }: RestoreReport): string {
   const [first] = firstBad;
-  const why = first === undefined ? "" : `, line ${first.line}: ${dropMeanings[first.reason]}`;
+  const why =
+    first === undefined ? "" : `, line ${first.line}: ${dropTexts.meanings[first.reason]}`;
   return `${lines - events} lines of ${file} are no events${why}`;
 }
 

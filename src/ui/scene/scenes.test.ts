@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { type SocialPayload, socialActions } from "../../nara/events/social.ts";
-import { newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
+import { describeEvent, newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { lineOf } from "../../nara/view/recall.ts";
 import type { TimelineEntry, TimelineKind } from "../../nara/view/view.ts";
 import { type NaraView, withDelta } from "../../nara/view/view-parts.ts";
@@ -55,7 +55,7 @@ test("a postcard that returned while another page was open is news for one minut
 const nowNs = BigInt(nowMs) * 1_000_000n;
 /** The news for the nara `me`. */
 const newsOfEvent = (event: SyncEvent) => {
-  const entry: TimelineEntry = { ...lineOf(event, "me"), id: event.id, atMs: nowMs, signed: true };
+  const entry: TimelineEntry = { ...describeEvent(event), ...lineOf(event, "me"), id: event.id, atMs: nowMs, signed: true };
   return newsOf(entry, "me");
 };
 const newsOfSocial = (payload: Partial<SocialPayload>) =>

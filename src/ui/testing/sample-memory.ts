@@ -34,13 +34,12 @@ export const memoryAnswers = (view: NaraView) =>
           refused: { duplicate: 96, invalid_signature: 21 },
         },
         refusals: [
-          { reason: "duplicate", meaning: "it was received before", count: 96 },
+          { reason: "duplicate", count: 96 },
           {
             reason: "invalid_signature",
-            meaning: "the signature is not from its author",
             count: 21,
           },
-          { reason: "malformed", meaning: "it is not a readable nara message", count: 3 },
+          { reason: "malformed", count: 3 },
         ],
       }),
   }) satisfies Partial<CommandHandlers>;

@@ -392,13 +392,11 @@ export const sampleView = (count: number, nowMs: number, mine = 5): NaraView => 
     memory: sampleMemory(count),
     drops: [
       {
-        reason: "bad-signature",
-        meaning: "somebody signed with a key that is not theirs",
+        reason: "invalid_signature",
         count: 4,
       },
       {
         reason: "future",
-        meaning: "it was dated more than a minute ahead of this clock",
         count: 1,
       },
     ],

@@ -4,6 +4,7 @@ import { createSystemRandom } from "../../adapters/random.ts";
 import { maxParcelBytes } from "../../nara/base/limits.ts";
 import { newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { nonceLength, seal } from "../../nara/identity/seal.ts";
+import { english } from "../../nara/texts/texts.ts";
 import { parseSettings } from "../settings.ts";
 import { meetingPlaceOf, newMovingCode, parcelKeyOf, readMovingCode } from "./moving-code.ts";
 import { packNara, unpackNara } from "./parcel.ts";
@@ -26,7 +27,7 @@ const linesOf = async (memories: Blob): Promise<readonly string[]> =>
 test("a nara with its settings, life and memories can be unpacked with the same code", async () => {
   const code = newMovingCode();
   const parcel = await packNara(alice, [tease(2, "later"), tease(1, "earlier")], code, ports);
-  const unpacked = await unpackNara(parcel, code);
+  const unpacked = await unpackNara(parcel, code, english);
   if (!unpacked.ok) throw new Error(unpacked.refusal);
   const { memories, ...nara } = unpacked.value;
   expect(nara).toEqual(alice);
@@ -39,11 +40,11 @@ test("nobody can read or change a parcel without the code", async () => {
   const code = newMovingCode();
   const parcel = await packNara(alice, [], code, ports);
   expect(await parcel.text()).not.toContain("alice");
-  expect(await unpackNara(parcel, newMovingCode())).toMatchObject({ ok: false });
+  expect(await unpackNara(parcel, newMovingCode(), english)).toMatchObject({ ok: false });
   const changed = new Uint8Array(await parcel.arrayBuffer());
   changed[40]! ^= 1;
-  expect(await unpackNara(new Blob([changed]), code)).toMatchObject({ ok: false });
-  expect(await unpackNara(new Blob([]), code)).toMatchObject({ ok: false });
+  expect(await unpackNara(new Blob([changed]), code, english)).toMatchObject({ ok: false });
+  expect(await unpackNara(new Blob([]), code, english)).toMatchObject({ ok: false });
 });
 
 test("if the memories are too large, the newest ones move", async () => {
@@ -53,7 +54,7 @@ test("if the memories are too large, the newest ones move", async () => {
   const events = Array.from({ length: 60 }, (_, at) => tease(at, `${at} ${random()}`));
   const parcel = await packNara(alice, events, code, ports);
   expect(parcel.size).toBeLessThanOrEqual(maxParcelBytes);
-  const unpacked = await unpackNara(parcel, code);
+  const unpacked = await unpackNara(parcel, code, english);
   const lines = await linesOf(unpacked.ok ? unpacked.value.memories : new Blob());
   expect(lines.length).toBeGreaterThan(10);
   expect(lines.at(-1)).toContain("59 ");
@@ -68,7 +69,7 @@ test("a small parcel that contains gigabytes is refused", async () => {
   const nonce = ports.random.bytes(nonceLength);
   const sealed = seal(parcelKeyOf(code), nonce, new Uint8Array(zipped));
   const parcel = new Blob([nonce as BlobPart, sealed as BlobPart]);
-  expect(await unpackNara(parcel, code)).toMatchObject({ ok: false });
+  expect(await unpackNara(parcel, code, english)).toMatchObject({ ok: false });
 });
 
 test("a code can be typed, pasted or scanned, and its place does not show its key", () => {

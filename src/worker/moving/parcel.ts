@@ -10,6 +10,7 @@ import type { Clock, Random } from "../../nara/base/ports.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import { nonceLength, seal, unseal } from "../../nara/identity/seal.ts";
 import type { EarlierLife } from "../../nara/services/presence/own-state.ts";
+import type { Texts } from "../../nara/texts/texts.ts";
 import { chunksOf, exportEvents } from "../event-files.ts";
 import { parseSettings, type Settings } from "../settings.ts";
 import type { NamedSoul } from "../soul-store.ts";
@@ -65,7 +66,11 @@ export async function packNara(
   }
 }
 
-export async function unpackNara(parcel: Blob, code: string): Promise<Outcome<MovingNara>> {
+export async function unpackNara(
+  parcel: Blob,
+  code: string,
+  texts: Texts,
+): Promise<Outcome<MovingNara>> {
   const bytes = new Uint8Array(await parcel.arrayBuffer());
   const zipped = unseal(
     parcelKeyOf(code),
@@ -74,9 +79,9 @@ export async function unpackNara(parcel: Blob, code: string): Promise<Outcome<Mo
   );
   const content = zipped.ok ? await unzipped(zipped.value) : undefined;
   const firstLineEnd = content?.indexOf(lineEnd) ?? -1;
-  if (content === undefined || firstLineEnd < 0) return refuse(notReadable);
+  if (content === undefined || firstLineEnd < 0) return refuse(texts.host.badParcel);
   const read = v.safeParse(header, parseJson(content.subarray(0, firstLineEnd)));
-  if (!read.success) return refuse(notReadable);
+  if (!read.success) return refuse(texts.host.badParcel);
   const { soul, name, settings, life, souvenirs } = read.output;
   return accept({
     soul,
@@ -87,9 +92,6 @@ export async function unpackNara(parcel: Blob, code: string): Promise<Outcome<Mo
     memories: new Blob([content.subarray(firstLineEnd + 1) as BlobPart]),
   });
 }
-
-const notReadable =
-  "What arrived is not a nara, or this version of the page is older than the other one. Reload both pages and try again with a new code.";
 
 /** Undefined if it is not compressed, or too large. */
 async function unzipped(bytes: Uint8Array): Promise<Uint8Array | undefined> {

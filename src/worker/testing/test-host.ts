@@ -3,6 +3,7 @@ import type { Outcome } from "../../nara/base/outcome.ts";
 import { createVirtualClock, type VirtualClock } from "../../nara/testing/virtual-clock.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../commands.ts";
 import { createHost, type Host } from "../host.ts";
+import { createHostLanguage } from "../host-language.ts";
 import type { Locks } from "../locks.ts";
 import { type HostState, protocolVersion, type ToLink, type ToPage } from "../protocol.ts";
 import { createSoulStore } from "../soul-store.ts";
@@ -60,7 +61,9 @@ export function createTestHost(
   onClose: () => void = () => {},
 ): ConnectableTestHost {
   let closed = 0;
+  const language = createHostLanguage();
   const host = createHost({
+    ...language,
     workerName: ownWorker,
     clock: profile.clock,
     random: {
@@ -70,7 +73,7 @@ export function createTestHost(
     log: ({ level, text }) => {
       if (level === "error") throw new Error(text);
     },
-    store: createSoulStore(profile.values),
+    store: createSoulStore(profile.values, language.texts),
     locks: profile.locks,
     maker: Promise.resolve(naras.maker),
     deviceGib: profile.deviceGib,
@@ -112,6 +115,7 @@ export const hello = {
   outlivesPages: false,
   origin: "https://plaza.example",
   bringsNara: false,
+  language: "en",
 } as const;
 
 /** Opens a page that has said hello and got the answer. */

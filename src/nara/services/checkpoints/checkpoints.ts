@@ -27,6 +27,7 @@ import { newSyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
 import type { TimelineNote } from "../../runtime/timeline-note.ts";
+import type { Texts } from "../../texts/texts.ts";
 import { findAgreement, trimmedMeans, votesNeeded } from "./agreement.ts";
 import { createBallotHistory } from "./ballot-history.ts";
 import { chainOf } from "./chain.ts";
@@ -123,14 +124,19 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
     /** Others may believe a false checkpoint about this nara, so it needs a new one. */
     let needsCorrection = false;
 
-    const endWithoutAgreement = (why: string): void => {
+    const endWithoutAgreement = (why: (texts: Texts["refusals"]) => string): void => {
       stopWaiting();
       round = undefined;
-      history.ended({ is: "failed", why });
+      history.ended({
+        is: "failed",
+        // The language may change while the page shows it.
+        get why() {
+          return why(nara.texts().refusals);
+        },
+      });
     };
 
-    const endAfterLostConnection = (): void =>
-      endWithoutAgreement("the connection to the plaza was lost during the vote");
+    const endAfterLostConnection = (): void => endWithoutAgreement((texts) => texts.voteCutOff);
 
     /** If this nara has missed messages, it waits until its figures are up to date again. */
     const isPaused = (): boolean => parts.hasMissedMessages() || !nara.plazaIsOpen();
@@ -161,16 +167,15 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
     };
 
     const whyNoProposal = (): string | undefined => {
-      if (round !== undefined)
-        return "There is a vote about your nara already. Wait for its result.";
-      if (!nara.plazaIsOpen()) return "Your nara is not connected. Try again in a minute.";
-      if (parts.booting()) return "Your nara has just started. Try again in two minutes.";
-      if (isPaused()) return "Your nara was disconnected. Try again in some minutes.";
-      if (nowS() - lastCheckpointS() < minIntervalS)
-        return "Your nara has a new checkpoint already. Try again in ten minutes.";
+      const texts = nara.texts().refusals;
+      if (round !== undefined) return texts.stillVoting;
+      if (!nara.plazaIsOpen()) return texts.notConnected;
+      if (parts.booting()) return texts.justStarted;
+      if (isPaused()) return texts.wasDisconnected;
+      if (nowS() - lastCheckpointS() < minIntervalS) return texts.hasCheckpoint;
       const onlineCount = onlineNeighbours().length;
       if (onlineCount >= neighboursNeeded) return undefined;
-      return `A vote needs ${neighboursNeeded} neighbours, but ${onlineCount} are online. Try again later.`;
+      return texts.tooFewOnline(neighboursNeeded, onlineCount);
     };
 
     const figuresAbout = (name: string): Figures => figuresOf(nara, name, nowS());
@@ -207,7 +212,7 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
         round: BigInt(number),
       };
       const sent = nara.emit(proposal, payload);
-      if (!sent.ok) return sent;
+      if (!sent.ok) return refuse(nara.texts().refusals.notProposed(sent.refusal));
       proposedAsOfS.add(lastAsOfS);
       const open = createRound(
         { ...payload, signature: sent.value.signature },
@@ -236,17 +241,17 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
       );
       round = undefined;
       if (payload !== undefined) return publishCheckpoint(payload);
-      if (votes.length === 0) return endWithoutAgreement("nobody voted");
+      if (votes.length === 0) return endWithoutAgreement((texts) => texts.noVotes);
       if (closing.proposal.round === 1n) {
         const again = propose(2, trimmedMeans(counted));
-        if (!again.ok) endWithoutAgreement(again.refusal);
+        if (!again.ok) endWithoutAgreement(() => again.refusal);
         return;
       }
       endedAtS = nowS();
-      endWithoutAgreement(
+      endWithoutAgreement((texts) =>
         votes.length < votesNeeded
-          ? `only ${votes.length} neighbours voted, but ${votesNeeded} are needed`
-          : `fewer than ${votesNeeded} of ${votes.length} agreed, twice`,
+          ? texts.tooFewVotes(votes.length, votesNeeded)
+          : texts.noAgreement(votes.length, votesNeeded),
       );
     };
 
@@ -256,7 +261,7 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
       const event = newSyncEvent("checkpoint", clock.nowNs(), payload);
       // Checked like a checkpoint from the plaza.
       const { added } = await nara.take([event], { path: "plaza" });
-      if (added === 0) return endWithoutAgreement("the agreed result is not valid");
+      if (added === 0) return endWithoutAgreement((texts) => texts.invalidResult);
       endedAtS = nowS();
       needsCorrection = false;
       nara.publish(finalCheckpoint, event);
@@ -356,6 +361,5 @@ const falseCheckpointNote: TimelineNote = {
   kind: "checkpoint",
   about: "",
   icon: "📸",
-  text: "others signed a false checkpoint about you",
-  detail: "you did not ask for it: not believed",
+  words: ({ timeline }) => timeline.falseCheckpoint,
 };

@@ -52,13 +52,12 @@ export function createDirectMessages(parts: DirectMessagesParts): DirectMessages
     const deliver: DirectMessages["deliver"] = async (name, payload) => {
       const isCallable = canCall(nara, name);
       if (!isCallable && !nara.plazaIsOpen() && !hasZines()) {
-        return refuse("Your nara is not connected. Try again in a minute.");
+        return refuse(nara.texts().refusals.notConnected);
       }
       const emitted = nara.emit(social, payload);
       if (!emitted.ok) {
-        const why =
-          emitted.refusal === "duplicate" ? "has just said the same" : "could not send it";
-        return refuse(`Your nara ${why}. Try again later.`);
+        const { saidSame, notSent } = nara.texts().refusals;
+        return refuse(emitted.refusal === "duplicate" ? saidSame : notSent);
       }
       const sent = isCallable ? await nara.mesh.client.sendEvent(name, emitted.value) : undefined;
       if (sent?.ok) return accept({ way: "direct", isKept: sent.value });
@@ -70,7 +69,7 @@ export function createDirectMessages(parts: DirectMessagesParts): DirectMessages
       if (hasZines() && nara.ledger.has(emitted.value.id)) {
         return accept({ way: "zine", isKept: false });
       }
-      return refuse(`Your nara cannot reach ${name}. Try again in a minute.`);
+      return refuse(nara.texts().refusals.cannotReach(name));
     };
     return { deliver };
   });

@@ -1,4 +1,5 @@
 /** Limits the text of a postcard. */
+import type { Texts } from "../../texts/texts.ts";
 
 /**
  * Largest number of characters (code points). The reference has no limit. With this one, the text
@@ -12,9 +13,9 @@ export const maxMessageCharacters = 280;
  *
  * @param message without spaces at both ends
  */
-export function whyInvalidMessage(message: string): string | undefined {
-  if (message === "") return "The postcard is empty. Write a message first.";
+export function whyInvalidMessage(message: string, { refusals }: Texts): string | undefined {
+  if (message === "") return refusals.emptyPostcard;
   const over = [...message].length - maxMessageCharacters;
   if (over <= 0) return undefined;
-  return `A postcard holds ${maxMessageCharacters} characters. Shorten your message by ${over}.`;
+  return refusals.longPostcard(maxMessageCharacters, over);
 }

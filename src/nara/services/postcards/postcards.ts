@@ -27,6 +27,7 @@ import type { Postcard } from "../../mesh/wire/postcard.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import { canCall } from "../../neighbours/reachable.ts";
 import { forward, type Service, type ServiceContext, service } from "../../runtime/service.ts";
+import { english, type Texts } from "../../texts/texts.ts";
 import type { Delivery } from "../gossip/direct.ts";
 import { newPostcard } from "./chain.ts";
 import {
@@ -47,10 +48,8 @@ import {
   type CarrierCandidate,
   forwardText,
   type NotTaken,
-  nobodyText,
   rankNextCarriers,
   sendToFirstTaker,
-  startText,
   stuckText,
 } from "./route.ts";
 
@@ -84,8 +83,10 @@ export interface Postcards {
    * Writes a postcard and sends it to its first carrier, because the owner asks for it. The
    * postcard may have come home before this resolves. A refusal is a sentence for people. Then the
    * postcard is not under way.
+   *
+   * @param texts English by default, for the web API
    */
-  send(message: string): Promise<Outcome<Postcard>>;
+  send(message: string, texts?: Texts): Promise<Outcome<Postcard>>;
   /** The postcards of this nara that have come home, the latest first. */
   home(): readonly Postcard[];
   view(): PostcardsView;
@@ -196,15 +197,14 @@ export function createPostcards(parts: PostcardsParts): Postcards {
       return arrived.value.isHome ? completeOwn(nara, signed) : passOn(nara, signed);
     };
 
-    const send: Postcards["send"] = async (text) => {
+    const send: Postcards["send"] = async (text, texts = english) => {
       const message = text.trim();
-      const why = whyInvalidMessage(message);
+      const why = whyInvalidMessage(message, texts);
       if (why !== undefined) return refuse(why);
-      if (mesh.address() === "")
-        return refuse(`Nobody could bring it home: ${whyUnreachable(mesh)}`);
+      if (mesh.address() === "") return refuse(texts.refusals.noWayHome(mesh.trouble()));
       const card = newPostcard(me, message, clock.nowNs());
       const next = nextCarriers(nara, card);
-      if (next.length === 0) return refuse(nobodyText);
+      if (next.length === 0) return refuse(texts.refusals.noCarrier);
       // Before sending, because the postcard may come home before the first carrier has answered.
       journeys.start(card, clock.monotonicMs());
       history.sent(card.id, nowMs(nara));
@@ -220,12 +220,24 @@ export function createPostcards(parts: PostcardsParts): Postcards {
       else if (!mayTravel) journeys.forget(card.id);
       onChange();
       if (handed.ok || mayTravel || history.isHome(card.id)) return accept(card);
-      return refuse(startText(handed.refusal.name, handed.refusal.why));
+      return refuse(texts.refusals.notTaken(handed.refusal.name, handed.refusal.why));
+    };
+
+    const answer: Postcards["answer"] = async (id, stamp) => {
+      const card = history.view().carriedCards.find((one) => one.id === id);
+      if (card === undefined) return refuse(nara.texts().refusals.forgottenPostcard);
+      const delivery = await parts.sendAnswer(card.from, stamp);
+      if (delivery.ok) {
+        history.markAnswered(id, stamp);
+        onChange();
+      }
+      return delivery;
     };
 
     return {
       carry,
       send,
+      answer,
       start() {
         nara.on(notice, ({ payload }) => {
           const originator = journeys.endPending(payload);
@@ -248,19 +260,9 @@ export function createPostcards(parts: PostcardsParts): Postcards {
 
   return {
     service: postcards,
-    ...forward(postcards, "carry", "send"),
+    ...forward(postcards, "carry", "send", "answer"),
     home: journeys.gallery,
     view: () => history.view(),
-    async answer(id, stamp) {
-      const card = history.view().carriedCards.find((one) => one.id === id);
-      if (card === undefined) return refuse("Your nara has forgotten this postcard.");
-      const delivery = await parts.sendAnswer(card.from, stamp);
-      if (delivery.ok) {
-        history.markAnswered(id, stamp);
-        onChange();
-      }
-      return delivery;
-    },
   };
 }
 
@@ -278,8 +280,5 @@ const mayTravelAfter: Record<AskRefusal["type"], boolean> = {
   too_large: true,
   untrusted: true,
 };
-
-const whyUnreachable = (mesh: Pick<ServiceContext["mesh"], "trouble">): string =>
-  mesh.trouble() || "Other naras cannot call yours.";
 
 const nowMs = ({ clock }: Pick<ServiceContext, "clock">): number => msOf(clock.nowNs());

@@ -85,7 +85,3 @@ export async function sendToFirstTaker(
 export const stuckText = "journey stuck - no next nara available";
 export const forwardText = (name: string, why: string): string =>
   `failed to forward to ${name}: ${why}`;
-/** Refusals for the owner. */
-export const nobodyText = "No neighbour can carry a postcard now. Try again in a minute.";
-export const startText = (name: string, why: string): string =>
-  `${name} did not take the postcard (${why}). Try again in a minute.`;

@@ -117,8 +117,7 @@ export function createHowdySender(state: PresenceState): HowdySender {
       kind: "howdy-sent",
       about: to,
       icon: "🙋",
-      text: `you say howdy to ${to}`,
-      detail: "",
+      words: ({ timeline }) => timeline.howdySent(to),
     });
   };
 

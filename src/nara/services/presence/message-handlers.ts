@@ -122,8 +122,7 @@ export function createMessageHandlers(
         kind: "met",
         about: author,
         icon: "✨",
-        text: `you meet ${author}`,
-        detail: "a face you had not seen before",
+        words: ({ timeline }) => timeline.met(author),
       });
     }
   };
@@ -229,8 +228,7 @@ export function createMessageHandlers(
       kind: "howdy",
       about: from,
       icon: "🤗",
-      text: `${from} says howdy`,
-      detail: recommendationText(payload.neighbours.length),
+      words: ({ timeline }) => timeline.howdy(from, payload.neighbours.length),
     });
     howdySender.introduceMyself(from);
   };
@@ -343,8 +341,3 @@ export function createMessageHandlers(
 /** If this nara thought that the neighbour was missing, its return is not counted as a restart. */
 const withoutRestart = (known: Neighbour): Neighbour =>
   known.life.online === "MISSING" ? { ...known, life: onlineWithoutRestart(known.life) } : known;
-
-function recommendationText(neighbourCount: number): string {
-  if (neighbourCount === 0) return "and waves";
-  return neighbourCount === 1 ? "and tells of a friend" : `and tells of ${neighbourCount} friends`;
-}

@@ -76,21 +76,22 @@ export function createRockPaperScissors(parts: GameParts): RockPaperScissors {
       const asked = { game: mine.game, seal: sealOf(me.id, mine) };
       const answer = await nara.call(challenge, asked, { to, timeoutMs: answerMs });
       if (!answer.ok && answer.refusal.type === "timed-out") {
-        return refuse(`${to.name} does not answer. Play with another neighbour.`);
+        return refuse(nara.texts().refusals.silentPlayer(to.name));
       }
-      if (!answer.ok) return refuse(`${to.name} cannot be reached. Try again in a minute.`);
+      if (!answer.ok) return refuse(nara.texts().refusals.unreachablePlayer(to.name));
       const theirSeal = payloadOf(commit, answer, mine.game)?.seal ?? "";
-      if (theirSeal === "") return refuse(`${to.name} does not want to play now. Try again later.`);
+      if (theirSeal === "") return refuse(nara.texts().refusals.unwillingPlayer(to.name));
       const shown = await nara.call(reveal, mine, { to, timeoutMs: answerMs });
-      if (!shown.ok && shown.refusal.type === "stopped") return refuse("Your nara has stopped.");
+      if (!shown.ok && shown.refusal.type === "stopped")
+        return refuse(nara.texts().refusals.stopped);
       return accept(finish(to, { mine, theirSeal }, payloadOf(result, shown, mine.game)));
     };
 
     const play: RockPaperScissors["play"] = async (name, hand) => {
       const to = { name, id: keyring.idOf(name) };
-      if (to.id === "" || to.id === me.id) return refuse(`Wait until your nara has met ${name}.`);
-      if (isPlaying(to.id)) return refuse(`Finish your present game with ${name} first.`);
-      if (!mayChallenge(to.id, gamesPerMinute)) return refuse("Too many games. Wait for a minute.");
+      if (to.id === "" || to.id === me.id) return refuse(nara.texts().refusals.unknownPlayer(name));
+      if (isPlaying(to.id)) return refuse(nara.texts().refusals.stillPlaying(name));
+      if (!mayChallenge(to.id, gamesPerMinute)) return refuse(nara.texts().refusals.tooManyGames);
       challenged.add(to.id);
       return playWith(to, hand).finally(() => challenged.delete(to.id));
     };

@@ -108,7 +108,7 @@ export function createSocial(parts: SocialParts): Social {
     ): Promise<Outcome<TeaseDelivery>> => {
       if (!isWithinRate("any", teasesPerMinute)) {
         nara.countDrop("rate_limited");
-        return refuse("Your nara has teased too often. Try again in a minute.");
+        return refuse(nara.texts().refusals.tooManyTeases);
       }
       teasing.add(target);
       const payload = { type: "tease", actor: me.name, target, reason };
@@ -118,7 +118,7 @@ export function createSocial(parts: SocialParts): Social {
       cooldown.forgetOld();
       cooldown.record(me.name, target);
       parts.addBuzz(buzzOfTease);
-      return accept({ ...delivery.value, words: quip(reason, target) });
+      return accept({ ...delivery.value, words: quip(reason, target, nara.texts()) });
     };
 
     const mayTease = (target: string): boolean =>
@@ -158,11 +158,10 @@ export function createSocial(parts: SocialParts): Social {
 
     const tease: Social["tease"] = async (name, reason) => {
       const known = parts.neighbour(name);
-      if (name === me.name) return refuse("Your nara cannot tease itself. Choose a neighbour.");
-      if (known?.isMet !== true)
-        return refuse(`Your nara has not met ${name} yet. Try again when it is online.`);
+      if (name === me.name) return refuse(nara.texts().refusals.teasesItself);
+      if (known?.isMet !== true) return refuse(nara.texts().refusals.notMet(name));
       if (!mayTease(name)) {
-        return refuse(`Your nara has just teased ${name}. Try again in five minutes.`);
+        return refuse(nara.texts().refusals.justTeased(name));
       }
       const found = reason ?? teaseReason(parts.teaser, occasionFor(known, known));
       return sendTease(name, found ?? "random");
@@ -170,11 +169,11 @@ export function createSocial(parts: SocialParts): Social {
 
     const waveOrStamp: Social["waveOrStamp"] = async (name, action) => {
       if (name === me.name || parts.neighbour(name)?.isMet !== true) {
-        return refuse(`Your nara has not met ${name} yet. Try again when it is online.`);
+        return refuse(nara.texts().refusals.notMet(name));
       }
       const { one, all } = wavesAndStampsPerMinute;
       if (!mayWaveOrStamp(`to ${name}`, one) || !mayWaveOrStamp("to anybody", all)) {
-        return refuse("Your nara has sent too many waves and stamps. Try again in a minute.");
+        return refuse(nara.texts().refusals.tooManyWaves);
       }
       return parts.deliver(name, waveOrStampPayload(me.name, name, action));
     };

@@ -31,20 +31,8 @@ export const trendNote = (
   about: "",
   action: step,
   icon: emoji,
-  text: {
-    join: `you copy ${styleText(name)}`,
-    start: "you start a style of your own",
-    leave: `you give up ${styleText(name)}`,
-  }[step],
-  detail: {
-    join: "everybody seems to wear it",
-    start: "somebody has to begin",
-    leave: "it was nice while it lasted",
-  }[step],
+  words: ({ timeline }) => timeline.trend[step](name.slice(0, -suffix.length)),
 });
-
-/** "bob's style". */
-const styleText = (trend: string): string => `${trend.slice(0, -suffix.length)}'s style`;
 
 /**
  * Whether this can be the name of a trend. It begins with the name of its founder, which must be an

@@ -1,0 +1,47 @@
+/** Why a nara does not do what its owner wants. */
+export const refusalTexts = {
+  readOnly: "Your nara only listens. You can change this in the settings, under Behaviour.",
+  notConnected: "Your nara is not connected. Try again in a minute.",
+  saidSame: "Your nara has just said the same. Try again later.",
+  notSent: "Your nara could not send it. Try again later.",
+  cannotReach: (name: string) => `Your nara cannot reach ${name}. Try again in a minute.`,
+  notMet: (name: string) => `Your nara has not met ${name} yet. Try again when it is online.`,
+  teasesItself: "Your nara cannot tease itself. Choose a neighbour.",
+  justTeased: (name: string) => `Your nara has just teased ${name}. Try again in five minutes.`,
+  tooManyTeases: "Your nara has teased too often. Try again in a minute.",
+  tooManyWaves: "Your nara has sent too many waves and stamps. Try again in a minute.",
+  nobodyKeepsNote: "Nobody can keep your note right now. Try again in a minute.",
+
+  emptyPostcard: "The postcard is empty. Write a message first.",
+  longPostcard: (most: number, over: number) =>
+    `A postcard holds ${most} characters. Shorten your message by ${over}.`,
+  noWayHome: (english: string) =>
+    `Nobody could bring it home: ${english || "Other naras cannot call yours."}`,
+  noCarrier: "No neighbour can carry a postcard now. Try again in a minute.",
+  notTaken: (name: string, english: string) =>
+    `${name} did not take the postcard (${english}). Try again in a minute.`,
+  forgottenPostcard: "Your nara has forgotten this postcard.",
+
+  unknownPlayer: (name: string) => `Wait until your nara has met ${name}.`,
+  stillPlaying: (name: string) => `Finish your present game with ${name} first.`,
+  tooManyGames: "Too many games. Wait for a minute.",
+  silentPlayer: (name: string) => `${name} does not answer. Play with another neighbour.`,
+  unreachablePlayer: (name: string) => `${name} cannot be reached. Try again in a minute.`,
+  unwillingPlayer: (name: string) => `${name} does not want to play now. Try again later.`,
+  stopped: "Your nara has stopped.",
+
+  stillVoting: "There is a vote about your nara already. Wait for its result.",
+  justStarted: "Your nara has just started. Try again in two minutes.",
+  wasDisconnected: "Your nara was disconnected. Try again in some minutes.",
+  hasCheckpoint: "Your nara has a new checkpoint already. Try again in ten minutes.",
+  tooFewOnline: (needed: number, online: number) =>
+    `A vote needs ${needed} neighbours, but ${online} are online. Try again later.`,
+  notProposed: (english: string) => english,
+  // These follow "There is no new checkpoint:".
+  voteCutOff: "the connection to the plaza was lost during the vote",
+  noVotes: "nobody voted",
+  tooFewVotes: (votes: number, needed: number) =>
+    `only ${votes} neighbours voted, but ${needed} are needed`,
+  noAgreement: (votes: number, needed: number) => `fewer than ${needed} of ${votes} agreed, twice`,
+  invalidResult: "the agreed result is not valid",
+};

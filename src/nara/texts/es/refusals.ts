@@ -1,0 +1,45 @@
+import type { refusalTexts } from "../en/refusals.ts";
+
+export const refusals: typeof refusalTexts = {
+  readOnly: "Tu nara solo escucha. Puedes cambiarlo en los ajustes, en Comportamiento.",
+  notConnected: "Tu nara no está conectado. Inténtalo de nuevo en un minuto.",
+  saidSame: "Tu nara acaba de decir lo mismo. Inténtalo más tarde.",
+  notSent: "Tu nara no pudo enviarlo. Inténtalo más tarde.",
+  cannotReach: (name) => `Tu nara no puede llegar a ${name}. Inténtalo de nuevo en un minuto.`,
+  notMet: (name) => `Tu nara aún no conoce a ${name}. Inténtalo cuando esté en línea.`,
+  teasesItself: "Tu nara no puede hacerse una broma a sí mismo. Elige a un vecino.",
+  justTeased: (name) =>
+    `Tu nara acaba de hacerle una broma a ${name}. Inténtalo de nuevo en cinco minutos.`,
+  tooManyTeases: "Tu nara ha hecho demasiadas bromas. Inténtalo de nuevo en un minuto.",
+  tooManyWaves: "Tu nara ha enviado demasiados saludos y sellos. Inténtalo de nuevo en un minuto.",
+  nobodyKeepsNote: "Ahora nadie puede guardar tu nota. Inténtalo de nuevo en un minuto.",
+
+  emptyPostcard: "La postal está vacía. Escribe primero un mensaje.",
+  longPostcard: (most, over) =>
+    `En una postal caben ${most} caracteres. Quita ${over} de tu mensaje.`,
+  noWayHome: () => "Nadie podría traerla de vuelta: los otros naras no pueden llamar al tuyo.",
+  noCarrier: "Ahora ningún vecino puede llevar una postal. Inténtalo de nuevo en un minuto.",
+  notTaken: (name) => `${name} no aceptó la postal. Inténtalo de nuevo en un minuto.`,
+  forgottenPostcard: "Tu nara ha olvidado esta postal.",
+
+  unknownPlayer: (name) => `Espera a que tu nara conozca a ${name}.`,
+  stillPlaying: (name) => `Termina primero tu partida con ${name}.`,
+  tooManyGames: "Demasiadas partidas. Espera un minuto.",
+  silentPlayer: (name) => `${name} no responde. Juega con otro vecino.`,
+  unreachablePlayer: (name) => `No se puede llegar a ${name}. Inténtalo de nuevo en un minuto.`,
+  unwillingPlayer: (name) => `${name} no quiere jugar ahora. Inténtalo más tarde.`,
+  stopped: "Tu nara se ha detenido.",
+
+  stillVoting: "Ya hay una votación sobre tu nara. Espera el resultado.",
+  justStarted: "Tu nara acaba de empezar. Inténtalo de nuevo en dos minutos.",
+  wasDisconnected: "Tu nara estuvo desconectado. Inténtalo de nuevo en unos minutos.",
+  hasCheckpoint: "Tu nara ya tiene un acta nueva. Inténtalo de nuevo en diez minutos.",
+  tooFewOnline: (needed, online) =>
+    `Una votación necesita ${needed} vecinos, pero hay ${online} en línea. Inténtalo más tarde.`,
+  notProposed: () => "no se pudo enviar la propuesta",
+  voteCutOff: "se perdió la conexión con la plaza durante la votación",
+  noVotes: "nadie votó",
+  tooFewVotes: (votes, needed) => `solo hubo ${votes} de los ${needed} votos necesarios`,
+  noAgreement: (votes, needed) => `dos veces estuvieron de acuerdo menos de ${needed} de ${votes}`,
+  invalidResult: "el resultado acordado no es válido",
+};

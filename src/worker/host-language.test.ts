@@ -1,0 +1,39 @@
+import { expect, test, vi } from "vitest";
+import type { Language } from "../nara/texts/languages.ts";
+import { ask, createTestHost, hello, stateOf, type TestHost, type TestPage, visit } from "./testing/test-host.ts";
+
+async function visitIn(language: Language, host: TestHost): Promise<TestPage> {
+  const page = host.open();
+  page.send({ ...hello, language });
+  await vi.dynamicImportSettled();
+  await host.pass(20);
+  return page;
+}
+
+const refusalFor = (page: TestPage, host: TestHost) => ask(host, page, "inspect-soul", { soul: "", name: "" });
+
+test("a Spanish page gets refusals in Spanish, and a later English one in English", async () => {
+  const host = createTestHost();
+  expect(await refusalFor(await visitIn("es", host), host)).toEqual({
+    ok: false,
+    refusal: "Esto no es un alma, porque está vacío.",
+  });
+  expect(await refusalFor(await visitIn("en", host), host)).toEqual({
+    ok: false,
+    refusal: "This is not a soul, because it is empty.",
+  });
+  expect(host.naras.all).toHaveLength(1);
+});
+
+test("a page gets no state before its texts are loaded, and then the other pages get a new one", async () => {
+  const host = createTestHost();
+  const first = await visit(host);
+  const before = first.received.length;
+  const second = host.open();
+  second.send({ ...hello, language: "es" });
+  expect(stateOf(second)).toBeUndefined();
+  await vi.dynamicImportSettled();
+  await host.pass(20);
+  expect(stateOf(second)?.status).toBe("running");
+  expect(first.received.slice(before).map(({ type }) => type)).toEqual(["state"]);
+});
