@@ -1,4 +1,5 @@
 /** Measures signature verification on this engine: WebCrypto alone, our Crypto port, and noble. */
+import { createSystemClock } from "../src/adapters/clock.ts";
 import { chooseCrypto } from "../src/adapters/crypto/choose-crypto.ts";
 import { createNobleCrypto } from "../src/adapters/crypto/noble-crypto.ts";
 import type { SignatureClaim } from "../src/nara/base/ports.ts";
@@ -33,7 +34,7 @@ type Verify = (claims: readonly SignedClaim[]) => Promise<readonly boolean[]>;
 
 export async function measureVerifyRates(): Promise<VerifyRates> {
   const port = await chooseCrypto(crypto.subtle);
-  const noble = createNobleCrypto();
+  const noble = createNobleCrypto(createSystemClock());
   const claims = await signedByManyNaras();
   const few = claims.slice(0, nobleClaims);
 
