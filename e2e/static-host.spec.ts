@@ -51,7 +51,7 @@ test("two pages on a static host meet at the broker, and a shared link opens the
   // Other websites need a server for this.
   await expect(bob.getByText("Embed", { exact: true })).toHaveCount(0);
 
-  await browser.close();
+  await Promise.all([alice.close(), bob.close()]);
   host.stop();
   await broker.stop();
 });
