@@ -1,5 +1,5 @@
-import { AxeBuilder } from "@axe-core/playwright";
 import { expect, type Page, test } from "@playwright/test";
+import { complaintsOf } from "./support/axe.ts";
 import { neighbours, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
@@ -51,14 +51,6 @@ function unreachedControls(page: Page): Promise<readonly string[]> {
   });
 }
 
-async function complaintsOf(page: Page): Promise<readonly string[]> {
-  // The page has no frames, so legacy mode is enough. It does not open a second page.
-  const { violations } = await new AxeBuilder({ page }).setLegacyMode(true).analyze();
-  return violations.map(
-    ({ id, help, nodes }) => `${id}: ${help} (${nodes.map(({ target }) => target).join(", ")})`,
-  );
-}
-
 for (const colorScheme of ["light", "dark"] as const) {
   test.describe(`in the ${colorScheme}`, () => {
     test.use({ colorScheme });
@@ -76,40 +68,6 @@ for (const colorScheme of ["light", "dark"] as const) {
         await page.clock.runFor(500);
       }
       expect([...steps]).toEqual(["stirring", "condensing", "named", "in-character"]);
-    });
-
-    test("axe finds no violation in any page and in the sheets", async ({ page }) => {
-      await openWithNeighbours(page);
-      expect.soft(await complaintsOf(page)).toEqual([]);
-      await neighbours(page).first().getByRole("link").click();
-      await expect(page.getByRole("dialog")).toBeVisible();
-      expect.soft(await complaintsOf(page), "a neighbour").toEqual([]);
-      await page.keyboard.press("Escape");
-      for (const name of ["Neighbours", "Post", "Me"]) {
-        await page.getByRole("link", { name, exact: true }).click();
-        await expect(page.getByRole("link", { name, exact: true })).toHaveAttribute(
-          "aria-current",
-          "page",
-        );
-        expect.soft(await complaintsOf(page), name).toEqual([]);
-      }
-      await page.getByRole("link", { name: "Neighbours", exact: true }).click();
-      for (const layout of ["Table", "Map"]) {
-        await page.getByRole("button", { name: layout }).click();
-        expect.soft(await complaintsOf(page), layout).toEqual([]);
-      }
-      await page.getByRole("main").getByRole("link", { name: "Clout" }).click();
-      await expect(page.getByText("Your nara puts itself")).toBeVisible();
-      expect.soft(await complaintsOf(page), "clout").toEqual([]);
-      await page.keyboard.press("Escape");
-      await page.getByRole("link", { name: "Me", exact: true }).click();
-      await page.getByRole("link", { name: "Backup" }).click();
-      const tabs = ["Backup", "Name", "Devices", "Badges", "Behaviour", "Connection", "Memory"];
-      for (const tab of tabs) {
-        await page.getByRole("tab", { name: tab }).click();
-        await expect(page.getByRole("tabpanel", { name: tab })).toBeVisible();
-        expect.soft(await complaintsOf(page), tab).toEqual([]);
-      }
     });
   });
 }

@@ -1,6 +1,6 @@
 import { createPublicKey, verify } from "node:crypto";
-import { AxeBuilder } from "@axe-core/playwright";
 import { expect, type Locator, type Page, test } from "@playwright/test";
+import { complaintsOf } from "./support/axe.ts";
 import { neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { listenToPlaza, type PlazaListener } from "./support/plaza-listener.ts";
 import { startServer, type TestServer } from "./support/server.ts";
@@ -65,8 +65,7 @@ test("seven residents and a page agree on a checkpoint about the page's nara @te
     const signature = Buffer.from(checkpoint.signatures[at] ?? "", "base64");
     expect(verify(null, attestationOf(checkpoint, id), keyOf(keys, id), signature), id).toBe(true);
   }
-  const { violations } = await new AxeBuilder({ page }).setLegacyMode(true).analyze();
-  expect(violations.map(({ id, help }) => `${id}: ${help}`)).toEqual([]);
+  expect(await complaintsOf(page)).toEqual([]);
 
   await page.keyboard.press("Escape");
   const [voter = ""] = names;

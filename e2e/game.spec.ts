@@ -1,5 +1,5 @@
-import { AxeBuilder } from "@axe-core/playwright";
 import { expect, test } from "@playwright/test";
+import { complaintsOf } from "./support/axe.ts";
 import { freePort } from "./support/free-port.ts";
 import { neighbours, timeline, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
@@ -34,8 +34,7 @@ test("a page plays rock-paper-scissors with a resident, by keyboard alone", asyn
   ).toBeVisible();
   await expect(game.getByRole("button", { name: "Paper" })).toBeFocused();
 
-  const { violations } = await new AxeBuilder({ page }).analyze();
-  expect(violations).toEqual([]);
+  expect(await complaintsOf(page)).toEqual([]);
   await page.keyboard.press("Escape");
   await page.keyboard.press("Escape");
   await expect(timeline(page).filter({ hasText: "played rock-paper-scissors" })).toHaveCount(1);

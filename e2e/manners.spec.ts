@@ -1,5 +1,5 @@
-import { AxeBuilder } from "@axe-core/playwright";
 import { expect, type Locator, type Page, test } from "@playwright/test";
+import { complaintsOf } from "./support/axe.ts";
 import { neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
@@ -18,11 +18,6 @@ async function openSettings(page: Page, name: string): Promise<Locator> {
   const settings = page.getByRole("dialog", { name: "Settings" });
   await settings.getByRole("tab", { name }).click();
   return settings.getByRole("tabpanel", { name });
-}
-
-async function complaintsOf(page: Page): Promise<readonly string[]> {
-  const { violations } = await new AxeBuilder({ page }).setLegacyMode(true).analyze();
-  return violations.map(({ id, help }) => `${id}: ${help}`);
 }
 
 test("manners change without a restart, and stay after a reload", {

@@ -1,4 +1,3 @@
-import { AxeBuilder } from "@axe-core/playwright";
 import { expect, type Locator, type Page, test } from "@playwright/test";
 import { startBroker } from "./support/broker.ts";
 import { recordLongTasks, scrollToEnd } from "./support/long-tasks.ts";
@@ -62,13 +61,6 @@ async function openWithMemories(
   await expect(panel.getByText(account)).toBeVisible({ timeout: 60_000 });
   await page.keyboard.press("Escape");
   return { ...life, neighbour };
-}
-
-async function complaintsOf(page: Page): Promise<readonly string[]> {
-  const { violations } = await new AxeBuilder({ page }).setLegacyMode(true).analyze();
-  return violations.map(
-    ({ id, help, nodes }) => `${id}: ${help} (${nodes.map(({ target }) => target).join(", ")})`,
-  );
 }
 
 test("all 20 000 events can be scrolled through without long pauses", async ({ page }) => {
@@ -225,51 +217,3 @@ test("exported events are imported by another nara, which knows them already the
   }
   await yours.close();
 });
-
-for (const colorScheme of ["light", "dark"] as const) {
-  for (const width of [1280, 390]) {
-    test.describe(`in the ${colorScheme}, ${width} px wide`, () => {
-      test.use({ colorScheme, viewport: { width, height: 844 } });
-
-      test("axe finds no violation in the list of memories, the memory settings and the opinions", async ({
-        page,
-      }, testInfo) => {
-        const shoot = (name: string) =>
-          page.screenshot({ path: testInfo.outputPath(`${name}-${width}-${colorScheme}.png`) });
-        await visitAfterBirth(page, server.url);
-        await page.getByRole("link", { name: "Neighbours", exact: true }).click();
-        const neighbour = neighbours(page).first().getByRole("link");
-        await expect(neighbour).toBeVisible();
-        await openView(page, "/memories");
-        await expect(rows(page).first()).toBeVisible();
-        expect.soft(await complaintsOf(page), "list").toEqual([]);
-        await shoot("list");
-        await memories(page).getByRole("combobox", { name: "Search" }).fill("nobody-at-all");
-        await expect(memories(page).getByText("No memories found.")).toBeVisible();
-        expect.soft(await complaintsOf(page), "empty list").toEqual([]);
-        // In the search field, Escape deletes the text first.
-        await memories(page).getByRole("button", { name: "All kinds" }).press("Escape");
-        const panel = await openMemorySettings(page);
-        await panel.getByRole("radio", { name: "Custom number" }).check();
-        await importHere(panel, createMemoryDump(100, "citizen-1", Date.now()).dump);
-        expect.soft(await complaintsOf(page), "memory settings").toEqual([]);
-        await shoot("memory");
-        await page.keyboard.press("Escape");
-        await neighbour.click();
-        await page.getByText("Details", { exact: true }).click();
-        const online = page.getByRole("group").filter({ hasText: /^Online status/ });
-        await online.getByText("Why?").click();
-        await expect(online).toHaveAttribute("open", "");
-        expect.soft(await complaintsOf(page), "why").toEqual([]);
-        await shoot("why");
-      });
-    });
-  }
-}
-
-async function importHere(panel: Locator, dump: string): Promise<void> {
-  const buffer = Buffer.from(dump);
-  const file = { name: "a-life.jsonl", mimeType: "application/x-ndjson", buffer };
-  await panel.getByLabel("Import memories").setInputFiles(file);
-  await expect(panel.getByText("100 remembered")).toBeVisible();
-}

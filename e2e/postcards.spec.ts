@@ -1,5 +1,5 @@
-import { AxeBuilder } from "@axe-core/playwright";
 import { type Browser, expect, type Locator, type Page, test } from "@playwright/test";
+import { complaintsOf } from "./support/axe.ts";
 import { neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
@@ -30,11 +30,6 @@ async function write(page: Page, message: string): Promise<void> {
   const desk = await openPostcards(page);
   await desk.getByLabel("Message").fill(message);
   await desk.getByRole("button", { name: "Send" }).click();
-}
-
-async function complaintsOf(page: Page): Promise<readonly string[]> {
-  const { violations } = await new AxeBuilder({ page }).setLegacyMode(true).analyze();
-  return violations.map(({ id, help }) => `${id}: ${help}`);
 }
 
 /** Opens a page in a new browser profile, so it has its own nara. */

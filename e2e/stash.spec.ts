@@ -1,6 +1,6 @@
 /** A note that friends keep comes back in another browser (docs/decisions/stash.md). */
-import { AxeBuilder } from "@axe-core/playwright";
 import { type Browser, expect, type Locator, type Page, test } from "@playwright/test";
+import { complaintsOf } from "./support/axe.ts";
 import { naraNameOn, neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
@@ -50,8 +50,7 @@ test("a soul that is imported in another browser gets its note back", async ({ b
   await notebook.getByRole("button", { name: "Save" }).click();
   await expect(confidants(notebook)).toHaveCount(3, { timeout: friendsMs });
   await expect(notebook.getByText("Your note is safe")).toBeVisible();
-  const { violations } = await new AxeBuilder({ page: first.page }).setLegacyMode(true).analyze();
-  expect(violations.map(({ id, help }) => `${id}: ${help}`)).toEqual([]);
+  expect(await complaintsOf(first.page)).toEqual([]);
   await first.page.keyboard.press("Escape");
 
   const settings = await openSoul(first.page);
