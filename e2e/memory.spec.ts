@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page, test } from "@playwright/test";
+import { complaintsOf } from "./support/axe.ts";
 import { startBroker } from "./support/broker.ts";
 import { recordLongTasks, scrollToEnd } from "./support/long-tasks.ts";
 import { createMemoryDump, liar, type MemoryDump } from "./support/memory-dump.ts";
