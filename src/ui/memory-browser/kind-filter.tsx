@@ -1,8 +1,9 @@
 /** A button for each kind of event that was ever remembered, with the number of events. None pressed means all kinds. */
 import { createMemo, For } from "solid-js";
-import { kindLabel } from "../memory-texts.ts";
-import { usePage } from "../page-context.ts";
-import { formatCount } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { memoryTexts } from "../texts/en/memory.ts";
+import { memoryBrowserTexts } from "../texts/en/memory-browser.ts";
 
 interface KindFilterProps {
   readonly chosen: readonly string[];
@@ -11,6 +12,9 @@ interface KindFilterProps {
 
 export const KindFilter = (props: KindFilterProps) => {
   const { client } = usePage();
+  const texts = useTexts(memoryBrowserTexts);
+  const memory = useTexts(memoryTexts);
+  const common = useTexts(commonTexts);
   const kinds = createMemo(() => client.view.memory.kinds.map(({ kind }) => kind));
   const held = (kind: string): number =>
     client.view.memory.kinds.find((one) => one.kind === kind)?.held ?? 0;
@@ -22,13 +26,13 @@ export const KindFilter = (props: KindFilterProps) => {
     );
   return (
     <fieldset class="kind-filter">
-      <legend class="hidden">Kinds of memories</legend>
+      <legend class="hidden">{texts.kinds}</legend>
       <button
         type="button"
         aria-pressed={props.chosen.length === 0}
         onClick={() => props.onChoose([])}
       >
-        All kinds
+        {texts.allKinds}
       </button>
       <For each={kinds()}>
         {(kind) => (
@@ -37,7 +41,7 @@ export const KindFilter = (props: KindFilterProps) => {
             aria-pressed={props.chosen.includes(kind)}
             onClick={() => toggle(kind)}
           >
-            {kindLabel(kind)} <span class="count">{formatCount(held(kind))}</span>
+            {memory.kind(kind)} <span class="count">{common.count(held(kind))}</span>
           </button>
         )}
       </For>

@@ -10,8 +10,8 @@ import {
   untrack,
 } from "solid-js";
 import { Dialog } from "../dialog.tsx";
-import { usePage } from "../page-context.ts";
-import { formatCount } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { memoryBrowserTexts } from "../texts/en/memory-browser.ts";
 import { EntryContent } from "../timeline/entry-content.tsx";
 import { keptInHistory } from "../views/kept-in-history.ts";
 import "./memory-browser.css";
@@ -31,6 +31,7 @@ const rowsAhead = 250;
 
 export const MemoryBrowser = (props: MemoryBrowserProps) => {
   const { client } = usePage();
+  const texts = useTexts(memoryBrowserTexts);
   const [chosen, setChosen] = keptInHistory<readonly string[]>(history, "memoryKinds", []);
   const [text, setText] = keptInHistory(history, "memoryText", props.name);
   const [searches, setSearches] = createSignal(0);
@@ -72,32 +73,30 @@ export const MemoryBrowser = (props: MemoryBrowserProps) => {
     const total = results().total();
     const trouble = results().trouble();
     if (trouble !== undefined) return trouble;
-    if (total === undefined) return "Loading…";
-    const all = formatCount(client.view.memory.held);
-    if (isFiltered()) return `${formatCount(total)} of ${all} memories match`;
-    return total === 1 ? "1 memory" : `${formatCount(total)} memories`;
+    if (total === undefined) return texts.loading;
+    return isFiltered() ? texts.matching(total, client.view.memory.held) : texts.total(total);
   };
 
   return (
-    <Dialog id="memory-browser" class="memory-browser" title="All memories">
+    <Dialog id="memory-browser" class="memory-browser" title={texts.title}>
       <KindFilter chosen={chosen()} onChoose={setChosen} />
       <div class="memory-search">
         <p class="memory-status">
           <span role="status">{status()}</span>
           <Show when={newest() !== search().newest || results().trouble() !== undefined}>
             <button type="button" class="link" onClick={() => setSearches(searches() + 1)}>
-              {results().trouble() === undefined ? "Show newer ones" : "Try again"}
+              {results().trouble() === undefined ? texts.showNewer : texts.tryAgain}
             </button>
           </Show>
         </p>
         <label class="memory-name">
-          Search
+          {texts.search}
           <input
             type="search"
             value={untrack(text)}
             list="memory-names"
             maxlength="63"
-            placeholder="A name or a word"
+            placeholder={texts.searchHint}
             autocomplete="off"
             autocapitalize="off"
             spellcheck={false}
@@ -113,12 +112,12 @@ export const MemoryBrowser = (props: MemoryBrowserProps) => {
         fallback={
           <p class="empty">
             <span aria-hidden="true">🕸️</span>
-            No memories found.
+            {texts.nothingFound}
           </p>
         }
       >
         <VirtualList
-          label="Memories, newest first"
+          label={texts.list}
           total={results().total() ?? 0}
           resetOn={search()}
           onScrolledTo={(last) => results().loadTo(last + rowsAhead)}

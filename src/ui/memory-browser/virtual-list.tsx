@@ -13,6 +13,8 @@ import {
   onMount,
   Show,
 } from "solid-js";
+import { useTexts } from "../page-context.ts";
+import { memoryBrowserTexts } from "../texts/en/memory-browser.ts";
 import { possibleRows, visibleRows } from "./visible-rows.ts";
 
 interface VirtualListProps {
@@ -26,6 +28,7 @@ interface VirtualListProps {
 }
 
 export const VirtualList = (props: VirtualListProps) => {
+  const texts = useTexts(memoryBrowserTexts);
   let scroller!: HTMLElement;
   let sampleRow!: HTMLDivElement;
   const [topPx, setTopPx] = createSignal(0);
@@ -102,7 +105,7 @@ export const VirtualList = (props: VirtualListProps) => {
         </For>
       </ul>
       <Show when={shown() < props.total}>
-        <p class="soft">The list is too long to show the rest. Choose a kind or a name.</p>
+        <p class="soft">{texts.tooLong}</p>
       </Show>
     </section>
   );

@@ -2,8 +2,10 @@
 import { createResource, createSignal, Show } from "solid-js";
 import { Answer, createAnswer } from "../answer.tsx";
 import { Avatar } from "../avatar/Avatar.tsx";
-import { usePage } from "../page-context.ts";
+import { italic } from "../emphasis.tsx";
+import { usePage, useTexts } from "../page-context.ts";
 import { openAlbum } from "../souvenirs/album.ts";
+import { movingTexts } from "../texts/en/moving.ts";
 import { GuardedButton } from "./guarded-button.tsx";
 
 export interface Arrival {
@@ -13,6 +15,7 @@ export interface Arrival {
 
 export const ArrivedNara = (props: Arrival & { readonly onDone?: (() => void) | undefined }) => {
   const { client, flags } = usePage();
+  const texts = useTexts(movingTexts);
   const answer = createAnswer();
   const [isDone, setDone] = createSignal(false);
   const input = { code: props.code, parcel: props.parcel };
@@ -33,30 +36,25 @@ export const ArrivedNara = (props: Arrival & { readonly onDone?: (() => void) | 
     if (!unpacked.ok) return;
     setDone(true);
     const stored = openAlbum().unpack(unpacked.value);
-    stored.catch(() =>
-      answer.show("Its souvenirs could not be stored here. They are still there."),
-    );
+    stored.catch(() => answer.show(texts.arrived.souvenirsNotStored));
   };
 
   return (
     <>
       <Show when={arrived()}>
         {(nara) => (
-          <section class="found" aria-label="Nara from the other device">
+          <section class="found" aria-label={texts.arrived.title}>
             <Avatar looks={{ ...nara(), buzz: 0 }} size={112} />
             <Show
               when={!isDone()}
               fallback={
                 <>
-                  <p role="status">
-                    <bdi>{nara().name}</bdi> lives here now. Its memories and souvenirs came with
-                    it.
-                  </p>
+                  <p role="status">{texts.arrived.done(<bdi>{nara().name}</bdi>)}</p>
                   <Show when={props.onDone}>
                     {(onDone) => (
                       <p class="buttons">
                         <button type="button" class="primary" onClick={() => onDone()()}>
-                          OK
+                          {texts.arrived.close}
                         </button>
                       </p>
                     )}
@@ -65,30 +63,21 @@ export const ArrivedNara = (props: Arrival & { readonly onDone?: (() => void) | 
               }
             >
               <p>
-                <strong>
-                  <bdi>{nara().name}</bdi>
-                </strong>{" "}
-                is ready to move here. Accept it only if you sent it yourself. If it lived on a
-                website, that website can still recognise it.
+                {texts.arrived.ready(
+                  <strong>
+                    <bdi>{nara().name}</bdi>
+                  </strong>,
+                )}
               </p>
               <Show when={nara().plazaUrl}>
-                {(url) => (
-                  <p>
-                    It meets others on the plaza <code>{url()}</code>.
-                  </p>
-                )}
+                {(url) => <p>{texts.arrived.plaza(<code>{url()}</code>)}</p>}
               </Show>
               <Show when={replacedName()}>
-                {(name) => (
-                  <p>
-                    It replaces <bdi>{name()}</bdi>. You can undo this for a day (<i>Me</i>,{" "}
-                    <i>Name</i>).
-                  </p>
-                )}
+                {(name) => <p>{texts.arrived.replaces(italic, <bdi>{name()}</bdi>)}</p>}
               </Show>
               <p class="buttons">
                 <GuardedButton isBusy={answer.busy()} onClick={() => void accept()}>
-                  Bring <bdi>{nara().name}</bdi> here
+                  {texts.arrived.accept(<bdi>{nara().name}</bdi>)}
                 </GuardedButton>
               </p>
             </Show>

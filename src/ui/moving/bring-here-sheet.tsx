@@ -1,5 +1,7 @@
 /** Brings a nara here from another device. If a link opened the page, its code is used immediately. */
 import { Dialog } from "../dialog.tsx";
+import { useTexts } from "../page-context.ts";
+import { movingTexts } from "../texts/en/moving.ts";
 import { useViews } from "../views/navigation.tsx";
 import { BringHere } from "./bring-here.tsx";
 import { takeCodeFromAddress } from "./moving-link.ts";
@@ -7,8 +9,9 @@ import "./moving.css";
 
 export const BringHereSheet = () => {
   const { closeSheets } = useViews();
+  const texts = useTexts(movingTexts);
   return (
-    <Dialog id="bring-here" title="Bring your nara here">
+    <Dialog id="bring-here" title={texts.here.title}>
       <BringHere code={takeCodeFromAddress()} onDone={closeSheets} />
     </Dialog>
   );

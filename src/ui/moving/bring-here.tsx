@@ -2,6 +2,10 @@
 import { createSignal, Match, onCleanup, onMount, Show, Switch } from "solid-js";
 import { newMovingCode, readMovingCode } from "../../worker/moving/moving-code.ts";
 import { Answer, createAnswer } from "../answer.tsx";
+import { italic } from "../emphasis.tsx";
+import { useTexts } from "../page-context.ts";
+import { meetingPlaceTexts } from "../texts/en/meeting-place.ts";
+import { movingTexts } from "../texts/en/moving.ts";
 import { type Arrival, ArrivedNara } from "./arrived-nara.tsx";
 import { CodeForm } from "./code-form.tsx";
 import { EnterOrShowCode } from "./enter-or-show-code.tsx";
@@ -20,6 +24,8 @@ interface BringHereProps {
 const enteredCodeTimeoutMs = 10_000;
 
 export const BringHere = (props: BringHereProps) => {
+  const texts = useTexts(movingTexts);
+  const refusals = useTexts(meetingPlaceTexts);
   const scannedCode = readMovingCode(props.code ?? "");
   const [arrival, setArrival] = createSignal<Arrival>();
   const shown = createAnswer();
@@ -29,19 +35,16 @@ export const BringHere = (props: BringHereProps) => {
   onCleanup(() => closed.abort());
 
   const waitForShown = async (): Promise<void> => {
-    const parcel = await waitForParcel(shownCode, closed.signal);
+    const parcel = await waitForParcel(refusals, shownCode, closed.signal);
     if (parcel?.ok === true) setArrival({ code: shownCode, parcel: parcel.value });
     else if (parcel !== undefined) shown.show(parcel.refusal);
   };
   const fetchEntered = async (code: string): Promise<void> => {
     const signal = AbortSignal.any([closed.signal, AbortSignal.timeout(enteredCodeTimeoutMs)]);
-    const nothingThere = {
-      ok: false,
-      refusal: `There is no nara for this code at ${location.host}. Take a new code, and open the same address on both devices.`,
-    } as const;
+    const nothingThere = { ok: false, refusal: texts.here.nothingThere(location.host) } as const;
     const parcel = await entered.waitFor(
-      waitForParcel(code, signal).then((found) => found ?? nothingThere),
-      "Looking for your nara…",
+      waitForParcel(refusals, code, signal).then((found) => found ?? nothingThere),
+      texts.here.looking,
     );
     if (parcel.ok) setArrival({ code, parcel: parcel.value });
   };
@@ -52,12 +55,9 @@ export const BringHere = (props: BringHereProps) => {
 
   const ShowCode = () => (
     <>
-      <p>
-        On the other device, open <i>Me</i>, <i>Devices</i>, <i>Move to another device</i>, and scan
-        this code there.
-      </p>
+      <p>{texts.here.scanThere(italic)}</p>
       <ShownCode code={shownCode} scanned={shownCode}>
-        Or type this code there:
+        {texts.here.typeThere}
       </ShownCode>
       <Answer answer={shown} />
     </>
@@ -65,9 +65,13 @@ export const BringHere = (props: BringHereProps) => {
   const EnterCode = () => (
     <>
       <Show when={!props.isOnSameDevice}>
-        <p>If the other device shows a code, scan or enter it here.</p>
+        <p>{texts.here.enterCode}</p>
       </Show>
-      <CodeForm button="Fetch" answer={entered} onCode={(code) => void fetchEntered(code)} />
+      <CodeForm
+        button={texts.here.fetch}
+        answer={entered}
+        onCode={(code) => void fetchEntered(code)}
+      />
     </>
   );
 

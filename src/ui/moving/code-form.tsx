@@ -3,6 +3,8 @@ import { createSignal, Show } from "solid-js";
 import { readMovingCode } from "../../worker/moving/moving-code.ts";
 import { Answer, type CommandAnswer } from "../answer.tsx";
 import { lazyComponent } from "../lazy-component.ts";
+import { useTexts } from "../page-context.ts";
+import { movingTexts } from "../texts/en/moving.ts";
 
 const CodeScanner = lazyComponent(async () => (await import("./code-scanner.tsx")).CodeScanner);
 
@@ -13,6 +15,7 @@ interface CodeFormProps {
 }
 
 export const CodeForm = (props: CodeFormProps) => {
+  const texts = useTexts(movingTexts);
   const [typed, setTyped] = createSignal("");
   const [isScanning, setScanning] = createSignal(false);
 
@@ -20,7 +23,7 @@ export const CodeForm = (props: CodeFormProps) => {
     event.preventDefault();
     const code = readMovingCode(typed());
     if (code !== undefined) props.onCode(code);
-    else props.answer.show("A code has 20 letters and digits.");
+    else props.answer.show(texts.code.invalid);
   };
   const useScanned = (code: string): void => {
     setScanning(false);
@@ -30,7 +33,7 @@ export const CodeForm = (props: CodeFormProps) => {
 
   return (
     <form onSubmit={submit} novalidate>
-      <label for="moving-code">Code</label>
+      <label for="moving-code">{texts.code.label}</label>
       <div class="field-row">
         <input
           id="moving-code"
@@ -51,7 +54,7 @@ export const CodeForm = (props: CodeFormProps) => {
             aria-pressed={isScanning()}
             onClick={() => setScanning(!isScanning())}
           >
-            Scan
+            {texts.code.scan}
           </button>
         </Show>
       </div>

@@ -2,6 +2,8 @@
 import { BarcodeDetector } from "qr/decode.js";
 import { onCleanup, onMount } from "solid-js";
 import { readMovingCode } from "../../worker/moving/moving-code.ts";
+import { useTexts } from "../page-context.ts";
+import { movingTexts } from "../texts/en/moving.ts";
 
 interface CodeScannerProps {
   readonly onCode: (code: string) => void;
@@ -12,6 +14,7 @@ interface CodeScannerProps {
 const betweenPicturesMs = 150;
 
 export const CodeScanner = (props: CodeScannerProps) => {
+  const texts = useTexts(movingTexts);
   let video!: HTMLVideoElement;
   let stream: MediaStream | undefined;
   let isOpen = true;
@@ -38,11 +41,13 @@ export const CodeScanner = (props: CodeScannerProps) => {
       await video.play();
       await scan();
     } catch {
-      if (isOpen) props.onTrouble("The camera cannot be used. Type the code instead.");
+      if (isOpen) props.onTrouble(texts.code.noCamera);
     }
   });
 
-  return <video class="moving-camera" ref={video} muted playsinline aria-label="Camera" />;
+  return (
+    <video class="moving-camera" ref={video} muted playsinline aria-label={texts.code.camera} />
+  );
 };
 
 const stopCamera = (stream: MediaStream | undefined): void => {

@@ -5,6 +5,7 @@ import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { sourceOfAddress } from "../../server/entry/sources.ts";
 import { createMeetingPlaces } from "../../server/web/meeting-places.ts";
 import { newMovingCode } from "../../worker/moving/moving-code.ts";
+import { meetingPlaceTexts as texts } from "../texts/en/meeting-place.ts";
 import { leaveParcel, waitForParcel } from "./meeting-place.ts";
 
 const parcel = new Blob(["an encrypted nara"]);
@@ -34,13 +35,13 @@ afterEach(() => {
 
 test("a parcel arrives, although the other device began to wait before it was left", async () => {
   const code = newMovingCode();
-  const arriving = waitForParcel(code, open);
-  expect(await leaveParcel(code, parcel)).toEqual({ ok: true, value: undefined });
+  const arriving = waitForParcel(texts, code, open);
+  expect(await leaveParcel(texts, code, parcel)).toEqual({ ok: true, value: undefined });
   await vi.runAllTimersAsync();
   const arrived = await arriving;
   expect(arrived?.ok && (await arrived.value.text())).toBe("an encrypted nara");
-  expect(await leaveParcel(code, parcel)).toMatchObject({ ok: true });
-  expect(await leaveParcel(code, parcel)).toMatchObject({
+  expect(await leaveParcel(texts, code, parcel)).toMatchObject({ ok: true });
+  expect(await leaveParcel(texts, code, parcel)).toMatchObject({
     refusal: "This code was used already. Take a new one.",
   });
 });
@@ -49,15 +50,15 @@ test("a server that only has files cannot pass on naras, and the page says so", 
   const refusal = expect.stringContaining("Save the secret key");
   for (const status of [200, 404, 405]) {
     serve(async () => new Response("<p>A page</p>", { status }));
-    expect(await leaveParcel(newMovingCode(), parcel)).toMatchObject({ refusal });
-    expect(await waitForParcel(newMovingCode(), open)).toMatchObject({ refusal });
+    expect(await leaveParcel(texts, newMovingCode(), parcel)).toMatchObject({ refusal });
+    expect(await waitForParcel(texts, newMovingCode(), open)).toMatchObject({ refusal });
   }
 });
 
 test("without a connection the page says so, and a closed view stops asking", async () => {
   serve(() => Promise.reject(new TypeError("failed")));
   const refusal = expect.stringContaining("cannot be reached");
-  expect(await leaveParcel(newMovingCode(), parcel)).toMatchObject({ refusal });
-  expect(await waitForParcel(newMovingCode(), open)).toMatchObject({ refusal });
-  expect(await waitForParcel(newMovingCode(), AbortSignal.abort())).toBeUndefined();
+  expect(await leaveParcel(texts, newMovingCode(), parcel)).toMatchObject({ refusal });
+  expect(await waitForParcel(texts, newMovingCode(), open)).toMatchObject({ refusal });
+  expect(await waitForParcel(texts, newMovingCode(), AbortSignal.abort())).toBeUndefined();
 });

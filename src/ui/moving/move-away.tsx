@@ -2,8 +2,11 @@
 import { createSignal, onCleanup, onMount, Show } from "solid-js";
 import { newMovingCode } from "../../worker/moving/moving-code.ts";
 import { Answer, createAnswer } from "../answer.tsx";
+import { italic } from "../emphasis.tsx";
 import { Notice } from "../notice.tsx";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { meetingPlaceTexts } from "../texts/en/meeting-place.ts";
+import { movingTexts } from "../texts/en/moving.ts";
 import { CodeForm } from "./code-form.tsx";
 import { EnterOrShowCode } from "./enter-or-show-code.tsx";
 import { linkWithCode } from "./moving-link.ts";
@@ -16,6 +19,8 @@ const codeLastsMs = 5 * 60_000;
 
 export const MoveAway = () => {
   const { client } = usePage();
+  const texts = useTexts(movingTexts);
+  const refusals = useTexts(meetingPlaceTexts);
   const [code, setCode] = createSignal<string>();
   const shown = createAnswer();
   const entered = createAnswer();
@@ -25,13 +30,13 @@ export const MoveAway = () => {
 
   const showCode = async (): Promise<void> => {
     const next = newMovingCode();
-    if (!(await shown.waitFor(sendNara(client, next))).ok) return;
+    if (!(await shown.waitFor(sendNara(refusals, client, next))).ok) return;
     setCode(next);
     expiry = window.setTimeout(() => setCode(undefined), codeLastsMs);
   };
   const sendToEntered = async (to: string): Promise<void> => {
-    const sent = await entered.waitFor(sendNara(client, to), "Sending your nara…");
-    if (sent.ok) entered.show("Sent. Go on at the other device.");
+    const sent = await entered.waitFor(sendNara(refusals, client, to), texts.away.sending);
+    if (sent.ok) entered.show(texts.away.sent);
   };
   onMount(showCode);
 
@@ -41,20 +46,18 @@ export const MoveAway = () => {
         when={canPhoneOpenLink}
         fallback={
           <Notice icon="⚠">
-            A phone cannot open this page at {location.host}, because this address works on this
-            computer only. Start the server with <code>npm start -- --host 0.0.0.0</code>. Then use
-            the address of this computer on the phone.
+            {texts.away.onlyThisComputer(location.host, <code>npm start -- --host 0.0.0.0</code>)}
           </Notice>
         }
       >
-        <p>Scan this code with the camera of the other device.</p>
+        <p>{texts.away.scanThere}</p>
       </Show>
       <Show
         when={code()}
         fallback={
           <p class="buttons">
             <button type="button" disabled={shown.busy()} onClick={() => void showCode()}>
-              {shown.busy() ? "Packing…" : "Show a new code"}
+              {shown.busy() ? texts.away.packing : texts.away.newCode}
             </button>
           </p>
         }
@@ -64,25 +67,18 @@ export const MoveAway = () => {
             code={present()}
             scanned={canPhoneOpenLink ? linkWithCode(present()) : undefined}
           >
-            {canPhoneOpenLink ? "Or open" : "Open"} this page on the other device, choose <i>Me</i>,{" "}
-            <i>Devices</i>, <i>Bring a nara here</i>, and type this code:
+            {texts.away.typeThere(italic, canPhoneOpenLink)}
           </ShownCode>
         )}
       </Show>
-      <p>
-        The code works once, for five minutes. Show it to nobody else, because anybody who has it
-        gets your nara.
-      </p>
+      <p>{texts.away.warning}</p>
       <Answer answer={shown} />
     </>
   );
   const EnterCode = () => (
     <>
-      <p>
-        If the other device shows a code, scan or enter it here. Never enter a code from a message
-        or a website: its sender would get your nara.
-      </p>
-      <CodeForm button="Send" answer={entered} onCode={(to) => void sendToEntered(to)} />
+      <p>{texts.away.enterCode}</p>
+      <CodeForm button={texts.away.send} answer={entered} onCode={(to) => void sendToEntered(to)} />
     </>
   );
 

@@ -1,6 +1,9 @@
 /** Shown in a browser without a nara if the person may want to bring one from another device. */
 import { onCleanup, Show } from "solid-js";
+import { italic } from "../emphasis.tsx";
 import { isIosApp } from "../install/installer.ts";
+import { useTexts } from "../page-context.ts";
+import { movingTexts } from "../texts/en/moving.ts";
 import { homeHref } from "../views/navigation.tsx";
 import { BringHere } from "./bring-here.tsx";
 import { takeCodeFromAddress } from "./moving-link.ts";
@@ -8,15 +11,13 @@ import { NewNara } from "./new-nara.tsx";
 import "./moving.css";
 
 export const NoNara = () => {
+  const texts = useTexts(movingTexts);
   // Until then, the page waits for the nara also after a reload.
   onCleanup(() => history.replaceState({ sheets: 0 }, "", homeHref));
   return (
     <main class="waking">
-      <h1>Bring your nara here</h1>
-      <p>
-        A nara is a small creature that lives in your browser. While this page is open, it meets
-        others.
-      </p>
+      <h1>{texts.here.title}</h1>
+      <p>{texts.noNara.introduction}</p>
       <Show
         when={isIosApp(window)}
         fallback={
@@ -24,16 +25,13 @@ export const NoNara = () => {
             <div class="leaf">
               <BringHere code={takeCodeFromAddress()} />
             </div>
-            <NewNara>Start with a new nara</NewNara>
+            <NewNara>{texts.startAnew}</NewNara>
           </>
         }
       >
-        <NewNara>I have no nara yet</NewNara>
+        <NewNara>{texts.noNara.noneYet}</NewNara>
         <div class="leaf">
-          <p>
-            Your nara is still in Safari. Open it there, choose <i>Me</i>, <i>Devices</i>,{" "}
-            <i>Move to another device</i>, and copy the code below the QR code. Then paste it here.
-          </p>
+          <p>{texts.noNara.stillInSafari(italic)}</p>
           <BringHere isOnSameDevice />
         </div>
       </Show>

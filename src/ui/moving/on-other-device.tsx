@@ -1,8 +1,9 @@
 /** Shown instead of the nara while it lives on another device. */
 import { createSignal, Show } from "solid-js";
 import { Answer, createAnswer } from "../answer.tsx";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
 import { ReplacedNaras } from "../settings/replaced-naras.tsx";
+import { movingTexts } from "../texts/en/moving.ts";
 import { homeHref } from "../views/navigation.tsx";
 import { BringHere } from "./bring-here.tsx";
 import { isBringAddress, takeCodeFromAddress } from "./moving-link.ts";
@@ -11,6 +12,7 @@ import "./moving.css";
 
 export const OnOtherDevice = (props: { readonly name: string }) => {
   const { client } = usePage();
+  const texts = useTexts(movingTexts);
   const answer = createAnswer();
   const code = takeCodeFromAddress();
   const [isMoving, setMoving] = createSignal(code !== undefined);
@@ -20,22 +22,19 @@ export const OnOtherDevice = (props: { readonly name: string }) => {
   }
   return (
     <main class="waking">
-      <h1>Your nara is on another device now</h1>
+      <h1>{texts.otherDevice.title}</h1>
       <div class="leaf">
-        <p>
-          <bdi>{props.name}</bdi> lives on the device where you opened it last. When you bring it
-          back, it stops there.
-        </p>
+        <p>{texts.otherDevice.explanation(<bdi>{props.name}</bdi>)}</p>
         <p class="buttons">
           <button type="button" class="primary" onClick={() => setMoving(true)}>
-            Bring it back with its memories
+            {texts.otherDevice.withMemories}
           </button>
           <button
             type="button"
             disabled={answer.busy()}
             onClick={() => void answer.waitFor(client.ask("bring-here", {}))}
           >
-            Bring it back without new memories
+            {texts.otherDevice.withoutMemories}
           </button>
         </p>
         <Answer answer={answer} />
@@ -46,7 +45,7 @@ export const OnOtherDevice = (props: { readonly name: string }) => {
         </div>
       </Show>
       <ReplacedNaras />
-      <NewNara>Start with a new nara</NewNara>
+      <NewNara>{texts.startAnew}</NewNara>
     </main>
   );
 };

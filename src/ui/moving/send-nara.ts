@@ -2,13 +2,18 @@
 import type { Outcome } from "../../nara/base/outcome.ts";
 import type { NaraClient } from "../nara-client.ts";
 import { openAlbum } from "../souvenirs/album.ts";
+import type { meetingPlaceTexts } from "../texts/en/meeting-place.ts";
 import { leaveParcel } from "./meeting-place.ts";
 
-export async function sendNara(client: NaraClient, code: string): Promise<Outcome<void>> {
+export async function sendNara(
+  texts: typeof meetingPlaceTexts,
+  client: NaraClient,
+  code: string,
+): Promise<Outcome<void>> {
   // If this browser stores nothing, there is no album.
   const souvenirs = await openAlbum()
     .pack()
     .catch(() => "");
   const packed = await client.ask("pack-nara", { code, souvenirs });
-  return packed.ok ? leaveParcel(code, packed.value.parcel) : packed;
+  return packed.ok ? leaveParcel(texts, code, packed.value.parcel) : packed;
 }

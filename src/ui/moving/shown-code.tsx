@@ -2,6 +2,8 @@
 import encodeQR from "qr";
 import { type JSX, Show } from "solid-js";
 import { CopyButton } from "../copy-button.tsx";
+import { useTexts } from "../page-context.ts";
+import { movingTexts } from "../texts/en/moving.ts";
 
 interface ShownCodeProps {
   readonly code: string;
@@ -11,18 +13,21 @@ interface ShownCodeProps {
   readonly children: JSX.Element;
 }
 
-export const ShownCode = (props: ShownCodeProps) => (
-  <figure class="moving-code">
-    <Show when={props.scanned}>
-      {(scanned) => <img src={qrCodeOf(scanned())} alt="QR code for the other device" />}
-    </Show>
-    <figcaption>
-      {props.children}
-      <code>{props.code}</code>
-      <CopyButton text={props.code} />
-    </figcaption>
-  </figure>
-);
+export const ShownCode = (props: ShownCodeProps) => {
+  const texts = useTexts(movingTexts);
+  return (
+    <figure class="moving-code">
+      <Show when={props.scanned}>
+        {(scanned) => <img src={qrCodeOf(scanned())} alt={texts.code.picture} />}
+      </Show>
+      <figcaption>
+        {props.children}
+        <code>{props.code}</code>
+        <CopyButton text={props.code} />
+      </figcaption>
+    </figure>
+  );
+};
 
 const qrCodeOf = (text: string): string =>
   `data:image/svg+xml,${encodeURIComponent(encodeQR(text, "svg", { border: 4 }))}`;

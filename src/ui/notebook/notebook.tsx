@@ -3,13 +3,17 @@ import { createEffect, createSignal, For, on, Show } from "solid-js";
 import { longestNoteBytes } from "../../worker/protocol.ts";
 import { Answer, createAnswer } from "../answer.tsx";
 import { Dialog } from "../dialog.tsx";
-import { usePage } from "../page-context.ts";
-import { isCutOff, timeAgo } from "../texts.ts";
-import { excessBytes, keptForOthers, noteSafety } from "./notebook-texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { notebookTexts } from "../texts/en/notebook.ts";
+import { isCutOff } from "../texts.ts";
+import { excessBytes, noteSafety } from "./note-status.ts";
 import "./notebook.css";
 
 export const Notebook = () => {
   const { client, now } = usePage();
+  const texts = useTexts(notebookTexts);
+  const common = useTexts(commonTexts);
   const stash = client.view.stash;
   const [draft, setDraft] = createSignal("");
   const [savedText, setSavedText] = createSignal("");
@@ -33,17 +37,14 @@ export const Notebook = () => {
     if (answer.busy() || excess() > 0) return;
     const text = draft();
     const result = await answer.waitFor(client.ask("write-note", { text }));
-    if (result.ok) answer.show("Saved.");
+    if (result.ok) answer.show(texts.saved);
   };
 
   return (
-    <Dialog id="notebook" class="notebook" title="Notebook">
-      <p class="story-line">
-        Your friends keep this note for you. It is encrypted with your soul, so they cannot read it.
-        It is not stored in this browser. With your soul you can read it anywhere.
-      </p>
+    <Dialog id="notebook" class="notebook" title={texts.title}>
+      <p class="story-line">{texts.introduction}</p>
       <form class="page" onSubmit={save}>
-        <label for="note-text">Your note</label>
+        <label for="note-text">{texts.note}</label>
         <textarea
           id="note-text"
           rows="8"
@@ -53,14 +54,14 @@ export const Notebook = () => {
         />
         <div class="page-foot">
           <p id="note-safety" class="help" aria-live="polite">
-            <Show when={excess() === 0} fallback={`The note is ${excess()} bytes too long.`}>
-              <Show when={isChanged()} fallback={noteSafety(stash, isCutOff(client.view))}>
-                Not saved yet.
+            <Show when={excess() === 0} fallback={texts.tooLong(excess())}>
+              <Show when={isChanged()} fallback={noteSafety(texts, stash, isCutOff(client.view))}>
+                {texts.notSaved}
               </Show>
             </Show>
           </p>
           <button type="submit" class="primary" disabled={answer.busy() || excess() > 0}>
-            {answer.busy() ? "Saving…" : "Save"}
+            {answer.busy() ? texts.saving : common.save}
           </button>
         </div>
         <Answer answer={answer} />
@@ -68,34 +69,35 @@ export const Notebook = () => {
       <Show when={earlier()}>
         {(text) => (
           <section class="earlier" aria-labelledby="earlier-title">
-            <h3 id="earlier-title">An earlier note was found</h3>
+            <h3 id="earlier-title">{texts.earlierFound}</h3>
             <p class="earlier-text">{text()}</p>
             <button type="button" class="quiet" onClick={() => setDraft(text())}>
-              Use this note
+              {texts.useEarlier}
             </button>
           </section>
         )}
       </Show>
       <section aria-labelledby="confidants-title">
         <h3 id="confidants-title">
-          Friends who keep it{" "}
-          <span class="count">
-            {stash.confidants.length} of {stash.wanted}
-          </span>
+          {texts.friendsTitle}{" "}
+          <span class="count">{texts.friendsCount(stash.confidants.length, stash.wanted)}</span>
         </h3>
-        <Show when={stash.confidants.length > 0} fallback={<p class="help">None yet.</p>}>
-          <ul class="confidants" aria-label="Friends who keep the note">
+        <Show when={stash.confidants.length > 0} fallback={<p class="help">{texts.noFriends}</p>}>
+          <ul class="confidants" aria-label={texts.friendsList}>
             <For each={stash.confidants}>
               {(friend) => (
                 <li class="chip">
                   <bdi>{friend.name}</bdi>
-                  <span class="soft"> confirmed {timeAgo(now(), friend.keptAtMs)}</span>
+                  <span class="soft">
+                    {" "}
+                    {texts.confirmed(common.timeAgo(now(), friend.keptAtMs))}
+                  </span>
                 </li>
               )}
             </For>
           </ul>
         </Show>
-        <p class="help keeping">{keptForOthers(stash.keeping)}</p>
+        <p class="help keeping">{texts.keptForOthers(stash.keeping.owners, stash.keeping.room)}</p>
       </section>
     </Dialog>
   );

@@ -2,15 +2,10 @@
 import { createSignal, For, Show } from "solid-js";
 import type { BeliefView, NeighbourView, ReasonView } from "../../nara/view/view.ts";
 import { askNara } from "../ask-nara.ts";
-import {
-  beliefLabel,
-  eventsValueText,
-  shownValueText,
-  statusLabel,
-  statusMeaning,
-  witnessText,
-} from "../memory-texts.ts";
-import { usePage } from "../page-context.ts";
+import { eventsValueText, shownValueText, witnessText } from "../opinion-values.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { opinionsTexts } from "../texts/en/opinions.ts";
 import { timeAgo } from "../texts.ts";
 import "./beliefs.css";
 
@@ -68,15 +63,18 @@ interface BeliefProps {
 
 const Belief = (props: BeliefProps) => {
   const { now } = usePage();
-  const eventsValue = (): string => eventsValueText(props.belief, now());
+  const opinions = useTexts(opinionsTexts);
+  const common = useTexts(commonTexts);
+  const eventsValue = (): string => eventsValueText(opinions, common, props.belief, now());
   const shownValue = (): string =>
-    (props.neighbour && shownValueText(props.belief.belief, props.neighbour, now())) ??
+    (props.neighbour &&
+      shownValueText(opinions, common, props.belief.belief, props.neighbour, now())) ??
     eventsValue();
   const hiddenCount = (): number => props.belief.total - props.belief.reasons.length;
   return (
     <details class="belief" data-belief={props.belief.belief}>
       <summary>
-        <span class="belief-name">{beliefLabel(props.belief.belief)}</span>
+        <span class="belief-name">{opinions.beliefs[props.belief.belief]}</span>
         <strong>{shownValue()}</strong>
         <span class="belief-why">Why?</span>
       </summary>
@@ -109,6 +107,8 @@ const Belief = (props: BeliefProps) => {
 
 const Reason = (props: { readonly reason: ReasonView; readonly belief: BeliefView["belief"] }) => {
   const { now } = usePage();
+  const opinions = useTexts(opinionsTexts);
+  const common = useTexts(commonTexts);
   const reason = props.reason;
   return (
     <li data-status={reason.status}>
@@ -117,9 +117,9 @@ const Reason = (props: { readonly reason: ReasonView; readonly belief: BeliefVie
       </span>
       <div>
         <p class="witness">
-          <bdi>{witnessText(props.belief, reason, now())}</bdi>
-          <span class="badge status" title={statusMeaning(reason.status)}>
-            {statusLabel(reason.status)}
+          <bdi>{witnessText(opinions, common, props.belief, reason, now())}</bdi>
+          <span class="badge status" title={opinions.statusMeaning[reason.status]}>
+            {opinions.status[reason.status]}
           </span>
         </p>
         <p class="soft">

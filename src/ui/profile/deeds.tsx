@@ -1,8 +1,9 @@
 /** What my nara can do with a neighbour: wave, tease, play, and write a postcard. */
 import { type JSX, Show } from "solid-js";
 import { Answer, createAnswer } from "../answer.tsx";
-import { teaseResult, waveResult } from "../mesh-texts.ts";
-import { usePage } from "../page-context.ts";
+import { teaseResult, waveResult } from "../deed-results.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { deedResultsTexts } from "../texts/en/deed-results.ts";
 import { Link } from "../views/navigation.tsx";
 
 interface DeedsProps {
@@ -15,12 +16,13 @@ interface DeedsProps {
 
 export const Deeds = (props: DeedsProps) => {
   const { client } = usePage();
+  const results = useTexts(deedResultsTexts);
   const answer = createAnswer();
   const wave = async (): Promise<void> => {
     const { name } = props;
     const sent = await answer.send(
       () => client.ask("wave", { name }),
-      (result) => waveResult(result, name),
+      (result) => waveResult(results, result, name),
     );
     if (sent?.isKept) props.onReceived();
   };
@@ -28,7 +30,7 @@ export const Deeds = (props: DeedsProps) => {
     const { name } = props;
     const sent = await answer.send(
       () => client.ask("tease", { name }),
-      (result) => teaseResult(result, name),
+      (result) => teaseResult(results, result, name),
     );
     if (sent?.isKept) props.onReceived();
   };

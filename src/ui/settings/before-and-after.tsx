@@ -2,6 +2,8 @@
 import { For, onMount } from "solid-js";
 import type { NaraLooks } from "../../nara/view/view.ts";
 import { Avatar } from "../avatar/Avatar.tsx";
+import { useTexts } from "../page-context.ts";
+import { nameTexts } from "../texts/en/name.ts";
 
 type Shown = Pick<NaraLooks, "name" | "id" | "aura" | "personality">;
 
@@ -11,6 +13,7 @@ interface BeforeAndAfterProps {
 }
 
 export const BeforeAndAfter = (props: BeforeAndAfterProps) => {
+  const texts = useTexts(nameTexts);
   let pictures!: HTMLDivElement;
   // In the middle, so that the buttons below it are visible, too.
   onMount(() => pictures.scrollIntoView({ block: "center" }));
@@ -18,8 +21,8 @@ export const BeforeAndAfter = (props: BeforeAndAfterProps) => {
     <div class="before-after" ref={pictures}>
       <For
         each={[
-          { label: "Now", nara: () => props.before },
-          { label: "Then", nara: () => props.after },
+          { label: texts.before, nara: () => props.before },
+          { label: texts.after, nara: () => props.after },
         ]}
       >
         {({ label, nara }) => (

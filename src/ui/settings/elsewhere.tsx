@@ -1,9 +1,14 @@
 /** Shown while another host of this browser profile runs the nara. */
-export const Elsewhere = (props: { readonly name: string }) => (
-  <main class="waking">
-    <h1>
-      <bdi>{props.name}</bdi> runs in another tab
-    </h1>
-    <p>Your nara can run in one tab only. It continues here when you close the other tab.</p>
-  </main>
-);
+
+import { useTexts } from "../page-context.ts";
+import { movingTexts } from "../texts/en/moving.ts";
+
+export const Elsewhere = (props: { readonly name: string }) => {
+  const texts = useTexts(movingTexts);
+  return (
+    <main class="waking">
+      <h1>{texts.otherTab.title(<bdi>{props.name}</bdi>)}</h1>
+      <p>{texts.otherTab.explanation}</p>
+    </main>
+  );
+};

@@ -1,31 +1,34 @@
 /** How many events of each kind are kept and forgotten, and why. */
 import { For, Show } from "solid-js";
+import type { ForgetReason } from "../../nara/ledger/ledger-types.ts";
 import type { MemoryOfKind } from "../../nara/view/view.ts";
-import { forgetReasons, forgetReasonTexts, kindLabel } from "../memory-texts.ts";
-import { usePage } from "../page-context.ts";
-import { forgottenEvents, formatCount, sumOf } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { memoryTexts } from "../texts/en/memory.ts";
+import { forgottenEvents, sumOf } from "../texts.ts";
 
 export const ForgottenEvents = () => {
   const { client } = usePage();
+  const texts = useTexts(memoryTexts);
   const memory = () => client.view.memory;
   return (
     <section class="forgotten" aria-labelledby="forgotten-title">
-      <h3 id="forgotten-title">Forgotten events</h3>
+      <h3 id="forgotten-title">{texts.forgotten.title}</h3>
       <p class="soft">
-        <Show when={forgottenEvents(memory()) > 0} fallback="None yet.">
-          {formatCount(forgottenEvents(memory()))} events since your nara started.
+        <Show when={forgottenEvents(memory()) > 0} fallback={texts.forgotten.none}>
+          {texts.forgotten.total(forgottenEvents(memory()))}
         </Show>
       </p>
       <Show when={memory().kinds.length > 0}>
         <table class="count-table">
           <thead>
             <tr>
-              <th scope="col">Kind</th>
+              <th scope="col">{texts.forgotten.kindColumn}</th>
               <th scope="col" class="number">
-                Kept
+                {texts.forgotten.keptColumn}
               </th>
               <th scope="col" class="number">
-                Forgotten
+                {texts.forgotten.forgottenColumn}
               </th>
             </tr>
           </thead>
@@ -38,23 +41,27 @@ export const ForgottenEvents = () => {
   );
 };
 
-const Row = (props: { readonly kind: MemoryOfKind }) => (
-  <tr>
-    <th scope="row">
-      {kindLabel(props.kind.kind)}
-      <For each={forgetReasons}>
-        {(reason) => (
-          <Show when={props.kind.forgotten[reason]}>
-            {(count) => (
-              <span class="why-gone">
-                {formatCount(count())}: {forgetReasonTexts[reason]}
-              </span>
-            )}
-          </Show>
-        )}
-      </For>
-    </th>
-    <td class="number">{formatCount(props.kind.held)}</td>
-    <td class="number">{formatCount(sumOf(props.kind.forgotten))}</td>
-  </tr>
-);
+const Row = (props: { readonly kind: MemoryOfKind }) => {
+  const texts = useTexts(memoryTexts);
+  const common = useTexts(commonTexts);
+  return (
+    <tr>
+      <th scope="row">
+        {texts.kind(props.kind.kind)}
+        <For each={Object.keys(texts.forgotten.reasons) as ForgetReason[]}>
+          {(reason) => (
+            <Show when={props.kind.forgotten[reason]}>
+              {(count) => (
+                <span class="why-gone">
+                  {common.count(count())}: {texts.forgotten.reasons[reason]}
+                </span>
+              )}
+            </Show>
+          )}
+        </For>
+      </th>
+      <td class="number">{common.count(props.kind.held)}</td>
+      <td class="number">{common.count(sumOf(props.kind.forgotten))}</td>
+    </tr>
+  );
+};

@@ -4,7 +4,9 @@ import { createSignal, Show } from "solid-js";
 import type { CommandResults } from "../../worker/protocol.ts";
 import { Answer, createAnswer } from "../answer.tsx";
 import { Notice } from "../notice.tsx";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { soulTexts } from "../texts/en/soul.ts";
 import { shortened } from "../texts.ts";
 import { createSoulExport } from "./soul-export.ts";
 import { largestSoulFileBytes, readSoulFile } from "./soul-file.ts";
@@ -21,12 +23,14 @@ type Inspected = CommandResults["inspect-soul"];
 
 export const ImportSoul = (props: ImportSoulProps) => {
   const page = usePage();
+  const texts = useTexts(soulTexts);
+  const common = useTexts(commonTexts);
   const { client } = page;
   const [soul, setSoul] = createSignal("");
   const [name, setName] = createSignal("");
   const [inspected, setInspected] = createSignal<Inspected | undefined>();
   const answer = createAnswer();
-  const soulExport = createSoulExport(page, answer);
+  const soulExport = createSoulExport(texts, page, answer);
 
   const edit = (change: () => void): void => {
     change();
@@ -35,7 +39,7 @@ export const ImportSoul = (props: ImportSoulProps) => {
   const readFile = async (file: File | undefined): Promise<void> => {
     if (file === undefined) return;
     if (file.size > largestSoulFileBytes) {
-      answer.show("This file is too large for a soul. Choose another one.");
+      answer.show(texts.importing.tooLarge);
       return;
     }
     const read = readSoulFile(file.name, await file.text());
@@ -47,7 +51,7 @@ export const ImportSoul = (props: ImportSoulProps) => {
   const inspect = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     if (soul().trim() === "") {
-      answer.show("Choose the file of a soul, or paste its text.");
+      answer.show(texts.importing.nothingChosen);
       return;
     }
     const result = await answer.waitFor(
@@ -63,15 +67,15 @@ export const ImportSoul = (props: ImportSoulProps) => {
   };
 
   return (
-    <form class="import" onSubmit={inspect} novalidate aria-label="Import a soul">
-      <label for="soul-file">Soul file</label>
+    <form class="import" onSubmit={inspect} novalidate aria-label={texts.importing.title}>
+      <label for="soul-file">{texts.importing.file}</label>
       <input
         id="soul-file"
         type="file"
         accept=".txt,text/plain"
         onChange={({ currentTarget }) => void readFile(currentTarget.files?.[0])}
       />
-      <label for="soul-pasted">Or its text</label>
+      <label for="soul-pasted">{texts.importing.pasted}</label>
       <textarea
         id="soul-pasted"
         rows="2"
@@ -81,7 +85,7 @@ export const ImportSoul = (props: ImportSoulProps) => {
         value={soul()}
         onInput={({ currentTarget }) => edit(() => setSoul(currentTarget.value))}
       />
-      <label for="soul-name">Name</label>
+      <label for="soul-name">{texts.importing.name}</label>
       <input
         id="soul-name"
         value={name()}
@@ -93,16 +97,16 @@ export const ImportSoul = (props: ImportSoulProps) => {
         onInput={({ currentTarget }) => edit(() => setName(currentTarget.value))}
       />
       <p id="soul-name-help" class="help">
-        Leave this empty to use the name that the soul was born with.
+        {texts.importing.nameHint}
       </p>
       <p class="buttons">
         <button type="submit" class="primary" disabled={answer.busy()}>
-          Check
+          {texts.importing.check}
         </button>
         <Show when={props.onCancel}>
           {(onCancel) => (
             <button type="button" class="quiet" onClick={() => onCancel()()}>
-              Cancel
+              {common.cancel}
             </button>
           )}
         </Show>
@@ -110,35 +114,28 @@ export const ImportSoul = (props: ImportSoulProps) => {
       <Answer answer={answer} />
       <Show when={inspected()}>
         {(seen) => (
-          <section class="found" aria-label="Soul to import">
+          <section class="found" aria-label={texts.importing.found}>
             <p>
-              This is{" "}
-              <strong>
-                <bdi>{seen().name}</bdi>
-              </strong>{" "}
+              {texts.importing.whose(
+                <strong>
+                  <bdi>{seen().name}</bdi>
+                </strong>,
+              )}{" "}
               <code>{shortened(seen().id)}</code>
               <br />
-              {seen().bondValid
-                ? "The name and the soul belong together."
-                : "This soul was made for another name, so its bond would be broken (👤)."}
+              {seen().bondValid ? texts.importing.validBond : texts.importing.brokenBond}
             </p>
-            <Show
-              when={!seen().same}
-              fallback={<p>This is your present nara. There is nothing to import.</p>}
-            >
+            <Show when={!seen().same} fallback={<p>{texts.importing.same}</p>}>
               <Show when={props.presentName !== ""}>
                 <Notice icon="⚠">
-                  <strong>
-                    This replaces <bdi>{props.presentName}</bdi>.
-                  </strong>{" "}
-                  You can bring it back for a day, but without its memories. Save its soul first if
-                  you may want it later.
+                  <strong>{texts.importing.replaces(<bdi>{props.presentName}</bdi>)}</strong>{" "}
+                  {texts.importing.wayBack}
                 </Notice>
               </Show>
               <p class="buttons">
                 <Show when={props.presentName !== ""}>
                   <button type="button" class="primary" onClick={() => void soulExport.download()}>
-                    Save the soul of <bdi>{props.presentName}</bdi>
+                    {texts.importing.savePresent(<bdi>{props.presentName}</bdi>)}
                   </button>
                 </Show>
                 <button
@@ -147,7 +144,7 @@ export const ImportSoul = (props: ImportSoulProps) => {
                   disabled={answer.busy()}
                   onClick={() => void importSoul()}
                 >
-                  Import <bdi>{seen().name}</bdi>
+                  {texts.importing.confirm(<bdi>{seen().name}</bdi>)}
                 </button>
               </p>
             </Show>

@@ -3,40 +3,27 @@ import { createSignal, For, Show } from "solid-js";
 import { createStore } from "solid-js/store";
 import type { Manners as Chosen } from "../../nara/identity/manners.ts";
 import { createAnswer, SaveButton } from "../answer.tsx";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { mannersTexts } from "../texts/en/manners.ts";
+import { settingsTexts } from "../texts/en/settings.ts";
 import { Choice } from "./choice.tsx";
 import { formatMinute, parseMinute } from "./clock-time.ts";
 import { FieldHelp } from "./field-help.tsx";
 
 /** The manners that are either on or off. */
 const switches = [
-  {
-    name: "readOnly",
-    label: "Only listen",
-    meaning: "your nara says chau, then hears the others without saying anything",
-  },
-  {
-    name: "stealth",
-    label: "Private",
-    meaning:
-      "others learn its name and looks, but nothing about its machine, mood, memory or place",
-  },
-  {
-    name: "teasesOthers",
-    label: "Tease others",
-    meaning: "without this, your nara teases only when you ask it to",
-  },
-] as const satisfies readonly {
-  readonly name: keyof Chosen;
-  readonly label: string;
-  readonly meaning: string;
-}[];
+  "readOnly",
+  "stealth",
+  "teasesOthers",
+] as const satisfies readonly (keyof Chosen)[];
 
 /** The first suggestion for quiet hours. */
 const night = { fromMinute: 22 * 60, toMinute: 7 * 60 };
 
 export const Manners = () => {
   const { client } = usePage();
+  const texts = useTexts(mannersTexts);
+  const settings = useTexts(settingsTexts);
   const { quietHours: hoursBefore, ...before } = client.settings().manners;
   const [manners, setManners] = createStore(before);
   const [hasQuietHours, setHasQuietHours] = createSignal(hoursBefore !== null);
@@ -63,30 +50,30 @@ export const Manners = () => {
     if (hours === undefined) return;
     const value = { ...manners, quietHours: hours };
     const saved = await answer.waitFor(client.ask("change-setting", { setting: "manners", value }));
-    if (saved.ok) answer.show("Saved.");
+    if (saved.ok) answer.show(settings.saved);
   };
 
   return (
     <form onSubmit={submit} novalidate>
       <fieldset>
-        <legend>Behaviour</legend>
+        <legend>{texts.title}</legend>
         <For each={switches}>
-          {({ name, label, meaning }) => (
+          {(name) => (
             <Choice chosen={manners[name]} onChoose={(isOn) => setManners(name, isOn)}>
-              {label}
-              <span class="soft">: {meaning}</span>
+              {texts.switches[name].label}
+              <span class="soft">: {texts.switches[name].meaning}</span>
             </Choice>
           )}
         </For>
         <Choice chosen={hasQuietHours()} onChoose={setHasQuietHours}>
-          Quiet hours
-          <span class="soft">: no teases, no new trends, and as little news as possible</span>
+          {texts.quietHours.label}
+          <span class="soft">: {texts.quietHours.meaning}</span>
         </Choice>
       </fieldset>
       <Show when={hasQuietHours()}>
         <div class="field-row quiet-hours">
           <label>
-            From
+            {texts.from}
             <input
               type="time"
               value={from()}
@@ -96,7 +83,7 @@ export const Manners = () => {
             />
           </label>
           <label>
-            To
+            {texts.to}
             <input
               type="time"
               value={to()}
@@ -108,8 +95,8 @@ export const Manners = () => {
         </div>
         <FieldHelp
           id="quiet-help"
-          trouble={trouble() ? "Choose two different times." : undefined}
-          hint="Every day, by the clock of this device."
+          trouble={trouble() ? texts.sameTimes : undefined}
+          hint={texts.timesHint}
         />
       </Show>
       <SaveButton answer={answer} />

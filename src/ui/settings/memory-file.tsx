@@ -2,14 +2,17 @@
 import { createSignal, For, Show } from "solid-js";
 import type { CommandResults } from "../../worker/protocol.ts";
 import { Answer, createAnswer } from "../answer.tsx";
-import { usePage } from "../page-context.ts";
-import { formatCount } from "../texts.ts";
+import { strong } from "../emphasis.tsx";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { memoryTexts } from "../texts/en/memory.ts";
 import { downloadFile } from "./download-file.ts";
 
 type Imported = CommandResults["import-events"];
 
 export const MemoryFile = () => {
   const { client } = usePage();
+  const texts = useTexts(memoryTexts);
   const [imported, setImported] = createSignal<Imported | undefined>();
   const exportAnswer = createAnswer();
   const importAnswer = createAnswer();
@@ -20,7 +23,7 @@ export const MemoryFile = () => {
     const { dump, events } = result.value;
     const name = `${client.view.me.name}.memories.jsonl`;
     downloadFile(name, dump);
-    exportAnswer.show(`${formatCount(events)} events are in the file ${name}, in your downloads.`);
+    exportAnswer.show(texts.file.exported(events, name));
   };
   const importFile = async (input: HTMLInputElement): Promise<void> => {
     const dump = input.files?.[0];
@@ -33,15 +36,15 @@ export const MemoryFile = () => {
 
   return (
     <section class="memory-file" aria-labelledby="memory-file-title">
-      <h3 id="memory-file-title">Export and import</h3>
-      <p>The file has one event in each line. An import adds only events that are valid.</p>
+      <h3 id="memory-file-title">{texts.file.title}</h3>
+      <p>{texts.file.introduction}</p>
       <p class="buttons">
         <button type="button" disabled={exportAnswer.busy()} onClick={() => void exportFile()}>
-          Export memories
+          {texts.file.export}
         </button>
       </p>
       <Answer answer={exportAnswer} />
-      <label for="memories-file">Import memories</label>
+      <label for="memories-file">{texts.file.import}</label>
       <input
         id="memories-file"
         type="file"
@@ -50,7 +53,7 @@ export const MemoryFile = () => {
         onChange={({ currentTarget }) => void importFile(currentTarget)}
       />
       <Show when={importAnswer.busy()}>
-        <p class="soft">Importing…</p>
+        <p class="soft">{texts.file.importing}</p>
       </Show>
       <Answer answer={importAnswer} />
       <div role="status">
@@ -61,22 +64,21 @@ export const MemoryFile = () => {
 };
 
 const ImportReport = (props: { readonly imported: Imported }) => {
+  const texts = useTexts(memoryTexts);
+  const common = useTexts(commonTexts);
   const known = (): number => props.imported.report.refused.duplicate ?? 0;
   const refusals = () => props.imported.refusals.filter(({ reason }) => reason !== "duplicate");
   const refused = (): number => refusals().reduce((sum, { count }) => sum + count, 0);
   return (
     <div class="found">
-      <p>
-        <strong>{formatCount(props.imported.report.remembered)} remembered</strong>,{" "}
-        {formatCount(known())} known already, {formatCount(refused())} rejected.
-      </p>
+      <p>{texts.file.imported(strong, props.imported.report.remembered, known(), refused())}</p>
       <Show when={refusals().length > 0}>
         <table class="count-table">
           <thead>
             <tr>
-              <th scope="col">Reason</th>
+              <th scope="col">{texts.file.reasonColumn}</th>
               <th scope="col" class="number">
-                Events
+                {texts.file.eventsColumn}
               </th>
             </tr>
           </thead>
@@ -85,7 +87,7 @@ const ImportReport = (props: { readonly imported: Imported }) => {
               {(refusal) => (
                 <tr>
                   <td>{refusal.meaning}</td>
-                  <td class="number">{formatCount(refusal.count)}</td>
+                  <td class="number">{common.count(refusal.count)}</td>
                 </tr>
               )}
             </For>
@@ -93,7 +95,7 @@ const ImportReport = (props: { readonly imported: Imported }) => {
         </table>
       </Show>
       <Show when={props.imported.report.firstBad[0]}>
-        {(first) => <p class="help">Line {first().line} is the first one that is not an event.</p>}
+        {(first) => <p class="help">{texts.file.firstBadLine(first().line)}</p>}
       </Show>
     </div>
   );

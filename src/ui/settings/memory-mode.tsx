@@ -2,9 +2,8 @@
 import { createSignal, For, Show } from "solid-js";
 import { type MemoryChoice, maxMemoryEvents, minMemoryEvents } from "../../worker/protocol.ts";
 import { createAnswer, SaveButton } from "../answer.tsx";
-import { memoryModeText } from "../memory-texts.ts";
-import { usePage } from "../page-context.ts";
-import { formatCount } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { memoryTexts } from "../texts/en/memory.ts";
 import { Choice } from "./choice.tsx";
 import { FieldHelp } from "./field-help.tsx";
 
@@ -12,6 +11,7 @@ const modes = ["short", "medium", "hog", "custom"] as const;
 
 export const MemoryMode = () => {
   const { client } = usePage();
+  const texts = useTexts(memoryTexts);
   const [mode, setMode] = createSignal<MemoryChoice["mode"]>(client.settings().memory.mode);
   const [number, setNumber] = createSignal(String(client.settings().memory.maxEvents));
   const [wasSent, setWasSent] = createSignal(false);
@@ -21,7 +21,7 @@ export const MemoryMode = () => {
     if (!wasSent() || mode() !== "custom") return undefined;
     const isGood = Number.isInteger(maxEvents()) && maxEvents() >= minMemoryEvents;
     if (isGood && maxEvents() <= maxMemoryEvents) return undefined;
-    return `Enter a whole number from ${formatCount(minMemoryEvents)} to ${formatCount(maxMemoryEvents)}.`;
+    return texts.size.badNumber(minMemoryEvents, maxMemoryEvents);
   };
 
   const submit = async (event: SubmitEvent): Promise<void> => {
@@ -35,31 +35,30 @@ export const MemoryMode = () => {
     const result = await answer.waitFor(
       client.ask("change-setting", { setting: "memory", value: choice }),
     );
-    if (result.ok)
-      answer.show(`Saved. There is room for ${formatCount(client.view.memory.capacity)} events.`);
+    if (result.ok) answer.show(texts.size.saved(client.view.memory.capacity));
   };
 
   return (
     <form onSubmit={submit} novalidate>
       <fieldset>
-        <legend>Size</legend>
+        <legend>{texts.size.title}</legend>
         <Choice group="memory" chosen={mode() === "auto"} onChoose={() => setMode("auto")}>
-          Automatic
+          {texts.size.automatic}
           <Show when={client.settings().memory.mode === "auto"}>
             {" "}
-            <span class="soft">({client.view.memory.mode} here)</span>
+            <span class="soft">({texts.size.automaticMode[client.view.memory.mode]})</span>
           </Show>
         </Choice>
         <For each={modes}>
           {(option) => (
             <Choice group="memory" chosen={mode() === option} onChoose={() => setMode(option)}>
-              {memoryModeText(option)}
+              {texts.size.modes[option]}
             </Choice>
           )}
         </For>
       </fieldset>
       <Show when={mode() === "custom"}>
-        <label for="memory-number">Number of events</label>
+        <label for="memory-number">{texts.size.number}</label>
         <input
           id="memory-number"
           value={number()}
@@ -70,7 +69,7 @@ export const MemoryMode = () => {
           aria-describedby="memory-help"
           onInput={({ currentTarget }) => setNumber(currentTarget.value)}
         />
-        <FieldHelp id="memory-help" trouble={trouble()} hint="One event needs about 600 bytes." />
+        <FieldHelp id="memory-help" trouble={trouble()} hint={texts.size.numberHint} />
       </Show>
       <SaveButton answer={answer} />
     </form>

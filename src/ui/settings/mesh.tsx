@@ -3,22 +3,26 @@ import { createSignal, For, Show } from "solid-js";
 import type { TransportChoice } from "../../nara/view/view.ts";
 import { transportChoices } from "../../worker/protocol.ts";
 import { createAnswer, SaveButton } from "../answer.tsx";
-import {
-  lastRecoveryText,
-  missingAbilityText,
-  recoveryProgressText,
-  transportLabel,
-} from "../mesh-texts.ts";
-import { usePage } from "../page-context.ts";
-import { formatCount, timeAgo } from "../texts.ts";
+import { strong } from "../emphasis.tsx";
+import { usePage, useTexts } from "../page-context.ts";
+import { lastRecoveryText, recoveryProgressText } from "../recovery-status.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { connectionTexts } from "../texts/en/connection.ts";
+import { recoveryTexts } from "../texts/en/recovery.ts";
+import { settingsTexts } from "../texts/en/settings.ts";
 import { Choice } from "./choice.tsx";
 
 export const Mesh = () => {
   const { client, now } = usePage();
+  const texts = useTexts(connectionTexts);
+  const settings = useTexts(settingsTexts);
+  const recovery = useTexts(recoveryTexts);
+  const common = useTexts(commonTexts);
   const mesh = () => client.view.mesh;
   const [choice, setChoice] = createSignal<TransportChoice>(client.settings().transport);
   const answer = createAnswer();
-  const when = (atMs: number): string => (atMs === 0 ? "" : `, last one ${timeAgo(now(), atMs)}`);
+  const when = (atMs: number): string =>
+    atMs === 0 ? "" : texts.mesh.lastNews(common.timeAgo(now(), atMs));
 
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
@@ -26,20 +30,17 @@ export const Mesh = () => {
     const result = await answer.waitFor(
       client.ask("change-setting", { setting: "transport", value: chosen }),
     );
-    if (result.ok) answer.show("Saved.");
+    if (result.ok) answer.show(settings.saved);
   };
 
   return (
-    <form onSubmit={submit} aria-label="Mesh">
-      <p>
-        On the <strong>mesh</strong>, naras call each other directly, for example to exchange news,
-        memories and postcards. A relay accepts the calls for your nara.
-      </p>
+    <form onSubmit={submit} aria-label={texts.mesh.title}>
+      <p>{texts.mesh.introduction(strong)}</p>
       <dl class="facts">
         <div>
-          <dt>Address</dt>
+          <dt>{texts.address}</dt>
           <dd>
-            <Show when={mesh().address !== ""} fallback="none">
+            <Show when={mesh().address !== ""} fallback={texts.mesh.noAddress}>
               <code>{mesh().address}</code>
             </Show>
             <Show when={mesh().trouble !== ""}>
@@ -48,35 +49,35 @@ export const Mesh = () => {
           </dd>
         </div>
         <div>
-          <dt>Can call</dt>
-          <dd>{mesh().peers === 1 ? "1 neighbour" : `${formatCount(mesh().peers)} neighbours`}</dd>
+          <dt>{texts.mesh.canCall}</dt>
+          <dd>{texts.mesh.neighbours(mesh().peers)}</dd>
         </div>
         <div>
-          <dt>News sent</dt>
+          <dt>{texts.mesh.newsSent}</dt>
           <dd data-zines-sent={mesh().zines.sent}>
-            {formatCount(mesh().zines.sent)}
+            {common.count(mesh().zines.sent)}
             <span class="soft">{when(mesh().zines.lastSentAtMs)}</span>
           </dd>
         </div>
         <div>
-          <dt>News received</dt>
+          <dt>{texts.mesh.newsReceived}</dt>
           <dd data-zines-received={mesh().zines.received}>
-            {formatCount(mesh().zines.received)}
+            {common.count(mesh().zines.received)}
             <span class="soft">{when(mesh().zines.lastReceivedAtMs)}</span>
           </dd>
         </div>
       </dl>
-      <Show when={recoveryProgressText(mesh()) ?? lastRecoveryText(mesh())}>
+      <Show when={recoveryProgressText(recovery, mesh()) ?? lastRecoveryText(recovery, mesh())}>
         {(line) => <p class="soft">{line()}</p>}
       </Show>
       <Show when={mesh().missing.length > 0}>
-        <p>At the moment:</p>
+        <p>{texts.mesh.missingTitle}</p>
         <ul>
-          <For each={mesh().missing}>{(ability) => <li>{missingAbilityText(ability)}</li>}</For>
+          <For each={mesh().missing}>{(ability) => <li>{texts.mesh.missing[ability]}</li>}</For>
         </ul>
       </Show>
       <fieldset>
-        <legend>Connections</legend>
+        <legend>{texts.mesh.transportsTitle}</legend>
         <For each={transportChoices}>
           {(option) => (
             <Choice
@@ -84,7 +85,7 @@ export const Mesh = () => {
               chosen={choice() === option}
               onChoose={() => setChoice(option)}
             >
-              {transportLabel(option)}
+              {texts.mesh.transports[option]}
             </Choice>
           )}
         </For>

@@ -2,17 +2,19 @@
 import { createEffect, createMemo, createSignal, on } from "solid-js";
 import { maxNicknameCharacters } from "../../worker/protocol.ts";
 import { createAnswer, SaveButton } from "../answer.tsx";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { nameTexts } from "../texts/en/name.ts";
 import { FieldHelp } from "./field-help.tsx";
 
 export const Nickname = () => {
   const { client } = usePage();
+  const texts = useTexts(nameTexts);
   const saved = createMemo(() => client.settings().manners.nickname);
   const [nickname, setNickname] = createSignal(saved());
   const answer = createAnswer();
   const trouble = (): string | undefined =>
     [...nickname().trim()].length > maxNicknameCharacters
-      ? `Use at most ${maxNicknameCharacters} characters.`
+      ? texts.tooLong(maxNicknameCharacters)
       : undefined;
   // A nara that comes back brings its own nickname.
   createEffect(on(saved, setNickname));
@@ -26,12 +28,12 @@ export const Nickname = () => {
     );
     if (!result.ok) return;
     setNickname(saved());
-    answer.show("Saved. Your neighbours see it within five minutes.");
+    answer.show(texts.nicknameSaved);
   };
 
   return (
     <form onSubmit={submit} novalidate>
-      <label for="nickname">Nickname</label>
+      <label for="nickname">{texts.nickname}</label>
       <input
         id="nickname"
         value={nickname()}
@@ -43,7 +45,7 @@ export const Nickname = () => {
       <FieldHelp
         id="nickname-help"
         trouble={trouble()}
-        hint={`Others see it beside the name. Up to ${maxNicknameCharacters} characters, or nothing.`}
+        hint={texts.nicknameHint(maxNicknameCharacters)}
       />
       <SaveButton answer={answer} />
     </form>

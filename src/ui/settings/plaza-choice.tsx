@@ -1,14 +1,20 @@
 /** The setting for the plaza: the one of the page's server, or any MQTT broker with WebSocket. */
 import { createSignal, Show } from "solid-js";
 import { createAnswer, SaveButton } from "../answer.tsx";
-import { usePage } from "../page-context.ts";
+import { strong } from "../emphasis.tsx";
+import { usePage, useTexts } from "../page-context.ts";
 import { PlazaIcon } from "../plaza-icon.tsx";
-import { duration, offlineText, plazaUrlError } from "../texts.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { connectionTexts } from "../texts/en/connection.ts";
+import { offlineText } from "../texts.ts";
 import { Choice } from "./choice.tsx";
 import { FieldHelp } from "./field-help.tsx";
+import { plazaUrlError } from "./plaza-url-error.ts";
 
 export const PlazaChoice = () => {
   const { client, now } = usePage();
+  const texts = useTexts(connectionTexts);
+  const common = useTexts(commonTexts);
   const [isDefault, setIsDefault] = createSignal(client.settings().plazaUrl === "");
   const [url, setUrl] = createSignal(client.settings().plazaUrl);
   const [wasSent, setWasSent] = createSignal(false);
@@ -16,13 +22,14 @@ export const PlazaChoice = () => {
   const chosen = (): string => (isDefault() ? "" : url().trim());
   const trouble = (): string | undefined => {
     if (!wasSent() || isDefault()) return undefined;
-    return chosen() === "" ? "Enter the address of the plaza." : plazaUrlError(chosen());
+    return chosen() === "" ? texts.badUrl.empty : plazaUrlError(texts, chosen());
   };
   const state = (): string => {
     const { plaza } = client.view;
-    if (plaza.state === "open") return `Connected for ${duration(now() - plaza.sinceMs)}`;
-    if (plaza.state === "connecting") return "Connecting…";
-    return `Not connected: ${plaza.reason}. ${offlineText(now(), plaza)}`;
+    if (plaza.state === "open")
+      return texts.plaza.connectedFor(common.duration(now() - plaza.sinceMs));
+    if (plaza.state === "connecting") return common.plaza.connecting;
+    return `${texts.plaza.notConnected(plaza.reason)} ${offlineText(now(), plaza)}`;
   };
 
   const submit = async (event: SubmitEvent): Promise<void> => {
@@ -32,15 +39,12 @@ export const PlazaChoice = () => {
     const result = await answer.waitFor(
       client.ask("change-setting", { setting: "plazaUrl", value: chosen() }),
     );
-    if (result.ok) answer.show("Saved. Your nara connects to this plaza now.");
+    if (result.ok) answer.show(texts.plaza.saved);
   };
 
   return (
-    <form onSubmit={submit} aria-label="Plaza" novalidate>
-      <p>
-        The <strong>plaza</strong> is where naras talk in public. All naras on it receive every
-        message.
-      </p>
+    <form onSubmit={submit} aria-label={texts.plaza.title} novalidate>
+      <p>{texts.plaza.introduction(strong)}</p>
       <p class="plaza-now" data-plaza={client.view.plaza.state}>
         <PlazaIcon state={client.view.plaza.state} />
         <span>
@@ -50,16 +54,16 @@ export const PlazaChoice = () => {
         </span>
       </p>
       <fieldset>
-        <legend>Plaza</legend>
+        <legend>{texts.plaza.title}</legend>
         <Choice group="plaza" chosen={isDefault()} onChoose={() => setIsDefault(true)}>
-          Plaza of this page
+          {texts.plaza.ofThisPage}
         </Choice>
         <Choice group="plaza" chosen={!isDefault()} onChoose={() => setIsDefault(false)}>
-          Another plaza
+          {texts.plaza.another}
         </Choice>
       </fieldset>
       <Show when={!isDefault()}>
-        <label for="plaza-url">Address</label>
+        <label for="plaza-url">{texts.address}</label>
         <input
           id="plaza-url"
           value={url()}
@@ -72,14 +76,10 @@ export const PlazaChoice = () => {
           aria-describedby="plaza-help"
           onInput={({ currentTarget }) => setUrl(currentTarget.value)}
         />
-        <FieldHelp
-          id="plaza-help"
-          trouble={trouble()}
-          hint="An MQTT broker with WebSocket. The address begins with wss:// or ws://."
-        />
+        <FieldHelp id="plaza-help" trouble={trouble()} hint={texts.plaza.addressHint} />
       </Show>
       <Show when={chosen() !== client.settings().plazaUrl}>
-        <p class="help">Your nara keeps its soul, but forgets its memories.</p>
+        <p class="help">{texts.plaza.warning}</p>
       </Show>
       <SaveButton answer={answer} />
     </form>

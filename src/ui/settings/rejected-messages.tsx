@@ -1,31 +1,30 @@
 /** How many messages were rejected, for each reason. */
 import { For, Show } from "solid-js";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { connectionTexts } from "../texts/en/connection.ts";
 
 export const RejectedMessages = () => {
   const { client } = usePage();
+  const texts = useTexts(connectionTexts);
   const reasons = () => [...client.view.drops].sort((a, b) => b.count - a.count);
   return (
     <>
-      <h3>Rejected messages</h3>
-      <p>
-        Your nara checks every message, and rejects those that are invalid or not useful. This table
-        counts messages that look broken or forged.
-      </p>
+      <h3>{texts.rejected.title}</h3>
+      <p>{texts.rejected.introduction}</p>
       <Show
         when={reasons().length > 0}
         fallback={
           <p class="empty">
             <span aria-hidden="true">🚪</span>
-            No message was rejected yet.
+            {texts.rejected.none}
           </p>
         }
       >
         <table class="count-table">
           <thead>
             <tr>
-              <th scope="col">Reason</th>
-              <th scope="col">Messages</th>
+              <th scope="col">{texts.rejected.reason}</th>
+              <th scope="col">{texts.rejected.messages}</th>
             </tr>
           </thead>
           <tbody>

@@ -2,13 +2,16 @@
 import { For, Show } from "solid-js";
 import { Answer, createAnswer } from "../answer.tsx";
 import { Avatar } from "../avatar/Avatar.tsx";
-import { usePage } from "../page-context.ts";
-import { timeAgo } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { nameTexts } from "../texts/en/name.ts";
 import { fetchReplacedNaras } from "./fetch-replaced-naras.ts";
 import "./replaced-naras.css";
 
 export const ReplacedNaras = (props: { readonly onDone?: () => void }) => {
   const { client, now } = usePage();
+  const texts = useTexts(nameTexts);
+  const common = useTexts(commonTexts);
   const replaced = fetchReplacedNaras(client);
   const answer = createAnswer();
   const bringBack = async (id: string): Promise<void> => {
@@ -18,11 +21,8 @@ export const ReplacedNaras = (props: { readonly onDone?: () => void }) => {
   return (
     <>
       <Show when={replaced()?.length}>
-        <section class="found" aria-label="Replaced naras">
-          <p>
-            For a day, you can bring back a nara that was replaced here, but without its memories.
-            If it lives on another device now, it stops there.
-          </p>
+        <section class="found" aria-label={texts.replacedNaras}>
+          <p>{texts.aboutReplaced}</p>
           <ul class="replaced-naras">
             <For each={replaced()}>
               {(nara) => (
@@ -33,9 +33,11 @@ export const ReplacedNaras = (props: { readonly onDone?: () => void }) => {
                     disabled={answer.busy()}
                     onClick={() => void bringBack(nara.id)}
                   >
-                    Bring back <bdi>{nara.name}</bdi>
+                    {texts.bringBack(<bdi>{nara.name}</bdi>)}
                   </button>
-                  <span class="soft">replaced {timeAgo(now(), nara.replacedAtMs)}</span>
+                  <span class="soft">
+                    {texts.replacedWhen(common.timeAgo(now(), nara.replacedAtMs))}
+                  </span>
                 </li>
               )}
             </For>

@@ -7,6 +7,8 @@ import { type Component, createMemo, For, Show } from "solid-js";
 import { Dialog } from "../dialog.tsx";
 import { lazyComponent } from "../lazy-component.ts";
 import { Notice } from "../notice.tsx";
+import { useTexts } from "../page-context.ts";
+import { settingsTexts } from "../texts/en/settings.ts";
 import { useViews } from "../views/navigation.tsx";
 import { Flair } from "./flair.tsx";
 import { Manners } from "./manners.tsx";
@@ -34,22 +36,19 @@ const ConnectionSettings = () => (
 );
 
 const tabs = [
-  { id: "soul", label: "Backup", Content: Soul },
-  { id: "name", label: "Name", Content: Name },
-  { id: "devices", label: "Devices", Content: Devices },
-  { id: "flair", label: "Badges", Content: Flair },
-  { id: "manners", label: "Behaviour", Content: Manners },
-  { id: "connection", label: "Connection", Content: ConnectionSettings },
-  { id: "memory", label: "Memory", Content: Memory },
-] as const satisfies readonly {
-  readonly id: string;
-  readonly label: string;
-  readonly Content: Component;
-}[];
+  { id: "soul", Content: Soul },
+  { id: "name", Content: Name },
+  { id: "devices", Content: Devices },
+  { id: "flair", Content: Flair },
+  { id: "manners", Content: Manners },
+  { id: "connection", Content: ConnectionSettings },
+  { id: "memory", Content: Memory },
+] as const satisfies readonly { readonly id: string; readonly Content: Component }[];
 
 /** @param props.tab the first tab is shown if no tab has this id. */
 export const Settings = (props: { readonly tab: string }) => {
   const views = useViews();
+  const texts = useTexts(settingsTexts);
   let list!: HTMLDivElement;
   const shown = createMemo(() => tabs.find(({ id }) => id === props.tab) ?? tabs[0]);
   const select = (id: string): void => views.replace("settings", id);
@@ -68,19 +67,17 @@ export const Settings = (props: { readonly tab: string }) => {
       class="settings"
       title={
         <>
-          Settings<span class="shown-part">: {shown().label}</span>
+          {texts.title}
+          <span class="shown-part">: {texts.tabs[shown().id]}</span>
         </>
       }
     >
       <Show when={!window.isSecureContext}>
-        <Notice icon="🔓">
-          Your browser cannot install this page as an app, because its address does not begin with
-          https. Ask the operator of this server for such an address.
-        </Notice>
+        <Notice icon="🔓">{texts.cannotInstall}</Notice>
       </Show>
-      <div class="tabs" role="tablist" aria-label="Settings" onKeyDown={onKey} ref={list}>
+      <div class="tabs" role="tablist" aria-label={texts.title} onKeyDown={onKey} ref={list}>
         <For each={tabs}>
-          {({ id, label }) => (
+          {({ id }) => (
             <button
               type="button"
               role="tab"
@@ -90,7 +87,7 @@ export const Settings = (props: { readonly tab: string }) => {
               tabindex={shown().id === id ? 0 : -1}
               onClick={() => select(id)}
             >
-              {label}
+              {texts.tabs[id]}
             </button>
           )}
         </For>

@@ -1,6 +1,7 @@
 /** Copies the soul to the clipboard or saves it as a file. */
 import type { CommandAnswer } from "../answer.tsx";
 import type { PageContext } from "../page-context.ts";
+import type { soulTexts } from "../texts/en/soul.ts";
 import { downloadFile } from "./download-file.ts";
 import { soulFileName } from "./soul-file.ts";
 
@@ -12,6 +13,7 @@ export interface SoulExport {
 }
 
 export const createSoulExport = (
+  texts: typeof soulTexts,
   { client, flags }: Pick<PageContext, "client" | "flags">,
   answer: CommandAnswer,
 ): SoulExport => {
@@ -28,11 +30,9 @@ export const createSoulExport = (
       try {
         await navigator.clipboard.writeText(kept.soul);
         noteSaved();
-        answer.show(
-          "Copied. Paste it in a safe place, then copy something else, so that it is not left in the clipboard.",
-        );
+        answer.show(texts.copied);
       } catch {
-        answer.show("This browser does not allow copying. Show the soul and copy it yourself.");
+        answer.show(texts.cannotCopy);
       }
     },
     async download() {
@@ -40,7 +40,7 @@ export const createSoulExport = (
       if (kept === undefined) return;
       downloadFile(soulFileName(kept.name), new Blob([`${kept.soul}\n`], { type: "text/plain" }));
       noteSaved();
-      answer.show(`${soulFileName(kept.name)} is in your downloads.`);
+      answer.show(texts.downloaded(soulFileName(kept.name)));
     },
   };
 };

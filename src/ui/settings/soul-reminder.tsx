@@ -1,21 +1,24 @@
 /** Reminds once to save the soul. */
 import { Notice } from "../notice.tsx";
+import { useTexts } from "../page-context.ts";
+import { soulReminderTexts } from "../texts/en/soul-reminder.ts";
 import { useViews } from "../views/navigation.tsx";
 
 export const SoulReminder = (props: { readonly onClose: () => void }) => {
   const { open } = useViews();
+  const texts = useTexts(soulReminderTexts);
   const save = (): void => {
     open("settings", "soul");
     props.onClose();
   };
   return (
     <Notice icon="🗝️">
-      If you stay away, the browser may delete your nara.{" "}
+      {texts.warning}{" "}
       <button type="button" class="link" onClick={save}>
-        Save its secret key
+        {texts.save}
       </button>{" "}
       <button type="button" class="link" onClick={props.onClose}>
-        Not now
+        {texts.notNow}
       </button>
     </Notice>
   );

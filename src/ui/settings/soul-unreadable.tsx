@@ -2,32 +2,38 @@
 import { createSignal, Show } from "solid-js";
 import { Answer, createAnswer } from "../answer.tsx";
 import { startAnew } from "../moving/new-nara.tsx";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { soulTexts } from "../texts/en/soul.ts";
 import { ImportSoul } from "./import-soul.tsx";
 
 export const SoulUnreadable = (props: { readonly stored: string; readonly why: string }) => {
   const page = usePage();
+  const texts = useTexts(soulTexts);
+  const common = useTexts(commonTexts);
   const [isConfirming, setIsConfirming] = createSignal(false);
   const answer = createAnswer();
   return (
     <main class="waking">
-      <h1>The secret key (soul) of your nara cannot be read</h1>
+      <h1>{texts.unreadable.title}</h1>
       <div class="leaf">
-        <p>{props.why} Nothing changes until you import a soul or create a new nara.</p>
+        <p>
+          {props.why} {texts.unreadable.nothingChanges}
+        </p>
         <Show when={props.stored !== ""}>
-          <label for="stored-soul">Stored text</label>
+          <label for="stored-soul">{texts.unreadable.stored}</label>
           <textarea id="stored-soul" readonly rows="3" value={props.stored} />
         </Show>
-        <h2>Import a copy</h2>
+        <h2>{texts.unreadable.importTitle}</h2>
         <ImportSoul presentName="" />
-        <h2>Or create a new nara</h2>
-        <p>This overwrites the stored text. Copy it first if you may need it.</p>
+        <h2>{texts.unreadable.createTitle}</h2>
+        <p>{texts.unreadable.warning}</p>
         <p class="buttons">
           <Show
             when={isConfirming()}
             fallback={
               <button type="button" onClick={() => setIsConfirming(true)}>
-                Create a new nara…
+                {texts.unreadable.create}
               </button>
             }
           >
@@ -37,10 +43,10 @@ export const SoulUnreadable = (props: { readonly stored: string; readonly why: s
               disabled={answer.busy()}
               onClick={() => void startAnew(page, answer)}
             >
-              Overwrite and create
+              {texts.unreadable.confirm}
             </button>
             <button type="button" class="quiet" onClick={() => setIsConfirming(false)}>
-              Cancel
+              {common.cancel}
             </button>
           </Show>
         </p>

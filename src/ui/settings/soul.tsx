@@ -1,7 +1,9 @@
 /** Shows, exports and imports the soul. */
 import { createEffect, createSignal, on, Show } from "solid-js";
 import { Answer, createAnswer } from "../answer.tsx";
-import { usePage } from "../page-context.ts";
+import { strong } from "../emphasis.tsx";
+import { usePage, useTexts } from "../page-context.ts";
+import { soulTexts } from "../texts/en/soul.ts";
 import { shortened } from "../texts.ts";
 import { useViews } from "../views/navigation.tsx";
 import { ImportSoul } from "./import-soul.tsx";
@@ -9,12 +11,13 @@ import { createSoulExport } from "./soul-export.ts";
 
 export const Soul = () => {
   const page = usePage();
+  const texts = useTexts(soulTexts);
   const { client } = page;
   const { open } = useViews();
   const [shown, setShown] = createSignal("");
   const [importing, setImporting] = createSignal(false);
   const answer = createAnswer();
-  const soulExport = createSoulExport(page, answer);
+  const soulExport = createSoulExport(texts, page, answer);
 
   // Another nara has another soul, so the shown one is hidden.
   createEffect(
@@ -32,11 +35,7 @@ export const Soul = () => {
 
   return (
     <>
-      <p>
-        The <strong>secret key (soul)</strong> of <bdi>{client.view.me.name}</bdi> is stored in this
-        browser only, so save a copy in a safe place. Show it to nobody, because anybody who has it
-        can act as your nara.
-      </p>
+      <p>{texts.introduction(strong, <bdi>{client.view.me.name}</bdi>)}</p>
       <p class="soul-text" data-hidden={shown() === "" ? "" : undefined}>
         <Show when={shown()} fallback={<span>{"• ".repeat(27)}</span>}>
           <code>{shown()}</code>
@@ -44,35 +43,35 @@ export const Soul = () => {
       </p>
       <p class="buttons">
         <button type="button" class="primary" onClick={() => void soulExport.download()}>
-          Save as a file
+          {texts.saveAsFile}
         </button>
         <button type="button" onClick={() => void soulExport.copy()}>
-          Copy
+          {texts.copy}
         </button>
         <button type="button" aria-pressed={shown() !== ""} onClick={() => void reveal()}>
-          {shown() === "" ? "Show" : "Hide"}
+          {shown() === "" ? texts.show : texts.hide}
         </button>
       </p>
       <Answer answer={answer} />
       <dl class="facts">
         <div>
-          <dt>Public key</dt>
+          <dt>{texts.publicKey}</dt>
           <dd>
             <code>{shortened(client.view.me.publicKey)}</code>
           </dd>
         </div>
         <div>
-          <dt>Id</dt>
+          <dt>{texts.id}</dt>
           <dd>
             <code>{shortened(client.view.me.id)}</code>
           </dd>
         </div>
         <div>
-          <dt>Bond</dt>
+          <dt>{texts.bond}</dt>
           <dd>
             {client.view.me.bondValid
-              ? `${client.view.me.gemstone} The soul was made for this name`
-              : "👤 The soul was made for another name"}
+              ? `${client.view.me.gemstone} ${texts.validBond}`
+              : `👤 ${texts.brokenBond}`}
           </dd>
         </div>
       </dl>
@@ -81,7 +80,7 @@ export const Soul = () => {
         when={importing()}
         fallback={
           <button type="button" onClick={() => setImporting(true)}>
-            Import another soul…
+            {texts.importAnother}
           </button>
         }
       >

@@ -2,20 +2,22 @@
 import { createSignal, Show } from "solid-js";
 import type { CommandResults } from "../../worker/protocol.ts";
 import { Answer, createAnswer } from "../answer.tsx";
-import { usePage } from "../page-context.ts";
-import { nameError } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { nameTexts } from "../texts/en/name.ts";
 import { useViews } from "../views/navigation.tsx";
 import { BeforeAndAfter } from "./before-and-after.tsx";
 import { FieldHelp } from "./field-help.tsx";
+import { nameError } from "./name-error.ts";
 
 export const StartOver = () => {
   const { client, flags } = usePage();
   const { open } = useViews();
+  const texts = useTexts(nameTexts);
   const [name, setName] = createSignal("");
   const [wasSent, setWasSent] = createSignal(false);
   const [next, setNext] = createSignal<CommandResults["preview-rename"]>();
   const answer = createAnswer();
-  const trouble = (): string | undefined => (wasSent() ? nameError(name()) : undefined);
+  const trouble = (): string | undefined => (wasSent() ? nameError(texts, name()) : undefined);
 
   const edit = (typed: string): void => {
     setName(typed);
@@ -24,7 +26,7 @@ export const StartOver = () => {
   const preview = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     setWasSent(true);
-    if (nameError(name()) !== undefined) return;
+    if (nameError(texts, name()) !== undefined) return;
     const result = await answer.waitFor(client.ask("preview-rename", { name: name() }));
     if (result.ok) setNext(result.value);
   };
@@ -39,13 +41,9 @@ export const StartOver = () => {
 
   return (
     <form onSubmit={preview} novalidate>
-      <h3>Start over under a new name</h3>
-      <p>
-        The body and the character of a nara follow from its name. With a new name, yours gets a new
-        body, a new character and a new key. The others meet it as a stranger, and nobody can read
-        the note that its friends keep.
-      </p>
-      <label for="new-name">New name</label>
+      <h3>{texts.startOver}</h3>
+      <p>{texts.whatChanges}</p>
+      <label for="new-name">{texts.newName}</label>
       <div class="field-row">
         <input
           id="new-name"
@@ -59,14 +57,10 @@ export const StartOver = () => {
           onInput={({ currentTarget }) => edit(currentTarget.value)}
         />
         <button type="submit" disabled={answer.busy()}>
-          Preview
+          {texts.preview}
         </button>
       </div>
-      <FieldHelp
-        id="new-name-help"
-        trouble={trouble()}
-        hint="Use small letters, digits and hyphens, like noisy-bear-189."
-      />
+      <FieldHelp id="new-name-help" trouble={trouble()} hint={texts.newNameHint} />
       <Show when={next()}>
         {(after) => (
           <>
@@ -78,12 +72,10 @@ export const StartOver = () => {
                 disabled={answer.busy() || after().same}
                 onClick={() => void startOver()}
               >
-                Start over as <bdi>{after().name}</bdi>
+                {texts.startOverAs(<bdi>{after().name}</bdi>)}
               </button>
             </p>
-            <p class="help">
-              You can undo this for a day, but the memories are lost. The album stays.
-            </p>
+            <p class="help">{texts.undoHint}</p>
           </>
         )}
       </Show>

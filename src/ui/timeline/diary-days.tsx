@@ -1,7 +1,8 @@
 /** A few stories for each day, and a link to all memories. */
 import { createMemo, For, Show } from "solid-js";
-import { recoveryProgressText } from "../mesh-texts.ts";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { recoveryProgressText } from "../recovery-status.ts";
+import { recoveryTexts } from "../texts/en/recovery.ts";
 import { Link } from "../views/navigation.tsx";
 import { type DiaryDay, diaryOf } from "./diary.ts";
 import { EntryContent } from "./entry-content.tsx";
@@ -12,6 +13,7 @@ const checkDateMs = 60_000;
 
 export const DiaryDays = () => {
   const { client, now } = usePage();
+  const recovery = useTexts(recoveryTexts);
   const minute = createMemo(() => Math.floor(now() / checkDateMs) * checkDateMs);
   const days = createMemo(() => diaryOf(client.view.timeline, client.view.me.name, minute()));
   const titles = createMemo(() => days().map(({ title }) => title), [], { equals: isSameList });
@@ -19,7 +21,7 @@ export const DiaryDays = () => {
   return (
     <>
       <p class="remembering" role="status">
-        {recoveryProgressText(client.view.mesh)}
+        {recoveryProgressText(recovery, client.view.mesh)}
       </p>
       <For
         each={titles()}

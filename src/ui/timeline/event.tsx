@@ -5,8 +5,10 @@ import { askNara } from "../ask-nara.ts";
 import { Face } from "../avatar/face.tsx";
 import { formatDateTime } from "../checkpoints/checkpoint-texts.ts";
 import { Dialog } from "../dialog.tsx";
-import { beliefLabel, statusLabel, statusMeaning, valueText } from "../memory-texts.ts";
-import { usePage } from "../page-context.ts";
+import { valueText } from "../opinion-values.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { opinionsTexts } from "../texts/en/opinions.ts";
 import { timeAgo } from "../texts.ts";
 import { Time } from "../time.tsx";
 import { Link } from "../views/navigation.tsx";
@@ -96,14 +98,18 @@ const Story = (props: { readonly event: EventView }) => {
 
 const Effect = (props: { readonly effect: EventEffect }) => {
   const { now } = usePage();
+  const opinions = useTexts(opinionsTexts);
+  const common = useTexts(commonTexts);
   return (
     <li>
       <span>
-        <bdi>{props.effect.about}</bdi>, {beliefLabel(props.effect.belief).toLowerCase()}:{" "}
-        <strong>{valueText(props.effect.belief, props.effect.value, now())}</strong>
+        <bdi>{props.effect.about}</bdi>, {opinions.beliefs[props.effect.belief].toLowerCase()}:{" "}
+        <strong>
+          {valueText(opinions, common, props.effect.belief, props.effect.value, now())}
+        </strong>
       </span>
-      <span class="badge status" title={statusMeaning(props.effect.status)}>
-        {statusLabel(props.effect.status)}
+      <span class="badge status" title={opinions.statusMeaning[props.effect.status]}>
+        {opinions.status[props.effect.status]}
       </span>
     </li>
   );

@@ -13,6 +13,7 @@ import { addressOfFrame } from "../embed/embed-line.ts";
 import { linkWithCode } from "../moving/moving-link.ts";
 import { sendNara } from "../moving/send-nara.ts";
 import type { PageContext } from "../page-context.ts";
+import { meetingPlaceTexts } from "../texts/en/meeting-place.ts";
 
 export interface KeptGuest {
   /** Opens the reader's own page. Call it during a click, because browsers allow it only then. */
@@ -23,7 +24,7 @@ export interface KeptGuest {
 }
 
 export function createKeptGuest(
-  { client, flags }: Pick<PageContext, "client" | "flags">,
+  { client, flags, translation }: Pick<PageContext, "client" | "flags" | "translation">,
   answer: CommandAnswer,
 ): KeptGuest {
   let news: EventSource | undefined;
@@ -51,7 +52,8 @@ export function createKeptGuest(
       const code = newMovingCode();
       window.open(linkWithCode(code), "_blank", "noopener");
       flags.set("guest-kept", true);
-      if (!(await answer.waitFor(sendNara(client, code))).ok) return;
+      const sending = sendNara(translation.of(meetingPlaceTexts), client, code);
+      if (!(await answer.waitFor(sending)).ok) return;
       answer.show(`Go on in the new window. Until then, ${client.view.me.name} stays here.`);
       follow();
     },

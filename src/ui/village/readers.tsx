@@ -5,10 +5,11 @@ import type { NeighbourView } from "../../nara/view/view.ts";
 import type { CommandAnswer } from "../answer.tsx";
 import { Avatar } from "../avatar/Avatar.tsx";
 import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
+import { teaseResult } from "../deed-results.ts";
 import { gameResult, hands } from "../games/game-texts.ts";
-import { teaseResult } from "../mesh-texts.ts";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
 import { touchAnswer } from "../scene/touch-texts.ts";
+import { deedResultsTexts } from "../texts/en/deed-results.ts";
 import { hereText, latestIconOf, neighboursIn, newsIn, offerTo } from "./village-texts.ts";
 import "./readers.css";
 
@@ -152,12 +153,13 @@ interface ActionsProps {
 /** What my nara can do to the chosen one. */
 const Actions = (props: ActionsProps) => {
   const { client } = usePage();
+  const results = useTexts(deedResultsTexts);
   const { answer } = props;
   const tease = async (): Promise<void> => {
     const { name } = props;
     await answer.send(
       () => client.ask("tease", { name }),
-      (sent) => teaseResult(sent, name),
+      (sent) => teaseResult(results, sent, name),
     );
   };
   const play = async (hand: Hand): Promise<void> => {

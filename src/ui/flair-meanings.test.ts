@@ -1,8 +1,12 @@
 import { expect, test } from "vitest";
-import { legendOf } from "./flair-texts.ts";
+import { legendOf } from "./flair-meanings.ts";
+import { commonTexts } from "./texts/en/common.ts";
+import { flairTexts } from "./texts/en/flair.ts";
 
 const meaningsIn = (flair: string, trend = "", trendEmoji = "") =>
-  legendOf({ flair, trend, trendEmoji }).map(({ mark, meaning }) => `${mark} ${meaning}`);
+  legendOf(flairTexts, commonTexts, { flair, trend, trendEmoji }).map(
+    ({ mark, meaning }) => `${mark} ${meaning}`,
+  );
 
 test("each emoji of a flair is explained once, in order", () => {
   expect(meaningsIn("🐚🪟🎷🍕🍕🐦🆒📡", "bob-style", "🎷")).toEqual([
@@ -27,5 +31,7 @@ test("emojis made of several characters stay whole, and a name that does not fit
 test("an empty flair has no explanations, and a very long one has a limited number", () => {
   expect(meaningsIn("")).toEqual([]);
   expect(meaningsIn("<b>x</b>")[0]).toMatch(/^</);
-  expect(legendOf({ flair: "🍕🍔🍦".repeat(500), trend: "", trendEmoji: "" })).toHaveLength(3);
+  expect(
+    legendOf(flairTexts, commonTexts, { flair: "🍕🍔🍦".repeat(500), trend: "", trendEmoji: "" }),
+  ).toHaveLength(3);
 });

@@ -1,0 +1,24 @@
+/** Whether the note is safe, and whether it fits. */
+import type { StashView } from "../../nara/view/view.ts";
+import type { notebookTexts } from "../texts/en/notebook.ts";
+
+type NoteState = Pick<StashView, "savedAtMs" | "search" | "confidants" | "wanted">;
+
+/** How safe the note is. @param isOffline no friend can be asked at the moment */
+export function noteSafety(
+  { safety }: typeof notebookTexts,
+  { savedAtMs, search, confidants, wanted }: NoteState,
+  isOffline: boolean,
+): string {
+  const count = confidants.length;
+  if (savedAtMs === 0) {
+    if (isOffline) return safety.offline;
+    return search === "searching" ? safety.searching : safety.noNote;
+  }
+  if (count === 0) return safety.notKept;
+  return count < wanted ? safety.keptByFew(count, wanted) : safety.safe;
+}
+
+/** How many UTF-8 bytes the text is too long; 0 if it fits. */
+export const excessBytes = (text: string, most: number): number =>
+  Math.max(0, new TextEncoder().encode(text).length - most);

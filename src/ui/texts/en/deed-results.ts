@@ -1,0 +1,13 @@
+/** How a tease or a wave reached the neighbour. */
+
+export const deedResultsTexts = {
+  topic: "deed-results" as const,
+  whispered: (words: string, name: string) => `“${words}”, you whisper to ${name}.`,
+  shruggedOff: (words: string, name: string) =>
+    `“${words}”, you whisper to ${name}, who shrugs it off.`,
+  called: (words: string, name: string) => `“${words}”, you call to ${name} across the plaza.`,
+  passedOn: (words: string, name: string) =>
+    `“${words}”: ${name} will hear it from your neighbours.`,
+  waved: (name: string) => `You wave at ${name}.`,
+  waveOnItsWay: (name: string) => `You wave. ${name} will see it soon.`,
+};

@@ -1,0 +1,72 @@
+/** The settings of the memory, and the names of the kinds of events. */
+import { withThinSpaces } from "../amounts.ts";
+
+export const memoryTexts = {
+  topic: "memory" as const,
+  /** "Hey there" for the kind `hey-there`. */
+  kind: (kind: string) => kind.charAt(0).toUpperCase() + kind.slice(1).replace("-", " "),
+  introduction:
+    "Your nara forgets everything when you close the page, and the least important events when its memory is full. You can export events to a file.",
+  fullness: <Part>(held: Part, capacity: number) => [
+    held,
+    ` of ${withThinSpaces(capacity)} events`,
+  ],
+  notSigned: (count: number) => `${withThinSpaces(count)} of them not signed`,
+  size: {
+    title: "Size",
+    automatic: "Automatic",
+    automaticMode: {
+      short: "short here",
+      medium: "medium here",
+      hog: "hog here",
+      custom: "custom here",
+    },
+    modes: {
+      short: "Short: 20 000 events, about 12 MB",
+      medium: "Medium: 80 000 events, about 50 MB",
+      hog: "Very large: 320 000 events, about 200 MB",
+      custom: "Custom number",
+    },
+    number: "Number of events",
+    numberHint: "One event needs about 600 bytes.",
+    badNumber: (least: number, most: number) =>
+      `Enter a whole number from ${withThinSpaces(least)} to ${withThinSpaces(most)}.`,
+    saved: (capacity: number) => `Saved. There is room for ${withThinSpaces(capacity)} events.`,
+  },
+  forgotten: {
+    title: "Forgotten events",
+    none: "None yet.",
+    total: (count: number) => `${withThinSpaces(count)} events since your nara started.`,
+    kindColumn: "Kind",
+    keptColumn: "Kept",
+    forgottenColumn: "Forgotten",
+    reasons: {
+      capacity: "there was no more room",
+      ping_retention: "a newer ping said the same",
+      compaction: "the same nara reported enough about it",
+      removed: "its nara has been gone for long",
+      replaced: "a better proven copy arrived",
+    },
+  },
+  file: {
+    title: "Export and import",
+    introduction: "The file has one event in each line. An import adds only events that are valid.",
+    export: "Export memories",
+    exported: (count: number, file: string) =>
+      `${withThinSpaces(count)} events are in the file ${file}, in your downloads.`,
+    import: "Import memories",
+    importing: "Importing…",
+    imported: <Part>(
+      strong: (words: string) => Part,
+      remembered: number,
+      known: number,
+      rejected: number,
+    ) => [
+      strong(`${withThinSpaces(remembered)} remembered`),
+      `, ${withThinSpaces(known)} known already, ${withThinSpaces(rejected)} rejected.`,
+    ],
+    reasonColumn: "Reason",
+    eventsColumn: "Events",
+    firstBadLine: (line: number) => `Line ${line} is the first one that is not an event.`,
+  },
+};

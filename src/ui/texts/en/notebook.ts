@@ -1,0 +1,35 @@
+/** The note and the friends that keep it. */
+
+export const notebookTexts = {
+  topic: "notebook" as const,
+  title: "Notebook",
+  introduction:
+    "Your friends keep this note for you. It is encrypted with your soul, so they cannot read it. It is not stored in this browser. With your soul you can read it anywhere.",
+  note: "Your note",
+  tooLong: (bytes: number) => `The note is ${bytes} bytes too long.`,
+  notSaved: "Not saved yet.",
+  saving: "Saving…",
+  saved: "Saved.",
+  safety: {
+    offline: "No connection. Your nara asks your friends for your note when it is back.",
+    searching: "Asking your friends for your note…",
+    noNote: "No friend keeps a note for you yet.",
+    notKept:
+      "No friend keeps your note yet. Leave the page open until one does, or the note is lost.",
+    keptByFew: (count: number, wanted: number) =>
+      `${count} of ${wanted} friends ${count === 1 ? "keeps" : "keep"} your note. Looking for more.`,
+    safe: "Your note is safe as long as one of these friends stays online.",
+  },
+  earlierFound: "An earlier note was found",
+  useEarlier: "Use this note",
+  friendsTitle: "Friends who keep it",
+  friendsCount: (count: number, wanted: number) => `${count} of ${wanted}`,
+  friendsList: "Friends who keep the note",
+  noFriends: "None yet.",
+  confirmed: (ago: string) => `confirmed ${ago}`,
+  keptForOthers: (owners: number, room: number) => {
+    if (owners === 0) return `Your nara keeps no notes of others. It has room for ${room}.`;
+    const notes = owners === 1 ? "the note of 1 other" : `the notes of ${owners} others`;
+    return `Your nara keeps ${notes}, which only the owner can read. It has room for ${room}.`;
+  },
+};

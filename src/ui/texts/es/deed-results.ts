@@ -1,0 +1,11 @@
+import type { deedResultsTexts } from "../en/deed-results.ts";
+
+export const deedResults: typeof deedResultsTexts = {
+  topic: "deed-results",
+  whispered: (words, name) => `«${words}», le susurras a ${name}.`,
+  shruggedOff: (words, name) => `«${words}», le susurras a ${name}, que se encoge de hombros.`,
+  called: (words, name) => `«${words}», le gritas a ${name} desde el otro lado de la plaza.`,
+  passedOn: (words, name) => `«${words}»: ${name} se enterará por tus vecinos.`,
+  waved: (name) => `Saludas a ${name}.`,
+  waveOnItsWay: (name) => `Saludas. ${name} lo verá pronto.`,
+};

@@ -1,0 +1,20 @@
+import { withThinSpaces } from "../amounts.ts";
+import type { memoryBrowserTexts } from "../en/memory-browser.ts";
+
+export const memoryBrowser: typeof memoryBrowserTexts = {
+  topic: "memory-browser",
+  title: "Todos los recuerdos",
+  loading: "Cargando…",
+  total: (count) => (count === 1 ? "1 recuerdo" : `${withThinSpaces(count)} recuerdos`),
+  matching: (count, all) =>
+    `${count === 1 ? "Coincide" : "Coinciden"} ${withThinSpaces(count)} de ${withThinSpaces(all)} ${all === 1 ? "recuerdo" : "recuerdos"}`,
+  showNewer: "Mostrar los nuevos",
+  tryAgain: "Reintentar",
+  search: "Buscar",
+  searchHint: "Un nombre o una palabra",
+  nothingFound: "No se encontraron recuerdos.",
+  list: "Recuerdos, primero los más recientes",
+  tooLong: "La lista es demasiado larga para mostrar el resto. Elige un tipo o un nombre.",
+  kinds: "Tipos de recuerdos",
+  allKinds: "Todos los tipos",
+};
