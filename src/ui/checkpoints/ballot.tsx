@@ -1,46 +1,41 @@
 /** The vote about my nara: a button that starts it, the votes, and the result. */
+
 import { For, Show } from "solid-js";
 import type { BallotView } from "../../nara/view/view.ts";
 import { Answer, createAnswer } from "../answer.tsx";
-import { usePage } from "../page-context.ts";
-import { ballotStatus, figuresText, timeLeft, voteText } from "./checkpoint-texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { checkpointTexts } from "../texts/en/checkpoints.ts";
+import { ballotStatus, timeLeft, voteText } from "./describe-votes.ts";
 
 export const Ballot = () => {
   const { client, now } = usePage();
+  const texts = useTexts(checkpointTexts);
   const answer = createAnswer();
   const ballot = (): BallotView | null => client.view.checkpoints.ballot;
   const isOpen = (): boolean => ballot() !== null && ballot()?.outcome === null;
   const ask = async (): Promise<void> => {
     const result = await answer.waitFor(client.ask("propose-checkpoint", {}));
-    if (result.ok) answer.show("You asked your neighbours to vote.");
+    if (result.ok) answer.show(texts.asked);
   };
   return (
     <section class="ballot" aria-labelledby="ballot-title">
-      <h3 id="ballot-title">Vote about your nara</h3>
-      <Show
-        when={ballot()}
-        fallback={
-          <p class="help">
-            There was no vote yet. It needs six neighbours, and a nara that started at least two
-            minutes ago.
-          </p>
-        }
-      >
+      <h3 id="ballot-title">{texts.ballotTitle}</h3>
+      <Show when={ballot()} fallback={<p class="help">{texts.noBallot}</p>}>
         {(open) => (
           <>
             <p>
-              Your nara proposed: {figuresText(open().proposed)}. <br />
-              <strong role="status">{ballotStatus(open())}</strong>{" "}
-              <span class="soft">{timeLeft(open(), now())}</span>
+              {texts.proposed(texts.figures(open().proposed))} <br />
+              <strong role="status">{ballotStatus(texts, open())}</strong>{" "}
+              <span class="soft">{timeLeft(texts, open(), now())}</span>
             </p>
             <Show when={isOpen()}>
               <progress
-                aria-label="Votes"
+                aria-label={texts.progress}
                 max={Math.max(1, open().expected)}
                 value={open().votes.length}
               />
             </Show>
-            <ul class="voters" aria-label="Votes about your nara">
+            <ul class="voters" aria-label={texts.voteList}>
               <For each={open().votes}>
                 {(vote) => (
                   <li data-verdict={vote.agrees ? "same" : "other"}>
@@ -48,7 +43,7 @@ export const Ballot = () => {
                       {vote.agrees ? "✓" : "≠"}
                     </span>
                     <bdi>{vote.name}</bdi>
-                    <span class="soft">{voteText(vote)}</span>
+                    <span class="soft">{voteText(texts, vote)}</span>
                   </li>
                 )}
               </For>
@@ -57,7 +52,7 @@ export const Ballot = () => {
         )}
       </Show>
       <button type="button" disabled={answer.busy() || isOpen()} onClick={ask}>
-        Ask for a checkpoint
+        {texts.ask}
       </button>
       <Show when={answer.text() !== ""}>
         <Answer answer={answer} />

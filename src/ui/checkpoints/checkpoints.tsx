@@ -1,19 +1,16 @@
 /** A dialog with the checkpoints of one nara, and with the votes that lead to them. */
+
 import { For, Show } from "solid-js";
 import type { AnswerView, CheckpointView } from "../../nara/view/view.ts";
 import { askNara } from "../ask-nara.ts";
 import { Dialog } from "../dialog.tsx";
-import { usePage } from "../page-context.ts";
-import { timeAgo } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { checkpointTexts } from "../texts/en/checkpoints.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { dateTexts } from "../texts/en/dates.ts";
 import { Time } from "../time.tsx";
 import { Ballot } from "./ballot.tsx";
-import {
-  figuresText,
-  formatDateTime,
-  ownVoteText,
-  previousText,
-  signersText,
-} from "./checkpoint-texts.ts";
+import { ownVoteText, previousText } from "./describe-votes.ts";
 import "./checkpoints.css";
 import { Signers } from "./signers.tsx";
 
@@ -24,6 +21,9 @@ interface CheckpointsProps {
 
 export const Checkpoints = (props: CheckpointsProps) => {
   const { client, now } = usePage();
+  const texts = useTexts(checkpointTexts);
+  const { timeAgo } = useTexts(commonTexts);
+  const { dateAndTime } = useTexts(dateTexts);
   const isMine = (): boolean => props.name === client.view.me.name;
   const answer = askNara("checkpoints", () => ({ name: props.name }), {
     again() {
@@ -36,33 +36,24 @@ export const Checkpoints = (props: CheckpointsProps) => {
     client.view.checkpoints.answers.filter(({ subject: about }) => about === props.name);
 
   return (
-    <Dialog
-      id="checkpoints"
-      class="checkpoints"
-      title={
-        <>
-          Checkpoints of <bdi>{props.name}</bdi>
-        </>
-      }
-    >
-      <p class="story-line">
-        In a checkpoint, at least five naras confirm how often another one restarted and how long it
-        was awake.
-      </p>
+    <Dialog id="checkpoints" class="checkpoints" title={texts.title(<bdi>{props.name}</bdi>)}>
+      <p class="story-line">{texts.introduction}</p>
       <Show when={isMine()}>
         <Ballot />
       </Show>
       <Show when={answers().length > 0}>
         <section aria-labelledby="answers-title">
-          <h3 id="answers-title">Votes of your nara</h3>
+          <h3 id="answers-title">{texts.ownVotesTitle}</h3>
           <ul class="answers">
-            <For each={answers()}>{(given) => <li>{ownVoteText(given, now())}.</li>}</For>
+            <For each={answers()}>
+              {(given) => <li>{ownVoteText(texts, given, timeAgo(now(), given.atMs))}.</li>}
+            </For>
           </ul>
         </section>
       </Show>
       <section aria-labelledby="chain-title">
         <h3 id="chain-title">
-          Checkpoints <span class="count">{chain().length}</span>
+          {texts.chainTitle} <span class="count">{chain().length}</span>
         </h3>
         <Show when={answer.trouble()}>{(why) => <p class="help trouble">{why()}</p>}</Show>
         <Show
@@ -70,24 +61,24 @@ export const Checkpoints = (props: CheckpointsProps) => {
           fallback={
             <p class="empty">
               <span aria-hidden="true">📸</span>
-              There is no checkpoint of this nara yet.
+              {texts.noCheckpoints}
             </p>
           }
         >
-          <ol class="chain" aria-label="Checkpoints, latest first">
+          <ol class="chain" aria-label={texts.chainList}>
             <For each={chain()}>
               {(checkpoint) => (
                 <li class="bead">
                   <p class="bead-when">
-                    <Time atMs={checkpoint.asOfMs}>{formatDateTime(checkpoint.asOfMs)}</Time>
+                    <Time atMs={checkpoint.asOfMs}>{dateAndTime(checkpoint.asOfMs)}</Time>
                     <span class="soft">{timeAgo(now(), checkpoint.asOfMs)}</span>
                   </p>
-                  <p>{figuresText(checkpoint.figures)}.</p>
+                  <p>{texts.figures(checkpoint.figures)}.</p>
                   <details>
-                    <summary>{signersText(checkpoint)}</summary>
+                    <summary>{texts.signedBy(checkpoint.voters.length)}</summary>
                     <Signers voters={checkpoint.voters} />
                   </details>
-                  <p class="help">{previousText(checkpoint, chain())}.</p>
+                  <p class="help">{previousText(texts, checkpoint, chain())}.</p>
                 </li>
               )}
             </For>

@@ -1,16 +1,19 @@
 /** A dialog to play rock-paper-scissors with a neighbour. */
+
 import { createSignal, For } from "solid-js";
 import type { Hand } from "../../nara/services/rock-paper-scissors/hands.ts";
 import type { GameResult } from "../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
-import { handIcons } from "../../worker/protocol.ts";
+import { handIcons, hands } from "../../worker/protocol.ts";
 import { Answer, createAnswer } from "../answer.tsx";
 import { Dialog } from "../dialog.tsx";
-import { usePage } from "../page-context.ts";
-import { gameResult, hands, scoreText } from "./game-texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { gameTexts } from "../texts/en/games.ts";
+import { gameResult } from "./game-result.ts";
 import "./game.css";
 
 export const Game = (props: { readonly name: string }) => {
   const { client } = usePage();
+  const texts = useTexts(gameTexts);
   const [mine, setMine] = createSignal<Hand | undefined>();
   const [played, setPlayed] = createSignal<GameResult | undefined>();
   const answer = createAnswer();
@@ -23,7 +26,7 @@ export const Game = (props: { readonly name: string }) => {
     const result = await answer.waitFor(client.ask("play", { name: props.name, hand }));
     if (result.ok) {
       setPlayed(result.value);
-      answer.show(gameResult(result.value));
+      answer.show(gameResult(texts, result.value));
     } else setMine(undefined);
   };
 
@@ -35,23 +38,12 @@ export const Game = (props: { readonly name: string }) => {
   };
 
   return (
-    <Dialog
-      id="game"
-      class="game"
-      title={
-        <>
-          Game with <bdi>{props.name}</bdi>
-        </>
-      }
-    >
-      <p class="story-line">
-        Rock beats scissors, scissors beat paper, paper beats rock. Both players choose before
-        either sees the other's choice.
-      </p>
+    <Dialog id="game" class="game" title={texts.title(<bdi>{props.name}</bdi>)}>
+      <p class="story-line">{texts.rules}</p>
       <div class="game-table" data-outcome={played()?.outcome} aria-hidden="true">
         <figure>
           <span class="game-hand">{ownSide()}</span>
-          <figcaption>you</figcaption>
+          <figcaption>{texts.you}</figcaption>
         </figure>
         <figure>
           <span class="game-hand">{otherSide()}</span>
@@ -62,16 +54,16 @@ export const Game = (props: { readonly name: string }) => {
       </div>
       <Answer answer={answer} />
       <fieldset class="game-hands" aria-busy={answer.busy()}>
-        <legend>{answer.busy() ? `Waiting for ${props.name}…` : "Your choice"}</legend>
+        <legend>{answer.busy() ? texts.waitingFor(props.name) : texts.choose}</legend>
         <For each={hands}>
-          {({ hand, label, icon }) => (
+          {(hand) => (
             <button type="button" aria-disabled={answer.busy()} onClick={() => play(hand)}>
-              <span aria-hidden="true">{icon}</span> {label}
+              <span aria-hidden="true">{handIcons[hand]}</span> {texts.hands[hand]}
             </button>
           )}
         </For>
       </fieldset>
-      <p class="help game-score">{scoreText(client.view.games)}</p>
+      <p class="help game-score">{texts.score(client.view.games)}</p>
     </Dialog>
   );
 };

@@ -1,45 +1,50 @@
 /** A postcard of another nara that my nara has passed on. The person can answer it with a stamp. */
-import { For, Show } from "solid-js";
+
+import { createMemo, For, Show } from "solid-js";
 import type { CarriedPostcard as Card } from "../../nara/view/view.ts";
 import { stamps } from "../../worker/protocol.ts";
 import { Answer, createAnswer } from "../answer.tsx";
 import { Face } from "../avatar/face.tsx";
-import { usePage } from "../page-context.ts";
-import { timeAgo } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { postcardTexts } from "../texts/en/postcards.ts";
 import { Link } from "../views/navigation.tsx";
 
 export const CarriedPostcard = (props: { readonly card: Card }) => {
   const { client, now } = usePage();
+  const texts = useTexts(postcardTexts);
+  const { timeAgo } = useTexts(commonTexts);
   const answer = createAnswer();
   const stampIt = async (stamp: (typeof stamps)[number]): Promise<void> => {
     if (answer.busy()) return;
     const { id } = props.card;
     await answer.waitFor(client.ask("answer-postcard", { id, stamp }));
   };
+  // Made once, so that the link keeps the focus when the time changes.
+  const sender = (
+    <Link view="nara" subject={props.card.from}>
+      <bdi>{props.card.from}</bdi>
+    </Link>
+  );
+  const ago = createMemo(() => timeAgo(now(), props.card.atMs));
   return (
     <li class="carried">
       <Face name={props.card.from} size={56} />
       <div>
         <p class="travelling-message">{props.card.message}</p>
-        <p class="help">
-          From{" "}
-          <Link view="nara" subject={props.card.from}>
-            <bdi>{props.card.from}</bdi>
-          </Link>
-          , {timeAgo(now(), props.card.atMs)}
-        </p>
+        <p class="help">{texts.from(sender, ago())}</p>
         <Show
           when={props.card.answer === ""}
           fallback={
             <p role="status">
-              You answered with <span class="given-stamp">{props.card.answer}</span>
+              {texts.answeredWith(<span class="given-stamp">{props.card.answer}</span>)}
             </p>
           }
         >
           <details class="stamps">
-            <summary>Answer with a stamp</summary>
+            <summary>{texts.answerWithStamp}</summary>
             <fieldset aria-busy={answer.busy()}>
-              <legend class="hidden">Stamp</legend>
+              <legend class="hidden">{texts.stamp}</legend>
               <For each={stamps}>
                 {(stamp) => (
                   <button type="button" class="round" onClick={() => stampIt(stamp)}>

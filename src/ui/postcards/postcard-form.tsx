@@ -1,17 +1,20 @@
 /** The form to write a postcard. It looks like the front of a postcard. */
+
 import { useLocation } from "@solidjs/router";
-import { createSignal, Show } from "solid-js";
+import { createSignal, For, Show } from "solid-js";
 import { longestPostcard } from "../../worker/protocol.ts";
 import { Answer, createAnswer } from "../answer.tsx";
 import { Avatar } from "../avatar/Avatar.tsx";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { postcardTexts } from "../texts/en/postcards.ts";
 import { useViews } from "../views/navigation.tsx";
+import { lengthOf, messageError } from "./check-message.ts";
 import { createJustFocused } from "./just-focused.ts";
-import { lengthOf, messageError } from "./postcard-texts.ts";
 import { sharedText } from "./shared-text.ts";
 
 export const PostcardForm = (props: { readonly onSent: () => void }) => {
   const { client } = usePage();
+  const texts = useTexts(postcardTexts);
   const { replace } = useViews();
   const address = useLocation();
   const shared = sharedText(address.search);
@@ -22,17 +25,17 @@ export const PostcardForm = (props: { readonly onSent: () => void }) => {
   const answer = createAnswer();
   const isTooLong = (): boolean => lengthOf(message()) > longestPostcard;
   const trouble = (): string | undefined =>
-    wasSent() || isTooLong() ? messageError(message()) : undefined;
+    wasSent() || isTooLong() ? messageError(texts, message()) : undefined;
 
   const hint = (): string =>
     client.view.mesh.address === "" && client.view.plaza.state === "open"
-      ? "Other naras cannot call yours at the moment, so a postcard could not return. Try again later."
-      : "Every nara on the way can read it.";
+      ? texts.cannotReturn
+      : texts.everybodyReads;
 
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     setWasSent(true);
-    if (messageError(message()) !== undefined || answer.busy()) return;
+    if (messageError(texts, message()) !== undefined || answer.busy()) return;
     const written = message();
     const result = await answer.waitFor(client.ask("send-postcard", { message: written }));
     if (!result.ok) return;
@@ -41,21 +44,19 @@ export const PostcardForm = (props: { readonly onSent: () => void }) => {
     props.onSent();
     // Else the shared text would be there again when the page is loaded again.
     if (address.search !== "") replace("post");
-    answer.show(
-      result.value.isWaiting ? "There is no connection. Your nara sends it later." : "Sent.",
-    );
+    answer.show(result.value.isWaiting ? texts.sentLater : texts.sent);
   };
 
   return (
     <form class="postcard-form" onSubmit={submit} novalidate>
       <div class="postcard">
         <div class="postcard-field">
-          <label for="postcard-message">Message</label>
+          <label for="postcard-message">{texts.message}</label>
           <textarea
             id="postcard-message"
             rows="4"
             value={message()}
-            placeholder="Greetings from…"
+            placeholder={texts.messagePlaceholder}
             aria-invalid={trouble() !== undefined}
             aria-describedby="postcard-help"
             onInput={({ currentTarget }) => setMessage(currentTarget.value)}
@@ -65,8 +66,7 @@ export const PostcardForm = (props: { readonly onSent: () => void }) => {
           <Avatar looks={client.view.me} size={88} />
         </span>
         <p class="postcard-address">
-          <span>Once round the village</span>
-          <span>and back to</span>
+          <For each={texts.address}>{(line) => <span>{line}</span>}</For>
           <bdi>{client.view.me.name}</bdi>
         </p>
       </div>
@@ -83,12 +83,12 @@ export const PostcardForm = (props: { readonly onSent: () => void }) => {
         </p>
         <span class="postcard-length" classList={{ over: isTooLong() }}>
           {lengthOf(message())}
-          <span class="hidden"> of </span>
+          <span class="hidden">{texts.lengthSlash}</span>
           <span aria-hidden="true">/</span>
           {longestPostcard}
         </span>
         <button type="submit" class="primary" disabled={answer.busy() || isTooEarly()}>
-          {answer.busy() ? "Sending…" : "Send"}
+          {answer.busy() ? texts.sending : texts.send}
         </button>
       </div>
       <Answer answer={answer} />

@@ -1,9 +1,11 @@
 /** A sheet with one postcard of my nara. */
+
 import { createResource, Show } from "solid-js";
 import { Dialog } from "../dialog.tsx";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
 import { openAlbum } from "../souvenirs/album.ts";
 import { postcardOf } from "../souvenirs/souvenir.ts";
+import { postcardTexts } from "../texts/en/postcards.ts";
 import { ReturnedPostcard } from "./returned-postcard.tsx";
 import { TravellingPostcard } from "./travelling-postcard.tsx";
 import "./postcards.css";
@@ -11,6 +13,7 @@ import "./postcards.css";
 /** @param props.id any text, because it comes from the address. */
 export const Postcard = (props: { readonly id: string }) => {
   const { client } = usePage();
+  const texts = useTexts(postcardTexts);
   const [album] = createResource(() =>
     openAlbum()
       .read()
@@ -22,7 +25,7 @@ export const Postcard = (props: { readonly id: string }) => {
     returned() ? undefined : album()?.find((one) => postcardOf(one)?.id === props.id);
   const travelling = () => client.view.postcards.underWay.find(({ id }) => id === props.id);
   return (
-    <Dialog id="postcard" class="postcards" title="Postcard">
+    <Dialog id="postcard" class="postcards" title={texts.sheetTitle}>
       <ul>
         <Show when={returned()}>{(card) => <ReturnedPostcard card={card()} id="card" />}</Show>
         <Show when={kept()}>
@@ -39,8 +42,7 @@ export const Postcard = (props: { readonly id: string }) => {
       <Show when={!album.loading && !returned() && !kept() && !travelling()}>
         <p class="empty">
           <span aria-hidden="true">📮</span>
-          Your nara does not remember this postcard, and it is not in your album. Only the browser
-          that sent it can show it.
+          {texts.notFound}
         </p>
       </Show>
     </Dialog>

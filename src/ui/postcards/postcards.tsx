@@ -1,7 +1,8 @@
 /** A page to write postcards, follow them, and look at those that returned. */
+
 import { createEffect, createMemo, createResource, For, on, Show } from "solid-js";
-import { usePage } from "../page-context.ts";
-import { formatCount } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { postcardTexts } from "../texts/en/postcards.ts";
 import { Link } from "../views/navigation.tsx";
 import { Page } from "../views/page.tsx";
 import { CarriedPostcard } from "./carried-postcard.tsx";
@@ -15,6 +16,7 @@ const watchedForMs = 10_000;
 
 export const Postcards = () => {
   const { client } = usePage();
+  const texts = useTexts(postcardTexts);
   const cards = client.view;
   /** Postcards stop waiting when they are under way. */
   const underWay = () => cards.postcards.underWay.map(({ id }) => id).join();
@@ -33,28 +35,24 @@ export const Postcards = () => {
   createEffect(on(latestId, showReturned, { defer: true }));
   const carriedLine = (): string => {
     const { carried } = cards.postcards;
-    if (carried === 0) return "";
-    return carried === 1
-      ? "Your nara has passed on 1 postcard of others."
-      : `Your nara has passed on ${formatCount(carried)} postcards of others.`;
+    return carried === 0 ? "" : texts.passedOn(carried);
   };
 
   return (
-    <Page class="postcards" title="Postcards">
+    <Page class="postcards" title={texts.title}>
       <p class="story-line">
-        A postcard travels from nara to nara. Each one signs and stamps it, and the last one brings
-        it back to you. <Show when={carriedLine()}>{carriedLine()}</Show>
+        {texts.introduction} <Show when={carriedLine()}>{carriedLine()}</Show>
       </p>
       <PostcardForm onSent={() => void refetch()} />
       <Show when={cards.postcards.underWay.length + (waiting.latest?.length ?? 0) > 0}>
         <section aria-labelledby="under-way-title" class="journeys">
-          <h2 id="under-way-title">On the way</h2>
+          <h2 id="under-way-title">{texts.underWayTitle}</h2>
           <ul class="travellers">
             <For each={waiting.latest}>
               {(message) => (
                 <li class="travelling">
                   <p class="travelling-message">{message}</p>
-                  <p class="help">It waits for a connection. Then your nara sends it.</p>
+                  <p class="help">{texts.waitsForConnection}</p>
                 </li>
               )}
             </For>
@@ -66,22 +64,23 @@ export const Postcards = () => {
       </Show>
       <section aria-labelledby="home-title" class="journeys">
         <h2 id="home-title">
-          Returned <span class="count">{cards.postcards.home.length}</span>
+          {texts.returnedTitle} <span class="count">{cards.postcards.home.length}</span>
         </h2>
         <p class="help">
-          Your nara remembers these until it stops. Your <Link view="album">album</Link> keeps all
-          postcards that returned.
+          {texts.keptInAlbum((words) => (
+            <Link view="album">{words}</Link>
+          ))}
         </p>
         <Show
           when={cards.postcards.home.length > 0}
           fallback={
             <p class="empty">
               <span aria-hidden="true">📮</span>
-              No postcard has returned yet.
+              {texts.noneReturned}
             </p>
           }
         >
-          <ul class="gallery" aria-label="Returned postcards, latest first" ref={returned}>
+          <ul class="gallery" aria-label={texts.returnedList} ref={returned}>
             <For each={cards.postcards.home}>
               {(card, at) => <ReturnedPostcard card={card} id={`card-${at()}`} />}
             </For>
@@ -90,8 +89,8 @@ export const Postcards = () => {
       </section>
       <Show when={cards.postcards.carriedCards.length > 0}>
         <section aria-labelledby="carried-title" class="journeys">
-          <h2 id="carried-title">Postcards of others</h2>
-          <p class="help">Your nara has read them, and passed them on.</p>
+          <h2 id="carried-title">{texts.carriedTitle}</h2>
+          <p class="help">{texts.carriedHelp}</p>
           <ul class="travellers">
             <For each={cards.postcards.carriedCards}>
               {(card) => <CarriedPostcard card={card} />}

@@ -1,7 +1,10 @@
 /** A round postmark for one hop of a postcard, in the colours of the nara that stamped it. */
+
 import type { Aura, PostcardHop } from "../../nara/view/view.ts";
+import { useTexts } from "../page-context.ts";
+import { dateTexts } from "../texts/en/dates.ts";
 import { tokensFromAura } from "../theme/tokens.ts";
-import { firstCharacter, postmarkName } from "./postcard-texts.ts";
+import { firstCharacter, postmarkName } from "./fit-postmark.ts";
 
 interface PostmarkProps {
   readonly hop: PostcardHop;
@@ -17,6 +20,7 @@ const tilts = [-14, 9, -5, 17, -19, 4, 12, -9];
 const lifts = [0, 6, -5, 4, -6, 5, -3, 6];
 
 export const Postmark = (props: PostmarkProps) => {
+  const { time } = useTexts(dateTexts);
   const applyStyle = (mark: HTMLElement): void => {
     mark.style.setProperty("--tilt", `${tilts[props.at % tilts.length]}deg`);
     mark.style.setProperty("--lift", `${lifts[props.at % lifts.length]}%`);
@@ -24,12 +28,6 @@ export const Postmark = (props: PostmarkProps) => {
     const { light, dark } = tokensFromAura(props.aura);
     mark.style.setProperty("--mark", `light-dark(${light["accent-text"]}, ${dark["accent-text"]})`);
   };
-  const time = (): string =>
-    new Date(props.hop.atMs).toLocaleTimeString("en", {
-      hour: "2-digit",
-      minute: "2-digit",
-      hour12: false,
-    });
   return (
     <span class="postmark" ref={applyStyle}>
       <svg viewBox="0 0 100 100" aria-hidden="true">
@@ -44,7 +42,7 @@ export const Postmark = (props: PostmarkProps) => {
         </text>
         <text class="mark-time">
           <textPath href={`#${props.id}-under`} startOffset="50%">
-            {time()}
+            {time(props.hop.atMs)}
           </textPath>
         </text>
         <text class="mark-stamp" x="50" y="50">

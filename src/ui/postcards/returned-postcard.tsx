@@ -1,12 +1,16 @@
 /** A postcard that returned: its front in my nara's colours, with a postmark of each hop. */
+
 import { For, Show } from "solid-js";
 import type { Aura, PostcardHome } from "../../nara/view/view.ts";
 import { Avatar } from "../avatar/Avatar.tsx";
 import type { AvatarLooks } from "../avatar/portrait.ts";
-import { usePage } from "../page-context.ts";
-import { shortened, timeAgo } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { dateTexts } from "../texts/en/dates.ts";
+import { postcardTexts } from "../texts/en/postcards.ts";
+import { shortened } from "../texts.ts";
 import { Time } from "../time.tsx";
-import { journeySummary, sinceLastHop } from "./postcard-texts.ts";
+import { journeySummary, sinceLastHop } from "./journey.ts";
 import { Postmark } from "./postmark.tsx";
 
 interface ReturnedPostcardProps {
@@ -21,6 +25,9 @@ const maxPostmarks = 10;
 
 export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
   const { client, now } = usePage();
+  const texts = useTexts(postcardTexts);
+  const common = useTexts(commonTexts);
+  const { timeWithSeconds } = useTexts(dateTexts);
   const auraOf = (name: string): Aura | undefined =>
     [client.view.me, ...client.view.neighbours].find((nara) => nara.name === name)?.aura;
   const hidden = (): number => props.card.hops.length - maxPostmarks;
@@ -48,36 +55,32 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
       </article>
       <details class="way">
         <summary>
-          {journeySummary(props.card)}, returned {timeAgo(now(), props.card.homeAtMs)}
+          {texts.returned(
+            journeySummary(texts, props.card),
+            common.timeAgo(now(), props.card.homeAtMs),
+          )}
         </summary>
         <ol class="receipt">
           <For each={props.card.hops}>
             {(hop, at) => (
               <li>
                 <span class="way-stamp">
-                  <span class="hidden">Stamp </span>
+                  <span class="hidden">{texts.stamp} </span>
                   {hop.stamp}
                 </span>
                 <bdi>{hop.nara}</bdi>
-                <Time atMs={hop.atMs}>{clockOf(hop.atMs)}</Time>
+                <Time atMs={hop.atMs}>{timeWithSeconds(hop.atMs)}</Time>
                 <span class="receipt-signature">
-                  <span aria-hidden="true">✓</span> signed <code>{shortened(hop.signature)}</code>
-                  <span class="soft"> {sinceLastHop(props.card.hops, at())}</span>
+                  <span aria-hidden="true">✓</span> {texts.signed}{" "}
+                  <code>{shortened(hop.signature)}</code>
+                  <span class="soft"> {sinceLastHop(common, props.card.hops, at())}</span>
                 </span>
               </li>
             )}
           </For>
         </ol>
-        <p class="help">
-          Each nara signed the message and all hops before its own. Your nara has checked{" "}
-          {props.card.hops.length === 1
-            ? "the signature"
-            : `all ${props.card.hops.length} signatures`}
-          .
-        </p>
+        <p class="help">{texts.signaturesChecked(props.card.hops.length)}</p>
       </details>
     </li>
   );
 };
-
-const clockOf = (ms: number): string => new Date(ms).toLocaleTimeString("en", { hour12: false });

@@ -1,14 +1,19 @@
 /** A postcard that has not returned yet, and what is known about its way. */
+
 import { For, Show } from "solid-js";
 import type { PostcardUnderWay } from "../../nara/view/view.ts";
-import { usePage } from "../page-context.ts";
-import { travelStatus } from "./postcard-texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { postcardTexts } from "../texts/en/postcards.ts";
+import { travelStatus } from "./journey.ts";
 
 /** The number of names shown on the way. The sentence below counts the others. */
 const maxNames = 4;
 
 export const TravellingPostcard = (props: { readonly card: PostcardUnderWay }) => {
   const { client, now } = usePage();
+  const texts = useTexts(postcardTexts);
+  const { duration } = useTexts(commonTexts);
   const known = (): readonly string[] => {
     const { takenBy, seenBy } = props.card;
     return [...new Set([takenBy, ...seenBy])].filter((name) => name !== "").slice(0, maxNames);
@@ -29,12 +34,12 @@ export const TravellingPostcard = (props: { readonly card: PostcardUnderWay }) =
         </For>
         <span class="stop somewhere">
           <Show when={props.card.isLost} fallback="?">
-            lost?
+            {texts.lostStop}
           </Show>
         </span>
-        <span class="stop home-stop">you</span>
+        <span class="stop home-stop">{texts.homeStop}</span>
       </p>
-      <p class="help">{travelStatus(props.card, now())}</p>
+      <p class="help">{travelStatus(texts, props.card, duration(now() - props.card.sentAtMs))}</p>
     </li>
   );
 };

@@ -1,4 +1,5 @@
 /** What my nara believes of a neighbour, and the events behind each opinion. */
+
 import { createSignal, For, Show } from "solid-js";
 import type { BeliefView, NeighbourView, ReasonView } from "../../nara/view/view.ts";
 import { askNara } from "../ask-nara.ts";
@@ -10,22 +11,24 @@ import {
   statusMeaning,
   witnessText,
 } from "../memory-texts.ts";
-import { usePage } from "../page-context.ts";
-import { timeAgo } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { profileTexts } from "../texts/en/profile.ts";
 import "./beliefs.css";
 
 const hourMs = 3_600_000;
-const now = { agoMs: 0, label: "now" };
+const now = { agoMs: 0, key: "now" } as const;
 /** The steps of the slider. */
 const moments = [
   now,
-  { agoMs: hourMs, label: "an hour ago" },
-  { agoMs: 6 * hourMs, label: "6 hours ago" },
-  { agoMs: 24 * hourMs, label: "a day ago" },
-  { agoMs: 7 * 24 * hourMs, label: "a week ago" },
-];
+  { agoMs: hourMs, key: "hour" },
+  { agoMs: 6 * hourMs, key: "sixHours" },
+  { agoMs: 24 * hourMs, key: "day" },
+  { agoMs: 7 * 24 * hourMs, key: "week" },
+] as const;
 
 export const Beliefs = (props: { readonly neighbour: NeighbourView }) => {
+  const texts = useTexts(profileTexts);
   const [step, setStep] = createSignal(0);
   const moment = () => moments[step()] ?? now;
   const answer = askNara("beliefs", () => ({ name: props.neighbour.name, agoMs: moment().agoMs }), {
@@ -37,18 +40,18 @@ export const Beliefs = (props: { readonly neighbour: NeighbourView }) => {
   });
   return (
     <section class="beliefs" aria-labelledby="beliefs-title">
-      <h3 id="beliefs-title">What your nara {step() === 0 ? "believes" : "believed"}</h3>
+      <h3 id="beliefs-title">{step() === 0 ? texts.believes : texts.believed}</h3>
       <label class="moment">
-        <span class="hidden">Time</span>
+        <span class="hidden">{texts.moment}</span>
         <input
           type="range"
           min="0"
           max={moments.length - 1}
           value={step()}
-          aria-valuetext={moment().label}
+          aria-valuetext={texts.moments[moment().key]}
           onInput={({ currentTarget }) => setStep(Number(currentTarget.value))}
         />
-        <output>{moment().label}</output>
+        <output>{texts.moments[moment().key]}</output>
       </label>
       <Show when={answer.trouble()}>{(why) => <p class="help trouble">{why()}</p>}</Show>
       <For each={answer.value()}>
@@ -68,6 +71,7 @@ interface BeliefProps {
 
 const Belief = (props: BeliefProps) => {
   const { now } = usePage();
+  const texts = useTexts(profileTexts);
   const eventsValue = (): string => eventsValueText(props.belief, now());
   const shownValue = (): string =>
     (props.neighbour && shownValueText(props.belief.belief, props.neighbour, now())) ??
@@ -78,29 +82,19 @@ const Belief = (props: BeliefProps) => {
       <summary>
         <span class="belief-name">{beliefLabel(props.belief.belief)}</span>
         <strong>{shownValue()}</strong>
-        <span class="belief-why">Why?</span>
+        <span class="belief-why">{texts.why}</span>
       </summary>
-      <Show
-        when={props.belief.reasons.length > 0}
-        fallback={
-          <p class="soft">
-            No remembered event says this. It comes from a newspaper, a howdy or a forgotten event.
-          </p>
-        }
-      >
+      <Show when={props.belief.reasons.length > 0} fallback={<p class="soft">{texts.noReasons}</p>}>
         <Show when={shownValue() !== eventsValue()}>
-          <p class="soft">
-            These events alone say <strong>{eventsValue()}</strong>. Newspapers and howdys count
-            too, but are not in this list.
-          </p>
+          <p class="soft">{texts.eventsAloneSay(<strong>{eventsValue()}</strong>)}</p>
         </Show>
-        <ul class="reasons" aria-label="Reasons" tabindex="0">
+        <ul class="reasons" aria-label={texts.reasons} tabindex="0">
           <For each={props.belief.reasons}>
             {(reason) => <Reason reason={reason} belief={props.belief.belief} />}
           </For>
         </ul>
         <Show when={hiddenCount() > 0}>
-          <p class="soft">There are {hiddenCount()} older events.</p>
+          <p class="soft">{texts.olderReasons(hiddenCount())}</p>
         </Show>
       </Show>
     </details>
@@ -109,6 +103,8 @@ const Belief = (props: BeliefProps) => {
 
 const Reason = (props: { readonly reason: ReasonView; readonly belief: BeliefView["belief"] }) => {
   const { now } = usePage();
+  const texts = useTexts(profileTexts);
+  const { timeAgo } = useTexts(commonTexts);
   const reason = props.reason;
   return (
     <li data-status={reason.status}>
@@ -123,8 +119,7 @@ const Reason = (props: { readonly reason: ReasonView; readonly belief: BeliefVie
           </span>
         </p>
         <p class="soft">
-          <bdi>{reason.text}</bdi>, {timeAgo(now(), reason.atMs)}
-          {reason.signed ? "" : ", not signed"}
+          <bdi>{reason.text}</bdi>, {texts.reasonWhen(timeAgo(now(), reason.atMs), reason.signed)}
         </p>
       </div>
     </li>

@@ -1,8 +1,11 @@
 /** What my nara can do with a neighbour: wave, tease, play, and write a postcard. */
+
 import { type JSX, Show } from "solid-js";
 import { Answer, createAnswer } from "../answer.tsx";
+import { hiddenWords } from "../hidden-words.tsx";
 import { teaseResult, waveResult } from "../mesh-texts.ts";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { profileTexts } from "../texts/en/profile.ts";
 import { Link } from "../views/navigation.tsx";
 
 interface DeedsProps {
@@ -15,6 +18,7 @@ interface DeedsProps {
 
 export const Deeds = (props: DeedsProps) => {
   const { client } = usePage();
+  const texts = useTexts(profileTexts);
   const answer = createAnswer();
   const wave = async (): Promise<void> => {
     const { name } = props;
@@ -37,24 +41,20 @@ export const Deeds = (props: DeedsProps) => {
       <Show when={props.isOnline}>
         <button type="button" aria-disabled={answer.busy()} onClick={wave}>
           <Icon>👋</Icon>
-          <span>
-            Wave<span class="hidden"> at {props.name}</span>
-          </span>
+          <span>{texts.wave(props.name, hiddenWords)}</span>
         </button>
         <button type="button" aria-disabled={answer.busy()} onClick={tease}>
           <Icon>😈</Icon>
-          <span>
-            Tease<span class="hidden"> {props.name}</span>
-          </span>
+          <span>{texts.tease(props.name, hiddenWords)}</span>
         </button>
         <Link view="game" subject={props.name} class="button">
           <Icon>✂️</Icon>
-          <span>Play a game</span>
+          <span>{texts.play}</span>
         </Link>
       </Show>
       <Link view="post" class="button">
         <Icon>✉️</Icon>
-        <span>Write a postcard</span>
+        <span>{texts.writePostcard}</span>
       </Link>
       <Answer answer={answer} />
     </div>

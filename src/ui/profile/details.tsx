@@ -1,17 +1,21 @@
 /** Evidence, figures, keys and addresses. They are only fetched when the person opens the details. */
+
 import { createSignal, For, type JSX, Show } from "solid-js";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import { Bar } from "../bar.tsx";
 import { FlairLegend } from "../flair-legend.tsx";
-import { usePage } from "../page-context.ts";
-import { shortened, timeAgo } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { profileTexts } from "../texts/en/profile.ts";
+import { shortened } from "../texts.ts";
 import { Beliefs } from "./beliefs.tsx";
 
 export const Details = (props: { readonly neighbour: NeighbourView }) => {
+  const texts = useTexts(profileTexts);
   const [isOpen, setOpen] = createSignal(false);
   return (
     <details class="more" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <summary class="button">Details</summary>
+      <summary class="button">{texts.details}</summary>
       <Show when={isOpen()}>
         <Character neighbour={props.neighbour} />
         <Show when={props.neighbour.flair !== ""}>
@@ -25,12 +29,13 @@ export const Details = (props: { readonly neighbour: NeighbourView }) => {
 };
 
 const Character = (props: { readonly neighbour: NeighbourView }) => {
+  const texts = useTexts(profileTexts);
   const traits = () =>
     [
-      ["Agreeableness", props.neighbour.personality.agreeableness],
-      ["Sociability", props.neighbour.personality.sociability],
-      ["Chill", props.neighbour.personality.chill],
-      ["Chattiness", props.neighbour.chattiness],
+      [texts.traits.agreeableness, props.neighbour.personality.agreeableness],
+      [texts.traits.sociability, props.neighbour.personality.sociability],
+      [texts.traits.chill, props.neighbour.personality.chill],
+      [texts.traits.chattiness, props.neighbour.chattiness],
     ] as const;
   return (
     <dl class="traits">
@@ -51,20 +56,22 @@ const Character = (props: { readonly neighbour: NeighbourView }) => {
 
 const Facts = (props: { readonly neighbour: NeighbourView }) => {
   const { now } = usePage();
+  const texts = useTexts(profileTexts);
+  const { timeAgo } = useTexts(commonTexts);
   const lastSeen = (): string => {
     const atMs = props.neighbour.lastSeenAtMs;
-    return atMs > 0 ? timeAgo(now(), atMs) : "unknown";
+    return atMs > 0 ? timeAgo(now(), atMs) : texts.unknown;
   };
   return (
     <dl class="facts">
-      <Fact name="Last seen">{lastSeen()}</Fact>
-      <Fact name="Memory">{props.neighbour.memoryMode || "unknown"}</Fact>
-      <Fact name="Version">{props.neighbour.version || "unknown"}</Fact>
-      <Fact name="Public key">
-        <code>{shortened(props.neighbour.publicKey) || "unknown"}</code>
+      <Fact name={texts.lastSeen}>{lastSeen()}</Fact>
+      <Fact name={texts.memory}>{props.neighbour.memoryMode || texts.unknown}</Fact>
+      <Fact name={texts.version}>{props.neighbour.version || texts.unknown}</Fact>
+      <Fact name={texts.publicKey}>
+        <code>{shortened(props.neighbour.publicKey) || texts.unknown}</code>
       </Fact>
-      <Fact name="Id">
-        <code>{shortened(props.neighbour.id) || "unknown"}</code>
+      <Fact name={texts.id}>
+        <code>{shortened(props.neighbour.id) || texts.unknown}</code>
       </Fact>
     </dl>
   );

@@ -1,11 +1,13 @@
 /** How a nara lives: when it was awake, who its friends are, and how popular it is. */
+
 import { For, type JSX, Show } from "solid-js";
 import type { Barrio, LifeView } from "../../nara/view/view.ts";
 import { askNara } from "../ask-nara.ts";
 import { Face } from "../avatar/face.tsx";
-import { usePage } from "../page-context.ts";
-import { ordinal } from "../texts/en/clout.ts";
-import { duration } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { dateTexts } from "../texts/en/dates.ts";
+import { lifeTexts } from "../texts/en/life.ts";
 import { Link } from "../views/navigation.tsx";
 import "./its-life.css";
 import { type AwakeDay, awakeDays } from "./awake-days.ts";
@@ -23,15 +25,16 @@ export const ItsLife = (props: ItsLifeProps) => {
 
 const Life = (props: ItsLifeProps & { readonly life: LifeView }) => {
   const { now } = usePage();
+  const texts = useTexts(lifeTexts);
   const days = () => awakeDays(props.life.online, now());
   const barrio = () => (props.barrio?.name === "" ? undefined : props.barrio);
   const friends = () => props.life.bestFriends;
   return (
-    <section class="its-life" aria-label="Its life">
+    <section class="its-life" aria-label={texts.title}>
       {props.heading}
       <Show when={days().length > 0}>
         <figure class="awake">
-          <figcaption class="soft">When it was awake</figcaption>
+          <figcaption class="soft">{texts.awake}</figcaption>
           <ul>
             <For each={days()}>{(day) => <Day day={day} />}</For>
           </ul>
@@ -41,14 +44,14 @@ const Life = (props: ItsLifeProps & { readonly life: LifeView }) => {
         <Show when={friends().to}>
           {(friend) => (
             <Friend name={friend().name}>
-              It teases <FriendName name={friend().name} /> most.
+              {texts.teasesMost(<FriendName name={friend().name} />)}
             </Friend>
           )}
         </Show>
         <Show when={friends().from}>
           {(friend) => (
             <Friend name={friend().name}>
-              It is teased most by <FriendName name={friend().name} />.
+              {texts.teasedMostBy(<FriendName name={friend().name} />)}
             </Friend>
           )}
         </Show>
@@ -58,8 +61,9 @@ const Life = (props: ItsLifeProps & { readonly life: LifeView }) => {
               🪜
             </span>
             <span>
-              Your nara thinks it is{" "}
-              <Link view="clout">{ordinal(props.life.place)} in the village</Link>.
+              {texts.place(props.life.place, (words) => (
+                <Link view="clout">{words}</Link>
+              ))}
             </span>
           </li>
         </Show>
@@ -69,7 +73,7 @@ const Life = (props: ItsLifeProps & { readonly life: LifeView }) => {
               <span class="life-icon" aria-hidden="true">
                 {found().emoji}
               </span>
-              <span>It lives in the {found().name} neighbourhood.</span>
+              <span>{texts.barrio(found().name)}</span>
             </li>
           )}
         </Show>
@@ -87,8 +91,9 @@ const Friend = (props: { readonly name: string; readonly children: JSX.Element }
 
 const FriendName = (props: { readonly name: string }) => {
   const { client } = usePage();
+  const texts = useTexts(lifeTexts);
   return (
-    <Show when={props.name !== client.view.me.name} fallback="your nara">
+    <Show when={props.name !== client.view.me.name} fallback={texts.yourNara}>
       <Link view="nara" subject={props.name}>
         <bdi>{props.name}</bdi>
       </Link>
@@ -96,16 +101,24 @@ const FriendName = (props: { readonly name: string }) => {
   );
 };
 
-const Day = (props: { readonly day: AwakeDay }) => (
-  <li>
-    <span>{new Date(props.day.startMs).toLocaleDateString("en", { weekday: "short" })}</span>
-    <svg aria-hidden="true">
-      <For each={props.day.spans}>
-        {({ from, to }) => (
-          <rect x={`${100 * from}%`} width={`${100 * Math.max(0.006, to - from)}%`} height="100%" />
-        )}
-      </For>
-    </svg>
-    <span class="soft">{duration(props.day.awakeMs)}</span>
-  </li>
-);
+const Day = (props: { readonly day: AwakeDay }) => {
+  const { duration } = useTexts(commonTexts);
+  const { weekday } = useTexts(dateTexts);
+  return (
+    <li>
+      <span>{weekday(props.day.startMs)}</span>
+      <svg aria-hidden="true">
+        <For each={props.day.spans}>
+          {({ from, to }) => (
+            <rect
+              x={`${100 * from}%`}
+              width={`${100 * Math.max(0.006, to - from)}%`}
+              height="100%"
+            />
+          )}
+        </For>
+      </svg>
+      <span class="soft">{duration(props.day.awakeMs)}</span>
+    </li>
+  );
+};

@@ -8,17 +8,21 @@ import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
 import { Dialog } from "../dialog.tsx";
 import { EmbedOffer } from "../embed/embed-offer.tsx";
 import { Notice } from "../notice.tsx";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
 import { OnlineStatus } from "../roster/online-status.tsx";
 import { ShareNara } from "../share-nara.tsx";
 import { ShownNickname } from "../shown-nickname.tsx";
+import { buzzLevel } from "../texts/amounts.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { lifeTexts } from "../texts/en/life.ts";
+import { profileTexts } from "../texts/en/profile.ts";
 import { shownOnline } from "../texts.ts";
 import { Link } from "../views/navigation.tsx";
 import { Deeds } from "./deeds.tsx";
 import { Details } from "./details.tsx";
 import { ItsLife } from "./its-life.tsx";
 import "./profile.css";
-import { characterSentence, moodText, sharedMemories } from "./profile-texts.ts";
+import { sharedMemories } from "./shared-memories.ts";
 import { UnknownNara } from "./unknown-nara.tsx";
 
 /** @param props.name any text, because it comes from the address. */
@@ -43,11 +47,13 @@ export const Profile = (props: { readonly name: string }) => {
 /** For people who opened a shared link and have not seen the home page yet. */
 const WhatIsThis = () => {
   const { flags } = usePage();
+  const texts = useTexts(profileTexts);
   return (
     <Show when={!flags.has("birth-shown")}>
       <p>
-        A nara is a small creature that lives in a web page and makes friends. You have one now,
-        too. <Link view="home">Meet your nara</Link>
+        {texts.whatIsThis((words) => (
+          <Link view="home">{words}</Link>
+        ))}
       </p>
     </Show>
   );
@@ -55,9 +61,18 @@ const WhatIsThis = () => {
 
 const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
   const { client } = usePage();
+  const texts = useTexts(profileTexts);
+  const life = useTexts(lifeTexts);
+  const common = useTexts(commonTexts);
   let portrait: AvatarHandle | undefined;
   const neighbour = (): NeighbourView => props.neighbour;
   const online = () => shownOnline(neighbour(), client.view);
+  /** "all abuzz, copies bob's style". */
+  const mood = (): string => {
+    const { buzz, trend } = neighbour();
+    const word = common.buzz[buzzLevel(buzz)];
+    return trend === "" ? word : `${word}, ${common.trend(trend)}`;
+  };
   return (
     <Dialog id="profile" class="profile" title={<bdi>{neighbour().name}</bdi>}>
       <div class="portrait">
@@ -74,15 +89,15 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
         </div>
         <div>
           <ShownNickname nickname={neighbour().nickname} />
-          <p class="character">{characterSentence(neighbour().personality)}</p>
+          <p class="character">{texts.character(neighbour().personality)}</p>
           <p class="portrait-state">
             <OnlineStatus online={online()} />
             <Show when={online() === "ONLINE"}>
-              <span class="soft">{moodText(neighbour())}</span>
+              <span class="soft">{mood()}</span>
             </Show>
           </p>
           <p class="flair large">
-            <span class="hidden">Badges </span>
+            <span class="hidden">{texts.badges} </span>
             {neighbour().flair}
           </p>
         </div>
@@ -94,22 +109,22 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
       />
       <WhatIsThis />
       <Show when={neighbour().keyConflicts > 0}>
-        <Notice icon="⚠">
-          Another nara used this name with a different key{" "}
-          {neighbour().keyConflicts === 1 ? "once" : `${neighbour().keyConflicts} times`}. It was
-          rejected.
-        </Notice>
+        <Notice icon="⚠">{texts.keyConflicts(neighbour().keyConflicts)}</Notice>
       </Show>
       <YouTwo name={neighbour().name} />
-      <ItsLife name={neighbour().name} heading={<h3>Its life</h3>} barrio={neighbour().barrio} />
+      <ItsLife
+        name={neighbour().name}
+        heading={<h3>{life.title}</h3>}
+        barrio={neighbour().barrio}
+      />
       <div class="buttons">
         {/* The first one, because it stays in its place when it opens. */}
         <EmbedOffer name={neighbour().name} />
         <Link view="checkpoints" subject={neighbour().name} class="button">
-          Checkpoints
+          {texts.checkpoints}
         </Link>
         <Link view="memoriesOf" subject={neighbour().name} class="button">
-          Memories
+          {texts.memories}
         </Link>
         <ShareNara name={neighbour().name} />
       </div>
@@ -120,17 +135,18 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
 
 const YouTwo = (props: { readonly name: string }) => {
   const { client, now } = usePage();
+  const texts = useTexts(profileTexts);
   const acquaintance = askNara("acquaintance", () => ({ name: props.name }), { everyMs: 15_000 });
   const games = () => client.view.games.opponents.find(({ name }) => name === props.name);
   return (
     <section class="you-two" aria-labelledby="you-two-title">
-      <h3 id="you-two-title">You two</h3>
+      <h3 id="you-two-title">{texts.youTwo}</h3>
       <ul class="life-facts">
         <Show when={acquaintance.value()}>
           {(found) => (
             <For
-              each={sharedMemories(found(), games(), now())}
-              fallback={<li class="soft">Nothing has happened between you yet.</li>}
+              each={sharedMemories(texts, found(), games(), now())}
+              fallback={<li class="soft">{texts.nothingShared}</li>}
             >
               {({ icon, text }) => (
                 <li>

@@ -2,45 +2,54 @@
  * A nara that my own nara has not met since its start, for example because it is asleep. Shows what the
  * server or the last visit knows of it.
  */
+
 import { createResource, Show } from "solid-js";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
 import { hasServer } from "../../worker/static-host.ts";
 import { Avatar } from "../avatar/Avatar.tsx";
 import { addressOfFrame } from "../embed/embed-line.ts";
 import { EmbedOffer } from "../embed/embed-offer.tsx";
-import { type PageContext, usePage } from "../page-context.ts";
-import { characterWords, timeAgo } from "../texts.ts";
+import { type PageContext, usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { profileTexts } from "../texts/en/profile.ts";
 import { Link } from "../views/navigation.tsx";
 
 /** @param props.name any text, because it comes from the address. */
 export const UnknownNara = (props: { readonly name: string }) => {
   const { client, now } = usePage();
+  const texts = useTexts(profileTexts);
+  const { character, timeAgo } = useTexts(commonTexts);
   const [found] = createResource(
     () => props.name,
     (name) => findElsewhere(name, client),
   );
   /** Nobody knows whether a nara of the last visit is still online. */
   const isAwake = ({ isOnline }: Looks): boolean => isOnline && found()?.seenAtMs === undefined;
+  const whereItIs = ({ name, isOnline }: Looks): string => {
+    const seenAtMs = found()?.seenAtMs;
+    if (seenAtMs === undefined) return isOnline ? texts.onlineButNotMet : texts.asleep(name);
+    const ago = timeAgo(now(), seenAtMs);
+    return isOnline ? texts.wasOnline(ago) : texts.wasAsleep(ago);
+  };
   return (
     <Show
       when={props.name !== client.view.me.name}
       fallback={
         <>
           <p class="empty">
-            <Link view="me">This is your own nara.</Link>
+            <Link view="me">{texts.ownNara}</Link>
           </p>
           <EmbedOffer name={props.name} />
         </>
       }
     >
-      <Show when={!found.loading} fallback={<p class="empty">Looking for this nara…</p>}>
+      <Show when={!found.loading} fallback={<p class="empty">{texts.searching}</p>}>
         <Show
           when={found()?.nara}
           fallback={
             <p class="empty">
               <span aria-hidden="true">🕯️</span>
-              Your nara has not met a neighbour with this name yet. If it says howdy, you will see
-              it here.
+              {texts.notMet}
             </p>
           }
         >
@@ -50,15 +59,15 @@ export const UnknownNara = (props: { readonly name: string }) => {
                 <Avatar looks={{ buzz: 0, ...nara() }} size={168} live asleep={!isAwake(nara())} />
               </div>
               <div>
-                <p class="character">{characterWords(nara().personality).join(", ")}</p>
-                <p>{whereItIs(found()?.seenAtMs, nara(), now())}</p>
+                <p class="character">{character(nara().personality).join(", ")}</p>
+                <p>{whereItIs(nara())}</p>
               </div>
             </div>
           )}
         </Show>
         <Show when={found()?.isRemembered}>
           <Link view="memoriesOf" subject={props.name} class="button">
-            What your nara has heard of it
+            {texts.heardOfIt}
           </Link>
         </Show>
       </Show>
@@ -75,16 +84,6 @@ interface FoundNara {
   /** My own nara remembers events about it. */
   readonly isRemembered: boolean;
 }
-
-const whereItIs = (seenAtMs: number | undefined, nara: Looks, nowMs: number): string => {
-  if (seenAtMs !== undefined) {
-    const state = nara.isOnline ? "online" : "asleep";
-    return `It was ${state} at your last visit, ${timeAgo(nowMs, seenAtMs)}.`;
-  }
-  return nara.isOnline
-    ? "It is online, but your nara has not met it yet. If it says howdy, you will see it here."
-    : `${nara.name} is asleep now. When it wakes up, your nara can meet it.`;
-};
 
 const findElsewhere = async (name: string, client: PageContext["client"]): Promise<FoundNara> => {
   const [onServer, visit, memories] = await Promise.all([

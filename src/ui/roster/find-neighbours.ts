@@ -2,15 +2,9 @@
 import type { NeighbourView } from "../../nara/view/view.ts";
 import { sortNeighbours } from "../texts.ts";
 
-export const orders = [
-  { value: "online", label: "Online first" },
-  { value: "name", label: "By name" },
-  { value: "oldest", label: "Oldest first" },
-  { value: "newest", label: "Newest first" },
-  { value: "buzz", label: "Most excited first" },
-] as const;
+export const orders = ["online", "name", "oldest", "newest", "buzz"] as const;
 
-export type Order = (typeof orders)[number]["value"];
+export type Order = (typeof orders)[number];
 
 export interface NeighbourFilter {
   /** A part of the name or nickname, in any case; "" for all. */

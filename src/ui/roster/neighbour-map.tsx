@@ -1,8 +1,10 @@
 /** A map by round-trip time, with my nara in the middle, and the way of the last postcard. */
+
 import { createMemo, For, Show } from "solid-js";
 import { askNara } from "../ask-nara.ts";
 import { Face } from "../avatar/face.tsx";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { neighbourTexts } from "../texts/en/neighbours.ts";
 import { Link } from "../views/navigation.tsx";
 import { circlesMs, type MapPlace, mapPlaces, middle, radiusOf } from "./map-places.ts";
 
@@ -11,6 +13,7 @@ const maxNaras = 16;
 
 export const NeighbourMap = () => {
   const { client } = usePage();
+  const texts = useTexts(neighbourTexts);
   const distances = askNara("distances", () => ({}), {
     everyMs: 5000,
     key: "name",
@@ -34,7 +37,7 @@ export const NeighbourMap = () => {
         fallback={
           <p class="empty">
             <span aria-hidden="true">🧭</span>
-            Your nara is still measuring how far away its neighbours are.
+            {texts.measuring}
           </p>
         }
       >
@@ -54,8 +57,8 @@ export const NeighbourMap = () => {
               <polyline points={way()} />
             </Show>
           </svg>
-          <MapNara name={client.view.me.name} place={middle} size={88} note="you" />
-          <ul aria-label="Neighbours, the nearest first">
+          <MapNara name={client.view.me.name} place={middle} size={88} note={texts.you} isMine />
+          <ul aria-label={texts.mapList}>
             <For each={nearest()}>
               {(nara) => (
                 <li>
@@ -63,15 +66,17 @@ export const NeighbourMap = () => {
                     name={nara.name}
                     place={placeOf(nara.name) ?? middle}
                     size={48}
-                    note={`${nara.isEstimated ? "about " : ""}${rttText(nara.rttMs)}`}
+                    note={
+                      nara.isEstimated ? texts.estimated(rttText(nara.rttMs)) : rttText(nara.rttMs)
+                    }
                   />
                 </li>
               )}
             </For>
           </ul>
           <figcaption class="help">
-            The nearer a neighbour is, the faster a message reaches it.
-            <Show when={card()}> The line is the way of your last postcard.</Show>
+            {texts.mapHelp}
+            <Show when={card()}> {texts.mapLine}</Show>
           </figcaption>
         </figure>
       </Show>
@@ -85,6 +90,7 @@ interface MapNaraProps {
   /** CSS pixels. */
   readonly size: number;
   readonly note: string;
+  readonly isMine?: boolean;
 }
 
 const MapNara = (props: MapNaraProps) => (
@@ -96,9 +102,9 @@ const MapNara = (props: MapNaraProps) => (
       "--size": `${props.size}px`,
     }}
   >
-    <Link view={props.note === "you" ? "me" : "nara"} subject={props.name}>
+    <Link view={props.isMine ? "me" : "nara"} subject={props.name}>
       <Face name={props.name} size={props.size} />
-      <bdi class={props.note === "you" ? "hidden" : undefined}>{props.name}</bdi>
+      <bdi class={props.isMine ? "hidden" : undefined}>{props.name}</bdi>
       <span class="soft">{props.note}</span>
     </Link>
   </span>

@@ -1,41 +1,50 @@
 /** Neighbours as a table, for comparing many of them. */
+
 import { For } from "solid-js";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import { Face } from "../avatar/face.tsx";
-import { usePage } from "../page-context.ts";
-import { buzzWord, duration, shownOnline, timeAgo } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { buzzLevel } from "../texts/amounts.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { neighbourTexts } from "../texts/en/neighbours.ts";
+import { shownOnline } from "../texts.ts";
 import { Link } from "../views/navigation.tsx";
 import { OnlineStatus } from "./online-status.tsx";
 
-export const NeighbourTable = (props: { readonly neighbours: readonly NeighbourView[] }) => (
-  <section class="neighbour-table" aria-label="Table of neighbours" tabindex="0">
-    <table>
-      <thead>
-        <tr>
-          <th scope="col">Name</th>
-          <th scope="col">Status</th>
-          <th scope="col">Last seen</th>
-          <th scope="col">Mood</th>
-          <th scope="col">Neighbourhood</th>
-          <th scope="col" class="number">
-            Age
-          </th>
-          <th scope="col" class="number">
-            Restarts
-          </th>
-        </tr>
-      </thead>
-      <tbody>
-        <For each={props.neighbours}>{(neighbour) => <Row neighbour={neighbour} />}</For>
-      </tbody>
-    </table>
-  </section>
-);
+export const NeighbourTable = (props: { readonly neighbours: readonly NeighbourView[] }) => {
+  const texts = useTexts(neighbourTexts);
+  return (
+    <section class="neighbour-table" aria-label={texts.table} tabindex="0">
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">{texts.columns.name}</th>
+            <th scope="col">{texts.columns.status}</th>
+            <th scope="col">{texts.columns.lastSeen}</th>
+            <th scope="col">{texts.columns.mood}</th>
+            <th scope="col">{texts.barrio}</th>
+            <th scope="col" class="number">
+              {texts.columns.age}
+            </th>
+            <th scope="col" class="number">
+              {texts.columns.restarts}
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          <For each={props.neighbours}>{(neighbour) => <Row neighbour={neighbour} />}</For>
+        </tbody>
+      </table>
+    </section>
+  );
+};
 
 const Row = (props: { readonly neighbour: NeighbourView }) => {
   const { client, now } = usePage();
+  const texts = useTexts(neighbourTexts);
+  const { buzz, duration, timeAgo } = useTexts(commonTexts);
   const since = (atMs: number, tell: (atMs: number) => string): string =>
-    atMs > 0 ? tell(atMs) : "unknown";
+    atMs > 0 ? tell(atMs) : texts.unknown;
   return (
     <tr>
       <th scope="row">
@@ -48,7 +57,7 @@ const Row = (props: { readonly neighbour: NeighbourView }) => {
         <OnlineStatus online={shownOnline(props.neighbour, client.view)} />
       </td>
       <td>{since(props.neighbour.lastSeenAtMs, (atMs) => timeAgo(now(), atMs))}</td>
-      <td>{buzzWord(props.neighbour.buzz)}</td>
+      <td>{buzz[buzzLevel(props.neighbour.buzz)]}</td>
       <td>
         {props.neighbour.barrio.emoji} {props.neighbour.barrio.name}
       </td>

@@ -1,27 +1,27 @@
 /** The page with all neighbours: as windows, as a table, or on a map. */
+
 import { createMemo, createSignal, For, Match, Show, Switch } from "solid-js";
 import { LastVisit } from "../last-visit/last-visit.tsx";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
 import { Segments } from "../segments.tsx";
-import { neighbourCounts } from "../texts.ts";
+import { neighbourTexts } from "../texts/en/neighbours.ts";
 import { Link } from "../views/navigation.tsx";
 import { Page } from "../views/page.tsx";
 import { barriosOf, findNeighbours, type Order, orders } from "./find-neighbours.ts";
+import { neighbourCounts } from "./neighbour-counts.ts";
 import "./neighbours.css";
 import { NeighbourMap } from "./neighbour-map.tsx";
 import { NeighbourTable } from "./neighbour-table.tsx";
 import { Roster, Windows } from "./roster.tsx";
 
-const layouts = [
-  { value: "windows", label: "Windows" },
-  { value: "table", label: "Table" },
-  { value: "map", label: "Map" },
-] as const;
+const layouts = ["windows", "table", "map"] as const;
 
-type Layout = (typeof layouts)[number]["value"];
+type Layout = (typeof layouts)[number];
 
 export const Neighbours = () => {
   const { client } = usePage();
+  const texts = useTexts(neighbourTexts);
+  const layoutOptions = layouts.map((value) => ({ value, label: texts.layouts[value] }));
   const [layout, setLayout] = createSignal<Layout>("windows");
   const [text, setText] = createSignal("");
   const [barrio, setBarrio] = createSignal("");
@@ -31,32 +31,37 @@ export const Neighbours = () => {
     findNeighbours(client.view.neighbours, { text: text(), barrio: barrio(), order: order() }),
   );
   return (
-    <Page title="Neighbours" class="neighbours">
+    <Page title={texts.title} class="neighbours">
       <LastVisit />
       <div class="neighbours-head">
-        <h2>{neighbourCounts(client.view)}</h2>
+        <h2>{neighbourCounts(texts, client.view)}</h2>
         <Link view="clout" class="button">
-          Clout
+          {texts.clout}
         </Link>
-        <Segments label="Show as" options={layouts} chosen={layout()} onChoose={setLayout} />
+        <Segments
+          label={texts.layout}
+          options={layoutOptions}
+          chosen={layout()}
+          onChoose={setLayout}
+        />
       </div>
       <Show when={client.view.neighbours.length > 0} fallback={<Roster />}>
         <Show when={layout() !== "map"} fallback={<NeighbourMap />}>
           <search class="neighbour-search">
             <input
               type="search"
-              aria-label="Search by name"
-              placeholder="Search by name"
+              aria-label={texts.search}
+              placeholder={texts.search}
               autocomplete="off"
               autocapitalize="off"
               spellcheck={false}
               onInput={({ currentTarget }) => setText(currentTarget.value)}
             />
             <select
-              aria-label="Neighbourhood"
+              aria-label={texts.barrio}
               onChange={({ currentTarget }) => setBarrio(currentTarget.value)}
             >
-              <option value="">All neighbourhoods</option>
+              <option value="">{texts.allBarrios}</option>
               <For each={barrios()}>
                 {({ name, emoji }) => (
                   <option value={name} selected={name === barrio()}>
@@ -66,22 +71,22 @@ export const Neighbours = () => {
               </For>
             </select>
             <select
-              aria-label="Order"
+              aria-label={texts.order}
               onChange={({ currentTarget }) => setOrder(currentTarget.value as Order)}
             >
               <For each={orders}>
-                {({ value, label }) => <option value={value}>{label}</option>}
+                {(value) => <option value={value}>{texts.orders[value]}</option>}
               </For>
             </select>
           </search>
           <p class="hidden" role="status">
-            {found().length} found
+            {texts.found(found().length)}
           </p>
           <Switch>
             <Match when={found().length === 0}>
               <p class="empty">
                 <span aria-hidden="true">🔍</span>
-                Nobody here has this name or neighbourhood.
+                {texts.noneFound}
               </p>
             </Match>
             <Match when={layout() === "windows"}>

@@ -1,11 +1,21 @@
 /** The online status of a neighbour as an icon and a word. Each status has its own shape. */
-import { onlineLabel, onlineMeaning, type ShownOnline } from "../texts.ts";
 
-export const OnlineStatus = (props: { readonly online: ShownOnline }) => (
-  <span class="online-status" data-online={props.online} title={onlineMeaning(props.online)}>
-    <svg viewBox="0 0 12 12" aria-hidden="true">
-      <circle cx="6" cy="6" r="4.200" />
-    </svg>
-    {onlineLabel(props.online)}
-  </span>
-);
+import { useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import type { ShownOnline } from "../texts.ts";
+
+export const OnlineStatus = (props: { readonly online: ShownOnline }) => {
+  const texts = useTexts(commonTexts);
+  return (
+    <span
+      class="online-status"
+      data-online={props.online}
+      title={texts.onlineMeaning[props.online]}
+    >
+      <svg viewBox="0 0 12 12" aria-hidden="true">
+        <circle cx="6" cy="6" r="4.200" />
+      </svg>
+      {texts.online[props.online]}
+    </span>
+  );
+};

@@ -1,16 +1,21 @@
 /** Neighbours as windows, which are lit while they are online. */
+
 import { createMemo, For, Show } from "solid-js";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import { Avatar } from "../avatar/Avatar.tsx";
-import { usePage } from "../page-context.ts";
+import { hiddenWords } from "../hidden-words.tsx";
+import { usePage, useTexts } from "../page-context.ts";
 import { ShownNickname } from "../shown-nickname.tsx";
-import { isCutOff, shownOnline, sortNeighbours, timeAgo } from "../texts.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { rosterTexts } from "../texts/en/roster.ts";
+import { isCutOff, shownOnline, sortNeighbours } from "../texts.ts";
 import { Link } from "../views/navigation.tsx";
 import { OnlineStatus } from "./online-status.tsx";
 
 /** All neighbours. */
 export const Roster = () => {
   const { client } = usePage();
+  const texts = useTexts(rosterTexts);
   const neighbours = createMemo(() => sortNeighbours(client.view.neighbours));
   return (
     <>
@@ -18,26 +23,31 @@ export const Roster = () => {
       <Show when={neighbours().length === 0}>
         <p class="empty">
           <span aria-hidden="true">🕯️</span>
-          {isCutOff(client.view)
-            ? "No connection. Your neighbours appear here when it is back."
-            : "No neighbours yet. They appear here when they say howdy."}
+          {isCutOff(client.view) ? texts.cutOff : texts.empty}
         </p>
       </Show>
     </>
   );
 };
 
-export const Windows = (props: { readonly neighbours: readonly NeighbourView[] }) => (
-  <ul class="windows" aria-label="Neighbours">
-    <For each={props.neighbours}>{(neighbour) => <NeighbourCard neighbour={neighbour} />}</For>
-  </ul>
-);
+export const Windows = (props: { readonly neighbours: readonly NeighbourView[] }) => {
+  const texts = useTexts(rosterTexts);
+  return (
+    <ul class="windows" aria-label={texts.list}>
+      <For each={props.neighbours}>{(neighbour) => <NeighbourCard neighbour={neighbour} />}</For>
+    </ul>
+  );
+};
 
 const NeighbourCard = (props: { readonly neighbour: NeighbourView }) => {
   const { client, now } = usePage();
+  const texts = useTexts(rosterTexts);
+  const { timeAgo } = useTexts(commonTexts);
   let card!: HTMLLIElement;
   const neighbour = props.neighbour;
   const online = () => shownOnline(neighbour, client.view);
+  // A memo, so that the elements of the text are not made again each second.
+  const seenAgo = createMemo(() => timeAgo(now(), neighbour.lastSeenAtMs));
   return (
     <li class="window" data-online={online()} ref={card}>
       <div class="pane">
@@ -48,8 +58,8 @@ const NeighbourCard = (props: { readonly neighbour: NeighbourView }) => {
           pointerArea={() => card}
         />
         <Show when={neighbour.barrio.emoji !== ""}>
-          <span class="barrio-sign" title={`Neighbourhood: ${neighbour.barrio.name}`}>
-            <span class="hidden">neighbourhood: {neighbour.barrio.name} </span>
+          <span class="barrio-sign" title={texts.barrioTooltip(neighbour.barrio.name)}>
+            <span class="hidden">{texts.barrio(neighbour.barrio.name)} </span>
             <span aria-hidden="true">{neighbour.barrio.emoji}</span>
           </span>
         </Show>
@@ -57,7 +67,7 @@ const NeighbourCard = (props: { readonly neighbour: NeighbourView }) => {
       <div class="wall">
         <p class="sill">
           <Show when={neighbour.flair !== ""}>
-            <span class="hidden">Badges </span>
+            <span class="hidden">{texts.badges} </span>
           </Show>
           <span class="flair">{neighbour.flair}</span>
         </p>
@@ -70,22 +80,17 @@ const NeighbourCard = (props: { readonly neighbour: NeighbourView }) => {
         <p class="state">
           <OnlineStatus online={online()} />
           <Show when={neighbour.lastSeenAtMs > 0}>
-            <span class="seen">
-              <span class="hidden">last </span>seen {timeAgo(now(), neighbour.lastSeenAtMs)}
-            </span>
+            <span class="seen">{texts.lastSeen(seenAgo(), hiddenWords)}</span>
           </Show>
         </p>
         <Show when={neighbour.greetedMe || neighbour.keyConflicts > 0}>
           <p class="badges">
             <Show when={neighbour.greetedMe}>
-              <span class="badge">said howdy</span>
+              <span class="badge">{texts.greetedMe}</span>
             </Show>
             <Show when={neighbour.keyConflicts > 0}>
-              <span
-                class="badge warn"
-                title="Another nara used this name with a different key, and was rejected."
-              >
-                ⚠ somebody else tried this name
+              <span class="badge warn" title={texts.keyConflictMeaning}>
+                ⚠ {texts.keyConflict}
               </span>
             </Show>
           </p>

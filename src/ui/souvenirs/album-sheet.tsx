@@ -1,21 +1,25 @@
 /** A sheet with the souvenirs that this browser keeps. Each one can be shared as a picture. */
+
 import { createEffect, createSignal, For, onMount, Show } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
 import { Dialog } from "../dialog.tsx";
-import { usePage } from "../page-context.ts";
+import { hiddenWords } from "../hidden-words.tsx";
+import { usePage, useTexts } from "../page-context.ts";
+import { albumTexts } from "../texts/en/album.ts";
 import { Link } from "../views/navigation.tsx";
 import { maxOfKind, openAlbum } from "./album.ts";
 import { type DrawingStyle, drawSouvenir } from "./draw-souvenir.ts";
 import { keepSouvenirs } from "./keep-souvenirs.ts";
 import { shareSouvenir } from "./share-souvenir.ts";
 import { postcardOf, type Souvenir } from "./souvenir.ts";
-import { descriptionOf, titleOf } from "./souvenir-texts.ts";
+import { titleOf, wordsOf } from "./souvenir-words.ts";
 import "./album.css";
 
 const perPage = 12;
 
 export const AlbumSheet = () => {
   const { client } = usePage();
+  const texts = useTexts(albumTexts);
   const album = openAlbum();
   const [kept, setKept] = createStore<{ souvenirs: readonly Souvenir[] }>({ souvenirs: [] });
   /** Undefined until the present souvenirs of the nara were added. */
@@ -33,59 +37,61 @@ export const AlbumSheet = () => {
   const count = (): number => kept.souvenirs.length;
 
   return (
-    <Dialog id="album" class="album" title="Album">
-      <p class="story-line">
-        Postcards that returned, games and checkpoints. Your nara may forget them, but this browser
-        keeps them.
-      </p>
+    <Dialog id="album" class="album" title={texts.title}>
+      <p class="story-line">{texts.introduction}</p>
       <Show when={isStored() === false}>
-        <p class="help trouble">
-          This browser does not store souvenirs. They vanish when your nara stops.
-        </p>
+        <p class="help trouble">{texts.notStored}</p>
       </Show>
       <Show when={isStored() && count() === 0}>
         <p class="empty">
           <span aria-hidden="true">📔</span>
-          The album is empty. <Link view="post">Send a postcard</Link>, or play with a neighbour.
+          {texts.empty((words) => (
+            <Link view="post">{words}</Link>
+          ))}
         </p>
       </Show>
-      <ul class="souvenirs" aria-label="Souvenirs, latest first">
+      <ul class="souvenirs" aria-label={texts.list}>
         <For each={kept.souvenirs.slice(0, shown())}>{(one) => <Card souvenir={one} />}</For>
       </ul>
       <Show when={count() > shown()}>
         <button type="button" class="more" onClick={() => setShown(shown() + perPage)}>
-          Show more
+          {texts.showMore}
         </button>
       </Show>
       <Show when={count() >= maxOfKind}>
-        <p class="help">
-          The album has room for {maxOfKind} souvenirs of each kind. Then a new one replaces the
-          oldest.
-        </p>
+        <p class="help">{texts.room(maxOfKind)}</p>
       </Show>
     </Dialog>
   );
 };
 
 const Card = (props: { readonly souvenir: Souvenir }) => {
+  const { translation } = usePage();
+  const texts = useTexts(albumTexts);
+  const title = () => titleOf(translation, props.souvenir);
+  const words = () => wordsOf(translation, props.souvenir);
+  const names = () => props.souvenir.marks.map(({ nara }) => nara);
   let canvas!: HTMLCanvasElement;
-  createEffect(() => drawSouvenir(canvas, props.souvenir, presentStyle(), 1.5));
+  createEffect(() => drawSouvenir(canvas, props.souvenir, words(), presentStyle(), 1.5));
   const postcard = () => postcardOf(props.souvenir);
   return (
     <li>
-      <canvas ref={canvas} role="img" aria-label={descriptionOf(props.souvenir)} />
+      <canvas ref={canvas} role="img" aria-label={texts.description(words().text, names())} />
       <div class="caption">
         <p>
-          <Show when={postcard()} fallback={titleOf(props.souvenir)}>
+          <Show when={postcard()} fallback={title()}>
             {(card) => (
               <Link view="postcard" subject={card().id}>
-                {titleOf(props.souvenir)}
+                {title()}
               </Link>
             )}
           </Show>
         </p>
-        <button type="button" onClick={() => void shareSouvenir(props.souvenir, presentStyle())}>
-          Share<span class="hidden"> this {props.souvenir.kind} as a picture</span>
+        <button
+          type="button"
+          onClick={() => void shareSouvenir(props.souvenir, words(), presentStyle())}
+        >
+          {texts.share(props.souvenir.kind, hiddenWords)}
         </button>
       </div>
     </li>

@@ -1,9 +1,13 @@
 import { expect, test } from "vitest";
 import { createMemoryValues } from "../../worker/testing/memory-values.ts";
 import { sampleChain, sampleView } from "../testing/sample-view.ts";
+import { loadTranslation } from "../texts/languages.ts";
 import { createAlbum, maxOfKind } from "./album.ts";
 import { checkpointSouvenir, gameSouvenir, postcardOf, postcardSouvenir } from "./souvenir.ts";
+import { titleOf, wordsOf } from "./souvenir-words.ts";
 
+const english = await loadTranslation("en");
+const spanish = await loadTranslation("es");
 const view = sampleView(6, 1_800_000_000_000);
 const [card] = view.postcards.home;
 if (card === undefined) throw new Error("the sample has no postcard");
@@ -63,9 +67,36 @@ test("values that are no souvenirs are ignored, and do not damage the album", as
 });
 
 test("a game says which hands were played", () => {
-  const { text, marks } = game(1);
-  expect(text).toContain("your rock blunts the scissors of bob");
+  const { marks } = game(1);
+  expect(wordsOf(english, game(1)).text).toContain("your rock blunts the scissors of bob");
   expect(marks.map(({ stamp }) => stamp)).toEqual(["🪨", "✂️"]);
+});
+
+test("stored games and checkpoints are shown in the language of the page", async () => {
+  const [checkpoint] = sampleChain(["alice", "bob"], 1_800_000_000_000);
+  const figures = { restarts: 1, uptimeS: 60, firstSeenAtMs: 0 };
+  const album = createAlbum(createMemoryValues());
+  await album.add([checkpointSouvenir({ ...checkpoint!, figures }, view), game(1)]);
+  const kept = await album.read();
+  expect(kept.map((one) => wordsOf(spanish, one).text)).toEqual([
+    "1 reinicio, despierto 1 min en total, primer día desconocido.",
+    "tu piedra aplasta la tijera de bob. bien jugado; quiere la revancha.",
+  ]);
+  expect(kept.map((one) => titleOf(spanish, one))).toEqual([
+    "Acta, firmada por 2 naras",
+    "Partida con bob",
+  ]);
+  expect(wordsOf(spanish, postcard).text).toBe(card.message);
+});
+
+test("a game of an earlier version is translated, and a checkpoint without figures keeps its text", async () => {
+  const checkpoint = { ...postcard, kind: "checkpoint", text: "7 restarts." };
+  const souvenirs = [{ ...game(1), text: "your rock blunts the scissors of bob." }, checkpoint];
+  const kept = await createAlbum(createMemoryValues({ souvenirs })).read();
+  expect(kept.map((one) => wordsOf(spanish, one).text)).toEqual([
+    expect.stringMatching(/^tu piedra/),
+    "7 restarts.",
+  ]);
 });
 
 test("a checkpoint has a mark of each nara that signed it", () => {

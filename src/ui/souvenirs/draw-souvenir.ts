@@ -2,11 +2,13 @@
  * Draws a souvenir as a card: its text, a stamp with the nara, and a postmark of everybody who took
  * part. The album shows this picture, and the person can share it.
  */
+
 import { type Context, paintBody, paintGrain, paintHalo } from "../avatar/paint.ts";
 import { portraitOf } from "../avatar/portrait.ts";
-import { postmarkName } from "../postcards/postcard-texts.ts";
+import { postmarkName } from "../postcards/fit-postmark.ts";
 import { type TokenName, type Tokens, tokensFromAura } from "../theme/tokens.ts";
 import type { Souvenir } from "./souvenir.ts";
+import type { CardWords } from "./souvenir-words.ts";
 
 /** The card has this size. The canvas can have more pixels. */
 const [width, height] = [600, 420];
@@ -37,6 +39,7 @@ export interface DrawingStyle {
 export const drawSouvenir = (
   canvas: HTMLCanvasElement,
   souvenir: Souvenir,
+  { text, day }: CardWords,
   { isDark, font }: DrawingStyle,
   pixelRatio: number,
 ): void => {
@@ -51,8 +54,8 @@ export const drawSouvenir = (
 
   drawPaper(context, souvenir.kind, tokens);
   drawStamp(context, souvenir.nara, tokens, pixelRatio);
-  drawText(context, souvenir.text, tokens, font);
-  drawSender(context, souvenir, tokens, font);
+  drawText(context, text, tokens, font);
+  drawSender(context, souvenir.nara.name, day, tokens, font);
 
   const { marks } = souvenir;
   const shown = marks.slice(0, maxMarks);
@@ -175,15 +178,15 @@ const linesOf = (context: Context, text: string, room: number): readonly string[
 /** Whose souvenir it is, and its day, below the stamp. */
 const drawSender = (
   context: Context,
-  { nara, atMs }: Souvenir,
+  name: string,
+  day: string,
   tokens: Tokens,
   font: string,
 ): void => {
   context.fillStyle = tokens["ink-soft"];
   context.textAlign = "center";
   const middle = stamp.x + stamp.width / 2;
-  const day = new Date(atMs).toLocaleDateString("en-GB", { dateStyle: "medium" });
-  [postmarkName(nara.name), day].forEach((line, at) => {
+  [postmarkName(name), day].forEach((line, at) => {
     context.font = `italic 17px ${font}`;
     context.fillText(line, middle, stamp.y + stamp.height + 25 + at * 21, stamp.width + 20);
   });

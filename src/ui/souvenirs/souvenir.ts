@@ -1,8 +1,11 @@
 /**
  * Souvenirs: postcards that returned, games and checkpoints of my nara. Each one is a card with a text
- * and postmarks, so that the album and the pictures show all kinds in the same way.
+ * and postmarks, so that the album and the pictures show all kinds in the same way. Games and checkpoints
+ * are stored as facts, so that they can be shown in any language.
  */
+
 import * as v from "valibot";
+import type { GameResult } from "../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
 import type {
   Aura,
   CheckpointView,
@@ -12,9 +15,8 @@ import type {
 } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
 import { handIcons } from "../../worker/protocol.ts";
-import { figuresText } from "../checkpoints/checkpoint-texts.ts";
-import { gameOf, gameResult } from "../games/game-texts.ts";
-import { firstCharacter } from "../postcards/postcard-texts.ts";
+import { gameOf, gameWith, handOf } from "../games/game-result.ts";
+import { firstCharacter } from "../postcards/fit-postmark.ts";
 
 const aura = v.object({ primary: v.string(), secondary: v.string() });
 
@@ -36,7 +38,12 @@ export const souvenir = v.object({
   atMs: v.number(),
   /** When a postcard was sent; 0 for other kinds. */
   sentAtMs: v.number(),
+  /** The message of a postcard; "" for other kinds. Earlier versions stored an English text for them. */
   text: v.string(),
+  /** Only checkpoints have them, except those that earlier versions stored. */
+  figures: v.optional(
+    v.object({ restarts: v.number(), uptimeS: v.number(), firstSeenAtMs: v.number() }),
+  ),
   marks: v.array(
     v.object({
       nara: v.string(),
@@ -70,15 +77,14 @@ export const postcardSouvenir = (card: PostcardHome, view: Seen): Souvenir => ({
 
 /** @param line tells of a game. */
 export const gameSouvenir = (line: TimelineEntry, view: Seen): Souvenir => {
-  const game = gameOf(line);
-  const { name, mine, theirs } = game;
+  const { name, mine, theirs } = gameOf(line);
   return {
     id: `game ${line.atMs} ${name}`,
     kind: "game",
     nara: looksOf(view.me),
     atMs: line.atMs,
     sentAtMs: 0,
-    text: gameResult(game),
+    text: "",
     marks: [
       markOf(view.me.name, handIcons[mine], view),
       markOf(name, theirs === undefined ? "🫥" : handIcons[theirs], view),
@@ -92,7 +98,8 @@ export const checkpointSouvenir = (checkpoint: CheckpointView, view: Seen): Souv
   nara: looksOf(view.me),
   atMs: checkpoint.asOfMs,
   sentAtMs: 0,
-  text: `${figuresText(checkpoint.figures)}.`,
+  text: "",
+  figures: { ...checkpoint.figures },
   marks: checkpoint.voters.map(({ name }) => markOf(name, "✓", view)),
 });
 
@@ -103,6 +110,13 @@ export const postcardOf = (kept: Souvenir): PostcardHome | undefined => {
   if (kept.kind !== "postcard") return undefined;
   const { text: message, sentAtMs, atMs: homeAtMs, marks: hops } = kept;
   return { id: kept.id.slice(postcardPrefix.length), message, sentAtMs, homeAtMs, hops };
+};
+
+/** The game that the marks show; undefined for other souvenirs. */
+export const playedGameOf = ({ kind, marks: [own, other] }: Souvenir): GameResult | undefined => {
+  if (kind !== "game" || own === undefined || other === undefined) return undefined;
+  const mine = handOf(own.stamp);
+  return mine && gameWith(other.nara, mine, handOf(other.stamp));
 };
 
 const markOf = (name: string, stamp: string, { me, neighbours }: Seen): Mark => {

@@ -1,7 +1,9 @@
 /** A few stories for each day, and a link to all memories. */
+
 import { createMemo, For, Show } from "solid-js";
 import { recoveryProgressText } from "../mesh-texts.ts";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { diaryTexts } from "../texts/en/diary.ts";
 import { Link } from "../views/navigation.tsx";
 import { type DiaryDay, diaryOf } from "./diary.ts";
 import { EntryContent } from "./entry-content.tsx";
@@ -12,8 +14,11 @@ const checkDateMs = 60_000;
 
 export const DiaryDays = () => {
   const { client, now } = usePage();
+  const texts = useTexts(diaryTexts);
   const minute = createMemo(() => Math.floor(now() / checkDateMs) * checkDateMs);
-  const days = createMemo(() => diaryOf(client.view.timeline, client.view.me.name, minute()));
+  const days = createMemo(() =>
+    diaryOf(texts, client.view.timeline, client.view.me.name, minute()),
+  );
   const titles = createMemo(() => days().map(({ title }) => title), [], { equals: isSameList });
   const names = createMemo(() => new Set(client.view.neighbours.map(({ name }) => name)));
   return (
@@ -26,7 +31,7 @@ export const DiaryDays = () => {
         fallback={
           <p class="empty">
             <span aria-hidden="true">👂</span>
-            Nothing has happened yet.
+            {texts.empty}
           </p>
         }
       >
@@ -36,7 +41,7 @@ export const DiaryDays = () => {
       </For>
       <p class="remembered">
         <Link view="memories" class="button">
-          All memories
+          {texts.allMemories}
         </Link>
       </p>
     </>
@@ -74,7 +79,8 @@ interface EntryProps extends Pick<DayProps, "names"> {
 }
 
 const Entry = (props: EntryProps) => {
-  const entry = createMemo(() => entryOf(props.story));
+  const texts = useTexts(diaryTexts);
+  const entry = createMemo(() => entryOf(texts, props.story));
   return (
     <li class="entry">
       <EntryContent

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { TimelineEntry } from "../../nara/view/view.ts";
 import { sampleEntry } from "../testing/sample-view.ts";
+import { diaryTexts } from "../texts/en/diary.ts";
 import { diaryOf } from "./diary.ts";
 import { entryOf } from "./stories.ts";
 
@@ -27,9 +28,9 @@ const entry = (
   };
 };
 const told = (...timeline: readonly TimelineEntry[]) =>
-  diaryOf(timeline, "me", noon).map(({ title, stories }) => [
+  diaryOf(diaryTexts, timeline, "me", noon).map(({ title, stories }) => [
     title,
-    ...[...stories.values()].map((story) => entryOf(story).text),
+    ...[...stories.values()].map((story) => entryOf(diaryTexts, story).text),
   ]);
 
 test("the latest day is first, and so is the latest story of each day", () => {

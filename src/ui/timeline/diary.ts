@@ -1,5 +1,7 @@
 /** Makes a diary of the timeline: the most important stories of each day, the latest first. */
+
 import type { TimelineEntry, TimelineKind } from "../../nara/view/view.ts";
+import type { diaryTexts } from "../texts/en/diary.ts";
 import { type Story, storiesOf } from "./stories.ts";
 
 export interface DiaryDay {
@@ -14,13 +16,14 @@ const dayMs = 86_400_000;
 
 /** @param entries the oldest first. @returns the latest day first. */
 export const diaryOf = (
+  texts: typeof diaryTexts,
   entries: readonly TimelineEntry[],
   myName: string,
   nowMs: number,
 ): readonly DiaryDay[] => {
   const days = new Map<string, TimelineEntry[]>();
   for (const entry of entries) {
-    const title = titleOf(entry.atMs, nowMs);
+    const title = titleOf(texts, entry.atMs, nowMs);
     const ofDay = days.get(title);
     if (ofDay === undefined) days.set(title, [entry]);
     else ofDay.push(entry);
@@ -52,11 +55,9 @@ const rank = ({ kind, isMine }: TimelineEntry): number => {
   return isMine ? 0 : 1;
 };
 
-const titleOf = (atMs: number, nowMs: number): string => {
+const titleOf = (texts: typeof diaryTexts, atMs: number, nowMs: number): string => {
   const date = new Date(atMs).toDateString();
-  if (date === new Date(nowMs).toDateString()) return "Today";
-  if (date === new Date(nowMs - dayMs).toDateString()) return "Yesterday";
-  return new Date(atMs).toLocaleDateString("en-GB", dateStyle);
+  if (date === new Date(nowMs).toDateString()) return texts.today;
+  if (date === new Date(nowMs - dayMs).toDateString()) return texts.yesterday;
+  return texts.earlierDay(atMs);
 };
-
-const dateStyle = { weekday: "long", day: "numeric", month: "long" } as const;

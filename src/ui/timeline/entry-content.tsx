@@ -1,8 +1,11 @@
 /** One entry of the timeline or of the memories: icon, text, time, signature, and a link to the nara. */
+
 import { Show } from "solid-js";
 import type { TimelineEntry } from "../../nara/view/view.ts";
-import { usePage } from "../page-context.ts";
-import { timeAgo } from "../texts.ts";
+import { hiddenWords } from "../hidden-words.tsx";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { diaryTexts } from "../texts/en/diary.ts";
 import { Time } from "../time.tsx";
 import { Link } from "../views/navigation.tsx";
 
@@ -18,6 +21,8 @@ interface EntryContentProps {
 
 export const EntryContent = (props: EntryContentProps) => {
   const { now } = usePage();
+  const texts = useTexts(diaryTexts);
+  const { timeAgo } = useTexts(commonTexts);
   return (
     <>
       <span class="entry-icon" aria-hidden="true">
@@ -35,10 +40,10 @@ export const EntryContent = (props: EntryContentProps) => {
         <p class="entry-foot">
           <Time atMs={props.entry.atMs}>{timeAgo(now(), props.entry.atMs)}</Time>
           <Show when={!props.entry.signed}>
-            <span title="Another nara told it. Its author did not sign it.">not signed</span>
+            <span title={texts.notSignedMeaning}>{texts.notSigned}</span>
           </Show>
           <Show when={(props.times ?? 1) > 1}>
-            <span>{props.times} times</span>
+            <span>{texts.times(props.times ?? 1)}</span>
           </Show>
           {/* The page of the event has a link to the nara. */}
           <Show
@@ -46,13 +51,13 @@ export const EntryContent = (props: EntryContentProps) => {
             fallback={
               <Show when={props.hasProfile}>
                 <Link view="nara" subject={props.entry.about} class="link">
-                  Profile<span class="hidden"> of {props.entry.about}</span>
+                  {texts.profile(props.entry.about, hiddenWords)}
                 </Link>
               </Show>
             }
           >
             <Link view="event" subject={props.entry.id} class="link">
-              More<span class="hidden"> about “{props.entry.text}”</span>
+              {texts.more(props.entry.text, hiddenWords)}
             </Link>
           </Show>
         </p>

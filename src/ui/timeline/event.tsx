@@ -1,31 +1,34 @@
 /** A sheet with one event: what happened, who says so, and what follows from it. */
+
 import { For, Show } from "solid-js";
 import type { EventEffect, EventView } from "../../nara/view/view.ts";
 import { askNara } from "../ask-nara.ts";
 import { Face } from "../avatar/face.tsx";
-import { formatDateTime } from "../checkpoints/checkpoint-texts.ts";
 import { Dialog } from "../dialog.tsx";
 import { beliefLabel, statusLabel, statusMeaning, valueText } from "../memory-texts.ts";
-import { usePage } from "../page-context.ts";
-import { timeAgo } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { dateTexts } from "../texts/en/dates.ts";
+import { eventTexts } from "../texts/en/event.ts";
 import { Time } from "../time.tsx";
 import { Link } from "../views/navigation.tsx";
 import "./event.css";
-import { arrivalText, proofText } from "./event-texts.ts";
+import { arrivalText, proofText } from "./event-origin.ts";
 
 /** @param props.id any text, because it comes from the address. */
 export const Event = (props: { readonly id: string }) => {
+  const texts = useTexts(eventTexts);
   const event = askNara("event", () => ({ id: props.id }), {
     // The nara may have learned something.
     everyMs: 5000,
   });
   return (
-    <Dialog id="event" class="event" title="What happened">
+    <Dialog id="event" class="event" title={texts.title}>
       <Show when={event.trouble()}>{(why) => <p class="help trouble">{why()}</p>}</Show>
       <Show when={event.value() === null}>
         <p class="empty">
           <span aria-hidden="true">🕸️</span>
-          Your nara does not remember this event. If a neighbour tells it, you will see it here.
+          {texts.notFound}
         </p>
       </Show>
       <Show when={event.value()}>{(found) => <Story event={found()} />}</Show>
@@ -35,6 +38,9 @@ export const Event = (props: { readonly id: string }) => {
 
 const Story = (props: { readonly event: EventView }) => {
   const { now } = usePage();
+  const texts = useTexts(eventTexts);
+  const { timeAgo } = useTexts(commonTexts);
+  const { dateAndTime } = useTexts(dateTexts);
   return (
     <>
       <article class="event-story" aria-labelledby="event-text">
@@ -50,42 +56,42 @@ const Story = (props: { readonly event: EventView }) => {
           </Show>
           <p class="soft">
             {timeAgo(now(), props.event.atMs)},{" "}
-            <Time atMs={props.event.atMs}>{formatDateTime(props.event.atMs)}</Time>
+            <Time atMs={props.event.atMs}>{dateAndTime(props.event.atMs)}</Time>
           </p>
         </div>
       </article>
       <Show when={props.event.about !== ""}>
         <p>
           <Link view="nara" subject={props.event.about} class="button">
-            Visit <bdi>{props.event.about}</bdi>
+            {texts.visit(<bdi>{props.event.about}</bdi>)}
           </Link>
         </p>
       </Show>
       <section aria-labelledby="event-proof-title">
-        <h3 id="event-proof-title">How your nara knows it</h3>
+        <h3 id="event-proof-title">{texts.originTitle}</h3>
         <p>
-          {proofText(props.event)} {arrivalText(props.event.arrival)}
+          {proofText(texts, props.event)} {arrivalText(texts, props.event.arrival)}
         </p>
       </section>
       <Show when={props.event.effects.length > 0}>
         <section aria-labelledby="event-effects-title">
-          <h3 id="event-effects-title">What follows from it</h3>
+          <h3 id="event-effects-title">{texts.effectsTitle}</h3>
           <ul class="effects">
             <For each={props.event.effects}>{(effect) => <Effect effect={effect} />}</For>
           </ul>
         </section>
       </Show>
       <details class="event-source">
-        <summary class="button">Details</summary>
+        <summary class="button">{texts.details}</summary>
         <dl class="facts">
           <div>
-            <dt>Id</dt>
+            <dt>{texts.id}</dt>
             <dd>
               <code>{props.event.id}</code>
             </dd>
           </div>
         </dl>
-        <p class="help">The event with its signature, as naras send it:</p>
+        <p class="help">{texts.source}</p>
         <pre tabindex="0">
           <code>{props.event.source}</code>
         </pre>

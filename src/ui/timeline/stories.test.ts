@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { TimelineEntry } from "../../nara/view/view.ts";
 import { sampleEntry } from "../testing/sample-view.ts";
+import { diaryTexts } from "../texts/en/diary.ts";
 import { entryOf, storiesOf } from "./stories.ts";
 
 const nowMs = 1e12;
@@ -12,7 +13,10 @@ const said = (text: string, seconds: number, entry: Partial<TimelineEntry> = {})
 const howdy = (about: string, seconds: number) =>
   said(`${about} says howdy`, seconds, { kind: "howdy", about });
 const told = (...entries: readonly TimelineEntry[]) =>
-  [...storiesOf(entries, "me").values()].map((story) => [entryOf(story).text, story.times]);
+  [...storiesOf(entries, "me").values()].map((story) => [
+    entryOf(diaryTexts, story).text,
+    story.times,
+  ]);
 
 test("the howdys of several neighbours are one line, at the time of the latest", () => {
   const entries = [howdy("fox", 0), said("hm", 1), howdy("owl", 2), howdy("bear", 3)];
@@ -22,7 +26,11 @@ test("the howdys of several neighbours are one line, at the time of the latest",
   ]);
   const [first, story] = [...storiesOf(entries, "me")][0]!;
   expect(first).toBe(entries[0]);
-  expect(entryOf(story)).toMatchObject({ detail: "fox, owl, bear", atMs: nowMs + 3000, about: "" });
+  expect(entryOf(diaryTexts, story)).toMatchObject({
+    detail: "fox, owl, bear",
+    atMs: nowMs + 3000,
+    about: "",
+  });
 });
 
 test("my own nara is not counted as a neighbour", () => {

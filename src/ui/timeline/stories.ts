@@ -1,6 +1,7 @@
 /** Joins entries of the timeline that belong together, such as the howdys of all neighbours. */
+
 import type { TimelineEntry } from "../../nara/view/view.ts";
-import { countInWords } from "../texts.ts";
+import type { diaryTexts } from "../texts/en/diary.ts";
 
 /** One entry, or several that say the same or are of the same kind. */
 export interface Story {
@@ -18,21 +19,21 @@ const fiveMinutesMs = 300_000;
  * What is told in one line if several naras do it, by the kind of the entry. After a space follows
  * what happened exactly (`TimelineEntry.action`).
  */
-const together: ReadonlyMap<string, (naras: string, entry: TimelineEntry) => string> = new Map([
-  ["howdy", (naras) => `${naras} say howdy`],
-  ["howdy-sent", (naras) => `you say howdy to ${naras}`],
-  ["met", (naras) => `you meet ${naras}`],
-  ["hey-there", (naras) => `${naras} say hey there`],
-  ["chau", (naras) => `${naras} say chau`],
-  ["observation restart", (naras) => `${naras} woke up again`],
-  ["social journey-pass", (naras, { target }) => `${naras} passed on a postcard of ${target}`],
+const together: ReadonlyMap<string, Deed> = new Map([
+  ["howdy", "sayHowdy"],
+  ["howdy-sent", "getHowdy"],
+  ["met", "met"],
+  ["hey-there", "sayHeyThere"],
+  ["chau", "sayChau"],
+  ["observation restart", "wokeUp"],
+  ["social journey-pass", "passedOn"],
 ]);
 
+type Deed = keyof typeof diaryTexts.together;
+
 /** Undefined if such entries are not joined. */
-const joinedText = (entry: TimelineEntry, naras: string): string | undefined => {
-  const { kind, action = "" } = entry;
-  return together.get(action === "" ? kind : `${kind} ${action}`)?.(naras, entry);
-};
+const deedOf = ({ kind, action = "" }: TimelineEntry): Deed | undefined =>
+  together.get(action === "" ? kind : `${kind} ${action}`);
 
 /**
  * @param entries the oldest first.
@@ -49,7 +50,9 @@ export const storiesOf = (
   const firstOf = new Map<string, TimelineEntry>();
   for (const entry of entries) {
     const { text, detail, signed, about } = entry;
-    const common = about === myName ? undefined : joinedText(entry, "neighbours");
+    const deed = about === myName ? undefined : deedOf(entry);
+    // Postcards of different senders are different stories.
+    const common = deed === "passedOn" ? `${deed} ${entry.target}` : deed;
     const subject = common ?? JSON.stringify([text, detail, signed]);
     const earlier = firstOf.get(subject);
     const first = earlier && entry.atMs - earlier.atMs < joinedForMs ? earlier : entry;
@@ -66,9 +69,10 @@ export const storiesOf = (
 };
 
 /** The entry that tells the story: "six neighbours say howdy". */
-export const entryOf = ({ latest, naras }: Story): TimelineEntry => {
+export const entryOf = (texts: typeof diaryTexts, { latest, naras }: Story): TimelineEntry => {
   if (naras.length === 1) return latest;
-  const text = joinedText(latest, `${countInWords(naras.length)} neighbours`) ?? latest.text;
+  const deed = deedOf(latest);
+  const text = deed ? texts.together[deed](naras.length, latest.target ?? "") : latest.text;
   // A story about several naras is not one event.
   return { ...latest, text, detail: naras.join(", "), about: "", isEvent: false };
 };

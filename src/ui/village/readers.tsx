@@ -1,14 +1,17 @@
 /** My nara and those of the others who read the same website, and what they do together. */
+
 import { createEffect, createMemo, createSignal, For, type JSX, onCleanup, Show } from "solid-js";
 import type { Hand } from "../../nara/services/rock-paper-scissors/hands.ts";
 import type { NeighbourView } from "../../nara/view/view.ts";
+import { handIcons, hands } from "../../worker/protocol.ts";
 import type { CommandAnswer } from "../answer.tsx";
 import { Avatar } from "../avatar/Avatar.tsx";
 import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
-import { gameResult, hands } from "../games/game-texts.ts";
+import { gameResult } from "../games/game-result.ts";
 import { teaseResult } from "../mesh-texts.ts";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
 import { touchAnswer } from "../scene/touch-texts.ts";
+import { gameTexts } from "../texts/en/games.ts";
 import { hereText, latestIconOf, neighboursIn, newsIn, offerTo } from "./village-texts.ts";
 import "./readers.css";
 
@@ -153,6 +156,7 @@ interface ActionsProps {
 const Actions = (props: ActionsProps) => {
   const { client } = usePage();
   const { answer } = props;
+  const game = useTexts(gameTexts);
   const tease = async (): Promise<void> => {
     const { name } = props;
     await answer.send(
@@ -161,7 +165,10 @@ const Actions = (props: ActionsProps) => {
     );
   };
   const play = async (hand: Hand): Promise<void> => {
-    await answer.send(() => client.ask("play", { name: props.name, hand }), gameResult);
+    await answer.send(
+      () => client.ask("play", { name: props.name, hand }),
+      (result) => gameResult(game, result),
+    );
   };
   return (
     <footer>
@@ -169,15 +176,15 @@ const Actions = (props: ActionsProps) => {
         Tease
       </button>
       <For each={hands}>
-        {({ hand, label, icon }) => (
+        {(hand) => (
           <button
             type="button"
-            title={label}
+            title={game.hands[hand]}
             aria-label={`Play ${hand}`}
             aria-disabled={answer.busy()}
             onClick={() => void play(hand)}
           >
-            {icon}
+            {handIcons[hand]}
           </button>
         )}
       </For>

@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
 import type { AcquaintanceView } from "../../nara/view/view.ts";
-import { characterSentence, sharedMemories } from "./profile-texts.ts";
+import { profileTexts } from "../texts/en/profile.ts";
+import { profile } from "../texts/es/profile.ts";
+import { sharedMemories } from "./shared-memories.ts";
 
 const stranger: AcquaintanceView = {
   sinceMs: 0,
@@ -13,13 +15,16 @@ const textsOf = (...parts: Parameters<typeof sharedMemories>): readonly string[]
   sharedMemories(...parts).map(({ text }) => text);
 
 test("the character of a nara is one sentence", () => {
-  expect(characterSentence({ agreeableness: 25, sociability: 25, chill: 70 })).toBe(
+  expect(profileTexts.character({ agreeableness: 25, sociability: 25, chill: 70 })).toBe(
     "It is stubborn, shy and calm.",
+  );
+  expect(profile.character({ agreeableness: 25, sociability: 25, chill: 25 })).toBe(
+    "Es terco, tímido e inquieto.",
   );
 });
 
 test("two naras remember only what they did together", () => {
-  expect(textsOf(stranger, undefined, 1e12)).toEqual([]);
+  expect(textsOf(profileTexts, stranger, undefined, 1e12)).toEqual([]);
   const friend: AcquaintanceView = {
     ...stranger,
     sinceMs: 1e12 - 3 * 86_400_000,
@@ -27,7 +32,7 @@ test("two naras remember only what they did together", () => {
     postcardsPassedOn: 1,
     opinionOfMe: 2.5,
   };
-  expect(textsOf(friend, { won: 2, lost: 0, drawn: 1 }, 1e12)).toEqual([
+  expect(textsOf(profileTexts, friend, { won: 2, lost: 0, drawn: 1 }, 1e12)).toEqual([
     "You two have known each other for 3 days.",
     "You have teased it once, and it has teased you 3 times.",
     "Games: you won 2, it won 0, 1 drawn.",

@@ -1,23 +1,26 @@
 import { expect, test } from "vitest";
-import { gameResult, scoreText } from "./game-texts.ts";
+import { gameTexts } from "../texts/en/games.ts";
+import { gameResult } from "./game-result.ts";
 
 test("the result says what the winning hand does", () => {
   const won = { name: "bob", mine: "rock", theirs: "scissors", outcome: "won" } as const;
-  expect(gameResult(won)).toContain("your rock blunts the scissors of bob");
+  expect(gameResult(gameTexts, won)).toContain("your rock blunts the scissors of bob");
   const lost = { ...won, mine: "rock", theirs: "paper", outcome: "lost" } as const;
-  expect(gameResult(lost)).toContain("the paper of bob wraps your rock");
+  expect(gameResult(gameTexts, lost)).toContain("the paper of bob wraps your rock");
   const drawn = { ...won, theirs: "rock", outcome: "drawn" } as const;
-  expect(gameResult(drawn)).toBe("rock and rock: you two think alike.");
+  expect(gameResult(gameTexts, drawn)).toBe("rock and rock: you two think alike.");
 });
 
 test("a neighbour that does not show its hand loses", () => {
   const played = { name: "bob", mine: "rock", theirs: undefined, outcome: "forfeited" } as const;
-  expect(gameResult(played)).toBe("bob did not open the hand it had sealed. the game is yours.");
+  expect(gameResult(gameTexts, played)).toBe(
+    "bob did not open the hand it had sealed. the game is yours.",
+  );
 });
 
 test("the score counts games since the start", () => {
-  expect(scoreText({ won: 0, lost: 0, drawn: 0 })).toBe("No games yet.");
-  expect(scoreText({ won: 2, lost: 1, drawn: 0 })).toBe(
+  expect(gameTexts.score({ won: 0, lost: 0, drawn: 0 })).toBe("No games yet.");
+  expect(gameTexts.score({ won: 2, lost: 1, drawn: 0 })).toBe(
     "Since your nara started: 2 won, 1 lost, 0 drawn.",
   );
 });

@@ -1,0 +1,66 @@
+import { expect, test } from "vitest";
+import type { BallotView, CheckpointView } from "../../nara/view/view.ts";
+import { checkpointTexts as texts } from "../texts/en/checkpoints.ts";
+import { dateTexts } from "../texts/en/dates.ts";
+import { ballotStatus, ownVoteText, previousText, timeLeft, voteText } from "./describe-votes.ts";
+
+const nowMs = Date.UTC(2026, 2, 4, 12);
+const figures = { restarts: 7, uptimeS: 1_893_600, firstSeenAtMs: nowMs };
+const vote = (name: string, restarts = 7) => ({
+  ...{ name, agrees: restarts === 7 },
+  signed: { ...figures, restarts },
+});
+const ballot: BallotView = {
+  ...{ round: 1, proposed: figures, proposedAtMs: nowMs, endsAtMs: nowMs + 60_000, expected: 7 },
+  ...{ votes: [vote("bob"), vote("carol"), vote("dave", 9)], outcome: null },
+};
+const checkpoint: CheckpointView = {
+  ...{ id: "b", asOfMs: nowMs, figures, previousId: "a" },
+  voters: [{ name: "bob", id: "bob-id", isSubject: false }],
+};
+
+test("figures are shown in words, unknown ones as unknown", () => {
+  expect(texts.figures(figures)).toBe(
+    "7 restarts, awake for 21 days in total, first seen on 4 March 2026",
+  );
+  expect(texts.figures({ restarts: 1, uptimeS: 0, firstSeenAtMs: 0 })).toBe(
+    "1 restart, time awake unknown, first day unknown",
+  );
+});
+
+test("an open vote shows the time left, and names the second round", () => {
+  expect(ballotStatus(texts, ballot)).toBe("3 of 7 have voted.");
+  expect(timeLeft(texts, ballot, nowMs + 12_000)).toBe("48 s left");
+  expect(timeLeft(texts, ballot, nowMs + 90_000)).toBe("0 s left");
+  expect(ballotStatus(texts, { ...ballot, round: 2 })).toMatch(/^Second round/);
+});
+
+test("a finished vote shows its result", () => {
+  const agreed = { ...ballot, outcome: { is: "agreed", id: "b" } } as const;
+  expect(ballotStatus(texts, agreed)).toBe("2 naras agreed.");
+  expect(timeLeft(texts, agreed, nowMs)).toBe("");
+  const failed = { ...ballot, outcome: { is: "failed", why: "nobody voted" } } as const;
+  expect(ballotStatus(texts, failed)).toBe("There is no new checkpoint: nobody voted.");
+});
+
+test("votes of neighbours and my own votes are shown", () => {
+  expect(voteText(texts, vote("bob"))).toBe("agrees");
+  expect(voteText(texts, vote("dave", 9))).toMatch(/^disagrees: 9 restarts/);
+  const answer = { subject: "bob", atMs: nowMs - 60_000, round: 1, agreed: true, signed: figures };
+  expect(ownVoteText(texts, answer, "1 min ago")).toMatch(/^1 min ago, round 1: your nara agreed/);
+  expect(ownVoteText(texts, { ...answer, agreed: false }, "1 min ago")).toContain(
+    "your nara disagreed",
+  );
+});
+
+test("a checkpoint shows who signed it and which one came before", () => {
+  expect(texts.signedBy(checkpoint.voters.length)).toBe(
+    "Signed by 1 nara, all signatures verified",
+  );
+  expect(previousText(texts, checkpoint, [checkpoint])).toBe("The checkpoint before it is unknown");
+  const first = { ...checkpoint, id: "a", previousId: "" };
+  expect(previousText(texts, checkpoint, [checkpoint, first])).toBe(
+    `The checkpoint before it is of ${dateTexts.dateAndTime(nowMs)}`,
+  );
+  expect(previousText(texts, first, [checkpoint, first])).toBe("This is the first checkpoint");
+});

@@ -1,0 +1,54 @@
+/** Chooses the sentences about votes, and about the checkpoints that result from them. */
+import type {
+  AnswerView,
+  BallotView,
+  BallotVoteView,
+  CheckpointView,
+} from "../../nara/view/view.ts";
+import type { checkpointTexts } from "../texts/en/checkpoints.ts";
+
+type Texts = typeof checkpointTexts;
+
+/** The progress or the result of a vote. */
+export const ballotStatus = (texts: Texts, ballot: BallotView): string => {
+  const { votes, expected, outcome, round } = ballot;
+  if (outcome?.is === "agreed") return texts.agreed(largestGroup(ballot).length);
+  if (outcome !== null) return texts.failed(outcome.why);
+  return (round === 1 ? texts.firstRound : texts.secondRound)(votes.length, expected);
+};
+
+/** "42 s left"; "" after the vote. */
+export const timeLeft = (texts: Texts, { endsAtMs, outcome }: BallotView, nowMs: number): string =>
+  outcome === null ? texts.secondsLeft(Math.max(0, Math.ceil((endsAtMs - nowMs) / 1000))) : "";
+
+/** How a neighbour voted. */
+export const voteText = (texts: Texts, { agrees, signed }: BallotVoteView): string =>
+  agrees ? texts.agrees : texts.disagrees(texts.figures(signed));
+
+/** How my nara voted about another one. */
+export const ownVoteText = (
+  texts: Texts,
+  { round, agreed, signed }: AnswerView,
+  ago: string,
+): string => (agreed ? texts.ownVoteFor : texts.ownVoteAgainst)(ago, round, texts.figures(signed));
+
+/** Names the checkpoint before this one. */
+export const previousText = (
+  texts: Texts,
+  { previousId }: CheckpointView,
+  chain: readonly CheckpointView[],
+): string => {
+  if (previousId === "") return texts.isFirst;
+  const previous = chain.find(({ id }) => id === previousId);
+  return previous === undefined ? texts.previousUnknown : texts.previous(previous.asOfMs);
+};
+
+/** The votes for the result that got the most votes. */
+const largestGroup = ({ votes }: BallotView): readonly BallotVoteView[] => {
+  const groups = new Map<string, BallotVoteView[]>();
+  for (const vote of votes) {
+    const key = JSON.stringify(vote.signed);
+    groups.set(key, [...(groups.get(key) ?? []), vote]);
+  }
+  return [...groups.values()].sort((a, b) => b.length - a.length)[0] ?? [];
+};

@@ -1,0 +1,36 @@
+/** What is known about the journey of a postcard. */
+import type { PostcardHome, PostcardHop, PostcardUnderWay } from "../../nara/view/view.ts";
+import type { commonTexts } from "../texts/en/common.ts";
+import type { postcardTexts } from "../texts/en/postcards.ts";
+
+/**
+ * What its sender knows about a postcard that has not returned yet.
+ *
+ * @param since how long it has been away
+ */
+export const travelStatus = (
+  texts: typeof postcardTexts,
+  { takenBy, seenBy, isLost }: PostcardUnderWay,
+  since: string,
+): string => {
+  if (isLost) return texts.perhapsLost(since);
+  if (seenBy.length > 0) return texts.seenBy(since, seenBy);
+  return takenBy === "" ? texts.underWay(since) : texts.takenBy(since, takenBy);
+};
+
+/** "4 hops in 12 s". */
+export const journeySummary = (
+  texts: typeof postcardTexts,
+  { hops, sentAtMs, homeAtMs }: PostcardHome,
+): string => texts.journey(hops.length, sentAtMs === 0 ? undefined : homeAtMs - sentAtMs);
+
+/** "+3 s": the time since the hop before. "" if there is none, or if the clocks differ too much. */
+export const sinceLastHop = (
+  { duration }: typeof commonTexts,
+  hops: readonly Pick<PostcardHop, "atMs">[],
+  at: number,
+): string => {
+  const [before, hop] = [hops[at - 1], hops[at]];
+  if (before === undefined || hop === undefined || !(hop.atMs >= before.atMs)) return "";
+  return `+${duration(hop.atMs - before.atMs)}`;
+};

@@ -1,0 +1,85 @@
+/** The sheet about one neighbour. */
+import type { Personality, Score } from "../../../nara/view/view.ts";
+import { commonTexts } from "./common.ts";
+
+const times = (count: number): string =>
+  count === 1 ? "once" : count === 2 ? "twice" : `${count} times`;
+
+export const profileTexts = {
+  topic: "profile" as const,
+  whatIsThis: <Part>(homeLink: (words: string) => Part) => [
+    "A nara is a small creature that lives in a web page and makes friends. You have one now, too. ",
+    homeLink("Meet your nara"),
+  ],
+  /** "It is stubborn, shy and calm." */
+  character: (personality: Personality) => {
+    const [first, second, third] = commonTexts.character(personality);
+    return `It is ${first}, ${second} and ${third}.`;
+  },
+  badges: "Badges",
+  keyConflicts: (count: number) =>
+    `Another nara used this name with a different key ${count === 1 ? "once" : `${count} times`}. It was rejected.`,
+  checkpoints: "Checkpoints",
+  memories: "Memories",
+  wave: <Part>(name: string, hidden: (words: string) => Part) => ["Wave", hidden(` at ${name}`)],
+  tease: <Part>(name: string, hidden: (words: string) => Part) => ["Tease", hidden(` ${name}`)],
+  play: "Play a game",
+  writePostcard: "Write a postcard",
+  youTwo: "You two",
+  nothingShared: "Nothing has happened between you yet.",
+  knownFor: (ms: number) => `You two have known each other for ${commonTexts.duration(ms)}.`,
+  teasedMe: (count: number) => `It has teased you ${times(count)}.`,
+  teasedByMe: (count: number) => `You have teased it ${times(count)}.`,
+  teasedEachOther: (byMe: number, ofMe: number) =>
+    `You have teased it ${times(byMe)}, and it has teased you ${times(ofMe)}.`,
+  games: ({ won, lost, drawn }: Score) => `Games: you won ${won}, it won ${lost}, ${drawn} drawn.`,
+  postcardsPassedOn: (count: number) =>
+    `It has passed on ${count === 1 ? "one" : count} of your postcards.`,
+  dislikesMe: "It probably does not like you much yet.",
+  likesMe: "It probably likes you.",
+  likesMeMuch: "It probably likes you a lot.",
+  details: "Details",
+  traits: {
+    agreeableness: "Agreeableness",
+    sociability: "Sociability",
+    chill: "Chill",
+    chattiness: "Chattiness",
+  },
+  lastSeen: "Last seen",
+  memory: "Memory",
+  version: "Version",
+  publicKey: "Public key",
+  id: "Id",
+  unknown: "unknown",
+  ownNara: "This is your own nara.",
+  searching: "Looking for this nara…",
+  notMet:
+    "Your nara has not met a neighbour with this name yet. If it says howdy, you will see it here.",
+  heardOfIt: "What your nara has heard of it",
+  wasOnline: (ago: string) => `It was online at your last visit, ${ago}.`,
+  wasAsleep: (ago: string) => `It was asleep at your last visit, ${ago}.`,
+  onlineButNotMet:
+    "It is online, but your nara has not met it yet. If it says howdy, you will see it here.",
+  asleep: (name: string) => `${name} is asleep now. When it wakes up, your nara can meet it.`,
+  believes: "What your nara believes",
+  believed: "What your nara believed",
+  moment: "Time",
+  moments: {
+    now: "now",
+    hour: "an hour ago",
+    sixHours: "6 hours ago",
+    day: "a day ago",
+    week: "a week ago",
+  },
+  why: "Why?",
+  noReasons:
+    "No remembered event says this. It comes from a newspaper, a howdy or a forgotten event.",
+  eventsAloneSay: <Part>(value: Part) => [
+    "These events alone say ",
+    value,
+    ". Newspapers and howdys count too, but are not in this list.",
+  ],
+  reasons: "Reasons",
+  olderReasons: (count: number) => `There are ${count} older events.`,
+  reasonWhen: (ago: string, isSigned: boolean) => (isSigned ? ago : `${ago}, not signed`),
+};

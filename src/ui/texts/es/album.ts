@@ -1,0 +1,27 @@
+import type { albumTexts } from "../en/album.ts";
+import { naras } from "./checkpoints.ts";
+import { listNames } from "./postcards.ts";
+
+const thisOne = { postcard: "esta postal", game: "esta partida", checkpoint: "esta acta" };
+
+export const album: typeof albumTexts = {
+  topic: "album",
+  title: "Álbum",
+  introduction:
+    "Postales que volvieron, partidas y actas. Tu nara puede olvidarlas, pero este navegador las guarda.",
+  notStored: "Este navegador no guarda souvenirs. Desaparecen cuando tu nara se detiene.",
+  empty: (postLink) => [
+    "El álbum está vacío. ",
+    postLink("Envía una postal"),
+    " o juega con un vecino.",
+  ],
+  list: "Souvenirs, el más reciente primero",
+  showMore: "Mostrar más",
+  room: (count) =>
+    `En el álbum caben ${count} souvenirs de cada tipo. Después, uno nuevo reemplaza al más antiguo.`,
+  share: (kind, hidden) => ["Compartir", hidden(` ${thisOne[kind]} como imagen`)],
+  postcardTitle: (journey) => `Postal, ${journey}`,
+  gameTitle: (name) => `Partida con ${name}`,
+  checkpointTitle: (signers) => `Acta, firmada por ${naras(signers)}`,
+  description: (text, names) => `${text} Con matasellos de ${listNames(names)}.`,
+};

@@ -1,0 +1,56 @@
+import type { checkpointTexts } from "../en/checkpoints.ts";
+import { common } from "./common.ts";
+import { dates } from "./dates.ts";
+
+export const naras = (count: number): string =>
+  count === 1 ? "1 nara" : `${common.count(count)} naras`;
+
+export const checkpoints: typeof checkpointTexts = {
+  topic: "checkpoints",
+  title: (name) => ["Actas de ", name],
+  introduction:
+    "En un acta, al menos cinco naras confirman cuántas veces se reinició otro y cuánto tiempo estuvo despierto.",
+  figures: ({ restarts, uptimeS, firstSeenAtMs }) =>
+    [
+      restarts === 1 ? "1 reinicio" : `${common.count(restarts)} reinicios`,
+      uptimeS === 0
+        ? "tiempo despierto desconocido"
+        : `despierto ${common.duration(uptimeS * 1000)} en total`,
+      firstSeenAtMs === 0
+        ? "primer día desconocido"
+        : `visto por primera vez el ${dates.date(firstSeenAtMs)}`,
+    ].join(", "),
+  ballotTitle: "Votación sobre tu nara",
+  noBallot:
+    "Todavía no hubo ninguna votación. Hacen falta seis vecinos y un nara que lleve al menos dos minutos despierto.",
+  ask: "Pedir un acta",
+  asked: "Pediste a tus vecinos que voten.",
+  proposed: (figures) => `Tu nara propuso: ${figures}.`,
+  firstRound: (votes, expected) => `Votos: ${votes} de ${expected}.`,
+  secondRound: (votes, expected) =>
+    `Segunda ronda, sobre la mediana de la primera. Votos: ${votes} de ${expected}.`,
+  secondsLeft: (seconds) => `${seconds === 1 ? "queda" : "quedan"} ${seconds} s`,
+  agreed: (count) => `${naras(count)} ${count === 1 ? "estuvo" : "estuvieron"} de acuerdo.`,
+  failed: (why) => `No hay acta nueva: ${why}.`,
+  progress: "Votos",
+  voteList: "Votos sobre tu nara",
+  agrees: "está de acuerdo",
+  disagrees: (figures) => `no está de acuerdo: ${figures}`,
+  ownVotesTitle: "Votos de tu nara",
+  ownVoteFor: (ago, round, figures) =>
+    `${ago}, ronda ${round}: tu nara estuvo de acuerdo: ${figures}`,
+  ownVoteAgainst: (ago, round, figures) =>
+    `${ago}, ronda ${round}: tu nara no estuvo de acuerdo: ${figures}`,
+  chainTitle: "Actas",
+  noCheckpoints: "Todavía no hay actas de este nara.",
+  chainList: "Actas, la más reciente primero",
+  signedBy: (count) => `Firmada por ${naras(count)}, todas las firmas verificadas`,
+  isFirst: "Esta es la primera acta",
+  previousUnknown: "No se conoce el acta anterior",
+  previous: (atMs) => `El acta anterior es del ${dates.dateAndTime(atMs)}`,
+  signerList: "Firmantes",
+  unknownSigner: "Nara desconocido",
+  signerIsSubject: "el propio nara",
+  signerVerified: "verificado",
+  you: "(tú)",
+};

@@ -1,0 +1,16 @@
+import type { lifeTexts } from "../en/life.ts";
+
+export const life: typeof lifeTexts = {
+  topic: "life",
+  title: "Su vida",
+  awake: "Cuándo estuvo despierto",
+  teasesMost: (friend) => ["Le hace bromas sobre todo a ", friend, "."],
+  teasedMostBy: (friend) => ["Quien más bromas le hace es ", friend, "."],
+  yourNara: "tu nara",
+  place: (place, cloutLink) => [
+    "Tu nara cree que ocupa ",
+    cloutLink(`el puesto ${place} de la aldea`),
+    ".",
+  ],
+  barrio: (name) => `Vive en el barrio ${name}.`,
+};

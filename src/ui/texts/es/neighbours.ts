@@ -1,0 +1,42 @@
+import type { neighbourTexts } from "../en/neighbours.ts";
+
+export const neighbours: typeof neighbourTexts = {
+  topic: "neighbours",
+  title: "Vecinos",
+  none: "Ninguno todavía",
+  areOnline: (online, all) => `${online} de ${all} en línea`,
+  wereOnline: (online, all) =>
+    `${online} de ${all} ${online === 1 ? "estaba" : "estaban"} en línea`,
+  clout: "Fama",
+  layout: "Mostrar como",
+  layouts: { windows: "Ventanas", table: "Tabla", map: "Mapa" },
+  search: "Buscar por nombre",
+  barrio: "Barrio",
+  allBarrios: "Todos los barrios",
+  order: "Orden",
+  orders: {
+    online: "En línea primero",
+    name: "Por nombre",
+    oldest: "Más viejos primero",
+    newest: "Más nuevos primero",
+    buzz: "Más animados primero",
+  },
+  found: (count) => (count === 1 ? "1 encontrado" : `${count} encontrados`),
+  noneFound: "Nadie tiene aquí este nombre o este barrio.",
+  table: "Tabla de vecinos",
+  columns: {
+    name: "Nombre",
+    status: "Estado",
+    lastSeen: "Visto",
+    mood: "Ánimo",
+    age: "Edad",
+    restarts: "Reinicios",
+  },
+  unknown: "no se sabe",
+  measuring: "Tu nara aún está midiendo a qué distancia están sus vecinos.",
+  you: "tú",
+  mapList: "Vecinos, el más cercano primero",
+  estimated: (roundTrip) => `aprox. ${roundTrip}`,
+  mapHelp: "Cuanto más cerca está un vecino, antes le llega un mensaje.",
+  mapLine: "La línea es el camino de tu última postal.",
+};

@@ -1,0 +1,64 @@
+import type { postcardTexts } from "../en/postcards.ts";
+import { common } from "./common.ts";
+
+export const listNames = (names: readonly string[]): string =>
+  new Intl.ListFormat("es").format(
+    names.length <= 2 ? names : [...names.slice(0, 2), `${names.length - 2} más`],
+  );
+
+export const postcards: typeof postcardTexts = {
+  topic: "postcards",
+  title: "Postales",
+  introduction:
+    "Una postal viaja de nara en nara. Cada uno la firma y la sella, y el último te la trae de vuelta.",
+  passedOn: (count) =>
+    `Tu nara ha pasado ${common.count(count)} ${count === 1 ? "postal" : "postales"} de otros.`,
+  message: "Mensaje",
+  messagePlaceholder: "Saludos desde…",
+  address: ["Una vuelta por la aldea", "y de regreso a"],
+  everybodyReads: "Todos los naras del camino pueden leerla.",
+  cannotReturn:
+    "Ahora otros naras no pueden llamar al tuyo, así que una postal no podría volver. Inténtalo más tarde.",
+  emptyMessage: "Escribe primero un mensaje.",
+  tooLong: (over) =>
+    `Al mensaje le ${over === 1 ? "sobra 1 carácter" : `sobran ${over} caracteres`}.`,
+  lengthSlash: " de ",
+  send: "Enviar",
+  sending: "Enviando…",
+  sent: "Enviada.",
+  sentLater: "No hay conexión. Tu nara la enviará más tarde.",
+  underWayTitle: "En camino",
+  waitsForConnection: "Espera una conexión. Entonces tu nara la enviará.",
+  lostStop: "¿perdida?",
+  homeStop: "tú",
+  perhapsLost: (since) => `Lleva ${since} fuera. Quizá se perdió, pero aún puede volver.`,
+  seenBy: (since, names) => `Lleva ${since} en camino, vista por ${listNames(names)}.`,
+  takenBy: (since, name) => `Lleva ${since} en camino, recogida por ${name}.`,
+  underWay: (since) => `Lleva ${since} en camino.`,
+  returnedTitle: "De vuelta",
+  keptInAlbum: (albumLink) => [
+    "Tu nara las recuerda hasta que se detiene. Tu ",
+    albumLink("álbum"),
+    " guarda todas las postales que volvieron.",
+  ],
+  noneReturned: "Todavía no ha vuelto ninguna postal.",
+  returnedList: "Postales que volvieron, la más reciente primero",
+  journey: (hops, tookMs) => {
+    const count = hops === 1 ? "1 salto" : `${hops} saltos`;
+    if (tookMs === undefined) return count;
+    return `${count} en ${tookMs < 1000 ? "menos de 1 s" : common.duration(tookMs)}`;
+  },
+  returned: (journey, ago) => `${journey}, volvió ${ago}`,
+  stamp: "Sello",
+  signed: "firmada",
+  signaturesChecked: (count) =>
+    `Cada nara firmó el mensaje y todos los saltos anteriores al suyo. Tu nara comprobó ${count === 1 ? "la firma" : `las ${count} firmas`}.`,
+  carriedTitle: "Postales de otros",
+  carriedHelp: "Tu nara las leyó y las pasó.",
+  from: (sender, ago) => ["De ", sender, `, ${ago}`],
+  answeredWith: (stamp) => ["Respondiste con ", stamp],
+  answerWithStamp: "Responder con un sello",
+  sheetTitle: "Postal",
+  notFound:
+    "Tu nara no recuerda esta postal, y no está en tu álbum. Solo el navegador que la envió puede mostrarla.",
+};

@@ -1,0 +1,79 @@
+import type { profileTexts } from "../en/profile.ts";
+import { common } from "./common.ts";
+
+const teases = (count: number): string => (count === 1 ? "una broma" : `${count} bromas`);
+
+export const profile: typeof profileTexts = {
+  topic: "profile",
+  whatIsThis: (homeLink) => [
+    "Un nara es una pequeña criatura que vive en una página web y hace amigos. Ahora tú también tienes uno. ",
+    homeLink("Conoce a tu nara"),
+  ],
+  character: (personality) =>
+    `Es ${new Intl.ListFormat("es").format(common.character(personality))}.`,
+  badges: "Insignias",
+  keyConflicts: (count) =>
+    `Otro nara usó este nombre con otra clave ${count === 1 ? "una vez" : `${count} veces`}. Fue rechazado.`,
+  checkpoints: "Actas",
+  memories: "Recuerdos",
+  wave: (name, hidden) => ["Saludar", hidden(` a ${name}`)],
+  tease: (name, hidden) => ["Hacer una broma", hidden(` a ${name}`)],
+  play: "Jugar",
+  writePostcard: "Escribir una postal",
+  youTwo: "Entre los dos",
+  nothingShared: "Todavía no ha pasado nada entre los dos.",
+  knownFor: (ms) => `Lo conoces desde hace ${common.duration(ms)}.`,
+  teasedMe: (count) => `Te ha hecho ${teases(count)}.`,
+  teasedByMe: (count) => `Le has hecho ${teases(count)}.`,
+  teasedEachOther: (byMe, ofMe) =>
+    `Le has hecho ${teases(byMe)}, y él te ha hecho ${teases(ofMe)}.`,
+  games: ({ won, lost, drawn }) =>
+    `Partidas: tú ganaste ${won}, él ganó ${lost}, ${drawn} en empate.`,
+  postcardsPassedOn: (count) => `Ha pasado ${count === 1 ? "una" : count} de tus postales.`,
+  dislikesMe: "Probablemente aún no le caes muy bien.",
+  likesMe: "Probablemente le caes bien.",
+  likesMeMuch: "Probablemente le caes muy bien.",
+  details: "Detalles",
+  traits: {
+    agreeableness: "Amabilidad",
+    sociability: "Sociabilidad",
+    chill: "Calma",
+    chattiness: "Locuacidad",
+  },
+  lastSeen: "Visto por última vez",
+  memory: "Memoria",
+  version: "Versión",
+  publicKey: "Clave pública",
+  id: "Id",
+  unknown: "no se sabe",
+  ownNara: "Este es tu propio nara.",
+  searching: "Buscando a este nara…",
+  notMet: "Tu nara todavía no conoce a ningún vecino con este nombre. Si dice hola, lo verás aquí.",
+  heardOfIt: "Lo que tu nara ha oído de él",
+  wasOnline: (ago) => `Estaba en línea en tu última visita, ${ago}.`,
+  wasAsleep: (ago) => `Estaba dormido en tu última visita, ${ago}.`,
+  onlineButNotMet: "Está en línea, pero tu nara todavía no lo conoce. Si dice hola, lo verás aquí.",
+  asleep: (name) => `${name} está dormido. Cuando despierte, tu nara podrá conocerlo.`,
+  believes: "Lo que cree tu nara",
+  believed: "Lo que creía tu nara",
+  moment: "Momento",
+  moments: {
+    now: "ahora",
+    hour: "hace una hora",
+    sixHours: "hace 6 horas",
+    day: "hace un día",
+    week: "hace una semana",
+  },
+  why: "¿Por qué?",
+  noReasons:
+    "Ningún evento recordado lo dice. Viene de un periódico, de un hola o de un evento olvidado.",
+  eventsAloneSay: (value) => [
+    "Estos eventos por sí solos dicen ",
+    value,
+    ". Los periódicos y los holas también cuentan, pero no están en esta lista.",
+  ],
+  reasons: "Razones",
+  olderReasons: (count) =>
+    count === 1 ? "Hay 1 evento más antiguo." : `Hay ${count} eventos más antiguos.`,
+  reasonWhen: (ago, isSigned) => (isSigned ? ago : `${ago}, sin firma`),
+};

@@ -1,0 +1,28 @@
+import { expect, test } from "vitest";
+import type { EventView } from "../../nara/view/view.ts";
+import { sampleEntry } from "../testing/sample-view.ts";
+import { eventTexts } from "../texts/en/event.ts";
+import { arrivalText, proofText } from "./event-origin.ts";
+
+const event = (parts: Partial<EventView>): EventView => ({
+  ...sampleEntry(0, "bob", 1e12),
+  ...{ signed: true, author: "bob", vouchers: [], arrival: undefined, effects: [], source: "{}" },
+  ...parts,
+});
+
+test("an event says who stands behind it", () => {
+  expect(proofText(eventTexts, event({}))).toBe("bob signed it, and the signature is correct.");
+  expect(proofText(eventTexts, event({ author: "" }))).toMatch(/Several naras signed it/);
+  const hearsay = event({ signed: false, author: "", vouchers: ["ann", "eve"] });
+  expect(proofText(eventTexts, hearsay)).toBe(
+    "Its author did not sign it, but ann and eve told it.",
+  );
+});
+
+test("an event says how it came", () => {
+  expect(arrivalText(eventTexts, { path: "zine", from: "ann" })).toBe(
+    "Your nara read it in a zine of ann.",
+  );
+  expect(arrivalText(eventTexts, { path: "own" })).toBe("Your nara said it itself.");
+  expect(arrivalText(eventTexts, undefined)).toMatch(/forgotten/);
+});

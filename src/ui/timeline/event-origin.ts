@@ -1,0 +1,23 @@
+/** Where an event comes from. */
+import type { EventView, ShownArrival } from "../../nara/view/view.ts";
+import type { eventTexts } from "../texts/en/event.ts";
+
+/** Who says it, and whether that is proven. */
+export const proofText = (
+  texts: typeof eventTexts,
+  { signed, author, vouchers }: EventView,
+): string => {
+  if (signed) return author === "" ? texts.signedBySeveral : texts.signedBy(author);
+  return vouchers.length === 0 ? texts.notSigned : texts.toldBy(vouchers);
+};
+
+/** How the event came to my nara. */
+export const arrivalText = (
+  texts: typeof eventTexts,
+  arrival: ShownArrival | undefined,
+): string => {
+  if (arrival === undefined) return texts.arrival.forgotten;
+  return arrival.path === "zine" || arrival.path === "sync"
+    ? texts.arrival[arrival.path](arrival.from)
+    : texts.arrival[arrival.path];
+};
