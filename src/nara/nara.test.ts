@@ -5,9 +5,9 @@ import { fromUtf8 } from "./codec/utf8.ts";
 import { newSyncEvent } from "./events/sync-event.ts";
 import { memoryProfile } from "./identity/memory-mode.ts";
 import { createSimulatedCrypto } from "./testing/simulated-crypto.ts";
-import { withDelta } from "./view/view-parts.ts";
-import { english } from "./texts/texts.ts";
 import { spanish } from "./texts/es/spanish.ts";
+import { english } from "./texts/texts.ts";
+import { withDelta } from "./view/view-parts.ts";
 
 const crypto = createSimulatedCrypto();
 
@@ -310,7 +310,8 @@ test("after a change of the language, earlier lines, the search and refusals are
   await clock.pass({ seconds: 20 });
   alice.setTransport("gossip");
   const before = alice.view().timeline;
-  const found = (words: string) => alice.recall.page({ kinds: [], name: "", words, cursor: "", limit: 9 }).total;
+  const found = (words: string) =>
+    alice.recall.page({ kinds: [], name: "", words, cursor: "", limit: 9 }).total;
 
   texts = spanish;
   const { timeline, plaza, mesh } = alice.view();
@@ -319,6 +320,6 @@ test("after a change of the language, earlier lines, the search and refusals are
   expect(timeline.map(({ text }) => text)).toContain("conoces a bob");
   expect(plaza).toMatchObject({ reason: "elegiste no usar la plaza" });
   expect(mesh.trouble).toBe("este nara no está conectado a la malla");
-  expect([found("bob dice buenas"), found("bob says hey there")]).toEqual([1, 0]);
+  expect([found("bob anuncia su llegada"), found("bob says hey there")]).toEqual([1, 0]);
   expect(await alice.tease("zoe")).toEqual({ ok: false, refusal: spanish.refusals.notMet("zoe") });
 });

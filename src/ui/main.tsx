@@ -7,10 +7,11 @@ import { isIosApp } from "./install/installer.ts";
 import { isBringAddress } from "./moving/moving-link.ts";
 import { preferredLanguage, translateDocument } from "./texts/page-language.ts";
 
-const host = connectToHost(ownWorker, isBringAddress() || isIosApp(window));
 void translateDocument(window, preferredLanguage(window)).then((translation) => {
   const root = document.getElementById("page");
   if (root === null) return;
+  const bringsNara = isBringAddress() || isIosApp(window);
+  const host = connectToHost(ownWorker, bringsNara, translation.language);
   root.replaceChildren();
   render(() => <App host={host} translation={translation} />, root);
 });

@@ -1,6 +1,14 @@
 import { expect, test, vi } from "vitest";
 import type { Language } from "../nara/texts/languages.ts";
-import { ask, createTestHost, hello, stateOf, type TestHost, type TestPage, visit } from "./testing/test-host.ts";
+import {
+  ask,
+  createTestHost,
+  hello,
+  stateOf,
+  type TestHost,
+  type TestPage,
+  visit,
+} from "./testing/test-host.ts";
 
 async function visitIn(language: Language, host: TestHost): Promise<TestPage> {
   const page = host.open();
@@ -10,7 +18,8 @@ async function visitIn(language: Language, host: TestHost): Promise<TestPage> {
   return page;
 }
 
-const refusalFor = (page: TestPage, host: TestHost) => ask(host, page, "inspect-soul", { soul: "", name: "" });
+const refusalFor = (page: TestPage, host: TestHost) =>
+  ask(host, page, "inspect-soul", { soul: "", name: "" });
 
 test("a Spanish page gets refusals in Spanish, and a later English one in English", async () => {
   const host = createTestHost();

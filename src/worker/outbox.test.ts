@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import { createVirtualClock } from "../nara/testing/virtual-clock.ts";
+import { alwaysEnglish } from "../nara/texts/texts.ts";
 import { sampleView } from "../ui/testing/sample-view.ts";
 import { createOutbox } from "./outbox.ts";
 import { createMemoryValues } from "./testing/memory-values.ts";
-import { alwaysEnglish } from "../nara/texts/texts.ts";
 
 /** A nara whose connection and neighbours a test can change. */
 function openPage(clock = createVirtualClock(), values = createMemoryValues(), id = "id") {

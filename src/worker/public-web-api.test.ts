@@ -84,7 +84,7 @@ test("the web API stays off if it was switched off while it was loading", async 
   const setPublicWebApi = createWebApiSwitch(
     nara,
     () => {},
-alwaysEnglish,
+    alwaysEnglish,
     () =>
       new Promise((resolve) => {
         loaded = resolve;
@@ -103,7 +103,7 @@ test("an error while loading is refused with a sentence, and the nara runs on", 
   const setPublicWebApi = createWebApiSwitch(
     nara,
     ({ text }) => void logged.push(text),
-alwaysEnglish,
+    alwaysEnglish,
     () => Promise.reject(new Error("gone after a deploy")),
   );
   expect(await setPublicWebApi(true)).toMatchObject({

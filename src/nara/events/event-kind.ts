@@ -2,8 +2,7 @@
 import type { DropReason } from "../base/drops.ts";
 import type { PlazaQos } from "../base/ports.ts";
 import type { GoType } from "../codec/go-types.ts";
-import type { Texts } from "../texts/texts.ts";
-import type { Words } from "../texts/texts.ts";
+import type { Texts, Words } from "../texts/texts.ts";
 
 /**
  * An event in words, for one line of the timeline (docs/protocol/ui-and-api.md §b, event table).

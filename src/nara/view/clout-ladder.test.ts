@@ -6,8 +6,8 @@ import type { Neighbour } from "../neighbours/neighbourhood.ts";
 import { zeroStatus } from "../neighbours/status.ts";
 import { createProjections } from "../projections/projections.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
-import { cloutLadder } from "./clout-ladder.ts";
 import { english } from "../texts/texts.ts";
+import { cloutLadder } from "./clout-ladder.ts";
 
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
 const minute = 60_000_000_000n;

@@ -5,10 +5,10 @@ import { pastProjections } from "../projections/past-projections.ts";
 import { createProjections } from "../projections/projections.ts";
 import { allReportersCount } from "../projections/reports.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
+import { alwaysEnglish } from "../texts/texts.ts";
 import { createIgnoredTeases } from "../trust/ignored-teases.ts";
 import { createRecall } from "./recall.ts";
 import type { MemoryQuery, TimelineEntry } from "./view.ts";
-import { alwaysEnglish } from "../texts/texts.ts";
 
 const s = 1_000_000_000n;
 const everything: MemoryQuery = { kinds: [], name: "", words: "", cursor: "", limit: 10 };
@@ -22,7 +22,7 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
   const ignoredTeases = createIgnoredTeases("me");
   for (const event of events) ledger.add(event);
   const recall = createRecall({
-texts: alwaysEnglish,
+    texts: alwaysEnglish,
     ...{ myName: "ann", clock, ledger, projections, ignoredTeases },
     neighbours: () => [],
     hasStanding: () => true,

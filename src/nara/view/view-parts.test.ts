@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { sampleView } from "../../ui/testing/sample-view.ts";
+import type { DropReason } from "../base/drops.ts";
 import type { NeighbourView, TimelineEntry } from "./view.ts";
 import type { NaraView, NaraViewDelta } from "./view-parts.ts";
 import { mergeDeltas, withDelta } from "./view-parts.ts";
-import type { DropReason } from "../base/drops.ts";
 
 const start = sampleView(0, 0);
 
@@ -65,7 +65,9 @@ function delta(): fc.Arbitrary<NaraViewDelta> {
       plaza: fc
         .nat(9)
         .map((attempt) => ({ state: "connecting", address: "ws://plaza", attempt }) as const),
-      drops: changes(name, (reason) => fc.nat(99).map((count) => ({ reason: reason as DropReason, count }))),
+      drops: changes(name, (reason) =>
+        fc.nat(99).map((count) => ({ reason: reason as DropReason, count })),
+      ),
       mesh: fc.nat(9).map((peers) => ({ ...start.mesh, peers })),
       postcards: fc.nat(9).map((carried) => ({ ...start.postcards, carried })),
       stash: fc.nat(9).map((savedAtMs) => ({ ...start.stash, savedAtMs })),

@@ -38,7 +38,9 @@ export type {
   PostcardsView,
   PostcardUnderWay,
 } from "../services/postcards/postcards-view.ts";
+
 import type { Language } from "../texts/languages.ts";
+
 export type { LastRecoveryView, RecoveryProgressView } from "../services/recovery/recovery-view.ts";
 export type { GamesView, Score } from "../services/rock-paper-scissors/games-view.ts";
 export type { ConfidantView, StashView } from "../services/stash/stash-view.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
-import { whileAway } from "./while-away.ts";
 import { english } from "../texts/texts.ts";
+import { whileAway } from "./while-away.ts";
 
 const at = (minute: number): bigint => BigInt(minute) * 60_000_000_000n;
 const tease = (minute: number, actor: string, target: string) =>
@@ -19,12 +19,15 @@ const known = (name: string, isOnline = true) => ({ name, isOnline });
 
 /** The lines about a nara called "me" that knew ann and bob, and nobody who is online now. */
 const told = (events: readonly SyncEvent[], online: readonly string[] = []) =>
-  whileAway({
-    myName: "me",
-    events,
-    before: [known("ann"), known("bob"), known("zoe", false)],
-    isOnline: (name) => online.includes(name),
-  }, english).map(({ text }) => text);
+  whileAway(
+    {
+      myName: "me",
+      events,
+      before: [known("ann"), known("bob"), known("zoe", false)],
+      isOnline: (name) => online.includes(name),
+    },
+    english,
+  ).map(({ text }) => text);
 
 test("nothing happened", () => {
   expect(told([])).toEqual([]);
@@ -92,9 +95,12 @@ test("teases between neighbours fill a short list", () => {
 
 test("each line names its latest event", () => {
   const latest = tease(8, "ann", "me");
-  const [line] = whileAway({
-    ...{ myName: "me", before: [], isOnline: () => false },
-    events: [latest, tease(6, "ann", "me")],
-  }, english);
+  const [line] = whileAway(
+    {
+      ...{ myName: "me", before: [], isOnline: () => false },
+      events: [latest, tease(6, "ann", "me")],
+    },
+    english,
+  );
   expect(line).toMatchObject({ eventId: latest.id, atMs: 480_000, naraCount: 1 });
 });

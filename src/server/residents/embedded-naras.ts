@@ -4,9 +4,9 @@ import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import type { Ledger } from "../../nara/ledger/ledger.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline, type Neighbour } from "../../nara/neighbours/neighbourhood.ts";
-import type { EmbeddedNara } from "../../nara/view/view.ts";
-import { english, type Texts } from "../../nara/texts/texts.ts";
 import { spanish } from "../../nara/texts/es/spanish.ts";
+import { english, type Texts } from "../../nara/texts/texts.ts";
+import type { EmbeddedNara } from "../../nara/view/view.ts";
 
 export type { EmbeddedNara } from "../../nara/view/view.ts";
 

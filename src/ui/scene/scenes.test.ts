@@ -55,7 +55,13 @@ test("a postcard that returned while another page was open is news for one minut
 const nowNs = BigInt(nowMs) * 1_000_000n;
 /** The news for the nara `me`. */
 const newsOfEvent = (event: SyncEvent) => {
-  const entry: TimelineEntry = { ...describeEvent(event), ...lineOf(event, "me"), id: event.id, atMs: nowMs, signed: true };
+  const entry: TimelineEntry = {
+    ...describeEvent(event),
+    ...lineOf(event, "me"),
+    id: event.id,
+    atMs: nowMs,
+    signed: true,
+  };
   return newsOf(entry, "me");
 };
 const newsOfSocial = (payload: Partial<SocialPayload>) =>

@@ -5,9 +5,9 @@ import { Answer, createAnswer } from "../answer.tsx";
 import { strong } from "../emphasis.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { commonTexts } from "../texts/en/common.ts";
+import { dropTexts } from "../texts/en/drops.ts";
 import { memoryTexts } from "../texts/en/memory.ts";
 import { downloadFile } from "./download-file.ts";
-import { dropTexts } from "../texts/en/drops.ts";
 
 type Imported = CommandResults["import-events"];
 

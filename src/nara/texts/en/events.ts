@@ -1,13 +1,24 @@
-
 /** What the events say. Each kind of event chooses its text in `describe`. */
 export const eventTexts = {
   /** What a nara itself says with these events. */
   said: { "hey-there": "hey there", chau: "chau" },
   heyThere: (name: string) => ({ text: `${name} says hey there`, detail: "and pulls up a chair" }),
-  chau: (name: string) => ({ text: `${name} says chau`, detail: "and leaves the door on the latch" }),
-  checkpoint: (name: string, voters: number, restarts: bigint, hours: bigint) => ({ text: `${voters} naras agreed how long ${name} has lived`, detail: `checkpoint: ${restarts} restarts, ${hours} h awake` }),
-  restart: (name: string, count: bigint) => ({ text: `${name} woke up again`, detail: count > 1n ? `for the ${ordinal(count)} time` : "a first time for everything" }),
-  firstSeen: (name: string) => ({ text: `${name} is new around here`, detail: "never seen before tonight" }),
+  chau: (name: string) => ({
+    text: `${name} says chau`,
+    detail: "and leaves the door on the latch",
+  }),
+  checkpoint: (name: string, voters: number, restarts: bigint, hours: bigint) => ({
+    text: `${voters} naras agreed how long ${name} has lived`,
+    detail: `checkpoint: ${restarts} restarts, ${hours} h awake`,
+  }),
+  restart: (name: string, count: bigint) => ({
+    text: `${name} woke up again`,
+    detail: count > 1n ? `for the ${ordinal(count)} time` : "a first time for everything",
+  }),
+  firstSeen: (name: string) => ({
+    text: `${name} is new around here`,
+    detail: "never seen before tonight",
+  }),
   state: {
     ONLINE: (name: string) => ({ text: `${name} is here`, detail: "the lamp is lit again" }),
     OFFLINE: (name: string) => ({ text: `${name} is away`, detail: "the shutters are closed" }),
@@ -15,8 +26,14 @@ export const eventTexts = {
   },
   stillHere: (name: string) => ({ text: `${name} is still here`, detail: "a light in the window" }),
   /** @param distance from 0 for the nearest to 4 */
-  ping: (actor: string, target: string, ms: string, distance: number) => ({ text: `${actor} measured the distance to ${target}`, detail: `${ms} ms, ${distances[distance]}` }),
-  seen: (actor: string, target: string, via: string) => ({ text: `${actor} came across ${target}`, detail: channels.get(via) ?? `by way of ${via}` }),
+  ping: (actor: string, target: string, ms: string, distance: number) => ({
+    text: `${actor} measured the distance to ${target}`,
+    detail: `${ms} ms, ${distances[distance]}`,
+  }),
+  seen: (actor: string, target: string, via: string) => ({
+    text: `${actor} came across ${target}`,
+    detail: channels.get(via) ?? `by way of ${via}`,
+  }),
   /** By the action of a social event. */
   social: {
     tease: (actor: string, target: string) => `${actor} teases ${target}`,

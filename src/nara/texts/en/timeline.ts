@@ -1,4 +1,3 @@
-
 type Hand = "rock" | "paper" | "scissors";
 
 /** Lines of the timeline that are not events, and lines about the time in which a person was away. */
@@ -7,16 +6,34 @@ export const timelineTexts = {
   plazaLost: { text: "the plaza is out of reach", detail: "" },
   met: (name: string) => ({ text: `you meet ${name}`, detail: "a face you had not seen before" }),
   howdySent: (name: string) => ({ text: `you say howdy to ${name}`, detail: "" }),
-  howdy: (name: string, friends: number) => ({ text: `${name} says howdy`, detail: ["and waves", "and tells of a friend"][friends] ?? `and tells of ${friends} friends` }),
-  keyConflict: (name: string) => ({ text: `somebody else calls itself ${name}`, detail: "it has a different key, so your nara ignores it" }),
-  falseCheckpoint: { text: "others signed a false checkpoint about you", detail: "you did not ask for it: not believed" },
+  howdy: (name: string, friends: number) => ({
+    text: `${name} says howdy`,
+    detail: ["and waves", "and tells of a friend"][friends] ?? `and tells of ${friends} friends`,
+  }),
+  keyConflict: (name: string) => ({
+    text: `somebody else calls itself ${name}`,
+    detail: "it has a different key, so your nara ignores it",
+  }),
+  falseCheckpoint: {
+    text: "others signed a false checkpoint about you",
+    detail: "you did not ask for it: not believed",
+  },
   trend: {
-    join: (founder: string) => ({ text: `you copy ${founder}'s style`, detail: "everybody seems to wear it" }),
+    join: (founder: string) => ({
+      text: `you copy ${founder}'s style`,
+      detail: "everybody seems to wear it",
+    }),
     start: () => ({ text: "you start a style of your own", detail: "somebody has to begin" }),
-    leave: (founder: string) => ({ text: `you give up ${founder}'s style`, detail: "it was nice while it lasted" }),
+    leave: (founder: string) => ({
+      text: `you give up ${founder}'s style`,
+      detail: "it was nice while it lasted",
+    }),
   },
   /** @param hands undefined for one that was not shown */
-  game: (name: string, hands: readonly (Hand | undefined)[], outcome: keyof typeof ends) => ({ text: `you and ${name} played rock-paper-scissors`, detail: `${hands.map((hand) => hand ?? "no hand").join(" against ")}: ${ends[outcome]}` }),
+  game: (name: string, hands: readonly (Hand | undefined)[], outcome: keyof typeof ends) => ({
+    text: `you and ${name} played rock-paper-scissors`,
+    detail: `${hands.map((hand) => hand ?? "no hand").join(" against ")}: ${ends[outcome]}`,
+  }),
 
   /** "a", "a and b", "a, b and c", "a, b, c and 2 others". */
   list: (names: readonly string[], others: number) => {

@@ -2,19 +2,37 @@ import type { eventTexts } from "../en/events.ts";
 
 export const events: typeof eventTexts = {
   said: { "hey-there": "buenas", chau: "chau" },
-  heyThere: (name) => ({ text: `${name} dice buenas`, detail: "y acerca una silla" }),
+  heyThere: (name) => ({ text: `${name} anuncia su llegada`, detail: "y acerca una silla" }),
   chau: (name) => ({ text: `${name} dice chau`, detail: "y deja la puerta entornada" }),
-  checkpoint: (name, voters, restarts, hours) => ({ text: `${voters} naras acordaron cuánto ha vivido ${name}`, detail: `acta: ${restarts} ${restarts === 1n ? "reinicio" : "reinicios"}, ${hours} h despierto` }),
-  restart: (name, count) => ({ text: `${name} volvió a despertar`, detail: count > 1n ? `por ${count}.ª vez` : "siempre hay una primera vez" }),
-  firstSeen: (name) => ({ text: `${name} es nuevo por aquí`, detail: "nadie lo había visto hasta esta noche" }),
+  checkpoint: (name, voters, restarts, hours) => ({
+    text: `${voters} naras acordaron cuánto ha vivido ${name}`,
+    detail: `acta: ${restarts} ${restarts === 1n ? "reinicio" : "reinicios"}, ${hours} h despierto`,
+  }),
+  restart: (name, count) => ({
+    text: `${name} despertó de nuevo`,
+    detail: count > 1n ? `por ${count}.ª vez` : "siempre hay una primera vez",
+  }),
+  firstSeen: (name) => ({
+    text: `${name} es nuevo por aquí`,
+    detail: "nadie lo había visto hasta esta noche",
+  }),
   state: {
-    ONLINE: (name) => ({ text: `${name} está aquí`, detail: "la lámpara vuelve a estar encendida" }),
+    ONLINE: (name) => ({
+      text: `${name} está aquí`,
+      detail: "la lámpara vuelve a estar encendida",
+    }),
     OFFLINE: (name) => ({ text: `${name} no está`, detail: "las persianas están bajadas" }),
     MISSING: (name) => ({ text: `${name} ha desaparecido`, detail: "nadie ha oído ni un paso" }),
   },
   stillHere: (name) => ({ text: `${name} sigue aquí`, detail: "una luz en la ventana" }),
-  ping: (actor, target, ms, distance) => ({ text: `${actor} midió la distancia hasta ${target}`, detail: `${ms} ms, ${distances[distance]}` }),
-  seen: (actor, target, via) => ({ text: `${actor} se cruzó con ${target}`, detail: channels.get(via) ?? `por medio de ${via}` }),
+  ping: (actor, target, ms, distance) => ({
+    text: `${actor} midió la distancia hasta ${target}`,
+    detail: `${ms} ms, ${distances[distance]}`,
+  }),
+  seen: (actor, target, via) => ({
+    text: `${actor} se cruzó con ${target}`,
+    detail: channels.get(via) ?? `por medio de ${via}`,
+  }),
   social: {
     tease: (actor, target) => `${actor} le hace una broma a ${target}`,
     wave: (actor, target) => `${actor} saluda a ${target}`,

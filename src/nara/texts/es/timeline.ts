@@ -4,16 +4,34 @@ export const timeline: typeof timelineTexts = {
   plazaOpen: { text: "llegas a la plaza", detail: "" },
   plazaLost: { text: "no se puede llegar a la plaza", detail: "" },
   met: (name) => ({ text: `conoces a ${name}`, detail: "una cara que no habías visto" }),
-  howdySent: (name) => ({ text: `le dices hola a ${name}`, detail: "" }),
-  howdy: (name, friends) => ({ text: `${name} dice hola`, detail: ["y saluda", "y habla de un amigo"][friends] ?? `y habla de ${friends} amigos` }),
-  keyConflict: (name) => ({ text: `alguien más se hace llamar ${name}`, detail: "tiene otra clave, así que tu nara lo ignora" }),
-  falseCheckpoint: { text: "otros firmaron un acta falsa sobre ti", detail: "no la pediste, así que no te la crees" },
-  trend: {
-    join: (founder) => ({ text: `copias el estilo de ${founder}`, detail: "parece que todos lo llevan" }),
-    start: () => ({ text: "estrenas un estilo propio", detail: "alguien tiene que empezar" }),
-    leave: (founder) => ({ text: `dejas el estilo de ${founder}`, detail: "fue bonito mientras duró" }),
+  howdySent: (name) => ({ text: `dices hola a ${name}`, detail: "" }),
+  howdy: (name, friends) => ({
+    text: `${name} dice hola`,
+    detail: ["y saluda", "y habla de un amigo"][friends] ?? `y habla de ${friends} amigos`,
+  }),
+  keyConflict: (name) => ({
+    text: `alguien más se hace llamar ${name}`,
+    detail: "tiene otra clave, así que tu nara lo ignora",
+  }),
+  falseCheckpoint: {
+    text: "otros firmaron un acta falsa sobre ti",
+    detail: "no la pediste, así que no te la crees",
   },
-  game: (name, hands, outcome) => ({ text: `jugaste a piedra, papel o tijera con ${name}`, detail: `${hands.map((hand) => (hand ? handNames[hand] : "nada")).join(" contra ")}: ${ends[outcome]}` }),
+  trend: {
+    join: (founder) => ({
+      text: `copias el estilo de ${founder}`,
+      detail: "parece que todos lo llevan",
+    }),
+    start: () => ({ text: "estrenas un estilo propio", detail: "alguien tiene que empezar" }),
+    leave: (founder) => ({
+      text: `dejas el estilo de ${founder}`,
+      detail: "fue bonito mientras duró",
+    }),
+  },
+  game: (name, hands, outcome) => ({
+    text: `jugaste a piedra, papel o tijera con ${name}`,
+    detail: `${hands.map((hand) => (hand ? handNames[hand] : "nada")).join(" contra ")}: ${ends[outcome]}`,
+  }),
 
   list: (names, others) =>
     new Intl.ListFormat("es").format(others > 0 ? [...names, `${others} más`] : names),
@@ -26,7 +44,7 @@ export const timeline: typeof timelineTexts = {
   areBack: (names, isOne) => `${names} ${isOne ? "volvió" : "volvieron"}`,
   left: (names, isOne) => `${names} se ${isOne ? "fue" : "fueron"}`,
   visited: (names, isOne) => `${names} ${isOne ? "vino y se fue" : "vinieron y se fueron"}`,
-  wokeUp: (names, isOne) => `${names} ${isOne ? "volvió" : "volvieron"} a despertar`,
+  wokeUp: (names, isOne) => `${names} ${isOne ? "despertó" : "despertaron"} de nuevo`,
 };
 
 const handNames = { rock: "piedra", paper: "papel", scissors: "tijera" };
