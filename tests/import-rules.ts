@@ -60,8 +60,8 @@ const pageFilesForServer = [
  */
 const naraFolders: readonly string[] = [
   "base",
-  "texts",
   "codec",
+  "texts",
   "identity",
   "events",
   "ledger",

@@ -19,6 +19,7 @@ import {
 } from "../../src/nara/testing/in-memory-plaza.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createVirtualClock, type VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
+import type { CurrentTexts } from "../../src/nara/texts/texts.ts";
 import type { TransportChoice } from "../../src/nara/view/view.ts";
 
 export const realCrypto = await chooseCrypto(globalThis.crypto.subtle);
@@ -50,7 +51,7 @@ export interface Network {
       readonly device?: string;
       readonly earlierLife?: NaraParts["earlierLife"];
       readonly onReplaced?: () => void;
-      readonly texts?: NaraParts["texts"];
+      readonly texts?: CurrentTexts;
       /** Gets the chaus that the nara leaves with its relay. Without it, there is no relay. */
       readonly leaveChau?: (event: string) => void;
       /** The caller starts the nara, because it needs memories first. */

@@ -1,21 +1,7 @@
 /** All texts that a nara and its host make for people (docs/decisions/texts.md). */
-import { connectionTexts } from "./en/connection.ts";
-import { eventTexts } from "./en/events.ts";
-import { hostTexts } from "./en/host.ts";
-import { quips } from "./en/quips.ts";
-import { refusalTexts } from "./en/refusals.ts";
-import { timelineTexts } from "./en/timeline.ts";
+import { english, type Texts } from "./en/english.ts";
 
-export const english = {
-  events: eventTexts,
-  quips,
-  timeline: timelineTexts,
-  refusals: refusalTexts,
-  host: hostTexts,
-  connection: connectionTexts,
-};
-
-export type Texts = typeof english;
+export { english, type Texts };
 
 /** The texts in the present language. It may change while the nara runs, so do not keep them. */
 export type CurrentTexts = () => Texts;

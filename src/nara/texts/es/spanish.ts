@@ -1,4 +1,4 @@
-import type { Texts } from "../texts.ts";
+import type { Texts } from "../en/english.ts";
 import { connection } from "./connection.ts";
 import { events } from "./events.ts";
 import { host } from "./host.ts";
