@@ -21,8 +21,11 @@ export function forbidRendering(response: ServerResponse): void {
 
 /** Used when a nara sends no content type. Otherwise browsers would guess one. */
 const plainText = "text/plain; charset=utf-8";
-/** The only types that naras and their web APIs send. */
-const knownTypes: ReadonlySet<string> = new Set(["application/json", "text/plain"]);
+/**
+ * The only types that naras and their web APIs send. The whole header must match, because browsers use
+ * the last type of a list.
+ */
+const knownType = /^(application\/json|text\/plain)(; ?charset=utf-8)?$/i;
 
 /** Why an answer is refused. Undefined when it is allowed. */
 export function faultOfAnswer({ status, fields }: ResponseHead): string | undefined {
@@ -30,8 +33,7 @@ export function faultOfAnswer({ status, fields }: ResponseHead): string | undefi
   // 400.
   if (status !== 200 && status !== 307 && status < 400)
     return "an answer with a status that naras do not send";
-  const [type = ""] = typeOf(fields).split(";");
-  return knownTypes.has(type.trim().toLowerCase())
+  return knownType.test(typeOf(fields))
     ? undefined
     : "an answer with a content type that naras do not send";
 }

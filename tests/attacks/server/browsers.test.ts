@@ -41,6 +41,8 @@ test("a nara cannot send pages, scripts, pictures or files, and every answer is 
     "application/xhtml+xml",
     "application/octet-stream",
     "text/plain, text/html",
+    "text/plain;,text/html",
+    "text/plain; charset=utf-8, application/octet-stream",
     "",
   ];
   for (const type of types) {
