@@ -59,7 +59,9 @@ const headersForAll: Readonly<Record<string, string>> = {
 };
 
 /** The paths for embedded naras. Pages of all other websites may load them. */
-export const isForEmbeds = (path: string): boolean => path.startsWith("/embed");
+export const isForEmbeds = (path: string): boolean =>
+  // The second check resolves `..`, as the routes do.
+  path.startsWith("/embed") && new URL(path, "http://localhost").pathname.startsWith("/embed");
 const isFrameOfNara = (path: string): boolean => /^\/embed\/[^/]+$/.test(path);
 const isFrameOfVillage = (path: string): boolean => /^\/village\/[^/]+$/.test(path);
 

@@ -135,6 +135,15 @@ test("frames without an origin can load what is for embeds, and nothing else", a
   expect(await statusAt("/")).toBe(403);
 });
 
+test("a path that only begins like one for embeds is closed to other websites", async () => {
+  for (const path of ["/embed/../moving/abc", "/embed/%2e%2e/metrics"]) {
+    const caller = connect(port, "127.0.0.1");
+    caller.write(`GET ${path} HTTP/1.1\r\nHost: localhost\r\nOrigin: http://evil.example\r\n\r\n`);
+    expect(String(await once(caller, "data"))).toMatch(/^HTTP\/1.1 403 /);
+    caller.destroy();
+  }
+});
+
 test("the name of a village does not keep the whole address of its request in memory", async () => {
   const names: string[] = [];
   const villages = createWebServer({
