@@ -254,6 +254,13 @@ export const villageLimits = {
   readers: { maxClients: 200, maxClientsPerAddress: 50 } satisfies ClientCountLimits,
   /** Enough for the first reader to have company. */
   residents: 2,
+  /**
+   * New residents replace those of a village when they have heard this much together. A nara alone may keep
+   * tens of megabytes about invented names, which is too much for the residents of all villages. Each message
+   * counts more than its length, because of the records that it causes. With one reader, this takes more
+   * than an hour.
+   */
+  heardByResidents: { maxBytes: 4 * 1024 * 1024, bytesPerMessage: 2 * 1024 },
   /** A reader who goes from page to page meets the same residents again. */
   keptEmptyMs: 60_000,
   plaza: {

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { createServer, type Server, type Socket } from "node:net";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { listen } from "../../adapters/plaza/test-broker.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
@@ -22,6 +22,8 @@ import {
 import { tcpClient } from "./client-connection.ts";
 import { createSharedLimits } from "./shared-limits.ts";
 import { createVillages, type Villages } from "./villages.ts";
+
+const heardBytes = 150_000;
 
 let clock: VirtualClock;
 let villages: Villages;
@@ -46,7 +48,11 @@ beforeEach(async () => {
       { ...plazaClientLimits, packetsPerAddress: { perSecond: 0.001, burst: 100 } },
       warningsTo(lines),
     ),
-    limits: { ...villageLimits, maxVillages: 3 },
+    limits: {
+      ...villageLimits,
+      maxVillages: 3,
+      heardByResidents: { maxBytes: heardBytes, bytesPerMessage: 0 },
+    },
     createResident: (identity, ports) => {
       residents.push(identity);
       return createNara({ identity, ports });
@@ -200,6 +206,27 @@ test("a few addresses that read in many villages cannot close those of others", 
   await visit("third.example", "192.0.2.1");
   await inFirst.closed;
   await expectAnswers(readers);
+});
+
+test("new residents replace those that have heard much, so that invented naras cannot fill the memory", async () => {
+  const reader = await listenIn("blog.example");
+  const passTimeUntil = (topic: string, count: number) =>
+    vi.waitFor(
+      async () => {
+        await clock.advance(1_000);
+        const said = reader.received.filter((one) => one.cmd === "publish" && one.topic === topic);
+        expect(said.length).toBeGreaterThanOrEqual(count);
+      },
+      { timeout: 20_000 },
+    );
+  await passTimeUntil("nara/plaza/hey_there", villageLimits.residents);
+  for (let count = 0; count < 3; count++) {
+    reader.send(publishPacket("nara/plaza/howdy", "x".repeat(heardBytes / 3)));
+  }
+  await passTimeUntil("nara/plaza/chau", villageLimits.residents);
+  await passTimeUntil("nara/plaza/hey_there", 2 * villageLimits.residents);
+  expect(new Set(residents.map(({ id }) => id)).size).toBe(2 * villageLimits.residents);
+  expect(reader.socket.destroyed).toBe(false);
 });
 
 test("one address has the same limit of packets in all villages together", async () => {

@@ -6,16 +6,14 @@
  */
 import { createStreamPlaza } from "../../adapters/plaza/mqtt-node.ts";
 import type { Cancel, Clock, Crypto, Log, Random } from "../../nara/base/ports.ts";
-import { createIdentity, type Identity, mintIdentity } from "../../nara/identity/identity.ts";
-import { villageResidentName } from "../../nara/identity/names.ts";
-import { bindSoul } from "../../nara/identity/soul.ts";
 import type { NetworkSource } from "../entry/sources.ts";
 import { villageLimits } from "../limits.ts";
 import { createSharedBudgets } from "../relay/budgets.ts";
-import { type ResidentsParts, startResidents } from "../residents/residents.ts";
+import type { ResidentsParts } from "../residents/residents.ts";
 import { type ClientConnection, closeCode } from "./client-connection.ts";
 import { type EmbeddedPlaza, startEmbeddedPlaza } from "./embedded-plaza.ts";
 import type { SharedLimits } from "./shared-limits.ts";
+import { startVillageResidents } from "./village-residents.ts";
 
 export interface VillagesParts {
   readonly clock: Clock;
@@ -64,18 +62,11 @@ export function createVillages(parts: VillagesParts): Villages {
       limits: limits.plaza,
       clientCounts: limits.readers,
     });
-    const residents = startResidents({
-      clock,
-      random,
-      crypto,
-      log,
-      identities: Array.from({ length: limits.residents }, () =>
-        mintVillageResident(random.bytes(32)),
-      ),
-      plaza: createStreamPlaza({ address: "this village", open: plaza.openStream }),
-      guides: [],
-      create: parts.createResident,
-    });
+    const residents = startVillageResidents(
+      { clock, random, crypto, log, create: parts.createResident },
+      createStreamPlaza({ address: "this village", open: plaza.openStream }),
+      limits,
+    );
     const village: Village = {
       plaza,
       readers: new Set(),
@@ -117,13 +108,6 @@ export function createVillages(parts: VillagesParts): Villages {
       await Promise.all([...villages.values()].map((village) => village.close()));
     },
   };
-}
-
-/** @param fingerprint 32 random bytes */
-function mintVillageResident(fingerprint: Uint8Array): Identity {
-  const minted = mintIdentity(fingerprint);
-  const name = villageResidentName(minted.name);
-  return { ...createIdentity(bindSoul(minted.soul.seed, name), name), isNewborn: true };
 }
 
 /**

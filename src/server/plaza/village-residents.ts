@@ -1,0 +1,65 @@
+/** The residents of one village. New ones replace them before they remember too much. */
+import type { Plaza } from "../../nara/base/ports.ts";
+import { createIdentity, type Identity, mintIdentity } from "../../nara/identity/identity.ts";
+import { villageResidentName } from "../../nara/identity/names.ts";
+import { bindSoul } from "../../nara/identity/soul.ts";
+import type { villageLimits } from "../limits.ts";
+import { type Residents, type ResidentsParts, startResidents } from "../residents/residents.ts";
+
+export function startVillageResidents(
+  parts: Pick<ResidentsParts, "clock" | "random" | "crypto" | "log" | "create">,
+  plaza: Plaza,
+  limits: Pick<typeof villageLimits, "residents" | "heardByResidents">,
+): Pick<Residents, "stop"> {
+  const { maxBytes, bytesPerMessage } = limits.heardByResidents;
+  /** Undefined after the stop. */
+  let present: Residents | undefined;
+  let earlierHaveLeft: Promise<void> | undefined;
+
+  const start = (): Residents => {
+    let heardBytes = 0;
+    const residents = startResidents({
+      ...parts,
+      identities: Array.from({ length: limits.residents }, () =>
+        mintVillageResident(parts.random.bytes(32)),
+      ),
+      guides: [],
+      plaza: withListener(plaza, (bytes) => {
+        heardBytes += bytes + bytesPerMessage;
+        if (heardBytes < maxBytes || present !== residents) return;
+        present = start();
+        earlierHaveLeft = residents.stop();
+      }),
+    });
+    return residents;
+  };
+
+  present = start();
+  return {
+    async stop() {
+      const last = present;
+      present = undefined;
+      await Promise.all([earlierHaveLeft, last?.stop()]);
+    },
+  };
+}
+
+/** The same plaza, which also reports the length of each message that arrives. */
+const withListener = (plaza: Plaza, onMessage: (bytes: number) => void): Plaza => ({
+  address: plaza.address,
+  connect: (attempt) =>
+    plaza.connect({
+      ...attempt,
+      onFrame(frame) {
+        attempt.onFrame(frame);
+        onMessage(frame.payload.length);
+      },
+    }),
+});
+
+/** @param fingerprint 32 random bytes */
+function mintVillageResident(fingerprint: Uint8Array): Identity {
+  const minted = mintIdentity(fingerprint);
+  const name = villageResidentName(minted.name);
+  return { ...createIdentity(bindSoul(minted.soul.seed, name), name), isNewborn: true };
+}
