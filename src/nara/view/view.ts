@@ -92,6 +92,8 @@ export interface NeighbourView extends NaraLooks {
  * met it.
  */
 export interface EmbeddedNara extends Omit<NaraLooks, "barrio" | "chattiness"> {
+  /** Base64. Anybody can claim a name and an id, but not a key. */
+  readonly publicKey: string;
   /** Free text; "" for none. */
   readonly nickname: string;
   readonly isOnline: boolean;

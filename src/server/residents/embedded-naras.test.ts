@@ -14,9 +14,9 @@ test("residents know how a nara looks, whether it is online, and what it said la
   const known = knownTo([network.join("alice"), network.join("bob")]);
   const carol = network.join("carol", { manners: { ...openManners, nickname: "<b>Caro</b>" } });
   await network.clock.advance(600_000);
-  const { id, aura, personality } = carol.view().me;
+  const { id, publicKey, aura, personality } = carol.view().me;
   expect(known.find("carol")).toMatchObject({
-    ...{ name: "carol", id, aura, personality, nickname: "<b>Caro</b>" },
+    ...{ name: "carol", id, publicKey, aura, personality, nickname: "<b>Caro</b>" },
     ...{ isOnline: true, lastWords: "hey there" },
   });
 

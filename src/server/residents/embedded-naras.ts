@@ -64,8 +64,8 @@ type EmbeddedLooks = Omit<EmbeddedNara, "nickname" | "isOnline" | "lastWords">;
 
 /** Without everything else that is known about the nara. */
 const looksOf = (nara: EmbeddedLooks): EmbeddedLooks => {
-  const { name, id, aura, personality, flair, trend, trendEmoji, buzz } = nara;
-  return { name, id, aura, personality, flair, trend, trendEmoji, buzz };
+  const { name, id, publicKey, aura, personality, flair, trend, trendEmoji, buzz } = nara;
+  return { name, id, publicKey, aura, personality, flair, trend, trendEmoji, buzz };
 };
 
 interface LastWords {

@@ -11,7 +11,12 @@ import { createEmbedNews, nameInNewsPath } from "./embed-news.ts";
 const alice: EmbeddedNara = {
   ...{ name: "alice", id: "A1ice", nickname: "</script>\n\ndata: {}", isOnline: true },
   ...{ aura: { primary: "#6451D0", secondary: "#BE8503" }, flair: "", trend: "", trendEmoji: "" },
-  ...{ personality: { agreeableness: 1, sociability: 2, chill: 3 }, buzz: 4, lastWords: "" },
+  ...{
+    personality: { agreeableness: 1, sociability: 2, chill: 3 },
+    buzz: 4,
+    lastWords: "",
+    publicKey: "",
+  },
 };
 
 let clock: VirtualClock;

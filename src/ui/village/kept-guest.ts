@@ -39,11 +39,11 @@ export function createKeptGuest(
   const follow = (): void => {
     stopFollowing();
     if (!flags.has("guest-kept") || document.visibilityState === "hidden") return;
-    const { name, id } = client.view.me;
+    const { name, publicKey } = client.view.me;
     news = new EventSource(`${addressOfFrame(name)}/news`);
     news.addEventListener("message", ({ data }) => {
       const atHome: EmbeddedNara | null = JSON.parse(data);
-      if (atHome?.id === id) void replaceGuest(name);
+      if (atHome?.publicKey === publicKey) void replaceGuest(name);
     });
   };
 
