@@ -4,7 +4,7 @@ import { addresses, addressOf, type ViewName, viewAt } from "./addresses.ts";
 
 test("every view is found at its own address", () => {
   for (const name of Object.keys(addresses) as ViewName[]) {
-    const subject = addresses[name].path.includes(":subject") ? "río, 50 % / <b> $& ?#" : "";
+    const subject = addresses[name].includes(":subject") ? "río, 50 % / <b> $& ?#" : "";
     expect(viewAt(addressOf(name, subject))).toEqual({ name, subject });
   }
 });

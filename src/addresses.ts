@@ -4,30 +4,25 @@
  * a connection. `:subject` stands for any text without a slash, such as a name.
  */
 export const addresses = {
-  home: { path: "/", title: () => "nara" },
-  neighbours: { path: "/neighbours", title: () => "Neighbours" },
-  nara: { path: "/nara/:subject", title: (name) => name },
-  checkpoints: { path: "/nara/:subject/checkpoints", title: (name) => `Checkpoints of ${name}` },
-  game: { path: "/nara/:subject/game", title: (name) => `Game with ${name}` },
-  memoriesOf: { path: "/nara/:subject/memories", title: (name) => `Memories of ${name}` },
-  memories: { path: "/memories", title: () => "All memories" },
-  event: { path: "/event/:subject", title: () => "Event" },
-  clout: { path: "/clout", title: () => "Clout" },
-  post: { path: "/post", title: () => "Postcards" },
-  postcard: { path: "/post/:subject", title: () => "Postcard" },
-  album: { path: "/album", title: () => "Album" },
-  me: { path: "/me", title: () => "Me" },
-  notebook: { path: "/notebook", title: () => "Notebook" },
-  bring: { path: "/bring", title: () => "Bring your nara here" },
-  readers: { path: "/readers/:subject", title: (website) => `Readers of ${website}` },
-  settings: { path: "/settings/:subject", title: () => "Settings" },
-  about: { path: "/about", title: () => "What is this?" },
-} satisfies { readonly [name: string]: Address };
-
-interface Address {
-  readonly path: string;
-  title(subject: string): string;
-}
+  home: "/",
+  neighbours: "/neighbours",
+  nara: "/nara/:subject",
+  checkpoints: "/nara/:subject/checkpoints",
+  game: "/nara/:subject/game",
+  memoriesOf: "/nara/:subject/memories",
+  memories: "/memories",
+  event: "/event/:subject",
+  clout: "/clout",
+  post: "/post",
+  postcard: "/post/:subject",
+  album: "/album",
+  me: "/me",
+  notebook: "/notebook",
+  bring: "/bring",
+  readers: "/readers/:subject",
+  settings: "/settings/:subject",
+  about: "/about",
+} satisfies { readonly [name: string]: string };
 
 export type ViewName = keyof typeof addresses;
 
@@ -45,14 +40,12 @@ export interface View {
 }
 
 export const addressOf = (name: ViewName, subject = ""): string =>
-  addresses[name].path.replace(":subject", () => encodeURIComponent(subject));
-
-export const titleOf = ({ name, subject }: View): string => addresses[name].title(subject);
+  addresses[name].replace(":subject", () => encodeURIComponent(subject));
 
 /** Undefined if no view has this path. */
 export const viewAt = (path: string): View | undefined => {
   for (const name of Object.keys(addresses) as ViewName[]) {
-    const pattern = new RegExp(`^${addresses[name].path.replace(":subject", "([^/]+)")}$`);
+    const pattern = new RegExp(`^${addresses[name].replace(":subject", "([^/]+)")}$`);
     const match = pattern.exec(path);
     if (match !== null) return { name, subject: decodeSubject(match[1] ?? "") };
   }

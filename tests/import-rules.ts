@@ -49,7 +49,11 @@ const mayPageImport = (target: string, typeOnly: boolean): boolean =>
 const pageFilesForServer = [
   "src/ui/avatar/paint.ts",
   "src/ui/avatar/portrait.ts",
-  "src/ui/texts.ts",
+  "src/ui/escape-html.ts",
+  "src/ui/texts/amounts.ts",
+  "src/ui/texts/en/common.ts",
+  "src/ui/texts/en/embed.ts",
+  "src/ui/texts/en/titles.ts",
   "src/ui/theme/tokens.ts",
 ];
 

@@ -1,6 +1,8 @@
 /** Shows the answer to a command beside the button that sent it. */
 import { createEffect, createSignal } from "solid-js";
 import type { Outcome } from "../nara/base/outcome.ts";
+import { useTexts } from "./page-context.ts";
+import { commonTexts } from "./texts/en/common.ts";
 
 export interface CommandAnswer {
   readonly busy: () => boolean;
@@ -60,7 +62,7 @@ export const createAnswer = (): CommandAnswer => {
 export const SaveButton = (props: { readonly answer: CommandAnswer }) => (
   <>
     <button type="submit" class="primary" disabled={props.answer.busy()}>
-      Save
+      {useTexts(commonTexts).save}
     </button>
     <Answer answer={props.answer} />
   </>

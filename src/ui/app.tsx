@@ -2,7 +2,8 @@
 import { createEffect, Match, Switch } from "solid-js";
 import { lazyComponent } from "./lazy-component.ts";
 import type { Connection, createNaraClient } from "./nara-client.ts";
-import { createPageContext, PageContextProvider } from "./page-context.ts";
+import { createPageContext, PageContextProvider, useTexts } from "./page-context.ts";
+import { firstScreenTexts } from "./texts/en/first-screen.ts";
 import type { Translation } from "./texts/languages.ts";
 import { applyAura, tintBrowserFrame } from "./theme/apply-aura.ts";
 import { readLastLooks, writeLastLooks } from "./theme/last-looks.ts";
@@ -69,12 +70,15 @@ interface WakingProps {
   readonly trouble: string | undefined;
 }
 
-const Waking = (props: WakingProps) => (
-  <main class="waking">
-    <h1>{props.name ?? "Your nara is starting…"}</h1>
-    <p role="status">{props.trouble ?? (props.name && "is starting…")}</p>
-  </main>
-);
+const Waking = (props: WakingProps) => {
+  const texts = useTexts(firstScreenTexts);
+  return (
+    <main class="waking">
+      <h1>{props.name ?? texts.starting}</h1>
+      <p role="status">{props.trouble ?? (props.name && texts.isStarting)}</p>
+    </main>
+  );
+};
 
 type HostStatus = ReturnType<ReturnType<typeof createNaraClient>["host"]>;
 

@@ -1,7 +1,10 @@
 /** A button that copies a text. Browsers offer no clipboard on pages without HTTPS, so there is no button. */
 import { createSignal, Show } from "solid-js";
+import { useTexts } from "./page-context.ts";
+import { sharingTexts } from "./texts/en/sharing.ts";
 
 export const CopyButton = (props: { readonly text: string }) => {
+  const texts = useTexts(sharingTexts);
   const [isCopied, setCopied] = createSignal(false);
   const copy = (): Promise<void> =>
     navigator.clipboard.writeText(props.text).then(
@@ -12,7 +15,7 @@ export const CopyButton = (props: { readonly text: string }) => {
   return (
     <Show when={navigator.clipboard !== undefined}>
       <button type="button" class="link" onClick={() => void copy()}>
-        {isCopied() ? "Copied" : "Copy"}
+        {isCopied() ? texts.copied : texts.copy}
       </button>
     </Show>
   );

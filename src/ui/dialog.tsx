@@ -3,7 +3,9 @@
  * down and the browser's own "Back" close it.
  */
 import { type JSX, onCleanup, onMount } from "solid-js";
+import { useTexts } from "./page-context.ts";
 import { closeWhenSwipedDown } from "./swipe-down.ts";
+import { commonTexts } from "./texts/en/common.ts";
 import { useViews } from "./views/navigation.tsx";
 
 interface DialogProps {
@@ -15,6 +17,7 @@ interface DialogProps {
 
 export const Dialog = (props: DialogProps) => {
   const { closeSheets } = useViews();
+  const common = useTexts(commonTexts);
   let dialog!: HTMLDialogElement;
   let isMounted = true;
   let head!: HTMLDivElement;
@@ -45,7 +48,7 @@ export const Dialog = (props: DialogProps) => {
           <button
             type="button"
             class="quiet round"
-            aria-label="Close"
+            aria-label={common.close}
             onClick={() => dialog.close()}
           >
             <svg viewBox="0 0 16 16" aria-hidden="true">

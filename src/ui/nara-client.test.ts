@@ -4,6 +4,7 @@ import { protocolVersion, type ToHost, type ToPage } from "../worker/protocol.ts
 import { createNaraClient } from "./nara-client.ts";
 import { runningState } from "./testing/fake-host.ts";
 import { sampleNeighbour } from "./testing/sample-view.ts";
+import { clientTexts } from "./texts/en/client.ts";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -46,7 +47,7 @@ const alive = (epoch: string, seq = 0): ToPage => ({
 
 test("a page says hello once, and shows what the host sends", () => {
   const host = createQuietHost();
-  const client = createNaraClient(host);
+  const client = createNaraClient(host, clientTexts);
   expect(host.heard.hellos).toBe(1);
   expect(client.host().status).toBe("starting");
   host.say({ type: "welcome", protocol: protocolVersion, epoch: "a" });
@@ -59,7 +60,7 @@ test("a page says hello once, and shows what the host sends", () => {
 
 test("changed neighbours keep their places, new ones come last, and removed ones disappear", () => {
   const host = createQuietHost();
-  const client = createNaraClient(host);
+  const client = createNaraClient(host, clientTexts);
   host.say(alive("a"));
   const [one, two, three] = client.view.neighbours.map(({ name }) => name);
   const changed = { ...sampleNeighbour(1, now), restarts: 77 };
@@ -74,7 +75,7 @@ test("changed neighbours keep their places, new ones come last, and removed ones
 
 test("old neighbours are removed when the nara comes back from another host", () => {
   const host = createQuietHost();
-  const client = createNaraClient(host);
+  const client = createNaraClient(host, clientTexts);
   host.say(alive("a"));
   host.say({ type: "state", epoch: "a", seq: 1, state: { status: "elsewhere", name: "zorro" } });
   host.say({ type: "state", epoch: "a", seq: 2, state: runningState(1, now) });
@@ -83,7 +84,7 @@ test("old neighbours are removed when the nara comes back from another host", ()
 
 test("the page stays as it is while another host starts the nara again", () => {
   const host = createQuietHost();
-  const client = createNaraClient(host);
+  const client = createNaraClient(host, clientTexts);
   host.say(alive("a"));
   host.say({ type: "welcome", protocol: protocolVersion, epoch: "b" });
   host.say({ type: "state", epoch: "b", seq: 0, state: { status: "starting" } });
@@ -94,7 +95,7 @@ test("the page stays as it is while another host starts the nara again", () => {
 
 test("after a gap the page says hello again, once until the answer", () => {
   const host = createQuietHost();
-  createNaraClient(host);
+  createNaraClient(host, clientTexts);
   host.say(alive("a"));
   host.say({ type: "delta", epoch: "a", seq: 5, delta: {} });
   host.say({ type: "delta", epoch: "a", seq: 6, delta: {} });
@@ -106,7 +107,7 @@ test("after a gap the page says hello again, once until the answer", () => {
 
 test("a command gets its own answer", async () => {
   const host = createQuietHost();
-  const client = createNaraClient(host);
+  const client = createNaraClient(host, clientTexts);
   const one = client.ask("export-soul", {});
   const other = client.ask("read-note", {});
   host.say({ type: "result", id: 2, result: { ok: true, value: 7 } });
@@ -117,7 +118,7 @@ test("a command gets its own answer", async () => {
 
 test("a command is refused when the host restarts or does not answer", async () => {
   const host = createQuietHost();
-  const client = createNaraClient(host);
+  const client = createNaraClient(host, clientTexts);
   host.say(alive("a"));
   const asked = client.ask("export-soul", {});
   host.say(alive("b"));
@@ -129,14 +130,14 @@ test("a command is refused when the host restarts or does not answer", async () 
 
 test("the page is loaded again when the host speaks another protocol version", () => {
   const host = createQuietHost();
-  createNaraClient(host);
+  createNaraClient(host, clientTexts);
   host.say({ type: "welcome", protocol: protocolVersion + 1, epoch: "a" });
   expect(host.heard.reloads).toBe(1);
 });
 
 test("the page learns that the stored soul cannot be read", () => {
   const host = createQuietHost();
-  const client = createNaraClient(host);
+  const client = createNaraClient(host, clientTexts);
   const state = { status: "soul-unreadable", stored: "x", why: "too short" } as const;
   host.say({ type: "state", epoch: "a", seq: 0, state });
   expect(client.host()).toEqual(state);

@@ -19,6 +19,7 @@ import {
   viewParts,
 } from "../worker/protocol.ts";
 import { applyMessage, emptyCopy, type HostCopy } from "./host-copy.ts";
+import type { clientTexts } from "./texts/en/client.ts";
 
 /** The connection to the host (src/worker/connect.ts). */
 export interface Connection {
@@ -53,7 +54,7 @@ export interface NaraClient {
   ): Promise<Outcome<CommandResults[Name]>>;
 }
 
-export const createNaraClient = (connection: Connection): NaraClient => {
+export const createNaraClient = (connection: Connection, texts: typeof clientTexts): NaraClient => {
   const [host, setHost] = createSignal<ReturnType<NaraClient["host"]>>({ status: "starting" });
   const [view, setView] = createStore<Partial<NaraView>>({});
   const [settings, setSettings] = createSignal<Settings>();
@@ -106,7 +107,7 @@ export const createNaraClient = (connection: Connection): NaraClient => {
   /** A host that restarted does not answer earlier commands. */
   const refuseOpenCommands = (): void => {
     for (const answer of openCommands.values()) {
-      answer({ ok: false, refusal: "Your nara restarted in the meantime. Please try again." });
+      answer({ ok: false, refusal: texts.restarted });
     }
     openCommands.clear();
   };
@@ -119,10 +120,7 @@ export const createNaraClient = (connection: Connection): NaraClient => {
     }
     const step = applyMessage(copy, message);
     if (step.kind === "outdated") {
-      if (!connection.reload())
-        setTrouble(
-          "This page is outdated, and loading it again did not help. Close all its tabs and open it again.",
-        );
+      if (!connection.reload()) setTrouble(texts.outdated);
     } else if (step.kind === "gap") {
       if (!isHelloSent) connection.hello();
       isHelloSent = true;
@@ -155,7 +153,7 @@ export const createNaraClient = (connection: Connection): NaraClient => {
       return new Promise<Outcome<CommandResults[Name]>>((answer) => {
         const timer = setTimeout(() => {
           openCommands.delete(id);
-          answer({ ok: false, refusal: "Your nara did not answer. Please try again." });
+          answer({ ok: false, refusal: texts.noAnswer });
         }, commandTimeoutMs(name));
         openCommands.set(id, (result) => {
           clearTimeout(timer);

@@ -12,6 +12,7 @@ import { createInstaller, type Installer } from "./install/installer.ts";
 import { createLandscapeMotion } from "./landscape-motion.ts";
 import type { Absence } from "./last-visit/absence.ts";
 import { type Connection, createNaraClient, type NaraClient } from "./nara-client.ts";
+import { clientTexts } from "./texts/en/client.ts";
 import type { Translation } from "./texts/languages.ts";
 import type { Topic } from "./texts/topic.ts";
 
@@ -50,7 +51,7 @@ export type PageFlag =
 export const PageContextProvider = createContext<PageContext>();
 
 export const createPageContext = (host: Connection, translation: Translation): PageContext => ({
-  client: createNaraClient(host),
+  client: createNaraClient(host, translation.of(clientTexts)),
   translation,
   avatars: createAvatarRenderer(window, createLandscapeMotion(document)),
   now: createClock(window),

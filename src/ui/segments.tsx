@@ -1,10 +1,17 @@
 /** A few buttons of which exactly one is pressed. They choose what a view shows. */
 import { For } from "solid-js";
 
+interface Segment<Value extends string> {
+  readonly value: Value;
+  readonly label: string;
+  /** The language of the label, if it may differ from that of the page. */
+  readonly lang?: string;
+}
+
 interface SegmentsProps<Value extends string> {
   /** For screen readers. */
   readonly label: string;
-  readonly options: readonly { readonly value: Value; readonly label: string }[];
+  readonly options: readonly Segment<Value>[];
   readonly chosen: Value;
   readonly onChoose: (value: Value) => void;
 }
@@ -13,9 +20,10 @@ export const Segments = <Value extends string>(props: SegmentsProps<Value>) => (
   <fieldset class="segments">
     <legend class="hidden">{props.label}</legend>
     <For each={props.options}>
-      {({ value, label }) => (
+      {({ value, label, lang }) => (
         <button
           type="button"
+          lang={lang}
           aria-pressed={props.chosen === value}
           onClick={() => props.onChoose(value)}
         >

@@ -1,9 +1,12 @@
 /** A button that shares the address of a nara. An installed app has no address bar. */
 import { addressOf } from "../addresses.ts";
 import { Answer, createAnswer } from "./answer.tsx";
+import { useTexts } from "./page-context.ts";
+import { sharingTexts } from "./texts/en/sharing.ts";
 import { basePath, isBehindHash } from "./views/navigation.tsx";
 
 export const ShareNara = (props: { readonly name: string }) => {
+  const texts = useTexts(sharingTexts);
   const answer = createAnswer();
   const share = async (): Promise<void> => {
     const path = basePath + addressOf("nara", props.name);
@@ -11,7 +14,7 @@ export const ShareNara = (props: { readonly name: string }) => {
     try {
       if (navigator.share !== undefined) return await navigator.share({ title: props.name, url });
       await navigator.clipboard.writeText(url);
-      answer.show("The link was copied.");
+      answer.show(texts.linkCopied);
     } catch (why) {
       const isCancelled = why instanceof DOMException && why.name === "AbortError";
       if (!isCancelled) answer.show(url);
@@ -20,7 +23,7 @@ export const ShareNara = (props: { readonly name: string }) => {
   return (
     <>
       <button type="button" onClick={() => void share()}>
-        Share
+        {texts.share}
       </button>
       <Answer answer={answer} />
     </>

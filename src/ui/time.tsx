@@ -1,4 +1,6 @@
 import { type JSX, Show } from "solid-js";
+import { usePage, useTexts } from "./page-context.ts";
+import { commonTexts } from "./texts/en/common.ts";
 
 interface TimeProps {
   readonly atMs: number;
@@ -10,14 +12,16 @@ interface TimeProps {
  * cannot hold.
  */
 export const Time = (props: TimeProps) => {
+  const { language } = usePage().translation;
+  const common = useTexts(commonTexts);
   const isDate = (): boolean => !Number.isNaN(new Date(props.atMs).getTime());
   return (
-    <Show when={isDate()} fallback="unknown time">
+    <Show when={isDate()} fallback={common.unknownTime}>
       <time
         datetime={new Date(props.atMs).toISOString()}
         // To format the first date takes a browser long, so it waits until somebody wants to see it.
         onPointerEnter={({ currentTarget }) => {
-          currentTarget.title = new Date(props.atMs).toLocaleString();
+          currentTarget.title = new Date(props.atMs).toLocaleString(language);
         }}
       >
         {props.children}

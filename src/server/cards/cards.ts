@@ -11,7 +11,10 @@
 import { decodeSubject } from "../../addresses.ts";
 import { setNewest } from "../../nara/base/bounded-map.ts";
 import type { Clock } from "../../nara/base/ports.ts";
-import { buzzWord, escapeHtml } from "../../ui/texts.ts";
+import { escapeHtml } from "../../ui/escape-html.ts";
+import { buzzLevel } from "../../ui/texts/amounts.ts";
+import { commonTexts } from "../../ui/texts/en/common.ts";
+import { embedTexts } from "../../ui/texts/en/embed.ts";
 import { defaultAura } from "../../ui/theme/tokens.ts";
 import type { NetworkSource } from "../entry/sources.ts";
 import { cardLimits } from "../limits.ts";
@@ -119,7 +122,7 @@ const cardOf = (nara: EmbeddedNara): Card => ({
   looks: nara,
   isAsleep: !nara.isOnline,
   title: nara.name,
-  caption: nara.isOnline ? buzzWord(nara.buzz) : "asleep",
+  caption: nara.isOnline ? commonTexts.buzz[buzzLevel(nara.buzz)] : embedTexts.asleep,
 });
 
 const cardOfUnknown: Card = {

@@ -1,7 +1,8 @@
 /** What messengers, search engines and editors show instead of a link: title, description and picture. */
-import { addressOf, titleOf, type View, viewAt } from "../../addresses.ts";
+import { addressOf, type View, viewAt } from "../../addresses.ts";
 import { isNameWeAccept } from "../../nara/identity/names.ts";
-import { escapeHtml } from "../../ui/texts.ts";
+import { escapeHtml } from "../../ui/escape-html.ts";
+import { titlesTexts } from "../../ui/texts/en/titles.ts";
 import { cardPixels } from "../cards/draw-card.ts";
 
 interface Picture {
@@ -31,7 +32,7 @@ export const viewInPreview = ({ name, subject }: View): View => ({
  */
 export function withLinkPreview(page: string, view: View, origin: string): string {
   const { name, subject } = viewInPreview(view);
-  const title = titleOf({ name, subject: subject || "nara" });
+  const title = titlesTexts.views[name](subject || "nara");
   const path = addressOf(name, subject);
   const address = origin + path;
   const isNara = name === "nara" && subject !== "";

@@ -4,7 +4,7 @@
  */
 import { viewAt } from "../../addresses.ts";
 import { isNameWeAccept } from "../../nara/identity/names.ts";
-import { escapeHtml } from "../../ui/texts.ts";
+import { escapeHtml } from "../../ui/escape-html.ts";
 import { cardPixels } from "../cards/draw-card.ts";
 
 const frame = { width: 320, height: 240 };

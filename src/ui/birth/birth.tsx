@@ -1,16 +1,15 @@
 /** The animation of a nara's birth. Escape, the mouse wheel and a button skip it. */
 import { For, onCleanup } from "solid-js";
+import { useTexts } from "../page-context.ts";
+import { birthTexts } from "../texts/en/birth.ts";
 import type { BirthSteps } from "./birth-steps.ts";
 
-const lines = {
-  stirring: "somewhere, a nara is being born…",
-  condensing: "light gathers around a brand-new soul",
-  named: "it opens up, and it has a name",
-  "in-character": "it already knows what it likes",
-  home: "",
-} as const;
-
 export const Birth = (props: { readonly birth: BirthSteps }) => {
+  const texts = useTexts(birthTexts);
+  const line = (): string => {
+    const step = props.birth.step();
+    return step === "home" ? "" : texts.steps[step];
+  };
   const onKey = (event: KeyboardEvent): void => {
     if (event.key === "Escape") props.birth.skip();
   };
@@ -29,10 +28,10 @@ export const Birth = (props: { readonly birth: BirthSteps }) => {
         </For>
       </div>
       <p class="story" role="status">
-        {lines[props.birth.step()]}
+        {line()}
       </p>
       <button type="button" class="quiet skip" onClick={() => props.birth.skip()}>
-        Skip the animation
+        {texts.skip}
       </button>
     </>
   );

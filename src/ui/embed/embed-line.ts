@@ -1,6 +1,6 @@
 /** The line of HTML that shows a nara on any website (docs/embedding.md). */
 import { addressOf } from "../../addresses.ts";
-import { escapeHtml } from "../texts.ts";
+import { escapeHtml } from "../escape-html.ts";
 
 /** The page that shows the nara in a frame. */
 export const addressOfFrame = (name: string): string => `/embed/${encodeURIComponent(name)}`;

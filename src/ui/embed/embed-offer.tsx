@@ -5,26 +5,33 @@
 import { Show } from "solid-js";
 import { hasServer } from "../../worker/static-host.ts";
 import { CopyButton } from "../copy-button.tsx";
+import { usePage, useTexts } from "../page-context.ts";
+import { sharingTexts } from "../texts/en/sharing.ts";
 import { addressOfFrame, embedLine } from "./embed-line.ts";
+import { withLanguage } from "./frame-language.ts";
 
-export const EmbedOffer = (props: { readonly name: string }) => (
-  <Show when={hasServer}>
-    <details class="embed-offer">
-      <summary class="button">Embed</summary>
-      <iframe
-        src={addressOfFrame(props.name)}
-        title={`Preview of ${props.name}`}
-        loading="lazy"
-        width="320"
-        height="240"
-      />
-      <label>
-        Copy this line into any website:
-        <textarea readOnly rows="5" onFocus={(event) => event.currentTarget.select()}>
-          {embedLine(props.name, location.origin)}
-        </textarea>
-      </label>
-      <CopyButton text={embedLine(props.name, location.origin)} />
-    </details>
-  </Show>
-);
+export const EmbedOffer = (props: { readonly name: string }) => {
+  const { language } = usePage().translation;
+  const texts = useTexts(sharingTexts);
+  return (
+    <Show when={hasServer}>
+      <details class="embed-offer">
+        <summary class="button">{texts.embed}</summary>
+        <iframe
+          src={withLanguage(addressOfFrame(props.name), language)}
+          title={texts.preview(props.name)}
+          loading="lazy"
+          width="320"
+          height="240"
+        />
+        <label>
+          {texts.copyLine}
+          <textarea readOnly rows="5" onFocus={(event) => event.currentTarget.select()}>
+            {embedLine(props.name, location.origin)}
+          </textarea>
+        </label>
+        <CopyButton text={embedLine(props.name, location.origin)} />
+      </details>
+    </Show>
+  );
+};

@@ -5,10 +5,16 @@
 import { addressOf, decodeSubject } from "../../addresses.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
 import { createAvatarRenderer } from "../avatar/avatar-renderer.ts";
-import { buzzWord } from "../texts.ts";
+import { buzzLevel } from "../texts/amounts.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { common } from "../texts/es/common.ts";
 import { applyAura } from "../theme/apply-aura.ts";
+import { embedTextsIn, languageOfFrame } from "./frame-language.ts";
 import { followHostPage, tellHostPage } from "./host-page.ts";
 
+const language = languageOfFrame(window);
+const texts = embedTextsIn[language];
+const moods = { en: commonTexts, es: common }[language].buzz;
 const name = decodeSubject(location.pathname.split("/").at(-1) ?? "");
 const link = find<HTMLAnchorElement>("a");
 const canvas = find<HTMLCanvasElement>("canvas");
@@ -17,6 +23,7 @@ const avatar = createAvatarRenderer(window).add(canvas, {
   live: true,
   pointerArea: link,
 });
+document.documentElement.lang = language;
 document.title = name;
 link.href = addressOf("nara", name);
 
@@ -26,7 +33,7 @@ function find<Found extends Element>(selector: string): Found {
 
 function show(nara: EmbeddedNara | null): void {
   if (nara === null) {
-    find("#mood").textContent = `Nobody here has met ${name} yet.`;
+    find("#mood").textContent = texts.notMet(name);
     return;
   }
   const { aura, buzz, isOnline, lastWords, nickname } = nara;
@@ -34,7 +41,7 @@ function show(nara: EmbeddedNara | null): void {
   avatar.setLooks(nara, !isOnline);
   find("#words").textContent = lastWords && `“${lastWords}”`;
   find("#name").textContent = nickname === "" ? name : `${name} (${nickname})`;
-  const mood = isOnline ? buzzWord(buzz) : "asleep";
+  const mood = isOnline ? moods[buzzLevel(buzz)] : texts.asleep;
   find("#mood").textContent = mood;
   tellHostPage(lastWords || mood);
 }

@@ -11,6 +11,7 @@
  * | none, only the script | the readers, at the place of the script |
  */
 import type { EmbedNews, NaraEmbedElement } from "./embed-element.ts";
+import { embedTextsIn, languageForFrame, withLanguage } from "./frame-language.ts";
 import type { FromFrame, ToFrame } from "./host-page.ts";
 
 const script = document.currentScript as HTMLScriptElement;
@@ -32,7 +33,7 @@ iframe { width: 100%; height: 100%; border: 0; border-radius: 16px; color: light
 `;
 
 class NaraEmbed extends HTMLElement implements NaraEmbedElement {
-  static readonly observedAttributes = ["nara", "village", "count"];
+  static readonly observedAttributes = ["nara", "village", "count", "lang"];
   readonly #content = document.createElement("slot");
   readonly #frame = document.createElement("iframe");
   #frameOrigin = "";
@@ -72,14 +73,17 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
       nara === null
         ? `village/${encodeURIComponent(village)}${this.hasAttribute("count") ? "?count" : ""}`
         : `embed/${encodeURIComponent(nara)}`;
-    const { href, origin } = new URL(path, script.src);
+    // Inside a shadow root, `closest` does not reach the document.
+    const tag = this.closest("[lang]")?.getAttribute("lang") ?? document.documentElement.lang;
+    const language = languageForFrame(window, tag);
+    const { href, origin } = new URL(withLanguage(path, language), script.src);
     if (this.#frame.src === href) return;
     this.#setVisible(false);
     this.#content.name = "";
     this.#frame.remove();
     this.#news = "";
     if (nara === "") return;
-    this.#frame.title = nara ?? "Naras who read this website";
+    this.#frame.title = nara ?? embedTextsIn[language].villageTitle;
     // A guest needs storage and a worker. The frame of another nara has no origin, so it has neither.
     this.#frameOrigin = nara === null ? origin : "null";
     this.#frame.setAttribute(

@@ -5,9 +5,10 @@ import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
 import type { BirthSteps } from "../birth/birth-steps.ts";
 import { lazyComponent } from "../lazy-component.ts";
 import { Traits } from "../me/traits.tsx";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
 import { ShownNickname } from "../shown-nickname.tsx";
-import { characterWords } from "../texts.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { firstScreenTexts } from "../texts/en/first-screen.ts";
 
 /** The first neighbours say howdy some time after the first paint. */
 const Scene = lazyComponent(async () => (await import("../scene/scene.tsx")).Scene);
@@ -17,14 +18,16 @@ const Birth = lazyComponent(async () => (await import("../birth/birth.tsx")).Bir
 
 export const Hero = (props: { readonly birth: BirthSteps }) => {
   const { client } = usePage();
+  const texts = useTexts(firstScreenTexts);
+  const common = useTexts(commonTexts);
   const me = client.view.me;
   let hero!: HTMLElement;
   let avatar: AvatarHandle | undefined;
   const isBeingBorn = (): boolean => props.birth.step() !== "home";
 
   return (
-    <section class="hero" aria-label="Your nara" ref={hero}>
-      <button type="button" class="pat" aria-label={`Pat ${me.name}`}>
+    <section class="hero" aria-label={texts.yourNara} ref={hero}>
+      <button type="button" class="pat" aria-label={texts.pat(me.name)}>
         <Avatar
           looks={me}
           size={340}
@@ -48,7 +51,7 @@ export const Hero = (props: { readonly birth: BirthSteps }) => {
         </h1>
         <ShownNickname nickname={client.settings().manners.nickname} />
         <Show when={isBeingBorn()} fallback={<Scene area={hero} avatar={avatar} />}>
-          <p class="character">{characterWords(me.personality).join(", ")}</p>
+          <p class="character">{common.character(me.personality).join(", ")}</p>
           <Traits />
         </Show>
       </div>

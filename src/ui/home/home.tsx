@@ -2,8 +2,9 @@
 import { createEffect, onCleanup } from "solid-js";
 import { createBirthSteps } from "../birth/birth-steps.ts";
 import { lazyComponent } from "../lazy-component.ts";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
 import { Roster } from "../roster/roster.tsx";
+import { firstScreenTexts } from "../texts/en/first-screen.ts";
 import { Timeline } from "../timeline/timeline.tsx";
 import { useViews } from "../views/navigation.tsx";
 import { Hero } from "./hero.tsx";
@@ -13,6 +14,7 @@ const HomeNotices = lazyComponent(async () => (await import("./home-notices.tsx"
 
 export const Home = () => {
   const { flags, reducedMotion } = usePage();
+  const texts = useTexts(firstScreenTexts);
   const { isSheetOpen } = useViews();
   const isBirthShown = !flags.has("birth-shown") && !reducedMotion;
   const birth = createBirthSteps(window, isBirthShown, isSheetOpen);
@@ -31,7 +33,7 @@ export const Home = () => {
           <Timeline />
           <section class="roster" aria-labelledby="neighbours-title">
             <header class="section-head">
-              <h2 id="neighbours-title">Neighbours</h2>
+              <h2 id="neighbours-title">{texts.pages.neighbours}</h2>
             </header>
             <Roster />
           </section>

@@ -1,50 +1,44 @@
 /** Warns about a lost connection and a wrong clock. */
 import { createMemo, Show } from "solid-js";
 import { Notice } from "../notice.tsx";
-import { usePage } from "../page-context.ts";
-import { clockSkewText, offlineText } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { noticesTexts } from "../texts/en/notices.ts";
 import { Link } from "../views/navigation.tsx";
+import { clockSkewText, offlineText } from "./plaza-warnings.ts";
 
 export const PlazaNotice = () => {
   const { client, now } = usePage();
+  const texts = useTexts(noticesTexts);
   const offline = createMemo(() => {
     const { plaza } = client.view;
     return plaza.state === "offline" ? plaza : undefined;
   });
   /** The person chose to stay off the plaza, so the nara does not try to connect. */
   const isLeftOnPurpose = (): boolean => offline()?.nextTryAtMs === 0;
-  /** Perhaps a wrong address or password, which the person can correct. */
-  const reason = (): string =>
-    client.settings().plazaUrl === "" ? "" : `: ${offline()?.reason ?? ""}`;
-  const skew = (): string | undefined => clockSkewText(client.view.clockSkewMs);
+  /** The reason is perhaps a wrong address or password, which the person can correct. */
+  const noConnection = (): string =>
+    client.settings().plazaUrl === ""
+      ? texts.noConnection
+      : texts.noConnectionBecause(offline()?.reason ?? "");
+  const skew = (): string | undefined => clockSkewText(texts, client.view.clockSkewMs);
   return (
     <>
       <div role="status">
         <Show when={client.trouble()}>
-          {(why) => <Notice icon="💤">This page is not up to date. {why()}</Notice>}
+          {(why) => <Notice icon="💤">{texts.notUpToDate(why())}</Notice>}
         </Show>
         <Show when={offline()}>
-          <Notice icon="🌫️">
-            <Show when={!isLeftOnPurpose()} fallback="Your nara is not on the plaza.">
-              No connection{reason()}.
-            </Show>
-          </Notice>
+          <Notice icon="🌫️">{isLeftOnPurpose() ? texts.offThePlaza : noConnection()}</Notice>
         </Show>
-        <Show when={skew()}>
-          {(line) => (
-            <Notice icon="🕰️">
-              {line()}. Please set the clock, because neighbours reject messages with a wrong time.
-            </Notice>
-          )}
-        </Show>
+        <Show when={skew()}>{(line) => <Notice icon="🕰️">{line()}</Notice>}</Show>
       </div>
       <Show when={offline()}>
         {(plaza) => (
           <p class="notice-more">
-            {offlineText(now(), plaza())}{" "}
+            {offlineText(texts, now(), plaza())}{" "}
             <Show when={isLeftOnPurpose() || client.settings().plazaUrl !== ""}>
               <Link view="settings" subject="connection" class="link">
-                {isLeftOnPurpose() ? "Change this" : "Choose another plaza"}
+                {isLeftOnPurpose() ? texts.changePlazaChoice : texts.chooseAnotherPlaza}
               </Link>
             </Show>
           </p>

@@ -1,8 +1,9 @@
 /** For some minutes after a nara was replaced, shows the way back to it. */
 import { Show } from "solid-js";
 import { Notice } from "../notice.tsx";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
 import { fetchReplacedNaras } from "../settings/fetch-replaced-naras.ts";
+import { noticesTexts } from "../texts/en/notices.ts";
 import { Link } from "../views/navigation.tsx";
 
 /** After this time, the way back is only in the settings. */
@@ -10,6 +11,7 @@ const shownForMs = 600_000;
 
 export const UndoNotice = () => {
   const { client, now } = usePage();
+  const texts = useTexts(noticesTexts);
   const replaced = fetchReplacedNaras(client);
   const recent = () => {
     const nara = replaced()?.[0];
@@ -19,9 +21,9 @@ export const UndoNotice = () => {
     <Show when={recent()}>
       {(nara) => (
         <Notice icon="↩️">
-          <bdi>{client.view.me.name}</bdi> lives here now, instead of <bdi>{nara().name}</bdi>.{" "}
+          {texts.replaced(<bdi>{client.view.me.name}</bdi>, <bdi>{nara().name}</bdi>)}{" "}
           <Link view="settings" subject="name" class="link">
-            Bring back <bdi>{nara().name}</bdi>
+            {texts.bringBack(<bdi>{nara().name}</bdi>)}
           </Link>
         </Notice>
       )}

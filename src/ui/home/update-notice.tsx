@@ -6,10 +6,12 @@ import {
   type WaitingVersion,
 } from "../../worker/app-updates.ts";
 import { Notice } from "../notice.tsx";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { noticesTexts } from "../texts/en/notices.ts";
 
 export const UpdateNotice = () => {
   const { client } = usePage();
+  const texts = useTexts(noticesTexts);
   const [waiting, setWaiting] = createSignal<WaitingVersion>();
   const [isUpdating, setUpdating] = createSignal(false);
   const mounted = new AbortController();
@@ -39,14 +41,14 @@ export const UpdateNotice = () => {
       <Show when={waiting()}>
         {(version) => (
           <Notice icon="🌱">
-            There is a new version.{" "}
+            {texts.newVersion}{" "}
             <button
               type="button"
               class="link"
               disabled={isUpdating()}
               onClick={() => updateAllTabs(version())}
             >
-              {isUpdating() ? "Updating…" : "Update"}
+              {isUpdating() ? texts.updating : texts.update}
             </button>
           </Notice>
         )}

@@ -1,7 +1,8 @@
 /** Offers to install the page as an app: after a minute of the first visit, or on the next one. */
 import { createSignal, onCleanup, onMount, Show } from "solid-js";
 import { Notice } from "../notice.tsx";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { installTexts } from "../texts/en/install.ts";
 import { HowToInstall } from "./how-to-install.tsx";
 
 const offeredAfterMs = 60_000;
@@ -9,6 +10,7 @@ const offeredAfterMs = 60_000;
 /** @param props.isHidden the page itself says how to install it */
 export const InstallOffer = (props: { readonly isHidden: boolean }) => {
   const { flags, installer } = usePage();
+  const texts = useTexts(installTexts);
   const [isOffered, setOffered] = createSignal(false);
   onMount(() => {
     if (flags.has("install-offer-closed")) return;
@@ -27,7 +29,7 @@ export const InstallOffer = (props: { readonly isHidden: boolean }) => {
       <Notice icon="📲">
         <HowToInstall />{" "}
         <button type="button" class="link" onClick={close}>
-          No, thanks
+          {texts.decline}
         </button>
       </Notice>
     </Show>

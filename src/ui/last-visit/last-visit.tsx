@@ -1,13 +1,16 @@
 /** Without a connection: what the nara knew at the end of the last visit, and how long ago that was. */
 import { createResource, For, Show } from "solid-js";
 import { Avatar } from "../avatar/Avatar.tsx";
-import { usePage } from "../page-context.ts";
-import { timeAgo } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { noticesTexts } from "../texts/en/notices.ts";
 import { Link } from "../views/navigation.tsx";
 import "./last-visit.css";
 
 export const LastVisit = () => {
   const { client, now } = usePage();
+  const texts = useTexts(noticesTexts);
+  const common = useTexts(commonTexts);
   const isAlone = (): boolean =>
     client.view.plaza.state !== "open" && client.view.neighbours.length === 0;
   const [visit] = createResource(isAlone, async () => {
@@ -18,8 +21,8 @@ export const LastVisit = () => {
     <Show when={isAlone() && visit()}>
       {(last) => (
         <section class="note last-visit" aria-labelledby="last-visit-title">
-          <h2 id="last-visit-title">Your last visit, {timeAgo(now(), last().endedAtMs)}</h2>
-          <p>These neighbours were online then:</p>
+          <h2 id="last-visit-title">{texts.lastVisit(common.timeAgo(now(), last().endedAtMs))}</h2>
+          <p>{texts.onlineAtLastVisit}</p>
           <ul class="last-neighbours">
             <For each={last().neighbours.filter(({ isOnline }) => isOnline)}>
               {(neighbour) => (
@@ -33,13 +36,13 @@ export const LastVisit = () => {
             </For>
           </ul>
           <Show when={last().news.length > 0}>
-            <p>The latest news was:</p>
+            <p>{texts.newsOfLastVisit}</p>
             <ul>
               <For each={last().news.slice(0, 3)}>
                 {({ icon, text, atMs }) => (
                   <li>
                     <span aria-hidden="true">{icon}</span> <bdi>{text}</bdi>{" "}
-                    <span class="soft">{timeAgo(now(), atMs)}</span>
+                    <span class="soft">{common.timeAgo(now(), atMs)}</span>
                   </li>
                 )}
               </For>

@@ -1,7 +1,8 @@
 /** Tells in a few lines what happened while the person was away. Shows nothing if that is unknown. */
 import { createResource, For, Show } from "solid-js";
-import { usePage } from "../page-context.ts";
-import { timeAgo } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { noticesTexts } from "../texts/en/notices.ts";
 import { Link } from "../views/navigation.tsx";
 
 /** The nara learns it from its neighbours, so the page asks again and again at first. */
@@ -11,6 +12,8 @@ const neighbours = { view: "neighbours" } as const;
 
 export const WhileAway = () => {
   const { client, now, absence } = usePage();
+  const texts = useTexts(noticesTexts);
+  const common = useTexts(commonTexts);
   const [latest, setLatest] = absence;
   const returnedMsAgo = (): number => now() - (latest()?.returnedAtMs ?? 0);
   /** Changes when the page must ask again. */
@@ -36,7 +39,7 @@ export const WhileAway = () => {
     <Show when={latest() && lines.latest?.length ? lines.latest : undefined}>
       {(known) => (
         <aside class="note while-away" aria-labelledby="while-away-title">
-          <h2 id="while-away-title">While you were away</h2>
+          <h2 id="while-away-title">{texts.whileAway}</h2>
           <ul>
             <For each={known()}>
               {({ eventId, naraCount, icon, text, detail, atMs }) => (
@@ -49,13 +52,13 @@ export const WhileAway = () => {
                   <Show when={detail !== ""}>
                     : <q>{detail}</q>
                   </Show>{" "}
-                  <span class="soft">{timeAgo(now(), atMs)}</span>
+                  <span class="soft">{common.timeAgo(now(), atMs)}</span>
                 </li>
               )}
             </For>
           </ul>
           <button type="button" onClick={close}>
-            OK
+            {texts.closeWhileAway}
           </button>
         </aside>
       )}

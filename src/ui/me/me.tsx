@@ -5,15 +5,18 @@ import { Avatar } from "../avatar/Avatar.tsx";
 import { EmbedOffer } from "../embed/embed-offer.tsx";
 import { HowToInstall } from "../install/how-to-install.tsx";
 import { Notice } from "../notice.tsx";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
 import { ItsLife } from "../profile/its-life.tsx";
 import { ShareNara } from "../share-nara.tsx";
 import { ShownNickname } from "../shown-nickname.tsx";
-import { buzzWord, characterWords, duration, formatCount, plazaLabel } from "../texts.ts";
 import { Link } from "../views/navigation.tsx";
 import { Page } from "../views/page.tsx";
 import "./me.css";
-import { noteStatus } from "./status-texts.ts";
+import { buzzLevel } from "../texts/amounts.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { meTexts } from "../texts/en/me.ts";
+import { LanguageChoice } from "./language-choice.tsx";
+import { noteStatus, plazaStatus } from "./statuses.ts";
 import { Traits } from "./traits.tsx";
 
 interface Place {
@@ -25,39 +28,41 @@ interface Place {
 
 export const Me = () => {
   const { client, installer, now } = usePage();
+  const texts = useTexts(meTexts);
+  const common = useTexts(commonTexts);
   const { me, stash } = client.view;
   const belongings: readonly Place[] = [
-    { view: "album", label: "Album", status: () => "postcards, games, checkpoints" },
-    { view: "clout", label: "Clout" },
+    { view: "album", label: texts.album, status: () => texts.albumContents },
+    { view: "clout", label: texts.clout },
     {
       view: "checkpoints",
       subject: me.name,
-      label: "Checkpoints",
-      status: () => (client.view.checkpoints.ballot?.outcome === null ? "vote in progress" : ""),
+      label: texts.checkpoints,
+      status: () => (client.view.checkpoints.ballot?.outcome === null ? texts.voting : ""),
     },
     {
       view: "notebook",
-      label: "Notebook",
-      status: () => (stash.savedAtMs > 0 ? noteStatus(stash) : ""),
+      label: texts.notebook,
+      status: () => (stash.savedAtMs > 0 ? noteStatus(texts, stash) : ""),
     },
     {
       view: "memories",
-      label: "All memories",
-      status: () => formatCount(client.view.memory.held),
+      label: texts.memories,
+      status: () => common.count(client.view.memory.held),
     },
   ];
   const settings: readonly Place[] = [
-    { view: "settings", subject: "soul", label: "Backup", status: () => "secret key" },
-    { view: "settings", subject: "name", label: "Name" },
-    { view: "settings", subject: "devices", label: "Devices" },
-    { view: "settings", subject: "manners", label: "Behaviour" },
+    { view: "settings", subject: "soul", label: texts.backup, status: () => texts.backupContents },
+    { view: "settings", subject: "name", label: texts.name },
+    { view: "settings", subject: "devices", label: texts.devices },
+    { view: "settings", subject: "manners", label: texts.manners },
     {
       view: "settings",
       subject: "connection",
-      label: "Connection",
-      status: () => plazaLabel(client.view.plaza),
+      label: texts.connection,
+      status: () => plazaStatus(common, client.view.plaza),
     },
-    { view: "settings", subject: "memory", label: "Memory" },
+    { view: "settings", subject: "memory", label: texts.memory },
   ];
   return (
     <Page
@@ -74,9 +79,12 @@ export const Me = () => {
           <Avatar looks={me} size={168} live />
         </div>
         <div>
-          <p class="character">{characterWords(me.personality).join(", ")}</p>
+          <p class="character">{common.character(me.personality).join(", ")}</p>
           <p>
-            {buzzWord(me.buzz)}, awake {duration(now() - me.lastStartAtMs)}
+            {texts.moodAndUptime(
+              common.buzz[buzzLevel(me.buzz)],
+              common.duration(now() - me.lastStartAtMs),
+            )}
           </p>
           <Traits />
           <div class="buttons">
@@ -86,9 +94,10 @@ export const Me = () => {
           </div>
         </div>
       </div>
-      <ItsLife name={me.name} heading={<h2>Its life</h2>} />
-      <Places title="What it keeps" places={belongings} />
-      <Places title="Settings" places={settings} />
+      <ItsLife name={me.name} heading={<h2>{texts.itsLife}</h2>} />
+      <Places title={texts.belongings} places={belongings} />
+      <Places title={texts.settings} places={settings} />
+      <LanguageChoice />
       <Show when={installer.way() !== "no"}>
         <Notice icon="📲">
           <HowToInstall />

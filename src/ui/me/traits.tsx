@@ -1,18 +1,21 @@
 /** What is special about my nara, in a few words each. */
 import { Show } from "solid-js";
-import { usePage } from "../page-context.ts";
-import { trendText } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { firstScreenTexts } from "../texts/en/first-screen.ts";
 import { Link } from "../views/navigation.tsx";
 
 export const Traits = () => {
   const { client } = usePage();
+  const texts = useTexts(firstScreenTexts);
+  const common = useTexts(commonTexts);
   const me = client.view.me;
   return (
-    <ul class="chips" aria-label="About your nara">
+    <ul class="chips" aria-label={texts.traits}>
       <Show when={me.flair !== ""}>
         <li>
           <Link view="settings" subject="flair" class="chip">
-            <span class="hidden">Badges </span>
+            <span class="hidden">{texts.badges} </span>
             <span class="flair">{me.flair}</span>
           </Link>
         </li>
@@ -20,16 +23,16 @@ export const Traits = () => {
       {/* It changes several times in the first minutes, while the nara finds its place on the map. */}
       <Show when={me.barrio.name !== "" && !me.booting}>
         <li class="chip">
-          {me.barrio.emoji} {me.barrio.name} neighbourhood
+          {me.barrio.emoji} {texts.barrio(me.barrio.name)}
         </li>
       </Show>
       <Show when={me.trend !== ""}>
         <li class="chip">
-          {me.trendEmoji} <bdi>{trendText(me.trend)}</bdi>
+          {me.trendEmoji} <bdi>{common.trend(me.trend)}</bdi>
         </li>
       </Show>
       <Show when={!me.bondValid}>
-        <li class="chip">👤 its soul was made for another name</li>
+        <li class="chip">👤 {texts.invalidBond}</li>
       </Show>
     </ul>
   );

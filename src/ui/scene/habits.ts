@@ -3,7 +3,7 @@
  * something happened. They are rare and short, which saves the battery.
  */
 import type { MoodName } from "./mood.ts";
-import { spoken, type Temper } from "./scenes.ts";
+import type { Spoken, Temper } from "./scenes.ts";
 import type { Stage } from "./stage.ts";
 
 export type Habit = "notice-person" | "doze" | "look-at-the-moon" | "stretch" | "hum" | "turn-away";
@@ -24,7 +24,13 @@ export const habitAt = (mood: MoodName, hour: number, count: number): Habit => {
   return choices[count % choices.length] ?? "stretch";
 };
 
-export const playHabit = (stage: Stage, body: HTMLElement, habit: Habit, temper: Temper): void => {
+export const playHabit = (
+  stage: Stage,
+  body: HTMLElement,
+  habit: Habit,
+  temper: Temper,
+  spoken: Spoken,
+): void => {
   const { x, y } = stage.centreOf(body);
   const high = body.offsetHeight;
   const rise = (text: string, atMs: number): void => {

@@ -1,6 +1,7 @@
 /** Invites a new person to touch their nara. Later visits do not show it. */
 import { onCleanup, onMount, Show } from "solid-js";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
 
 /** Long enough to read it. */
@@ -9,6 +10,7 @@ const readAfterMs = 10_000;
 /** @param props.isNew the person has not touched the nara yet */
 export const Introduction = (props: { readonly isNew: boolean }) => {
   const { flags } = usePage();
+  const texts = useTexts(sceneTexts);
   onMount(() => {
     const timer = window.setTimeout(() => flags.set("introduced", true), readAfterMs);
     onCleanup(() => window.clearTimeout(timer));
@@ -16,9 +18,9 @@ export const Introduction = (props: { readonly isNew: boolean }) => {
   return (
     <Show when={props.isNew}>
       <p class="introduction">
-        This is your nara. Touch it.{" "}
+        {texts.introduction}{" "}
         <Link view="about" class="link">
-          What is a nara?
+          {texts.whatIsNara}
         </Link>
       </p>
     </Show>

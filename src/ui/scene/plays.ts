@@ -14,12 +14,13 @@ import {
   wave,
   windUp,
 } from "./movements.ts";
-import { type News, type PlayName, sceneOf, spoken, type Temper, temperOf } from "./scenes.ts";
+import { type News, type PlayName, type Spoken, sceneOf, type Temper, temperOf } from "./scenes.ts";
 import type { Point, Stage } from "./stage.ts";
 
 export interface Players {
   /** The name of my nara. */
   readonly me: string;
+  readonly spoken: Spoken;
   personalityOf(name: string): Personality | undefined;
 }
 
@@ -46,12 +47,12 @@ const plays: Readonly<Record<PlayName, Play>> = {
       const spot = visit(stage, greeter, mine, near, { atMs, lastsMs: endMs - atMs });
       bow(stage, greeter, temper, atMs + 900);
       const words = { atMs: atMs + 700, lastsMs: 2100 };
-      if (at < 3) stage.say(greeter, spoken.greeting[temper], words, spot);
+      if (at < 3) stage.say(greeter, players.spoken.greeting[temper], words, spot);
     });
     if (mine === undefined) return;
     const temper = temperIn(players, players.me);
     bow(stage, mine, temper, 2300);
-    stage.say(mine, spoken.answer[temper], { atMs: 2600, lastsMs: 1900 });
+    stage.say(mine, players.spoken.answer[temper], { atMs: 2600, lastsMs: 1900 });
   },
 
   arrive(stage, news) {
@@ -77,7 +78,10 @@ const plays: Readonly<Record<PlayName, Play>> = {
       const home = stage.centreOf(body);
       const isLeft = home.x < stage.centreOf(stage.body(players.me) ?? body).x;
       const away = `${isLeft ? -home.x - 90 : home.x + 90}px -10px`;
-      stage.say(body, spoken.parting[temperIn(players, actor)], { atMs: 300, lastsMs: 2200 });
+      stage.say(body, players.spoken.parting[temperIn(players, actor)], {
+        atMs: 300,
+        lastsMs: 2200,
+      });
       stage.move(body, wave, { atMs: 300, lastsMs: 1600 });
       stage.move(body, [{ translate: "0 0" }, { translate: away }, { translate: away }], {
         // It is removed at the end of the scene, so it must not be back before.
@@ -100,7 +104,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
     const hitMs = flight.atMs + flight.lastsMs;
     const temper = temperIn(players, target);
     stage.move(teased, flinch[temper](from.x < to.x ? 1 : -1), { atMs: hitMs, lastsMs: 2600 });
-    stage.say(teased, spoken.teased[temper], { atMs: hitMs + 350, lastsMs: 2000 });
+    stage.say(teased, players.spoken.teased[temper], { atMs: hitMs + 350, lastsMs: 2000 });
   },
 
   "carry-postcard"(stage, [{ actor, target, icon }]) {
@@ -216,11 +220,11 @@ const plays: Readonly<Record<PlayName, Play>> = {
     stage.move(keeper, hop, { atMs: comingMs + 1900, lastsMs: 800 });
   },
 
-  wake(stage, [{ target }]) {
+  wake(stage, [{ target }], { spoken }) {
     const body = stage.body(target);
     if (body === undefined) return;
     stage.move(body, stretch, { atMs: comingMs, lastsMs: 2400 });
-    stage.say(body, "…what day is it?", { atMs: comingMs + 900, lastsMs: 2000 });
+    stage.say(body, spoken.waking, { atMs: comingMs + 900, lastsMs: 2000 });
   },
 
   "go-missing"(stage, [{ target }]) {

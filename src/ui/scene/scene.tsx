@@ -6,8 +6,9 @@ import { createEffect, createMemo, createSignal, For, onCleanup, Show } from "so
 import type { NeighbourView } from "../../nara/view/view.ts";
 import { Avatar } from "../avatar/Avatar.tsx";
 import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
-import { usePage } from "../page-context.ts";
-import { shownOnline } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { shownOnline } from "../shown-online.ts";
+import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
 import { type PlacedNara, withNaras } from "./cast.ts";
 import { habitAt, habitLastsMs, habitPauseMs, playHabit } from "./habits.ts";
@@ -36,6 +37,8 @@ interface SceneProps {
 
 export const Scene = (props: SceneProps) => {
   const { absence, client, flags, reducedMotion } = usePage();
+  const texts = useTexts(sceneTexts);
+  const { spoken } = texts;
   const { view } = client;
   const [isNew, setNew] = createSignal(!flags.has("introduced"));
   const me = view.me.name;
@@ -104,7 +107,7 @@ export const Scene = (props: SceneProps) => {
     setCast(withNaras(cast(), naras, places()));
     setShown(news);
     const personalityOf = (name: string) => (name === me ? view.me : neighbour(name))?.personality;
-    play(openStage(), news, { me, personalityOf });
+    play(openStage(), news, { me, spoken, personalityOf });
     for (const one of news) {
       if (one.isMine) feel(feelingAbout(one, me, temperOf(view.me.personality)));
     }
@@ -118,7 +121,8 @@ export const Scene = (props: SceneProps) => {
       : habitAt(moodShown(), new Date().getHours(), habits);
     isNoticing = false;
     habits += 1;
-    if (body !== undefined) playHabit(openStage(), body, habit, temperOf(view.me.personality));
+    if (body !== undefined)
+      playHabit(openStage(), body, habit, temperOf(view.me.personality), spoken);
   };
   /** My nara is glad to see a person again. It has never seen a new one before. */
   createEffect(() => {
@@ -191,13 +195,13 @@ export const Scene = (props: SceneProps) => {
           <Touch area={props.area} button={button()} avatar={props.avatar} onTouch={onTouch} />
         )}
       </Show>
-      <ul class="hill" aria-label="On the hill" ref={hill}>
+      <ul class="hill" aria-label={texts.hill} ref={hill}>
         <For each={inOrderOfPlaces()}>
           {({ name, place }) => (
             <Show when={neighbour(name)}>
               {(looks) => (
                 <li data-nara={name} data-place={place}>
-                  <Link view="nara" subject={name} label={`${name}, on the hill`}>
+                  <Link view="nara" subject={name} label={texts.onHill(name)}>
                     <Avatar looks={looks()} size={110} />
                     <span class="worn">{looks().trendEmoji}</span>
                     <span class="name-tag" aria-hidden="true">

@@ -6,6 +6,8 @@ import type { TimelineEntry, TimelineKind } from "../../nara/view/view.ts";
 import { type NaraView, withDelta } from "../../nara/view/view-parts.ts";
 import { sampleNews } from "../testing/sample-news.ts";
 import { sampleView } from "../testing/sample-view.ts";
+import { sceneTexts } from "../texts/en/scene.ts";
+import { scene as spanish } from "../texts/es/scene.ts";
 import { createNewsReader, latestNews, newsOf } from "./read-news.ts";
 import { type SceneName, sceneNameOf, scenes, sentenceOf } from "./scenes.ts";
 
@@ -37,9 +39,11 @@ test.each(playable)("%s is found in the view, and has a sentence of at most ten 
     read(view, nowMs);
     const news = read(withDelta(view, sampleNews(name as SceneName, view, nowMs, isMine)), nowMs);
     expect(news.map((one) => one.name)).toEqual([name]);
-    const sentence = sentenceOf(news, view.me.name);
-    expect(sentence.split(" ").length).toBeLessThanOrEqual(10);
-    expect(sentence).not.toContain(view.me.name);
+    for (const texts of [sceneTexts, spanish]) {
+      const sentence = sentenceOf(texts, news, view.me.name);
+      expect(sentence.split(" ").length).toBeLessThanOrEqual(10);
+      expect(sentence).not.toContain(view.me.name);
+    }
   }
 });
 
@@ -72,7 +76,19 @@ test("a neighbour that answers my postcard with a stamp is shown", () => {
   const stamp = { type: "observation", actor: "fox", target: "me", reason: "stamp 🌸" };
   const news = newsOfSocial(stamp);
   expect(news).toMatchObject({ isMine: true, icon: "🌸" });
-  expect(sentenceOf(news ? [news] : [], "me")).toBe("fox answers your postcard");
+  expect(sentenceOf(sceneTexts, news ? [news] : [], "me")).toBe("fox answers your postcard");
+});
+
+test("Spanish sentences have their own grammar for my nara", () => {
+  const sentence = (type: string, actor: string, target: string, reason: string): string => {
+    const news = newsOfSocial({ type, actor, target, reason });
+    return sentenceOf(spanish, news ? [news] : [], "me");
+  };
+  expect(sentence("tease", "fox", "me", "random")).toBe("fox te hace una broma");
+  expect(sentence("tease", "me", "fox", "random")).toBe("le haces una broma a fox");
+  expect(sentence("tease", "fox", "owl", "random")).toBe("fox le hace una broma a owl");
+  expect(sentence("observation", "fox", "me", "stamp 🌸")).toBe("fox responde a tu postal");
+  expect(sentence("observation", "me", "fox", "stamp 🌸")).toBe("respondes a la postal de fox");
 });
 
 test("a missing neighbour is shown also if my nara is the one that noticed it", () => {
@@ -89,9 +105,11 @@ test("the latest news of my nara joins what several neighbours did", () => {
     (before, at) => withDelta(before, sampleNews("howdy", before, nowMs + at * 1000)),
     { ...view, timeline: [] },
   );
-  expect(sentenceOf(latestNews(greeted), view.me.name)).toBe("three neighbours come to see you");
+  expect(sentenceOf(sceneTexts, latestNews(greeted), view.me.name)).toBe(
+    "three neighbours come to see you",
+  );
   const teased = withDelta(greeted, sampleNews("social tease", greeted, nowMs + 9000));
-  expect(sentenceOf(latestNews(teased), view.me.name)).toMatch(/^\S+ teases you$/);
+  expect(sentenceOf(sceneTexts, latestNews(teased), view.me.name)).toMatch(/^\S+ teases you$/);
   const others = withDelta(teased, sampleNews("social tease", teased, nowMs + 9500, false));
   expect(latestNews(others)).toEqual(latestNews(teased));
   const greetedAgain = withDelta(teased, sampleNews("howdy", teased, nowMs + 10_000));

@@ -4,7 +4,9 @@
  * entry tells the same, or because it is no news for people.
  */
 import type { Personality } from "../../nara/view/view.ts";
-import { countInWords } from "../texts.ts";
+import type { sceneTexts, Who } from "../texts/en/scene.ts";
+
+type SceneTexts = typeof sceneTexts;
 
 /** How the naras move (plays.ts). */
 export type PlayName =
@@ -47,34 +49,30 @@ export interface News {
 export interface Scene {
   readonly play: PlayName;
   readonly lastsMs: number;
-  /** At most ten words, in the present tense. My own nara is "you". */
-  sentence(actor: string, target: string, news: News): string;
+  readonly sentence: keyof SceneTexts["sentences"];
   /** The sentence if several naras do it. They are played as one scene. */
-  crowd?(naras: string): string;
+  readonly crowd?: keyof SceneTexts["crowds"];
 }
-
-const says = (who: string, verb: string): string => `${who} ${who === "you" ? verb : `${verb}s`}`;
-const owned = (who: string): string => (who === "you" ? "your" : `${who}'s`);
 
 const tease: Scene = {
   play: "tease",
   lastsMs: 6000,
-  sentence: (actor, target) => `${says(actor, "tease")} ${target}`,
+  sentence: "teases",
 };
 const wear: Scene = {
   play: "wear",
   lastsMs: 4500,
-  sentence: (actor, _, { words }) => words || `${says(actor, "follow")} a new fashion`,
-  crowd: (naras) => `${naras} follow a new fashion`,
+  sentence: "joinsTrend",
+  crowd: "joinTrend",
 };
 const takeOff: Scene = {
   ...wear,
-  sentence: (actor, _, { words }) => words || `${says(actor, "leave")} the fashion to others`,
+  sentence: "leavesTrend",
 };
-const game = (end: (opponent: string) => string): Scene => ({
+const game = (sentence: Scene["sentence"]): Scene => ({
   play: "game",
   lastsMs: 5500,
-  sentence: (opponent) => end(opponent),
+  sentence,
 });
 
 /** By the kind of the entry. After a space follows what happened exactly (`TimelineEntry.action`). */
@@ -82,8 +80,8 @@ export const scenes = {
   howdy: {
     play: "greet",
     lastsMs: 5000,
-    sentence: (actor) => `${actor} says howdy`,
-    crowd: (naras) => `${naras} come to see you`,
+    sentence: "greets",
+    crowd: "greet",
   },
   // The howdy that follows shows both.
   met: null,
@@ -91,43 +89,43 @@ export const scenes = {
   "hey-there": {
     play: "arrive",
     lastsMs: 4500,
-    sentence: (actor) => `${actor} comes online`,
-    crowd: (naras) => `${naras} come online`,
+    sentence: "arrives",
+    crowd: "arrive",
   },
   chau: {
     play: "leave",
     lastsMs: 5000,
-    sentence: (actor) => `${actor} says chau and leaves`,
-    crowd: (naras) => `${naras} say chau and leave`,
+    sentence: "leaves",
+    crowd: "leave",
   },
   "social tease": tease,
   "social wave": {
     play: "wave",
     lastsMs: 4500,
-    sentence: (actor, target) => `${says(actor, "wave")} at ${target}`,
+    sentence: "waves",
   },
   "social stamp": {
     play: "carry-postcard",
     lastsMs: 4500,
-    sentence: (actor, target) => `${says(actor, "answer")} ${owned(target)} postcard`,
-    crowd: (naras) => `${naras} answer a postcard`,
+    sentence: "answersPostcard",
+    crowd: "answerPostcard",
   },
   "social journey-pass": {
     play: "carry-postcard",
     lastsMs: 4500,
-    sentence: (actor, target) => `${says(actor, "stamp")} ${owned(target)} postcard`,
-    crowd: (naras) => `${naras} stamp a postcard`,
+    sentence: "stampsPostcard",
+    crowd: "stampPostcard",
   },
   "social journey-complete": {
     play: "carry-postcard",
     lastsMs: 4500,
-    sentence: (_, target) => `${owned(target)} postcard is home again`,
+    sentence: "postcardReturns",
   },
   "social journey-timeout": null,
   "social stash-stored": {
     play: "keep-note",
     lastsMs: 4500,
-    sentence: (actor, target) => `${says(actor, "keep")} a secret note of ${target}`,
+    sentence: "keepsNote",
   },
   // The hey_there, chau or missing nara has its own scene.
   "social online": null,
@@ -135,7 +133,7 @@ export const scenes = {
   "observation restart": {
     play: "wake",
     lastsMs: 4000,
-    sentence: (_, target) => `${target} wakes up from a nap`,
+    sentence: "wakes",
   },
   "observation first-seen": null,
   "observation ONLINE": null,
@@ -143,17 +141,16 @@ export const scenes = {
   "observation MISSING": {
     play: "go-missing",
     lastsMs: 4500,
-    sentence: (_, target) => `nobody has heard of ${target} for a while`,
+    sentence: "isMissing",
   },
   checkpoint: {
     play: "gather",
     lastsMs: 6000,
-    sentence: (_, target) =>
-      `the neighbours agree how old ${target === "you" ? "you are" : `${target} is`}`,
+    sentence: "checkpoint",
   },
-  "game won": game((opponent) => `you beat ${opponent}`),
-  "game lost": game((opponent) => `${opponent} wins at rock-paper-scissors`),
-  "game drawn": game((opponent) => `you and ${opponent} think alike`),
+  "game won": game("gameWon"),
+  "game lost": game("gameLost"),
+  "game drawn": game("gameDrawn"),
   "game forfeited": null,
   "trend start": wear,
   "trend join": wear,
@@ -161,18 +158,17 @@ export const scenes = {
   "postcard-home": {
     play: "postcard-home",
     lastsMs: 9000,
-    sentence: (_you, _, { route = [] }) =>
-      `your postcard is home, with ${countInWords(route.length)} stamps`,
+    sentence: "myPostcardReturns",
   },
   "postcard-passes": {
     play: "postcard-passes",
     lastsMs: 8000,
-    sentence: (actor) => `you stamp ${actor}'s postcard`,
+    sentence: "postcardPassesMe",
   },
   zine: {
     play: "bring-zine",
     lastsMs: 4500,
-    sentence: (actor) => `${actor} tells you what it has heard`,
+    sentence: "bringsZine",
   },
   // Measurements between naras happen all the time.
   ping: null,
@@ -206,16 +202,24 @@ export const onePerActor = (news: readonly News[]): readonly News[] => [
 ];
 
 /** The sentence under the name of my nara. @param crowd several pieces of news of the same kind */
-export const sentenceOf = (crowd: readonly News[], myName: string): string => {
+export const sentenceOf = (texts: SceneTexts, crowd: readonly News[], myName: string): string => {
   const [news] = crowd;
   if (news === undefined) return "";
   const scene = sceneOf(news);
-  const nameOf = (name: string): string => (name === myName ? "you" : name);
-  if (crowd.length > 1 && scene.crowd !== undefined) {
-    return scene.crowd(`${countInWords(crowd.length)} neighbours`);
-  }
-  return scene.sentence(nameOf(news.actor), nameOf(news.target), news);
+  if (crowd.length > 1 && scene.crowd !== undefined) return texts.crowds[scene.crowd](crowd.length);
+  // My nara tells of its own trends in its own words.
+  if (scene.play === "wear" && news.words !== "") return news.words;
+  const who = (name: string): Who => (name === myName ? null : name);
+  const stamps = news.route?.length ?? 0;
+  return texts.sentences[scene.sentence]({
+    actor: who(news.actor),
+    target: who(news.target),
+    stamps,
+  });
 };
+
+/** What naras say in scenes. */
+export type Spoken = SceneTexts["spoken"];
 
 /** How a nara behaves in a scene. */
 export type Temper = "calm" | "shy" | "proud" | "lively";
@@ -224,22 +228,4 @@ export const temperOf = ({ agreeableness, sociability, chill }: Personality): Te
   if (chill >= 70) return "calm";
   if (sociability < 40) return "shy";
   return agreeableness < 40 ? "proud" : "lively";
-};
-
-/** What naras say in scenes. They have no faces, so a word or two show their character. */
-export const spoken: {
-  readonly [Occasion in "greeting" | "answer" | "teased" | "parting" | "return"]: Readonly<
-    Record<Temper, string>
-  >;
-} = {
-  greeting: { calm: "hello.", shy: "…hi", proud: "so this is you.", lively: "howdy!!" },
-  answer: { calm: "hm.", shy: "…!", proud: "you may stay.", lively: "hi! hi! hi!" },
-  teased: { calm: "mm-hm.", shy: "eep!", proud: "excuse me?!", lively: "ha! good one" },
-  return: {
-    calm: "there you are.",
-    shy: "…you came back",
-    proud: "finally.",
-    lively: "you! it is you!",
-  },
-  parting: { calm: "chau.", shy: "…chau", proud: "you will miss me", lively: "chau! chau!" },
 };

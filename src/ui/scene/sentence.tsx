@@ -1,7 +1,8 @@
 /** The sentence under the name of my nara: what is happening, or what happened last. */
 import { Show } from "solid-js";
-import { usePage } from "../page-context.ts";
-import { timeAgo } from "../texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
 import { type News, sentenceOf } from "./scenes.ts";
 
@@ -11,12 +12,14 @@ const freshMs = 60_000;
 /** A click opens the event, or the nara that the sentence is about. */
 export const Sentence = (props: { readonly news: readonly News[] }) => {
   const { client, now } = usePage();
+  const texts = useTexts(sceneTexts);
+  const common = useTexts(commonTexts);
   const news = () => props.news.at(-1);
   const isOffline = (): boolean => client.view.plaza.state === "offline";
   const text = (): string =>
     isOffline()
-      ? "Your nara stays at home."
-      : sentenceOf(props.news, client.view.me.name) || "Looking for neighbours…";
+      ? texts.offline
+      : sentenceOf(texts, props.news, client.view.me.name) || texts.noNews;
   const isOld = (): boolean => !isOffline() && now() - (news()?.atMs ?? now()) > freshMs;
   const link = () => {
     const one = news();
@@ -38,7 +41,7 @@ export const Sentence = (props: { readonly news: readonly News[] }) => {
         </Show>
       </span>
       <Show when={isOld()}>
-        <span class="soft">{timeAgo(now(), news()?.atMs ?? 0)}</span>
+        <span class="soft">{common.timeAgo(now(), news()?.atMs ?? 0)}</span>
       </Show>
     </p>
   );

@@ -1,10 +1,11 @@
 /** My nara can be squashed, stroked, carried and thrown. It answers in its own way. */
 import { createSignal, onCleanup, Show } from "solid-js";
 import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { touchTexts } from "../texts/en/touch.ts";
 import type { Point } from "./stage.ts";
 import { throwPath } from "./throw-path.ts";
-import { type Gesture, touchAnswer } from "./touch-texts.ts";
+import { type Gesture, touchAnswer } from "./touch-answer.ts";
 
 interface TouchProps {
   /** The whole scene. */
@@ -38,6 +39,7 @@ interface Hold {
 
 export const Touch = (props: TouchProps) => {
   const { client, reducedMotion } = usePage();
+  const texts = useTexts(touchTexts);
   const [answer, setAnswer] = createSignal<{ readonly text: string }>();
   const { button, area } = props;
   const body = button.querySelector<HTMLElement>(".avatar");
@@ -46,7 +48,7 @@ export const Touch = (props: TouchProps) => {
   let count = 0;
 
   const react = (gesture: Gesture): void => {
-    setAnswer({ text: touchAnswer(client.view.me.personality, gesture, count) });
+    setAnswer({ text: touchAnswer(texts, client.view.me.personality, gesture, count) });
     count += 1;
     props.onTouch();
   };
@@ -141,7 +143,7 @@ export const Touch = (props: TouchProps) => {
   return (
     <p class="pat-answer" role="status">
       <Show when={answer()} keyed>
-        {({ text }) => <span>it {text}</span>}
+        {({ text }) => <span>{texts.withoutName(text)}</span>}
       </Show>
     </p>
   );

@@ -1,4 +1,6 @@
 /** The languages of the page, and which one a person gets (docs/decisions/texts.md). */
+
+import { firstLanguageIn } from "./language-tags.ts";
 import type { Topic } from "./topic.ts";
 
 interface LanguageEntry {
@@ -28,9 +30,7 @@ export interface Translation {
 
 /** @param wishes language tags such as "es-AR", the most wanted first */
 export const firstKnownLanguage = (wishes: readonly string[]): Language =>
-  wishes.map((tag) => tag.toLowerCase().split("-")[0] ?? "").find(isLanguage) ?? "en";
-
-const isLanguage = (code: string): code is Language => Object.hasOwn(languages, code);
+  firstLanguageIn(languages, wishes);
 
 export const translationOf = (language: Language, topics: readonly Topic[]): Translation => ({
   language,

@@ -2,17 +2,12 @@
 import { HashRouter, type RouteDefinition, Router, type RouteSectionProps } from "@solidjs/router";
 import { type Component, createEffect, createMemo, onMount, Show } from "solid-js";
 import { Dynamic } from "solid-js/web";
-import {
-  addresses,
-  decodeSubject,
-  isPage,
-  type PageName,
-  titleOf,
-  type ViewName,
-} from "../../addresses.ts";
+import { addresses, decodeSubject, isPage, type PageName, type ViewName } from "../../addresses.ts";
 import { Home } from "../home/home.tsx";
 import { lazyComponent } from "../lazy-component.ts";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { firstScreenTexts } from "../texts/en/first-screen.ts";
+import { titlesTexts } from "../texts/en/titles.ts";
 import { basePath, isBehindHash, Link, putPageBelowSheet, useView } from "./navigation.tsx";
 import { NavigationBar } from "./navigation-bar.tsx";
 
@@ -106,7 +101,7 @@ const sheets: Readonly<Record<Exclude<ViewName, PageName>, Sheet>> = {
 };
 
 const routes: RouteDefinition[] = Object.entries(sheets).map(([name, Sheet]) => ({
-  path: addresses[name as ViewName].path,
+  path: addresses[name as ViewName],
   component: ({ params }: RouteSectionProps) => (
     <Sheet subject={decodeSubject(params.subject ?? "")} />
   ),
@@ -115,6 +110,8 @@ const routes: RouteDefinition[] = Object.entries(sheets).map(([name, Sheet]) => 
 /** The page stays as it is while a sheet lies over it. */
 const PageWithSheet = (props: RouteSectionProps) => {
   const { client } = usePage();
+  const texts = useTexts(firstScreenTexts);
+  const titles = useTexts(titlesTexts);
   const view = useView();
   const page = createMemo<PageName>((before) => {
     const { name } = view();
@@ -122,18 +119,19 @@ const PageWithSheet = (props: RouteSectionProps) => {
   }, "home");
   createEffect(() => {
     document.documentElement.dataset.page = page();
-    document.title = `${view().name === "home" ? client.view.me.name : titleOf(view())} · nara`;
+    const { name, subject } = view();
+    document.title = `${name === "home" ? client.view.me.name : titles.views[name](subject)} · nara`;
   });
   onMount(() => window.setTimeout(preloadViews, preloadDelayMs));
   let content!: HTMLElement;
   return (
     <>
       <button type="button" class="skip-link" onClick={() => content.focus()}>
-        Skip to the content
+        {texts.skipToContent}
       </button>
       <header class="bar">
         <Brand />
-        <Link view="about" class="button quiet round" label="What is this?">
+        <Link view="about" class="button quiet round" label={titles.views.about()}>
           ?
         </Link>
       </header>

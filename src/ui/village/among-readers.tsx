@@ -1,24 +1,24 @@
 /** Shown instead of the page while the nara of this browser is among the readers of a website. */
 import { onMount } from "solid-js";
 import { createAnswer } from "../answer.tsx";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
 import { openAlbum } from "../souvenirs/album.ts";
 import { keepSouvenirs } from "../souvenirs/keep-souvenirs.ts";
+import { villageTexts } from "../texts/en/village.ts";
 import { homeHref } from "../views/navigation.tsx";
 import { Readers } from "./readers.tsx";
 
 export const AmongReaders = (props: { readonly website: string }) => {
   const { client } = usePage();
+  const texts = useTexts(villageTexts);
   const answer = createAnswer();
   keepSouvenirs(client, openAlbum());
   // The question does not open again when the nara is back.
   onMount(() => history.replaceState({ sheets: 0 }, "", homeHref));
   return (
     <main class="among-readers">
-      <h1>
-        <bdi>{client.view.me.name}</bdi> is among the readers of <bdi>{props.website}</bdi>
-      </h1>
-      <p>Keep this page open while you read there. Your nara goes home when you close it.</p>
+      <h1>{texts.amongReaders(<bdi>{client.view.me.name}</bdi>, <bdi>{props.website}</bdi>)}</h1>
+      <p>{texts.keepPageOpen}</p>
       <Readers answer={answer}>
         <button
           type="button"
@@ -26,7 +26,7 @@ export const AmongReaders = (props: { readonly website: string }) => {
           disabled={answer.busy()}
           onClick={() => void answer.waitFor(client.ask("go-to-village", { village: "" }))}
         >
-          Go home
+          {texts.goHome}
         </button>
       </Readers>
     </main>

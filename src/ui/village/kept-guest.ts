@@ -13,6 +13,7 @@ import { addressOfFrame } from "../embed/embed-line.ts";
 import { linkWithCode } from "../moving/moving-link.ts";
 import { sendNara } from "../moving/send-nara.ts";
 import type { PageContext } from "../page-context.ts";
+import { villageTexts } from "../texts/en/village.ts";
 
 export interface KeptGuest {
   /** Opens the reader's own page. Call it during a click, because browsers allow it only then. */
@@ -23,16 +24,17 @@ export interface KeptGuest {
 }
 
 export function createKeptGuest(
-  { client, flags }: Pick<PageContext, "client" | "flags">,
+  { client, flags, translation }: Pick<PageContext, "client" | "flags" | "translation">,
   answer: CommandAnswer,
 ): KeptGuest {
+  const texts = translation.of(villageTexts);
   let news: EventSource | undefined;
 
   const replaceGuest = async (name: string): Promise<void> => {
     stopFollowing();
     if (!(await answer.waitFor(client.ask("start-anew", {}))).ok) return;
     flags.set("guest-kept", false);
-    answer.show(`${name} lives on your own page now. Here, you are a new creature.`);
+    answer.show(texts.guestMoved(name));
   };
   const stopFollowing = (): void => news?.close();
   const follow = (): void => {
@@ -52,7 +54,7 @@ export function createKeptGuest(
       window.open(linkWithCode(code), "_blank", "noopener");
       flags.set("guest-kept", true);
       if (!(await answer.waitFor(sendNara(client, code))).ok) return;
-      answer.show(`Go on in the new window. Until then, ${client.view.me.name} stays here.`);
+      answer.show(texts.continueInWindow(client.view.me.name));
       follow();
     },
     follow,

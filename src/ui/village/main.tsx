@@ -6,13 +6,16 @@ import { render } from "solid-js/web";
 import { decodeSubject } from "../../addresses.ts";
 import { connectToHost } from "../../worker/connect.ts";
 import { guestWorker } from "../../worker/worker-names.ts";
+import { languageOfFrame } from "../embed/frame-language.ts";
 import { createPageContext, PageContextProvider } from "../page-context.ts";
-import { preferredLanguage, translateDocument } from "../texts/page-language.ts";
+import { embedTexts } from "../texts/en/embed.ts";
+import { translateDocument } from "../texts/page-language.ts";
 import { Village } from "./village.tsx";
 
 const village = decodeSubject(location.pathname.split("/").at(-1) ?? "");
 const host = connectToHost(guestWorker(village), false);
-void translateDocument(window, preferredLanguage(window)).then((translation) =>
+void translateDocument(window, languageOfFrame(window)).then((translation) => {
+  document.title = translation.of(embedTexts).villageTitle;
   render(
     () => (
       <PageContextProvider.Provider value={createPageContext(host, translation)}>
@@ -20,5 +23,5 @@ void translateDocument(window, preferredLanguage(window)).then((translation) =>
       </PageContextProvider.Provider>
     ),
     document.body,
-  ),
-);
+  );
+});

@@ -6,35 +6,33 @@ import { Answer, createAnswer } from "../answer.tsx";
 import { Avatar } from "../avatar/Avatar.tsx";
 import { Dialog } from "../dialog.tsx";
 import { GuardedButton } from "../moving/guarded-button.tsx";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { firstScreenTexts } from "../texts/en/first-screen.ts";
+import { villageTexts } from "../texts/en/village.ts";
 
 /** @param props.website any text, because it comes from the address. */
 export const MeetReaders = (props: { readonly website: string }) => {
   const { client } = usePage();
+  const texts = useTexts(villageTexts);
+  const firstScreen = useTexts(firstScreenTexts);
   const { me } = client.view;
   const answer = createAnswer();
   const go = () => answer.waitFor(client.ask("go-to-village", { village: props.website }));
   return (
-    <Dialog
-      id="readers"
-      title={
-        <>
-          Meet the readers of <bdi>{props.website}</bdi>?
-        </>
-      }
-    >
-      <section class="found" aria-label="Your nara">
+    <Dialog id="readers" title={texts.meetReaders(<bdi>{props.website}</bdi>)}>
+      <section class="found" aria-label={firstScreen.yourNara}>
         <Avatar looks={me} size={112} />
         <p>
-          <strong>
-            <bdi>{me.name}</bdi>
-          </strong>{" "}
-          leaves its neighbours and goes to those who read this website now. Its memories wait here.
+          {texts.meetExplanation(
+            <strong>
+              <bdi>{me.name}</bdi>
+            </strong>,
+          )}
         </p>
-        <p>The readers and the website see its name, so they can recognise it elsewhere.</p>
+        <p>{texts.meetWarning}</p>
         <p class="buttons">
           <GuardedButton isBusy={answer.busy()} onClick={() => void go()}>
-            Go there
+            {texts.goThere}
           </GuardedButton>
         </p>
         <Answer answer={answer} />

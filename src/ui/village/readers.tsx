@@ -7,9 +7,13 @@ import { Avatar } from "../avatar/Avatar.tsx";
 import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
 import { gameResult, hands } from "../games/game-texts.ts";
 import { teaseResult } from "../mesh-texts.ts";
-import { usePage } from "../page-context.ts";
-import { touchAnswer } from "../scene/touch-texts.ts";
-import { hereText, latestIconOf, neighboursIn, newsIn, offerTo } from "./village-texts.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { touchAnswer } from "../scene/touch-answer.ts";
+import { embedTexts } from "../texts/en/embed.ts";
+import { sceneTexts } from "../texts/en/scene.ts";
+import { touchTexts } from "../texts/en/touch.ts";
+import { villageTexts } from "../texts/en/village.ts";
+import { hereText, latestIconOf, neighboursIn, newsIn, offerTo } from "./shown-in-village.ts";
 import "./readers.css";
 
 /** How long the answer to a click is shown, instead of the news. */
@@ -28,6 +32,10 @@ interface ReadersProps {
 
 export const Readers = (props: ReadersProps) => {
   const { client, flags, now } = usePage();
+  const texts = useTexts(villageTexts);
+  const embed = useTexts(embedTexts);
+  const scene = useTexts(sceneTexts);
+  const touch = useTexts(touchTexts);
   const { me } = client.view;
   const neighbours = createMemo(() => neighboursIn(client.view));
   const [areOthersHidden, setOthersHidden] = createSignal(flags.has("others-hidden"));
@@ -38,16 +46,16 @@ export const Readers = (props: ReadersProps) => {
   let chosenButton: HTMLElement | undefined;
   const news = (): string => {
     const name = chosen()?.name;
-    if (name !== undefined && props.answer.busy()) return `Waiting for ${name}…`;
+    if (name !== undefined && props.answer.busy()) return texts.waitingFor(name);
     if (props.answer.text() !== "") return props.answer.text();
-    if (name !== undefined) return offerTo(name);
-    return areOthersHidden() ? me.name : newsIn(client.view, now());
+    if (name !== undefined) return offerTo(texts, name);
+    return areOthersHidden() ? me.name : newsIn(texts, scene, client.view, now());
   };
   let pats = 0;
   let avatar: AvatarHandle | undefined;
   const pat = (): void => {
     avatar?.pat();
-    props.answer.show(`${me.name} ${touchAnswer(me.personality, "pat", pats)}`);
+    props.answer.show(touch.withName(me.name, touchAnswer(touch, me.personality, "pat", pats)));
     pats += 1;
   };
   createEffect(() => flags.set("others-hidden", areOthersHidden()));
@@ -59,8 +67,8 @@ export const Readers = (props: ReadersProps) => {
 
   return (
     <div class="readers">
-      <p class="how-many">{hereText(neighbours())}</p>
-      <ul aria-label="Naras who read this website">
+      <p class="how-many">{hereText(texts, neighbours())}</p>
+      <ul aria-label={embed.villageTitle}>
         <li class="me">
           <button type="button" class="link" title={me.name} onClick={pat}>
             <span class="latest-icon" aria-hidden="true">
@@ -68,9 +76,9 @@ export const Readers = (props: ReadersProps) => {
             </span>
             <Avatar looks={me} size={88} live onHandle={(taken) => (avatar = taken)} />
             <span class="you" aria-hidden="true">
-              You
+              {texts.you}
             </span>
-            <span class="hidden">{me.name}, your nara</span>
+            <span class="hidden">{texts.yourNaraNamed(me.name)}</span>
           </button>
         </li>
         <For each={drawn()}>
@@ -95,7 +103,7 @@ export const Readers = (props: ReadersProps) => {
         fallback={
           <footer>
             <button type="button" onClick={() => setOthersHidden(!areOthersHidden())}>
-              {areOthersHidden() ? "Show the others" : "Hide the others"}
+              {areOthersHidden() ? texts.showOthers : texts.hideOthers}
             </button>
             {props.children}
           </footer>
@@ -152,6 +160,7 @@ interface ActionsProps {
 /** What my nara can do to the chosen one. */
 const Actions = (props: ActionsProps) => {
   const { client } = usePage();
+  const texts = useTexts(villageTexts);
   const { answer } = props;
   const tease = async (): Promise<void> => {
     const { name } = props;
@@ -166,14 +175,14 @@ const Actions = (props: ActionsProps) => {
   return (
     <footer>
       <button type="button" aria-disabled={answer.busy()} onClick={() => void tease()}>
-        Tease
+        {texts.tease}
       </button>
       <For each={hands}>
         {({ hand, label, icon }) => (
           <button
             type="button"
             title={label}
-            aria-label={`Play ${hand}`}
+            aria-label={texts.play[hand]}
             aria-disabled={answer.busy()}
             onClick={() => void play(hand)}
           >
@@ -182,7 +191,7 @@ const Actions = (props: ActionsProps) => {
         )}
       </For>
       <button type="button" onClick={() => props.onClose()}>
-        Back
+        {texts.back}
       </button>
     </footer>
   );

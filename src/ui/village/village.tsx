@@ -3,10 +3,11 @@ import { createEffect, createSignal, onMount, Show } from "solid-js";
 import { createAnswer } from "../answer.tsx";
 import { followHostPage, tellHostPage } from "../embed/host-page.ts";
 import { lazyComponent } from "../lazy-component.ts";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { villageTexts } from "../texts/en/village.ts";
 import { applyAura } from "../theme/apply-aura.ts";
 import { Readers } from "./readers.tsx";
-import { hereText, neighboursIn } from "./village-texts.ts";
+import { hereText, neighboursIn } from "./shown-in-village.ts";
 
 /** The first paint does not need its code. */
 const WhatIsThis = lazyComponent(async () => (await import("./what-is-this.tsx")).WhatIsThis);
@@ -22,9 +23,10 @@ interface VillageProps {
 
 export const Village = (props: VillageProps) => {
   const { client } = usePage();
+  const texts = useTexts(villageTexts);
   const answer = createAnswer();
   const isHere = (): boolean => client.host().status === "running";
-  const howMany = (): string => (isHere() ? hereText(neighboursIn(client.view)) : "");
+  const howMany = (): string => (isHere() ? hereText(texts, neighboursIn(client.view)) : "");
   const [isWaving, setWaving] = createSignal(false);
   createEffect(() => {
     if (isHere()) applyAura(document.documentElement.style, client.view.me.aura);
@@ -41,12 +43,7 @@ export const Village = (props: VillageProps) => {
   return (
     <Show when={!props.isCount}>
       <main>
-        <Show
-          when={isHere()}
-          fallback={
-            <p role="status">{client.trouble() ?? "The readers of this website appear here…"}</p>
-          }
-        >
+        <Show when={isHere()} fallback={<p role="status">{client.trouble() ?? texts.starting}</p>}>
           <Readers answer={answer} isWaving={isWaving()}>
             <WhatIsThis village={props.name} answer={answer} />
           </Readers>

@@ -2,7 +2,9 @@
 import { onCleanup, onMount } from "solid-js";
 import { addressOf } from "../../addresses.ts";
 import type { CommandAnswer } from "../answer.tsx";
-import { usePage } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { commonTexts } from "../texts/en/common.ts";
+import { villageTexts } from "../texts/en/village.ts";
 import { createKeptGuest } from "./kept-guest.ts";
 
 interface WhatIsThisProps {
@@ -12,6 +14,8 @@ interface WhatIsThisProps {
 
 export const WhatIsThis = (props: WhatIsThisProps) => {
   const page = usePage();
+  const texts = useTexts(villageTexts);
+  const common = useTexts(commonTexts);
   const guest = createKeptGuest(page, props.answer);
   onMount(guest.follow);
   document.addEventListener("visibilitychange", guest.follow);
@@ -23,14 +27,11 @@ export const WhatIsThis = (props: WhatIsThisProps) => {
   return (
     <>
       <button type="button" onClick={() => dialog.showModal()}>
-        What is this?
+        {texts.whatIsThis}
       </button>
-      <dialog ref={dialog} aria-label="What is this?">
-        <p>
-          Everybody who reads this website now is a small creature here, called a nara. You are{" "}
-          <strong>{page.client.view.me.name}</strong>. Tap the others to tease them or to play.
-        </p>
-        <p>If you keep your creature, it moves to a page of its own and meets others there.</p>
+      <dialog ref={dialog} aria-label={texts.whatIsThis}>
+        <p>{texts.explanation(<strong>{page.client.view.me.name}</strong>)}</p>
+        <p>{texts.keepExplanation}</p>
         <p class="buttons">
           <button
             type="button"
@@ -41,7 +42,7 @@ export const WhatIsThis = (props: WhatIsThisProps) => {
               void guest.keep();
             }}
           >
-            Keep this creature
+            {texts.keep}
           </button>
           <a
             class="button"
@@ -50,10 +51,10 @@ export const WhatIsThis = (props: WhatIsThisProps) => {
             rel="noopener"
             onClick={() => dialog.close()}
           >
-            Bring my own nara
+            {texts.bringOwn}
           </a>
           <button type="button" onClick={() => dialog.close()}>
-            Close
+            {common.close}
           </button>
         </p>
       </dialog>

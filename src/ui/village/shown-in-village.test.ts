@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
 import { offlinePlaza } from "../testing/fake-host.ts";
 import { sampleEntry, sampleNeighbour, sampleView } from "../testing/sample-view.ts";
-import { hereText, latestIconOf, neighboursIn, newsIn } from "./village-texts.ts";
+import { sceneTexts } from "../texts/en/scene.ts";
+import { villageTexts } from "../texts/en/village.ts";
+import { hereText, latestIconOf, neighboursIn, newsIn } from "./shown-in-village.ts";
 
 const nowMs = 1e12;
 const view = sampleView(0, nowMs);
@@ -12,25 +14,31 @@ test("a village shows no words that somebody chose", () => {
     ({ ...sampleNeighbour(0, nowMs), name, online: "ONLINE" }) as const;
   const neighbours = [named("calm-fox-042"), named("buy-pills-042"), named("alice")];
   expect(neighboursIn({ neighbours }).map(({ name }) => name)).toEqual(["calm-fox-042"]);
-  expect(newsIn({ ...view, timeline: [howdy("calm-fox-042")] }, nowMs)).toBe(
-    "calm-fox-042 says howdy",
-  );
+  expect(
+    newsIn(villageTexts, sceneTexts, { ...view, timeline: [howdy("calm-fox-042")] }, nowMs),
+  ).toBe("calm-fox-042 says howdy");
   const trend = { ...howdy("calm-fox-042"), kind: "trend", text: "buy pills" } as const;
-  expect(newsIn({ ...view, timeline: [howdy("buy-pills-042"), trend] }, nowMs)).not.toContain(
-    "pills",
-  );
+  expect(
+    newsIn(villageTexts, sceneTexts, { ...view, timeline: [howdy("buy-pills-042"), trend] }, nowMs),
+  ).not.toContain("pills");
 });
 
 test("without a connection, the village says so", () => {
-  expect(newsIn({ ...view, plaza: offlinePlaza(nowMs) }, nowMs)).toContain("No connection");
+  expect(
+    newsIn(villageTexts, sceneTexts, { ...view, plaza: offlinePlaza(nowMs) }, nowMs),
+  ).toContain("No connection");
 });
 
 test("after a minute, the village shows no news, but what a reader can do", () => {
   const fox = { ...sampleNeighbour(0, nowMs), name: "calm-fox-042", online: "ONLINE" } as const;
   const village = { ...view, neighbours: [fox], timeline: [howdy(fox.name)] };
-  expect(newsIn(village, nowMs + 50_000)).toBe("calm-fox-042 says howdy");
-  expect(newsIn(village, nowMs + 60_000)).toBe("Choose a nara to tease it, or to play with it");
-  expect(newsIn({ ...village, neighbours: [] }, nowMs + 60_000)).toBe("Looking for neighbours…");
+  expect(newsIn(villageTexts, sceneTexts, village, nowMs + 50_000)).toBe("calm-fox-042 says howdy");
+  expect(newsIn(villageTexts, sceneTexts, village, nowMs + 60_000)).toBe(
+    "Choose a nara to tease it, or to play with it",
+  );
+  expect(newsIn(villageTexts, sceneTexts, { ...village, neighbours: [] }, nowMs + 60_000)).toBe(
+    "Looking for neighbours…",
+  );
 });
 
 test("the icon of what a neighbour did is shown for a few seconds", () => {
@@ -44,6 +52,6 @@ test("the icon of what a neighbour did is shown for a few seconds", () => {
 test("readers count, my own nara included, and residents do not", () => {
   const reader = { ...sampleNeighbour(0, nowMs), name: "calm-fox-042" };
   const resident = { ...sampleNeighbour(1, nowMs), name: "calm-owl" };
-  expect(hereText([resident])).toBe("1 reader is here");
-  expect(hereText([resident, reader])).toBe("2 readers are here");
+  expect(hereText(villageTexts, [resident])).toBe("1 reader is here");
+  expect(hereText(villageTexts, [resident, reader])).toBe("2 readers are here");
 });

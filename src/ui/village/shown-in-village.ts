@@ -5,6 +5,10 @@ import { isGeneratedName, isVillageResidentName } from "../../worker/generated-n
 import { latestNews } from "../scene/read-news.ts";
 import { outdatedAfterMs } from "../scene/scene-queue.ts";
 import { sentenceOf } from "../scene/scenes.ts";
+import type { sceneTexts } from "../texts/en/scene.ts";
+import type { villageTexts } from "../texts/en/village.ts";
+
+type VillageTexts = typeof villageTexts;
 
 const isShownName = (name: string): boolean => isGeneratedName(name) || isVillageResidentName(name);
 
@@ -15,13 +19,11 @@ export const neighboursIn = ({
   neighbours.filter(({ name, online }) => online === "ONLINE" && isShownName(name));
 
 /** Says how many readers are here, my own nara included. */
-export const hereText = (neighbours: readonly NeighbourView[]): string => {
-  const readers = neighbours.filter(({ name }) => !isVillageResidentName(name)).length + 1;
-  return readers === 1 ? "1 reader is here" : `${readers} readers are here`;
-};
+export const hereText = (texts: VillageTexts, neighbours: readonly NeighbourView[]): string =>
+  texts.readersHere(neighbours.filter(({ name }) => !isVillageResidentName(name)).length + 1);
 
-export const offerTo = (name: string): string =>
-  `${name} ${isVillageResidentName(name) ? "lives here" : "is a reader, too"}. Tease it, or play with it`;
+export const offerTo = (texts: VillageTexts, name: string): string =>
+  isVillageResidentName(name) ? texts.residentChosen(name) : texts.readerChosen(name);
 
 /** The names of trends are free text. */
 const hasFixedText = ({ kind, about, actor = about }: TimelineEntry): boolean =>
@@ -29,18 +31,18 @@ const hasFixedText = ({ kind, about, actor = about }: TimelineEntry): boolean =>
 
 /** The news of the last minute. Without any, what the reader can do. */
 export const newsIn = (
+  texts: VillageTexts,
+  scene: typeof sceneTexts,
   { me, neighbours, plaza, timeline }: Pick<NaraView, "me" | "neighbours" | "plaza" | "timeline">,
   nowMs: number,
 ): string => {
-  if (plaza.state === "offline") return "No connection to the others. Trying again…";
+  if (plaza.state === "offline") return texts.offline;
   const recent = timeline.filter(
     (entry) => hasFixedText(entry) && nowMs - entry.atMs < outdatedAfterMs,
   );
-  const news = sentenceOf(latestNews({ me, timeline: recent }), me.name);
+  const news = sentenceOf(scene, latestNews({ me, timeline: recent }), me.name);
   if (news !== "") return news;
-  return neighboursIn({ neighbours }).length === 0
-    ? "Looking for neighbours…"
-    : "Choose a nara to tease it, or to play with it";
+  return neighboursIn({ neighbours }).length === 0 ? scene.noNews : texts.chooseNara;
 };
 
 const shownKinds: readonly TimelineEntry["kind"][] = ["hey-there", "howdy", "social"];

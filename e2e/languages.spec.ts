@@ -1,0 +1,73 @@
+/** The page and its frames in Spanish (docs/decisions/texts.md). */
+import { expect, test } from "@playwright/test";
+import { naraNameOn, visit } from "./support/nara-page.ts";
+import { startServer, type TestServer } from "./support/server.ts";
+import { startWebsite, type Website } from "./support/website.ts";
+
+let server: TestServer;
+let website: Website;
+
+test.describe.configure({ mode: "default" });
+test.beforeAll(async () => {
+  server = await startServer("--residents", "0", "--mesh-ports", "off");
+  website = await startWebsite();
+});
+test.afterAll(async () => {
+  website.stop();
+  await server.stop();
+});
+
+const withScript = (html: string): string =>
+  `${html}<script src="${server.url}/embed.js" async></script>`;
+
+test.describe("in a Spanish browser", () => {
+  test.use({ locale: "es-AR", reducedMotion: "reduce" });
+
+  test("the page is Spanish until the person chooses English, and the nara stays the same", async ({
+    page,
+  }) => {
+    const name = await visit(page, server.url);
+    await expect(page.locator("html")).toHaveAttribute("lang", "es");
+    await expect(page.getByText("Este es tu nara. Tócalo.")).toBeVisible();
+    await page.getByRole("link", { name: "Yo", exact: true }).click();
+    await expect(page).toHaveTitle("Yo · nara");
+
+    await page
+      .getByRole("group", { name: "Idioma" })
+      .getByRole("button", { name: "English" })
+      .click();
+    await expect(page.getByRole("button", { name: "English", pressed: true })).toBeVisible();
+    await expect(page.getByRole("heading", { name: "Settings" })).toBeVisible();
+    expect(await naraNameOn(page)).toBe(name);
+
+    expect(await visit(page, server.url)).toBe(name);
+    await expect(page.locator("html")).toHaveAttribute("lang", "en");
+    await expect(page.getByRole("button", { name: `Pat ${name}` })).toBeVisible();
+  });
+
+  test("a frame is Spanish, unless the website is English", async ({ page }) => {
+    website.html = withScript(
+      '<nara-embed nara="fox"></nara-embed><p lang="en"><nara-embed nara="owl"></nara-embed></p>',
+    );
+    await page.goto(website.url);
+    await expect(
+      page.frameLocator("[nara=fox] iframe").getByText("Aquí nadie conoce a fox"),
+    ).toBeAttached();
+    await expect(
+      page.frameLocator("[nara=owl] iframe").getByText("Nobody here has met owl"),
+    ).toBeAttached();
+  });
+});
+
+test("frames on a Spanish website are Spanish, also in an English browser", async ({ page }) => {
+  website.html = withScript(`<html lang="es"><nara-embed nara="fox"></nara-embed>
+    <nara-embed village="blog"></nara-embed><nara-embed village="blog" count></nara-embed>`);
+  await page.goto(website.url);
+  const nara = page.frameLocator("[nara] iframe");
+  await expect(nara.getByText("Aquí nadie conoce a fox")).toBeAttached();
+  await expect(nara.locator("html")).toHaveAttribute("lang", "es");
+  const village = page.locator("[village]:not([count]) iframe");
+  await expect(village).toHaveAttribute("title", "Naras que leen este sitio");
+  await expect(village.contentFrame().getByRole("button", { name: "¿Qué es esto?" })).toBeVisible();
+  await expect(page.locator("[count] slot")).toHaveText("Hay 1 lector aquí");
+});

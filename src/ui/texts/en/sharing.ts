@@ -1,0 +1,12 @@
+/** Buttons that copy a text, share a nara, or embed it in a website. */
+
+export const sharingTexts = {
+  topic: "sharing" as const,
+  copy: "Copy",
+  copied: "Copied",
+  share: "Share",
+  linkCopied: "The link was copied.",
+  embed: "Embed",
+  preview: (name: string) => `Preview of ${name}`,
+  copyLine: "Copy this line into any website:",
+};

@@ -1,0 +1,41 @@
+/** The readers of a website as naras. */
+
+export const villageTexts = {
+  topic: "village" as const,
+  starting: "The readers of this website appear here…",
+  readersHere: (count: number) => (count === 1 ? "1 reader is here" : `${count} readers are here`),
+  you: "You",
+  yourNaraNamed: (name: string) => `${name}, your nara`,
+  offline: "No connection to the others. Trying again…",
+  chooseNara: "Choose a nara to tease it, or to play with it",
+  residentChosen: (name: string) => `${name} lives here. Tease it, or play with it`,
+  readerChosen: (name: string) => `${name} is a reader, too. Tease it, or play with it`,
+  waitingFor: (name: string) => `Waiting for ${name}…`,
+  showOthers: "Show the others",
+  hideOthers: "Hide the others",
+  tease: "Tease",
+  play: { rock: "Play rock", paper: "Play paper", scissors: "Play scissors" },
+  back: "Back",
+  whatIsThis: "What is this?",
+  explanation: <Part>(name: Part) => [
+    "Everybody who reads this website now is a small creature here, called a nara. You are ",
+    name,
+    ". Tap the others to tease them or to play.",
+  ],
+  keepExplanation:
+    "If you keep your creature, it moves to a page of its own and meets others there.",
+  keep: "Keep this creature",
+  bringOwn: "Bring my own nara",
+  continueInWindow: (name: string) => `Go on in the new window. Until then, ${name} stays here.`,
+  guestMoved: (name: string) => `${name} lives on your own page now. Here, you are a new creature.`,
+  meetReaders: <Part>(website: Part) => ["Meet the readers of ", website, "?"],
+  meetExplanation: <Part>(name: Part) => [
+    name,
+    " leaves its neighbours and goes to those who read this website now. Its memories wait here.",
+  ],
+  meetWarning: "The readers and the website see its name, so they can recognise it elsewhere.",
+  goThere: "Go there",
+  amongReaders: <Part>(name: Part, website: Part) => [name, " is among the readers of ", website],
+  keepPageOpen: "Keep this page open while you read there. Your nara goes home when you close it.",
+  goHome: "Go home",
+};

@@ -1,0 +1,30 @@
+import type { noticesTexts } from "../en/notices.ts";
+import { common } from "./common.ts";
+
+const { duration } = common;
+
+export const notices: typeof noticesTexts = {
+  topic: "notices",
+  notUpToDate: (why) => `Esta página no está al día. ${why}`,
+  offThePlaza: "Tu nara no está en la plaza.",
+  noConnection: "Sin conexión.",
+  noConnectionBecause: (reason) => `Sin conexión: ${reason}.`,
+  offlineOnPurpose: "Lo elegiste en los ajustes.",
+  nextTryIn: (offlineMs, waitMs) =>
+    `Sin conexión desde hace ${duration(offlineMs)}. Próximo intento en ${duration(waitMs)}.`,
+  nextTryNow: (offlineMs) => `Sin conexión desde hace ${duration(offlineMs)}. Reintentando ahora.`,
+  changePlazaChoice: "Cambiarlo",
+  chooseAnotherPlaza: "Elegir otra plaza",
+  wrongClock: (skewMs) =>
+    `El reloj de este dispositivo va ${duration(Math.abs(skewMs))} ${skewMs > 0 ? "adelantado" : "atrasado"} respecto a los de los vecinos. Ponlo en hora, porque los vecinos rechazan los mensajes con una hora equivocada.`,
+  replaced: (present, former) => ["Ahora vive aquí ", present, ", en lugar de ", former, "."],
+  bringBack: (former) => ["Traer de vuelta a ", former],
+  newVersion: "Hay una versión nueva.",
+  update: "Actualizar",
+  updating: "Actualizando…",
+  lastVisit: (ago) => `Tu última visita, ${ago}`,
+  onlineAtLastVisit: "Estos vecinos estaban en línea entonces:",
+  newsOfLastVisit: "Las últimas noticias fueron:",
+  whileAway: "Mientras no estabas",
+  closeWhileAway: "Entendido",
+};

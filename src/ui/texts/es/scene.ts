@@ -1,0 +1,65 @@
+import type { sceneTexts, Who } from "../en/scene.ts";
+import { common } from "./common.ts";
+
+const { countInWords } = common;
+/** "fox saluda", or "saludas" for my own nara. */
+const says = (who: Who, verb: string): string => (who === null ? `${verb}s` : `${who} ${verb}`);
+const postcardOf = (who: Who): string => (who === null ? "tu postal" : `la postal de ${who}`);
+const neighbours = (count: number): string => `${countInWords(count)} vecinos`;
+
+export const scene: typeof sceneTexts = {
+  topic: "scene",
+  introduction: "Este es tu nara. Tócalo.",
+  whatIsNara: "¿Qué es un nara?",
+  offline: "Tu nara se queda en casa.",
+  noNews: "Buscando vecinos…",
+  hill: "En la colina",
+  onHill: (name) => `${name}, en la colina`,
+  sentences: {
+    greets: ({ actor }) => `${says(actor, "dice")} hola`,
+    arrives: ({ actor }) => (actor === null ? "te conectas" : `${actor} se conecta`),
+    leaves: ({ actor }) => (actor === null ? "dices chau y te vas" : `${actor} dice chau y se va`),
+    teases: ({ actor, target }) =>
+      target === null
+        ? `${says(actor, "te hace")} una broma`
+        : `${says(actor, "le hace")} una broma a ${target}`,
+    waves: ({ actor, target }) =>
+      target === null ? says(actor, "te saluda") : `${says(actor, "saluda")} a ${target}`,
+    answersPostcard: ({ actor, target }) => `${says(actor, "responde")} a ${postcardOf(target)}`,
+    stampsPostcard: ({ actor, target }) => `${says(actor, "sella")} ${postcardOf(target)}`,
+    postcardReturns: ({ target }) => `${postcardOf(target)} ya está en casa`,
+    myPostcardReturns: ({ stamps }) =>
+      `tu postal ya está en casa, con ${stamps === 1 ? "un sello" : `${countInWords(stamps)} sellos`}`,
+    postcardPassesMe: ({ actor }) => `sellas ${postcardOf(actor)}`,
+    keepsNote: ({ actor, target }) =>
+      target === null
+        ? `${says(actor, "te guarda")} una nota secreta`
+        : `${says(actor, "guarda")} una nota secreta de ${target}`,
+    wakes: ({ target }) => `${says(target, "despierta")} de la siesta`,
+    isMissing: ({ target }) => `hace rato que nadie sabe de ${target ?? "ti"}`,
+    checkpoint: ({ target }) =>
+      `los vecinos acuerdan qué edad ${target === null ? "tienes" : `tiene ${target}`}`,
+    gameWon: ({ actor }) => (actor === null ? "ganas" : `le ganas a ${actor}`),
+    gameLost: ({ actor }) => `${says(actor, "te gana")} a piedra, papel o tijera`,
+    gameDrawn: ({ actor }) => `${says(actor, "piensa")} igual que tú`,
+    joinsTrend: ({ actor }) => `${says(actor, "sigue")} una moda nueva`,
+    leavesTrend: ({ actor }) => `${says(actor, "deja")} la moda para otros`,
+    bringsZine: ({ actor }) => `${says(actor, "te cuenta")} lo que ha oído`,
+  },
+  crowds: {
+    greet: (count) => `${neighbours(count)} vienen a verte`,
+    arrive: (count) => `${neighbours(count)} se conectan`,
+    leave: (count) => `${neighbours(count)} dicen chau y se van`,
+    answerPostcard: (count) => `${neighbours(count)} responden a una postal`,
+    stampPostcard: (count) => `${neighbours(count)} sellan una postal`,
+    joinTrend: (count) => `${neighbours(count)} siguen una moda nueva`,
+  },
+  spoken: {
+    greeting: { calm: "buenas.", shy: "…hola", proud: "así que eres tú.", lively: "¡¡hola!!" },
+    answer: { calm: "mm.", shy: "¡…!", proud: "puedes quedarte.", lively: "¡hola! ¡hola!" },
+    teased: { calm: "ajá.", shy: "¡ay!", proud: "¡¿perdona?!", lively: "¡ja! qué buena" },
+    return: { calm: "ahí estás.", shy: "…volviste", proud: "por fin.", lively: "¡tú! ¡eres tú!" },
+    parting: { calm: "chau.", shy: "…chau", proud: "me vas a extrañar", lively: "¡chau! ¡chau!" },
+    waking: "…¿qué día es hoy?",
+  },
+};

@@ -1,0 +1,12 @@
+import type { sharingTexts } from "../en/sharing.ts";
+
+export const sharing: typeof sharingTexts = {
+  topic: "sharing",
+  copy: "Copiar",
+  copied: "Copiado",
+  share: "Compartir",
+  linkCopied: "Enlace copiado.",
+  embed: "Insertar",
+  preview: (name) => `Vista previa de ${name}`,
+  copyLine: "Copia esta línea en cualquier sitio web:",
+};

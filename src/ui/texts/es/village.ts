@@ -1,0 +1,43 @@
+import type { villageTexts } from "../en/village.ts";
+
+export const village: typeof villageTexts = {
+  topic: "village",
+  starting: "Aquí aparecen los lectores de este sitio…",
+  readersHere: (count) => (count === 1 ? "Hay 1 lector aquí" : `Hay ${count} lectores aquí`),
+  you: "Tú",
+  yourNaraNamed: (name) => `${name}, tu nara`,
+  offline: "Sin conexión con los demás. Reintentando…",
+  chooseNara: "Elige un nara para hacerle una broma o jugar con él",
+  residentChosen: (name) => `${name} vive aquí. Hazle una broma o juega con él`,
+  readerChosen: (name) => `${name} también está leyendo. Hazle una broma o juega con él`,
+  waitingFor: (name) => `Esperando a ${name}…`,
+  showOthers: "Ver a los demás",
+  hideOthers: "Ocultar a los demás",
+  tease: "Broma",
+  play: { rock: "Sacar piedra", paper: "Sacar papel", scissors: "Sacar tijera" },
+  back: "Volver",
+  whatIsThis: "¿Qué es esto?",
+  explanation: (name) => [
+    "Aquí, cada persona que lee este sitio ahora es una pequeña criatura, un nara. Tú eres ",
+    name,
+    ". Toca a los demás para hacerles una broma o jugar.",
+  ],
+  keepExplanation:
+    "Si te quedas con tu criatura, se muda a una página propia y allí conoce a otras.",
+  keep: "Quedármela",
+  bringOwn: "Traer mi nara",
+  continueInWindow: (name) => `Sigue en la ventana nueva. Hasta entonces, ${name} se queda aquí.`,
+  guestMoved: (name) => `${name} ya vive en tu propia página. Aquí eres una criatura nueva.`,
+  meetReaders: (website) => ["¿Conocer a los lectores de ", website, "?"],
+  meetExplanation: (name) => [
+    name,
+    " deja a sus vecinos y se va con quienes leen ese sitio ahora. Sus recuerdos lo esperan aquí.",
+  ],
+  meetWarning:
+    "Los lectores y el sitio ven su nombre, así que pueden reconocerlo en otros lugares.",
+  goThere: "Ir allí",
+  amongReaders: (name, website) => [name, " está entre los lectores de ", website],
+  keepPageOpen:
+    "Deja esta página abierta mientras lees allí. Tu nara vuelve a casa cuando la cierras.",
+  goHome: "Volver a casa",
+};
