@@ -13,6 +13,7 @@ import { addressOfFrame } from "../embed/embed-line.ts";
 import { linkWithCode } from "../moving/moving-link.ts";
 import { sendNara } from "../moving/send-nara.ts";
 import type { PageContext } from "../page-context.ts";
+import { meetingPlaceTexts } from "../texts/en/meeting-place.ts";
 import { villageTexts } from "../texts/en/village.ts";
 
 export interface KeptGuest {
@@ -53,7 +54,8 @@ export function createKeptGuest(
       const code = newMovingCode();
       window.open(linkWithCode(code), "_blank", "noopener");
       flags.set("guest-kept", true);
-      if (!(await answer.waitFor(sendNara(client, code))).ok) return;
+      const sending = sendNara(translation.of(meetingPlaceTexts), client, code);
+      if (!(await answer.waitFor(sending)).ok) return;
       answer.show(texts.continueInWindow(client.view.me.name));
       follow();
     },

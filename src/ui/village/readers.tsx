@@ -5,10 +5,11 @@ import type { NeighbourView } from "../../nara/view/view.ts";
 import type { CommandAnswer } from "../answer.tsx";
 import { Avatar } from "../avatar/Avatar.tsx";
 import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
+import { teaseResult } from "../deed-results.ts";
 import { gameResult, hands } from "../games/game-texts.ts";
-import { teaseResult } from "../mesh-texts.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { touchAnswer } from "../scene/touch-answer.ts";
+import { deedResultsTexts } from "../texts/en/deed-results.ts";
 import { embedTexts } from "../texts/en/embed.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { touchTexts } from "../texts/en/touch.ts";
@@ -161,12 +162,13 @@ interface ActionsProps {
 const Actions = (props: ActionsProps) => {
   const { client } = usePage();
   const texts = useTexts(villageTexts);
+  const results = useTexts(deedResultsTexts);
   const { answer } = props;
   const tease = async (): Promise<void> => {
     const { name } = props;
     await answer.send(
       () => client.ask("tease", { name }),
-      (sent) => teaseResult(sent, name),
+      (sent) => teaseResult(results, sent, name),
     );
   };
   const play = async (hand: Hand): Promise<void> => {
