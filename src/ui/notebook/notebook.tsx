@@ -4,9 +4,9 @@ import { longestNoteBytes } from "../../worker/protocol.ts";
 import { Answer, createAnswer } from "../answer.tsx";
 import { Dialog } from "../dialog.tsx";
 import { usePage, useTexts } from "../page-context.ts";
+import { isCutOff } from "../shown-online.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { notebookTexts } from "../texts/en/notebook.ts";
-import { isCutOff } from "../texts.ts";
 import { excessBytes, noteSafety } from "./note-status.ts";
 import "./notebook.css";
 

@@ -1,16 +1,10 @@
 /** Finds and sorts neighbours. Pure functions. */
 import type { NeighbourView } from "../../nara/view/view.ts";
-import { sortNeighbours } from "../texts.ts";
+import { sortNeighbours } from "./sort-neighbours.ts";
 
-export const orders = [
-  { value: "online", label: "Online first" },
-  { value: "name", label: "By name" },
-  { value: "oldest", label: "Oldest first" },
-  { value: "newest", label: "Newest first" },
-  { value: "buzz", label: "Most excited first" },
-] as const;
+export const orders = ["online", "name", "oldest", "newest", "buzz"] as const;
 
-export type Order = (typeof orders)[number]["value"];
+export type Order = (typeof orders)[number];
 
 export interface NeighbourFilter {
   /** A part of the name or nickname, in any case; "" for all. */

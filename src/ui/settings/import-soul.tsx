@@ -5,9 +5,9 @@ import type { CommandResults } from "../../worker/protocol.ts";
 import { Answer, createAnswer } from "../answer.tsx";
 import { Notice } from "../notice.tsx";
 import { usePage, useTexts } from "../page-context.ts";
+import { shortened } from "../shortened.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { soulTexts } from "../texts/en/soul.ts";
-import { shortened } from "../texts.ts";
 import { createSoulExport } from "./soul-export.ts";
 import { largestSoulFileBytes, readSoulFile } from "./soul-file.ts";
 

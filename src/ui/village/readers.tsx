@@ -1,16 +1,19 @@
 /** My nara and those of the others who read the same website, and what they do together. */
+
 import { createEffect, createMemo, createSignal, For, type JSX, onCleanup, Show } from "solid-js";
 import type { Hand } from "../../nara/services/rock-paper-scissors/hands.ts";
 import type { NeighbourView } from "../../nara/view/view.ts";
+import { handIcons, hands } from "../../worker/protocol.ts";
 import type { CommandAnswer } from "../answer.tsx";
 import { Avatar } from "../avatar/Avatar.tsx";
 import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
 import { teaseResult } from "../deed-results.ts";
-import { gameResult, hands } from "../games/game-texts.ts";
+import { gameResult } from "../games/game-result.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { touchAnswer } from "../scene/touch-answer.ts";
 import { deedResultsTexts } from "../texts/en/deed-results.ts";
 import { embedTexts } from "../texts/en/embed.ts";
+import { gameTexts } from "../texts/en/games.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { touchTexts } from "../texts/en/touch.ts";
 import { villageTexts } from "../texts/en/village.ts";
@@ -164,6 +167,7 @@ const Actions = (props: ActionsProps) => {
   const texts = useTexts(villageTexts);
   const results = useTexts(deedResultsTexts);
   const { answer } = props;
+  const game = useTexts(gameTexts);
   const tease = async (): Promise<void> => {
     const { name } = props;
     await answer.send(
@@ -172,7 +176,10 @@ const Actions = (props: ActionsProps) => {
     );
   };
   const play = async (hand: Hand): Promise<void> => {
-    await answer.send(() => client.ask("play", { name: props.name, hand }), gameResult);
+    await answer.send(
+      () => client.ask("play", { name: props.name, hand }),
+      (result) => gameResult(game, result),
+    );
   };
   return (
     <footer>
@@ -180,15 +187,15 @@ const Actions = (props: ActionsProps) => {
         {texts.tease}
       </button>
       <For each={hands}>
-        {({ hand, label, icon }) => (
+        {(hand) => (
           <button
             type="button"
-            title={label}
             aria-label={texts.play[hand]}
+            title={game.hands[hand]}
             aria-disabled={answer.busy()}
             onClick={() => void play(hand)}
           >
-            {icon}
+            {handIcons[hand]}
           </button>
         )}
       </For>
