@@ -3,8 +3,8 @@
 import { For, Show } from "solid-js";
 import type { VoterView } from "../../nara/view/view.ts";
 import { usePage, useTexts } from "../page-context.ts";
+import { shortened } from "../shortened.ts";
 import { checkpointTexts } from "../texts/en/checkpoints.ts";
-import { shortened } from "../texts.ts";
 
 export const Signers = (props: { readonly voters: readonly VoterView[] }) => {
   const { client } = usePage();

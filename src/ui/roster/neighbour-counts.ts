@@ -1,6 +1,6 @@
 import type { NaraView } from "../../nara/view/view-parts.ts";
+import { isCutOff } from "../shown-online.ts";
 import type { neighbourTexts } from "../texts/en/neighbours.ts";
-import { isCutOff } from "../texts.ts";
 
 /** "3 of 4 online", or "3 of 4 were online" while the nara is cut off. */
 export const neighbourCounts = (

@@ -1,8 +1,8 @@
 /** The online status of a neighbour as an icon and a word. Each status has its own shape. */
 
 import { useTexts } from "../page-context.ts";
+import type { ShownOnline } from "../shown-online.ts";
 import { commonTexts } from "../texts/en/common.ts";
-import type { ShownOnline } from "../texts.ts";
 
 export const OnlineStatus = (props: { readonly online: ShownOnline }) => {
   const texts = useTexts(commonTexts);

@@ -2,11 +2,12 @@
 import { createSignal, Show } from "solid-js";
 import { createAnswer, SaveButton } from "../answer.tsx";
 import { strong } from "../emphasis.tsx";
+import { offlineText } from "../home/plaza-warnings.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { PlazaIcon } from "../plaza-icon.tsx";
 import { commonTexts } from "../texts/en/common.ts";
 import { connectionTexts } from "../texts/en/connection.ts";
-import { offlineText } from "../texts.ts";
+import { noticesTexts } from "../texts/en/notices.ts";
 import { Choice } from "./choice.tsx";
 import { FieldHelp } from "./field-help.tsx";
 import { plazaUrlError } from "./plaza-url-error.ts";
@@ -15,6 +16,7 @@ export const PlazaChoice = () => {
   const { client, now } = usePage();
   const texts = useTexts(connectionTexts);
   const common = useTexts(commonTexts);
+  const notices = useTexts(noticesTexts);
   const [isDefault, setIsDefault] = createSignal(client.settings().plazaUrl === "");
   const [url, setUrl] = createSignal(client.settings().plazaUrl);
   const [wasSent, setWasSent] = createSignal(false);
@@ -29,7 +31,7 @@ export const PlazaChoice = () => {
     if (plaza.state === "open")
       return texts.plaza.connectedFor(common.duration(now() - plaza.sinceMs));
     if (plaza.state === "connecting") return common.plaza.connecting;
-    return `${texts.plaza.notConnected(plaza.reason)} ${offlineText(now(), plaza)}`;
+    return `${texts.plaza.notConnected(plaza.reason)} ${offlineText(notices, now(), plaza)}`;
   };
 
   const submit = async (event: SubmitEvent): Promise<void> => {
