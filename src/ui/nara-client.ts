@@ -6,6 +6,7 @@ import { batch, createSignal, untrack } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
 import type { Outcome } from "../nara/base/outcome.ts";
 import type { NaraView, ViewPartName } from "../nara/view/view-parts.ts";
+import type { HostTrouble } from "../worker/connect.ts";
 import {
   type CommandCall,
   type CommandInputs,
@@ -25,8 +26,8 @@ import type { clientTexts } from "./texts/en/client.ts";
 export interface Connection {
   post(message: ToHost): void;
   onMessage(listener: (message: ToPage) => void): void;
-  /** Says why the nara does not answer, in a sentence; undefined when it answers again. */
-  onTrouble(listener: (trouble: { readonly why: string } | undefined) => void): void;
+  /** Says why the nara does not answer; undefined when it answers again. */
+  onTrouble(listener: (trouble: HostTrouble | undefined) => void): void;
   /** Asks the host for a welcome and a snapshot. */
   hello(): void;
   /** Loads the page again. Returns false if that was done before and did not help. */
@@ -132,7 +133,7 @@ export const createNaraClient = (connection: Connection, texts: typeof clientTex
       isHelloSent = false;
     }
   });
-  connection.onTrouble((found) => setTrouble(found?.why));
+  connection.onTrouble((found) => setTrouble(found && texts.trouble[found.type]));
   connection.hello();
 
   return {

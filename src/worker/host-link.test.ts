@@ -110,12 +110,7 @@ test("a worker that cannot be loaded is reported and opened again", async () => 
   const page = setUp();
   page.link.hello();
   page.workers[0]?.fail();
-  expect(page.troubles).toEqual([
-    {
-      type: "unreachable",
-      why: "The program of your nara could not be loaded. Check your connection.",
-    },
-  ]);
+  expect(page.troubles).toEqual([{ type: "unreachable" }]);
   await page.clock.advance(5000);
   page.workers[1]?.tell(welcome);
   expect(page.troubles.at(-1)).toBeUndefined();

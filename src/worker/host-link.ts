@@ -24,10 +24,9 @@ export interface WorkerPort {
   close(): void;
 }
 
-/** Why the nara does not answer. `why` is a sentence for a person. */
+/** Why the nara does not answer. */
 export interface HostTrouble {
   readonly type: "unreachable" | "silent" | "outdated";
-  readonly why: string;
 }
 
 export interface HostLink {
@@ -91,10 +90,7 @@ export function createHostLink(parts: HostLinkParts): HostLink {
     });
     port.onError(() => {
       if (port !== worker) return;
-      reportTrouble({
-        type: "unreachable",
-        why: "The program of your nara could not be loaded. Check your connection.",
-      });
+      reportTrouble({ type: "unreachable" });
     });
     return port;
   };
@@ -130,10 +126,7 @@ export function createHostLink(parts: HostLinkParts): HostLink {
 
   /** A host of an older version ends after our hello. The next one has our version. */
   const awaitNewerHost = (): void => {
-    reportTrouble({
-      type: "outdated",
-      why: "Your nara is being updated.",
-    });
+    reportTrouble({ type: "outdated" });
     cancelTimeout = parts.clock.after(oldHostStopMs, reopenWorker);
   };
 
@@ -151,7 +144,7 @@ export function createHostLink(parts: HostLinkParts): HostLink {
 
   const onTimeout = (): void => {
     if (trouble?.type !== "unreachable") {
-      reportTrouble({ type: "silent", why: "Your nara does not answer. Trying again…" });
+      reportTrouble({ type: "silent" });
     }
     timeoutMs = Math.min(2 * timeoutMs, maxTimeoutMs);
     isSilent = true;

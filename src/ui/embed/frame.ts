@@ -36,7 +36,8 @@ function show(nara: EmbeddedNara | null): void {
     find("#mood").textContent = texts.notMet(name);
     return;
   }
-  const { aura, buzz, isOnline, lastWords, nickname } = nara;
+  const { aura, buzz, isOnline, nickname } = nara;
+  const lastWords = language === "en" ? nara.lastWords : nara.lastWordsIn[language];
   applyAura(document.documentElement.style, aura);
   avatar.setLooks(nara, !isOnline);
   find("#words").textContent = lastWords && `“${lastWords}”`;

@@ -13,8 +13,8 @@ import { translateDocument } from "../texts/page-language.ts";
 import { Village } from "./village.tsx";
 
 const village = decodeSubject(location.pathname.split("/").at(-1) ?? "");
-const host = connectToHost(guestWorker(village), false);
 void translateDocument(window, languageOfFrame(window)).then((translation) => {
+  const host = connectToHost(guestWorker(village), false, translation.language);
   document.title = translation.of(embedTexts).villageTitle;
   render(
     () => (

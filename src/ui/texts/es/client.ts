@@ -6,4 +6,9 @@ export const client: typeof clientTexts = {
   noAnswer: "Tu nara no respondió. Inténtalo de nuevo.",
   outdated:
     "Esta página está desactualizada y recargarla no sirvió. Cierra todas sus pestañas y vuelve a abrirla.",
+  trouble: {
+    unreachable: "No se pudo cargar el programa de tu nara. Revisa tu conexión.",
+    outdated: "Tu nara se está actualizando.",
+    silent: "Tu nara no responde. Intentándolo de nuevo…",
+  },
 };
