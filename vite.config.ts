@@ -17,7 +17,11 @@ const terse: Plugin = {
   async renderChunk(code, { name }) {
     // It comes minified, and takes this plugin long.
     if (name.startsWith("mqtt")) return null;
-    const { code: shorter } = await minify(code, { module: true, ecma: 2020 });
+    const { code: shorter } = await minify(code, {
+      module: true,
+      ecma: 2020,
+      compress: { passes: 2 },
+    });
     return shorter === undefined ? null : { code: shorter, map: null };
   },
 };
