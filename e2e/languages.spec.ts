@@ -29,6 +29,8 @@ test.describe("in a Spanish browser", () => {
     const name = await visit(page, server.url);
     await expect(page.locator("html")).toHaveAttribute("lang", "es");
     await expect(page.getByText("Este es tu nara. Tócalo.")).toBeVisible();
+    await page.goto(`${server.url}/memories`);
+    await expect(page.getByText(`${name} anuncia su llegada`).first()).toBeVisible();
     await page.getByRole("link", { name: "Yo", exact: true }).click();
     await expect(page).toHaveTitle("Yo · nara");
 
@@ -43,6 +45,8 @@ test.describe("in a Spanish browser", () => {
     expect(await visit(page, server.url)).toBe(name);
     await expect(page.locator("html")).toHaveAttribute("lang", "en");
     await expect(page.getByRole("button", { name: `Pat ${name}` })).toBeVisible();
+    await page.goto(`${server.url}/memories`);
+    await expect(page.getByText(`${name} says hey there`).first()).toBeVisible();
   });
 
   test("a frame is Spanish, unless the website is English", async ({ page }) => {
