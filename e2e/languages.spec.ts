@@ -31,6 +31,7 @@ test.describe("in a Spanish browser", () => {
     await expect(page.getByText("Este es tu nara. Tócalo.")).toBeVisible();
     await page.goto(`${server.url}/memories`);
     await expect(page.getByText(`${name} anuncia su llegada`).first()).toBeVisible();
+    await visit(page, server.url);
     await page.getByRole("link", { name: "Yo", exact: true }).click();
     await expect(page).toHaveTitle("Yo · nara");
 
