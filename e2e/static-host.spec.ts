@@ -1,6 +1,6 @@
 /** The page on a host that has files only, in a subfolder, with a broker elsewhere (docs/hosting.md). */
 import { execFileSync } from "node:child_process";
-import { readFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname, join } from "node:path";
@@ -12,6 +12,7 @@ const contentTypes: Readonly<Record<string, string>> = {
   ".css": "text/css",
   ".html": "text/html",
   ".js": "text/javascript",
+  ".json": "application/json",
   ".svg": "image/svg+xml",
 };
 
@@ -37,8 +38,10 @@ test("two pages on a static host meet at the broker, and a shared link opens the
   const broker = await startBroker();
   const folder = testInfo.outputPath("page");
   const base = "/village/";
-  const options = ["--static", folder, "--base", base, "--plaza", broker.webSocketUrl];
+  const options = ["--static", folder, "--base", base, "--plaza", "ws://127.0.0.1:1"];
   execFileSync(process.execPath, ["scripts/build.mjs", ...options], { stdio: "inherit" });
+  // The operator changes the broker without a new build.
+  await writeFile(join(folder, "config.json"), JSON.stringify({ plaza: broker.webSocketUrl }));
   const host = await startStaticHost(folder, base);
 
   const [alice, bob] = await Promise.all([browser.newPage(), browser.newPage()]);

@@ -73,9 +73,10 @@ async function buildStaticPage(folder, plaza, base = "./") {
   if (!(URL.canParse(plaza) && /^wss?:/.test(plaza))) {
     throw new Error(`--plaza must be an address that begins with wss:// or ws://, not "${plaza}".`);
   }
-  // src/worker/plaza-choice.ts reads it.
+  // src/worker/static-host.ts reads it.
   process.env.VITE_PLAZA_URL = plaza;
   await buildPage(resolve(folder), base);
+  writeFileSync(join(folder, "config.json"), `${JSON.stringify({ plaza }, null, 2)}\n`);
   // Static hosts answer with this file at addresses without a file, such as /nara/NAME.
   if (base !== "./") copyFileSync(join(folder, "index.html"), join(folder, "404.html"));
 }

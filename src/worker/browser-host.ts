@@ -19,6 +19,8 @@ import type { Locks } from "./locks.ts";
 import { createOutbox } from "./outbox.ts";
 import { createWebApiSwitch } from "./public-web-api.ts";
 import { createSoulStore, withMemoryInstead } from "./soul-store.ts";
+import { fetchPlazaOfConfig } from "./static-config.ts";
+import { hasServer, plazaOfStaticPage } from "./static-host.ts";
 import { createVisits } from "./visits.ts";
 import { villageOf } from "./worker-names.ts";
 
@@ -61,11 +63,13 @@ async function createNaraMaker(
 ): Promise<NaraMaker> {
   const crypto = await chooseCrypto(subtle, shared.clock);
   const machine = createBrowserMachine(globalThis);
+  const configuredPlaza = hasServer ? "" : await findPlazaOfStaticHost(shared.log);
   return {
     publicKeyOf: ({ soul }) => encodeBase64(crypto.keyPair(soul.seed).publicKey),
     create(identity, settings, continuation) {
       const keyPair = crypto.keyPair(identity.soul.seed);
-      const { plazaUrl, relayUrl } = settings;
+      const { relayUrl } = settings;
+      const plazaUrl = settings.plazaUrl || configuredPlaza;
       const connection = connectToServer({
         identity,
         keyPair,
@@ -115,6 +119,14 @@ async function createNaraMaker(
       };
     },
   };
+}
+
+/** Without a connection, the address that the page was built with is the best guess. */
+async function findPlazaOfStaticHost(log: Log): Promise<string> {
+  const found = await fetchPlazaOfConfig(new URL("config.json", location.href));
+  if (found.ok) return found.value;
+  log({ level: "warn", service: "host", text: found.refusal });
+  return plazaOfStaticPage;
 }
 
 const logToConsole: Log = ({ level, service, text }) => {

@@ -3,7 +3,7 @@ import { parsePlazaUrl } from "../adapters/plaza/plaza-url.ts";
 import { socketUrl } from "../adapters/server-connection.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Texts } from "../nara/texts/texts.ts";
-import { hasServer, plazaOfStaticPage } from "./static-host.ts";
+import { hasServer } from "./static-host.ts";
 
 /** A nara server has a plaza and a relay at these paths. */
 const plazaPath = `${import.meta.env.BASE_URL}mqtt`;
@@ -30,13 +30,14 @@ export function checkPlazaUrl(typed: string, pageOrigin: string, texts: Texts): 
 
 /** The addresses to which a nara connects. The relay is "" for none. */
 export interface NaraAddresses {
+  /** "" for the one that a static host names in its `config.json`. */
   readonly plazaUrl: string;
   /** That of the server that serves the pages (docs/tunnel.md §1). A static host has none. */
   readonly relayUrl: string;
 }
 
 export const plazaAddresses = (plazaUrl: string, pageOrigin: string): NaraAddresses => ({
-  plazaUrl: plazaUrl || plazaOfStaticPage || socketUrl(plazaPath, pageOrigin),
+  plazaUrl: plazaUrl || (hasServer ? socketUrl(plazaPath, pageOrigin) : ""),
   relayUrl: hasServer ? socketUrl(relayPath, pageOrigin) : "",
 });
 
