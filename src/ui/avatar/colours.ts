@@ -1,53 +1,51 @@
-/** An avatar's colours from its aura and personality (docs/protocol/ui-and-api.md §a Avatar). */
+/**
+ * An avatar's colours from its aura and personality (docs/protocol/ui-and-api.md §a Avatar). The hue
+ * is that of the aura. Lightness and chroma stay in ranges in which the creature stands out by day and
+ * by night, and is neither brown nor grey (docs/decisions/living-scene.md).
+ */
 import type { NaraLooks } from "../../nara/view/view.ts";
-import { parseHex } from "../theme/oklch.ts";
-
-/** Hue in degrees, the others 0–1. */
-interface Hsl {
-  readonly h: number;
-  readonly s: number;
-  readonly l: number;
-}
+import { hexToOklch, type Oklch, oklchToHex, toByte } from "../theme/oklch.ts";
 
 export interface AvatarColours {
-  readonly dominant: Hsl;
-  readonly shadow: Hsl;
-  readonly highlight: Hsl;
+  readonly dominant: Oklch;
+  readonly shadow: Oklch;
+  readonly highlight: Oklch;
 }
 
-/** Used while the aura is unknown. */
-const grey = "#9A938C";
+const unknownAura: Oklch = { l: 0.67, c: 0.013, h: 65 };
+
+/** Between the lightest ground by night and the darkest one by day (theme/tokens.ts). */
+const darkest = 0.6;
+const lightest = 0.735;
+const gold = 85;
 
 export const avatarColours = ({
   aura,
   personality,
 }: Pick<NaraLooks, "aura" | "personality">): AvatarColours => {
-  const base = hslOf(aura.primary);
+  const known = hexToOklch(aura.primary);
+  const base = known ?? unknownAura;
   const h = (base.h - 10 + 24 * fraction(personality.agreeableness) + 360) % 360;
-  const wished = 0.5 + 0.22 * fraction(personality.sociability);
-  const l = base.l + (wished - base.l) * 0.35;
+  // Orange and yellow turn brown if they are dark or dull, so they are lighter and stronger.
+  const warmth = within(0, 1.7 - Math.abs(h - gold) / 45, 1);
+  const own = within(darkest, base.l + 0.02 + 0.1 * fraction(personality.sociability), lightest);
+  const l = own + (lightest - own) * warmth;
+  const c = known ? within(0.11 + 0.05 * warmth, base.c * 1.15, 0.24) : base.c;
+  // The shadow of yellow is orange, and that of yellowish green is green.
+  const shadowHue = h + (h < 105 ? -22 : 22) * warmth;
   return {
-    dominant: { h, s: base.s, l },
-    shadow: { h, s: base.s * 0.9, l: l * 0.55 },
-    highlight: { h: (h + 6) % 360, s: base.s * 0.8, l: Math.min(1, l + 0.18) },
+    dominant: { l, c, h },
+    shadow: { l: l - 0.22 + 0.07 * warmth, c: c * 0.9, h: shadowHue },
+    highlight: { l: l + 0.14, c: c * 0.8, h: h + 6 },
   };
 };
 
-export const cssColour = ({ h, s, l }: Hsl, alpha: number): string =>
-  `hsl(${h.toFixed(1)} ${(s * 100).toFixed(1)}% ${(l * 100).toFixed(1)}% / ${alpha})`;
+/** `#rrggbbaa`. */
+export const cssColour = (colour: Oklch, alpha: number): string =>
+  oklchToHex(colour) + toByte(alpha);
 
-const hslOf = (hex: string): Hsl => {
-  const [r, g, b] = parseHex(hex) ?? (parseHex(grey) as [number, number, number]);
-  const max = Math.max(r, g, b);
-  const min = Math.min(r, g, b);
-  const l = (max + min) / 2;
-  const span = max - min;
-  if (span === 0) return { h: 0, s: 0, l };
-  const s = span / (1 - Math.abs(2 * l - 1));
-  const sixth =
-    max === r ? ((g - b) / span + 6) % 6 : max === g ? (b - r) / span + 2 : (r - g) / span + 4;
-  return { h: sixth * 60, s, l };
-};
+const within = (least: number, value: number, most: number): number =>
+  Math.min(most, Math.max(least, value));
 
 const fraction = (trait: number): number =>
-  Number.isFinite(trait) ? Math.min(1, Math.max(0, trait / 100)) : 0.5;
+  Number.isFinite(trait) ? within(0, trait / 100, 1) : 0.5;

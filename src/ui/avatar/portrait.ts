@@ -12,7 +12,7 @@ export const seedOf = ({ id, name }: AvatarLooks): string => (id === "" ? name :
 /** @param asleep the colours are pale. */
 export const portraitOf = (looks: AvatarLooks, asleep: boolean): Portrait => {
   const colours = avatarColours(looks);
-  const pale = (colour: typeof colours.dominant) => ({ ...colour, s: colour.s * 0.3 });
+  const pale = (colour: typeof colours.dominant) => ({ ...colour, c: colour.c * 0.3 });
   return {
     silhouette: silhouetteOf(seedOf(looks)),
     temper: temperOf(looks),

@@ -72,7 +72,8 @@ const toRgb = (l: number, c: number, h: number): Rgb => {
 
 const inGamut = (rgb: Rgb): boolean => rgb.every((part) => part >= -0.001 && part <= 1.001);
 
-const toByte = (part: number): string =>
+/** A number from 0 to 1 as two hexadecimal digits. */
+export const toByte = (part: number): string =>
   Math.round(Math.min(1, Math.max(0, part)) * 255)
     .toString(16)
     .padStart(2, "0");

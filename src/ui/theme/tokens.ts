@@ -23,6 +23,7 @@ export const tokenNames = [
   "hill-near",
   "wall",
   "roof",
+  "lamp",
   "lit",
   "unlit",
 ] as const;
@@ -76,11 +77,12 @@ const lightTokens = (primary: Oklch, secondary: Oklch): Tokens => {
     "sky-top": skyTop,
     "sky-low": skyLow,
     orb: oklchToHex({ l: 0.955, c: 0.075, h: 85 }),
-    "hill-far": oklchToHex({ l: 0.88, c: 0.052 * second, h: secondary.h }),
-    "hill-mid": oklchToHex({ l: 0.895, c: 0.062 * tint, h: primary.h }),
+    "hill-far": oklchToHex({ l: 0.89, c: 0.052 * second, h: secondary.h }),
+    "hill-mid": oklchToHex({ l: 0.9, c: 0.062 * tint, h: primary.h }),
     "hill-near": hillNear,
     wall: oklchToHex({ l: 0.975, c: 0.018, h: 80 }),
     roof: oklchToHex({ l: 0.66, c: Math.min(0.12, Math.max(0.05, secondary.c)), h: secondary.h }),
+    lamp: oklchToHex({ l: 0.985, c: 0.028, h: 98 }),
     lit,
     unlit,
   };
@@ -93,7 +95,7 @@ const darkTokens = (primary: Oklch, secondary: Oklch): Tokens => {
   const card = oklchToHex({ l: 0.27, c: 0.03 * tint, h: primary.h });
   const skyTop = oklchToHex({ l: 0.185, c: 0.045 * second, h: secondary.h });
   const skyLow = oklchToHex({ l: 0.31, c: 0.07 * tint, h: primary.h });
-  const lit = oklchToHex({ l: 0.4, c: 0.06, h: 75 });
+  const lit = oklchToHex({ l: 0.37, c: 0.065, h: 75 });
   const unlit = oklchToHex({ l: 0.225, c: 0.02 * tint, h: primary.h });
   const grounds = [surface, card, skyTop, skyLow, unlit];
   return {
@@ -127,6 +129,7 @@ const darkTokens = (primary: Oklch, secondary: Oklch): Tokens => {
     "hill-near": surface,
     wall: oklchToHex({ l: 0.42, c: 0.03 * tint, h: primary.h }),
     roof: oklchToHex({ l: 0.47, c: 0.075 * second, h: secondary.h }),
+    lamp: oklchToHex({ l: 0.44, c: 0.085, h: 80 }),
     lit,
     unlit,
   };
