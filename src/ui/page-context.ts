@@ -36,7 +36,7 @@ export interface PageFlags {
   set(flag: PageFlag, yes: boolean): void;
 }
 
-/** What this browser has seen already. */
+/** What this browser has seen already, and what the person has chosen in it. */
 export type PageFlag =
   | "birth-shown"
   | "introduced"
@@ -45,7 +45,10 @@ export type PageFlag =
   /** The reader of a website wanted to keep the guest, which may live on the reader's own page by now. */
   | "guest-kept"
   /** In the village of a website, only the own nara is drawn. */
-  | "others-hidden";
+  | "others-hidden"
+  /** The person wants to hear or feel their nara. */
+  | "sound"
+  | "vibration";
 
 export const PageContextProvider = createContext<PageContext>();
 

@@ -7,6 +7,8 @@ import type { NeighbourView } from "../../nara/view/view.ts";
 import { Avatar } from "../avatar/Avatar.tsx";
 import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
 import { usePage } from "../page-context.ts";
+import { type Cue, cueOf } from "../sound/tunes.ts";
+import { createVoice } from "../sound/voice.ts";
 import { shownOnline } from "../texts.ts";
 import { Link } from "../views/navigation.tsx";
 import { type PlacedNara, withNaras } from "./cast.ts";
@@ -48,6 +50,7 @@ export const Scene = (props: SceneProps) => {
   let isPlaying = false;
   let timer: number | undefined;
   const mood = createMood();
+  const voice = createVoice(window, flags);
   const [moodShown, setMoodShown] = createSignal<MoodName>("even");
   let habits = 0;
   let isNoticing = false;
@@ -82,7 +85,8 @@ export const Scene = (props: SceneProps) => {
     setCast(withNaras(here, more, places()));
   };
 
-  const onTouch = (): void => {
+  const onTouch = (cue: Cue): void => {
+    voice(cue, temperOf(view.me.personality));
     feel(0.2);
     setNew(false);
   };
@@ -105,6 +109,8 @@ export const Scene = (props: SceneProps) => {
     setShown(news);
     const personalityOf = (name: string) => (name === me ? view.me : neighbour(name))?.personality;
     play(openStage(), news, { me, personalityOf });
+    const [cue] = news.flatMap((one) => cueOf(one, me) ?? []);
+    if (cue !== undefined) voice(cue, temperOf(view.me.personality));
     for (const one of news) {
       if (one.isMine) feel(feelingAbout(one, me, temperOf(view.me.personality)));
     }

@@ -12,7 +12,7 @@ interface TouchProps {
   /** The button with the picture of my nara. */
   readonly button: HTMLElement;
   readonly avatar: AvatarHandle | undefined;
-  readonly onTouch: () => void;
+  readonly onTouch: (gesture: Gesture) => void;
 }
 
 /** A finger that moved less has only tapped. */
@@ -48,7 +48,7 @@ export const Touch = (props: TouchProps) => {
   const react = (gesture: Gesture): void => {
     setAnswer({ text: touchAnswer(client.view.me.personality, gesture, count) });
     count += 1;
-    props.onTouch();
+    props.onTouch(gesture);
   };
 
   const onDown = (event: PointerEvent): void => {

@@ -18,9 +18,18 @@ import { PublicWebApi } from "./public-web-api.tsx";
 import { RejectedMessages } from "./rejected-messages.tsx";
 import "./settings.css";
 import { Soul } from "./soul.tsx";
+import { Sound } from "./sound.tsx";
 
 /** Reading and writing QR codes needs more code than all other settings together. */
 const Devices = lazyComponent(async () => (await import("../moving/devices.tsx")).Devices);
+
+const BehaviourSettings = () => (
+  <>
+    <Manners />
+    <hr />
+    <Sound />
+  </>
+);
 
 const ConnectionSettings = () => (
   <>
@@ -38,7 +47,7 @@ const tabs = [
   { id: "name", label: "Name", Content: Name },
   { id: "devices", label: "Devices", Content: Devices },
   { id: "flair", label: "Badges", Content: Flair },
-  { id: "manners", label: "Behaviour", Content: Manners },
+  { id: "manners", label: "Behaviour", Content: BehaviourSettings },
   { id: "connection", label: "Connection", Content: ConnectionSettings },
   { id: "memory", label: "Memory", Content: Memory },
 ] as const satisfies readonly {
@@ -55,7 +64,10 @@ export const Settings = (props: { readonly tab: string }) => {
   const select = (id: string): void => views.replace("settings", id);
   const onKey = (event: KeyboardEvent): void => {
     const at = tabs.indexOf(shown());
-    const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: tabs.length - 1 }[event.key];
+    const right = document.dir === "rtl" ? -1 : 1;
+    const to = { ArrowRight: at + right, ArrowLeft: at - right, Home: 0, End: tabs.length - 1 }[
+      event.key
+    ];
     const next = to === undefined ? undefined : tabs[(to + tabs.length) % tabs.length];
     if (next === undefined) return;
     event.preventDefault();

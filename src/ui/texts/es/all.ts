@@ -2,5 +2,6 @@
 import type { Topic } from "../topic.ts";
 import { clout } from "./clout.ts";
 import { common } from "./common.ts";
+import { sound } from "./sound.ts";
 
-export const spanish: readonly Topic[] = [clout, common];
+export const spanish: readonly Topic[] = [clout, common, sound];
