@@ -1,0 +1,60 @@
+/** Writing from right to left, and high contrast. */
+import { expect, type Locator, test } from "@playwright/test";
+import { openView, visitAfterBirth } from "./support/nara-page.ts";
+import { startServer, type TestServer } from "./support/server.ts";
+
+let server: TestServer;
+
+test.beforeAll(async () => {
+  server = await startServer("--residents", "1");
+});
+
+test.afterAll(async () => {
+  await server.stop();
+});
+
+const styleOf = (element: Locator, property: string): Promise<string> =>
+  element.evaluate((one, name) => getComputedStyle(one).getPropertyValue(name), property);
+
+test("from right to left, navigation and tabs are mirrored, and nothing scrolls sideways", async ({
+  page,
+}) => {
+  await visitAfterBirth(page, server.url);
+  await page.evaluate(() => document.documentElement.setAttribute("dir", "rtl"));
+  const links = page.getByRole("navigation").getByRole("link");
+  for (const width of [360, 1280]) {
+    await page.setViewportSize({ width, height: 800 });
+    for (const link of await links.all()) {
+      await link.click();
+      await expect(link).toHaveAttribute("aria-current");
+      await expect(page.getByRole("heading", { level: 1 })).toBeInViewport();
+      const pageWidth = await page.evaluate(() => document.documentElement.scrollWidth);
+      expect(pageWidth).toBeLessThanOrEqual(width);
+    }
+    const edges = await links.evaluateAll((all) => all.map((one) => one.getBoundingClientRect().x));
+    expect(edges).toEqual([...edges].sort((one, other) => other - one));
+    expect(edges.at(-1)).toBeLessThan(width / 4);
+  }
+  await openView(page, "/settings/soul");
+  await page.getByRole("tab").first().press("ArrowLeft");
+  await expect(page.getByRole("tab").nth(1)).toBeFocused();
+});
+
+for (const [wish, media] of [
+  ["forced colours", { forcedColors: "active" }],
+  ["more contrast", { contrast: "more" }],
+] as const) {
+  test(`with ${wish}, speech has a border and the chosen tab is filled`, async ({ page }) => {
+    await page.emulateMedia({ ...media, reducedMotion: "reduce" });
+    await visitAfterBirth(page, server.url);
+    await expect(page.locator(".latest")).toBeVisible();
+    await page.getByRole("button", { name: /^Pat / }).click();
+    await expect(page.locator(".pat-answer span")).toHaveCSS("border-top-style", "solid");
+    await openView(page, "/settings/soul");
+    const chosen = page.getByRole("tab", { selected: true });
+    const other = page.getByRole("tab", { selected: false }).first();
+    await expect(chosen).toHaveCSS("background-color", /^rgba?\((?!0, 0, 0, 0\))/);
+    await expect(chosen).not.toHaveCSS("color", await styleOf(other, "color"));
+    await expect(other).toHaveCSS("border-top-color", await styleOf(other, "color"));
+  });
+}
