@@ -1,10 +1,9 @@
 import { expect, test } from "vitest";
-
+import { forgottenEvents } from "./forgotten-counts.ts";
 import { eventsValueText, shownValueText, valueText, witnessText } from "./opinion-values.ts";
 import { sampleMemory, sampleNeighbour } from "./testing/sample-view.ts";
 import { commonTexts as common } from "./texts/en/common.ts";
 import { opinionsTexts as texts } from "./texts/en/opinions.ts";
-import { forgottenEvents } from "./texts.ts";
 
 const nowMs = 1e12;
 const nowS = nowMs / 1000;

@@ -5,9 +5,9 @@ import type { NeighbourView } from "../../nara/view/view.ts";
 import { Bar } from "../bar.tsx";
 import { FlairLegend } from "../flair-legend.tsx";
 import { usePage, useTexts } from "../page-context.ts";
+import { shortened } from "../shortened.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { profileTexts } from "../texts/en/profile.ts";
-import { shortened } from "../texts.ts";
 import { Beliefs } from "./beliefs.tsx";
 
 export const Details = (props: { readonly neighbour: NeighbourView }) => {

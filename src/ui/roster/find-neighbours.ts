@@ -1,6 +1,6 @@
 /** Finds and sorts neighbours. Pure functions. */
 import type { NeighbourView } from "../../nara/view/view.ts";
-import { sortNeighbours } from "../texts.ts";
+import { sortNeighbours } from "./sort-neighbours.ts";
 
 export const orders = ["online", "name", "oldest", "newest", "buzz"] as const;
 

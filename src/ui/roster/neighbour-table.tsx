@@ -4,10 +4,10 @@ import { For } from "solid-js";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import { Face } from "../avatar/face.tsx";
 import { usePage, useTexts } from "../page-context.ts";
+import { shownOnline } from "../shown-online.ts";
 import { buzzLevel } from "../texts/amounts.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { neighbourTexts } from "../texts/en/neighbours.ts";
-import { shownOnline } from "../texts.ts";
 import { Link } from "../views/navigation.tsx";
 import { OnlineStatus } from "./online-status.tsx";
 

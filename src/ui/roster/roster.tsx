@@ -6,11 +6,12 @@ import { Avatar } from "../avatar/Avatar.tsx";
 import { hiddenWords } from "../hidden-words.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { ShownNickname } from "../shown-nickname.tsx";
+import { isCutOff, shownOnline } from "../shown-online.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { rosterTexts } from "../texts/en/roster.ts";
-import { isCutOff, shownOnline, sortNeighbours } from "../texts.ts";
 import { Link } from "../views/navigation.tsx";
 import { OnlineStatus } from "./online-status.tsx";
+import { sortNeighbours } from "./sort-neighbours.ts";
 
 /** All neighbours. */
 export const Roster = () => {

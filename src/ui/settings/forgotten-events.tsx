@@ -2,10 +2,10 @@
 import { For, Show } from "solid-js";
 import type { ForgetReason } from "../../nara/ledger/ledger-types.ts";
 import type { MemoryOfKind } from "../../nara/view/view.ts";
+import { forgottenEvents, sumOf } from "../forgotten-counts.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { memoryTexts } from "../texts/en/memory.ts";
-import { forgottenEvents, sumOf } from "../texts.ts";
 
 export const ForgottenEvents = () => {
   const { client } = usePage();

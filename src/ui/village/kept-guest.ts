@@ -14,6 +14,7 @@ import { linkWithCode } from "../moving/moving-link.ts";
 import { sendNara } from "../moving/send-nara.ts";
 import type { PageContext } from "../page-context.ts";
 import { meetingPlaceTexts } from "../texts/en/meeting-place.ts";
+import { villageTexts } from "../texts/en/village.ts";
 
 export interface KeptGuest {
   /** Opens the reader's own page. Call it during a click, because browsers allow it only then. */
@@ -27,13 +28,14 @@ export function createKeptGuest(
   { client, flags, translation }: Pick<PageContext, "client" | "flags" | "translation">,
   answer: CommandAnswer,
 ): KeptGuest {
+  const texts = translation.of(villageTexts);
   let news: EventSource | undefined;
 
   const replaceGuest = async (name: string): Promise<void> => {
     stopFollowing();
     if (!(await answer.waitFor(client.ask("start-anew", {}))).ok) return;
     flags.set("guest-kept", false);
-    answer.show(`${name} lives on your own page now. Here, you are a new creature.`);
+    answer.show(texts.guestMoved(name));
   };
   const stopFollowing = (): void => news?.close();
   const follow = (): void => {
@@ -54,7 +56,7 @@ export function createKeptGuest(
       flags.set("guest-kept", true);
       const sending = sendNara(translation.of(meetingPlaceTexts), client, code);
       if (!(await answer.waitFor(sending)).ok) return;
-      answer.show(`Go on in the new window. Until then, ${client.view.me.name} stays here.`);
+      answer.show(texts.continueInWindow(client.view.me.name));
       follow();
     },
     follow,

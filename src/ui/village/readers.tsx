@@ -10,10 +10,14 @@ import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
 import { teaseResult } from "../deed-results.ts";
 import { gameResult } from "../games/game-result.ts";
 import { usePage, useTexts } from "../page-context.ts";
-import { touchAnswer } from "../scene/touch-texts.ts";
+import { touchAnswer } from "../scene/touch-answer.ts";
 import { deedResultsTexts } from "../texts/en/deed-results.ts";
+import { embedTexts } from "../texts/en/embed.ts";
 import { gameTexts } from "../texts/en/games.ts";
-import { hereText, latestIconOf, neighboursIn, newsIn, offerTo } from "./village-texts.ts";
+import { sceneTexts } from "../texts/en/scene.ts";
+import { touchTexts } from "../texts/en/touch.ts";
+import { villageTexts } from "../texts/en/village.ts";
+import { hereText, latestIconOf, neighboursIn, newsIn, offerTo } from "./shown-in-village.ts";
 import "./readers.css";
 
 /** How long the answer to a click is shown, instead of the news. */
@@ -32,6 +36,10 @@ interface ReadersProps {
 
 export const Readers = (props: ReadersProps) => {
   const { client, flags, now } = usePage();
+  const texts = useTexts(villageTexts);
+  const embed = useTexts(embedTexts);
+  const scene = useTexts(sceneTexts);
+  const touch = useTexts(touchTexts);
   const { me } = client.view;
   const neighbours = createMemo(() => neighboursIn(client.view));
   const [areOthersHidden, setOthersHidden] = createSignal(flags.has("others-hidden"));
@@ -42,16 +50,16 @@ export const Readers = (props: ReadersProps) => {
   let chosenButton: HTMLElement | undefined;
   const news = (): string => {
     const name = chosen()?.name;
-    if (name !== undefined && props.answer.busy()) return `Waiting for ${name}…`;
+    if (name !== undefined && props.answer.busy()) return texts.waitingFor(name);
     if (props.answer.text() !== "") return props.answer.text();
-    if (name !== undefined) return offerTo(name);
-    return areOthersHidden() ? me.name : newsIn(client.view, now());
+    if (name !== undefined) return offerTo(texts, name);
+    return areOthersHidden() ? me.name : newsIn(texts, scene, client.view, now());
   };
   let pats = 0;
   let avatar: AvatarHandle | undefined;
   const pat = (): void => {
     avatar?.pat();
-    props.answer.show(`${me.name} ${touchAnswer(me.personality, "pat", pats)}`);
+    props.answer.show(touch.withName(me.name, touchAnswer(touch, me.personality, "pat", pats)));
     pats += 1;
   };
   createEffect(() => flags.set("others-hidden", areOthersHidden()));
@@ -63,8 +71,8 @@ export const Readers = (props: ReadersProps) => {
 
   return (
     <div class="readers">
-      <p class="how-many">{hereText(neighbours())}</p>
-      <ul aria-label="Naras who read this website">
+      <p class="how-many">{hereText(texts, neighbours())}</p>
+      <ul aria-label={embed.villageTitle}>
         <li class="me">
           <button type="button" class="link" title={me.name} onClick={pat}>
             <span class="latest-icon" aria-hidden="true">
@@ -72,9 +80,9 @@ export const Readers = (props: ReadersProps) => {
             </span>
             <Avatar looks={me} size={88} live onHandle={(taken) => (avatar = taken)} />
             <span class="you" aria-hidden="true">
-              You
+              {texts.you}
             </span>
-            <span class="hidden">{me.name}, your nara</span>
+            <span class="hidden">{texts.yourNaraNamed(me.name)}</span>
           </button>
         </li>
         <For each={drawn()}>
@@ -99,7 +107,7 @@ export const Readers = (props: ReadersProps) => {
         fallback={
           <footer>
             <button type="button" onClick={() => setOthersHidden(!areOthersHidden())}>
-              {areOthersHidden() ? "Show the others" : "Hide the others"}
+              {areOthersHidden() ? texts.showOthers : texts.hideOthers}
             </button>
             {props.children}
           </footer>
@@ -156,6 +164,7 @@ interface ActionsProps {
 /** What my nara can do to the chosen one. */
 const Actions = (props: ActionsProps) => {
   const { client } = usePage();
+  const texts = useTexts(villageTexts);
   const results = useTexts(deedResultsTexts);
   const { answer } = props;
   const game = useTexts(gameTexts);
@@ -175,14 +184,14 @@ const Actions = (props: ActionsProps) => {
   return (
     <footer>
       <button type="button" aria-disabled={answer.busy()} onClick={() => void tease()}>
-        Tease
+        {texts.tease}
       </button>
       <For each={hands}>
         {(hand) => (
           <button
             type="button"
+            aria-label={texts.play[hand]}
             title={game.hands[hand]}
-            aria-label={`Play ${hand}`}
             aria-disabled={answer.busy()}
             onClick={() => void play(hand)}
           >
@@ -191,7 +200,7 @@ const Actions = (props: ActionsProps) => {
         )}
       </For>
       <button type="button" onClick={() => props.onClose()}>
-        Back
+        {texts.back}
       </button>
     </footer>
   );
