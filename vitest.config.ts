@@ -31,7 +31,13 @@ export default defineConfig({
             "bench/**/*.test.ts",
             "sim/**/*.test.ts",
           ],
-          exclude: ["tests/vectors/**", "tests/networks/**", "tests/attacks/**", "sim/run.test.ts"],
+          exclude: [
+            "tests/vectors/**",
+            "tests/networks/**",
+            "tests/attacks/**",
+            "tests/nats/**",
+            "sim/run.test.ts",
+          ],
           // Some run networks for hours of virtual time, and slow machines need real seconds for it.
           testTimeout: 30_000,
         },
@@ -51,6 +57,8 @@ export default defineConfig({
           testTimeout: 60_000,
         },
       },
+      // These need the program nats-server.
+      { test: { name: "nats", include: ["tests/nats/**/*.test.ts"], testTimeout: 30_000 } },
       {
         test: {
           name: "vectors",

@@ -3,7 +3,7 @@
  *
  *     node scripts/test.mjs             the quick parts
  *     node scripts/test.mjs more        what the quick parts leave out
- *     node scripts/test.mjs all         everything, except for engines and ten-minutes
+ *     node scripts/test.mjs all         everything, except for engines, nats and ten-minutes
  *     node scripts/test.mjs unit e2e    these parts
  *
  * Types, lint and import rules count as one each, simulations as one per scenario. Simulations run beside
@@ -60,6 +60,7 @@ const parts = {
   networks: () => vitest("networks"),
   "more-pages": () =>
     playwright("more-pages", ["--grep-invert", `${importantTag}|${enginesTag}|${tenMinutesTag}`]),
+  nats: () => vitest("nats"),
   engines: () => playwright("engines", ["--grep", enginesTag]),
   "ten-minutes": () => playwright("ten-minutes", ["--grep", tenMinutesTag]),
 };

@@ -3,17 +3,17 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { WebSocket as Socket } from "ws";
-import { startProgram } from "../e2e/support/program.ts";
-import { bundleForNode, root } from "../scripts/bundle.mjs";
-import { createSystemClock } from "../src/adapters/clock.ts";
-import { createNobleCrypto } from "../src/adapters/crypto/noble-crypto.ts";
-import { meshAcceptance } from "../src/adapters/mesh/mesh-acceptance.ts";
-import { createTunnelClient, type TunnelClient } from "../src/adapters/mesh/tunnel-client.ts";
-import { desertedPort } from "../src/adapters/plaza/test-broker.ts";
-import { createSystemRandom } from "../src/adapters/random.ts";
-import type { MeshRequest } from "../src/nara/base/mesh-transport.ts";
-import { type NatsServer, startNatsServer } from "../src/server/bus/test-nats-server.ts";
-import { freeRange } from "../src/server/relay/testing.ts";
+import { startProgram } from "../../e2e/support/program.ts";
+import { bundleForNode, root } from "../../scripts/bundle.mjs";
+import { createSystemClock } from "../../src/adapters/clock.ts";
+import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
+import { meshAcceptance } from "../../src/adapters/mesh/mesh-acceptance.ts";
+import { createTunnelClient, type TunnelClient } from "../../src/adapters/mesh/tunnel-client.ts";
+import { desertedPort } from "../../src/adapters/plaza/test-broker.ts";
+import { createSystemRandom } from "../../src/adapters/random.ts";
+import type { MeshRequest } from "../../src/nara/base/mesh-transport.ts";
+import { freeRange } from "../../src/server/relay/testing.ts";
+import { type NatsServer, startNatsServer } from "./nats-server.ts";
 
 const crypto = createNobleCrypto();
 
