@@ -151,6 +151,18 @@ test("after a checkpoint, two reporters are enough to add a restart that others 
   ]);
 });
 
+test("a checkpoint does not erase restarts that two naras reported before it", () => {
+  const reported = ["bob", "carol"].map((name) => restartsObservedBy(name, 2000n, 1n));
+  const { opinions, ofAlice } = after(...reported, checkpointAt(5000n, { restarts: 0n }));
+  expect(ofAlice().restarts).toBe(1);
+  expect(opinions.confirmedRestartsOf("alice")).toBe(1);
+  expect(opinions.why("alice", "restarts").map(({ status }) => status)).toEqual([
+    "kept",
+    "kept",
+    "kept",
+  ]);
+});
+
 test("start times after a checkpoint count, but not many from a single observer", () => {
   const honest = ["bob", "carol", "dave"].map((name) => restartsObservedBy(name, 6000n, 0n, 5500n));
   const invented = Array.from({ length: 30 }, (_, index) =>

@@ -5,7 +5,7 @@
  * | value | without a checkpoint | with a checkpoint |
  * |---|---|---|
  * | start time | trimmed mean of the reporters (reports.ts) | the checkpoint's |
- * | restarts | trimmed mean of the reporters; the highest number if there is only one reporter | the checkpoint's, and the restarts since then |
+ * | restarts | trimmed mean of the reporters; the highest number if there is only one reporter | the checkpoint's and the restarts since then, or more if two reporters have counted more |
  * | last restart | the latest that anybody reported | the same |
  * | uptime | uptime.ts | the same |
  *
@@ -172,10 +172,11 @@ const isOnlyReporter = (reporters: readonly Reporter[]): boolean =>
 
 /**
  * The checkpoint's number and the restarts after it. Every later start time is one more restart. If at
- * least two reporters have counted more since the checkpoint, their number counts.
+ * least two reporters have counted more, their number counts. They may have done so before the checkpoint,
+ * because voters also sign a number that is a little too low.
  */
 function restartsSince(reports: SubjectReports, { payload }: Checkpoint): number {
-  const reported = confirmedRestarts(reportersAfter(reports.reporters(), payload.as_of_time));
+  const reported = confirmedRestarts(reports.reporters());
   const starts = startTimesAfter(reports, Number(payload.as_of_time));
   return Math.max(Number(payload.observation.restarts) + starts.size, reported);
 }
@@ -189,13 +190,6 @@ function confirmedRestarts(reporters: readonly Reporter[]): number {
   const credible = reporters.map(({ restarts }) => restarts).filter((value) => value <= highest);
   return credible.sort((left, right) => right - left)[1] ?? 0;
 }
-
-/** Those that reported a number of restarts after `asOfS`, Unix seconds. */
-const reportersAfter = (reporters: readonly Reporter[], asOfS: bigint): readonly Reporter[] =>
-  reporters.filter(
-    ({ restartsStatement }) =>
-      restartsStatement !== undefined && restartsStatement.tsNs > asOfS * 1_000_000_000n,
-  );
 
 /**
  * Start times after `asOfS`. Reporters with more than five times as many as the median are ignored,
@@ -254,13 +248,12 @@ function whyRestarts(
     });
   }
   const { as_of_time, observation } = checkpoint.payload;
-  const later = reportersAfter(reporters, as_of_time);
-  const confirmed = confirmedRestarts(later);
+  const confirmed = confirmedRestarts(reporters);
   const starts = startTimesAfter(reports, Number(as_of_time));
   const reasons = reasonsFrom(reports, (statement, by) => {
     const value = statement.restarts;
     if (starts.has(statement.startTimeS)) return { value, status: "kept" };
-    const isLatest = later.length >= 2 && later.includes(by) && statement === by.restartsStatement;
+    const isLatest = confirmed > observation.restarts && statement === by.restartsStatement;
     if (!isLatest || value < confirmed) return { value, status: "superseded" };
     return { value, status: value === confirmed ? "kept" : "outlier" };
   });

@@ -71,6 +71,19 @@ test("the start time comes from the checkpoint, and later restarts are added", (
   expect(figures().restarts).toBe(42n);
 });
 
+test("restarts that are reported with the time of the birth count, as far as voters tolerate", () => {
+  const { saw, agreed, figures } = memory();
+  agreed([40n, 5000n, 1_700_000_000n], dayS);
+  const report = (restart_num: bigint, agoS: bigint): void => {
+    saw("bob", { type: "restart", start_time: 1_700_000_000n, restart_num }, agoS);
+    saw("carol", { type: "restart", start_time: 1_700_000_000n, restart_num }, agoS - 1n);
+  };
+  report(42n, 100n);
+  expect(figures().restarts).toBe(42n);
+  report(60n, 50n);
+  expect(figures().restarts).toBe(45n);
+});
+
 test("restarts that only one observer reports are limited to the tolerance", () => {
   const { saw, agreed, figures } = memory();
   agreed([40n, 5000n, 1_700_000_000n], dayS);

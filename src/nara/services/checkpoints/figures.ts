@@ -49,10 +49,16 @@ export function figuresOf(nara: FiguresSource, name: string, nowS: bigint): Figu
     checkpoint !== undefined && checkpoint.observation.start_time > 0n
       ? checkpoint.observation.start_time
       : median(reports.flatMap(({ startTimeS: value }) => (value > 0n ? [value] : [])));
-  const restarts =
+  const countedRestarts =
     checkpoint === undefined
       ? median(reports.flatMap(({ restarts: value }) => (value > 0n ? [value] : [])))
       : checkpoint.observation.restarts + countRestartsSince(reports, checkpoint.as_of_time);
+  // Most reports contain the time of the birth, not of the restart. The reference misses these restarts
+  // after a checkpoint, and would refuse a number that is much higher than its own. Two observers must
+  // have reached the number.
+  const confirmedRestarts = sorted(reports.map((report) => report.restarts)).at(-2) ?? 0n;
+  const missedRestarts = atLeastZero(confirmedRestarts - countedRestarts);
+  const restarts = countedRestarts + lesserOf(missedRestarts, tolerance.restarts);
   const observedUptimeS = BigInt(nara.projections.uptimes.uptimeOf(name, Number(nowS)));
   const maxUptimeS =
     checkpoint === undefined
@@ -61,7 +67,7 @@ export function figuresOf(nara: FiguresSource, name: string, nowS: bigint): Figu
   return {
     restarts,
     startTimeS,
-    totalUptimeS: observedUptimeS < maxUptimeS ? observedUptimeS : maxUptimeS,
+    totalUptimeS: lesserOf(observedUptimeS, maxUptimeS),
   };
 }
 
@@ -130,17 +136,21 @@ function countRestartsSince(reports: readonly ObserverReport[], asOfS: bigint): 
     const onlyHere = BigInt(
       [...starts].filter((start) => reportersByStart.get(start) === 1).length,
     );
-    return sum + (onlyHere < tolerance.restarts ? onlyHere : tolerance.restarts);
+    return sum + lesserOf(onlyHere, tolerance.restarts);
   }, sharedCount);
 }
 
 /** The median; for an even number, the lower of the two middle values; 0 for an empty list. */
 export function median(values: readonly bigint[]): bigint {
-  const sorted = [...values].sort((one, other) => (one < other ? -1 : one > other ? 1 : 0));
-  return sorted[(sorted.length - 1) >> 1] ?? 0n;
+  return sorted(values)[(values.length - 1) >> 1] ?? 0n;
 }
+
+const sorted = (values: readonly bigint[]): readonly bigint[] =>
+  values.toSorted((one, other) => (one < other ? -1 : one > other ? 1 : 0));
 
 export const isNear = (one: bigint, other: bigint, by: bigint): boolean =>
   one - other <= by && other - one <= by;
+
+const lesserOf = (one: bigint, other: bigint): bigint => (one < other ? one : other);
 
 const atLeastZero = (value: bigint): bigint => (value > 0n ? value : 0n);
