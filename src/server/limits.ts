@@ -168,6 +168,8 @@ export const frameLimits: FrameLimits = {
   maxTinyPieces: 1_000,
   progressTimeoutMs: 60_000,
 };
+/** Time for the bytes of one source in one turn of the event loop (reading-turns.ts). */
+export const readingMsPerTurn = 10;
 /** A longer unfinished message counts for `maxUnfinishedLongMessages`. Naras here publish up to 3 KB. */
 export const shortMessageBytes = 64 * 1024;
 /** Time for a whole request for a page. Honest browsers need much less. */

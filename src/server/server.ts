@@ -360,7 +360,9 @@ async function openOwnPlaza(
   if (options.plazaTcp !== undefined) {
     tcp = createServer({ highWaterMark: readAheadOfPausedBytes }, (socket: Socket) => {
       // MQTT has no headers, so a trusted proxy names no client.
-      embedded.admit(tcpClient(socket, entries.sourceOf({ socket, headers: {} })));
+      const source = entries.sourceOf({ socket, headers: {} });
+      embedded.admit(tcpClient(socket, source));
+      entries.takeTurns(socket, source);
     });
     entries.limitConnections(
       { ...quarterPerSource(maxTcpConnections), newPerAddress: newConnections },

@@ -326,7 +326,8 @@ export function fromLatin1(bytes: Uint8Array): string {
   let text = "";
   // A call can only have a limited number of arguments. Heads have at most 16 KB.
   for (let at = 0; at < bytes.length; at += 4096) {
-    text += String.fromCharCode(...bytes.subarray(at, at + 4096));
+    // Spreading the bytes would take ten times as long.
+    text += Reflect.apply(String.fromCharCode, undefined, bytes.subarray(at, at + 4096));
   }
   return text;
 }

@@ -32,6 +32,7 @@ import {
 } from "./connections.ts";
 import { limitParser } from "./http-parser-limits.ts";
 import { createOwnHosts, readHost } from "./own-hosts.ts";
+import { createReadingTurns, type TakeTurns } from "./reading-turns.ts";
 import { createSourceOf, type IncomingConnection, type NetworkSource } from "./sources.ts";
 import { createTokenBucket, type Rate } from "./token-bucket.ts";
 import { createFrameLimit } from "./web-socket-frames.ts";
@@ -80,6 +81,8 @@ export interface EntryRules {
   /**
    * Limits the frames of a new WebSocket, and the time for each message. Must be called before anything was read from it. */
   limitFrames(socket: WebSocket, request: IncomingMessage): void;
+  /** For connections without WebSocket. `limitFrames` includes it. */
+  readonly takeTurns: TakeTurns;
 }
 
 export interface EntryRulesParts {
@@ -187,6 +190,7 @@ export function createEntryRules(parts: EntryRulesParts = {}): EntryRules {
   };
 
   const limitFrames = createFrameLimit(count);
+  const takeTurns = createReadingTurns();
   const sourceOf = (connection: IncomingConnection): NetworkSource => {
     if (connection.headers?.["x-forwarded-for"] !== undefined) suggestProxy(connection);
     return readSource(connection);
@@ -244,8 +248,12 @@ export function createEntryRules(parts: EntryRulesParts = {}): EntryRules {
         },
       });
     },
-    limitFrames: (socket, request) =>
-      limitFrames({ socket, connection: request.socket, source: sourceOf(request) }),
+    limitFrames: (socket, request) => {
+      const source = sourceOf(request);
+      limitFrames({ socket, connection: request.socket, source });
+      takeTurns(request.socket, source, () => socket.isPaused);
+    },
+    takeTurns,
     limitParser: (server, isForStream) => limitParser(server, count, isForStream),
   };
 }

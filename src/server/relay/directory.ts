@@ -3,7 +3,7 @@
 import type { MeshHint } from "../../nara/base/mesh-transport.ts";
 import type { Random } from "../../nara/base/ports.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
-import { parseTarget, queryValue } from "../../nara/mesh/wire/target.ts";
+import { queryValue } from "../../nara/mesh/wire/target.ts";
 import { directoryPath, directoryText, maxListedNaras } from "../../tunnel/directory.ts";
 import type { RequestHead } from "../../tunnel/frames.ts";
 import { type Exchange, type ExchangeListener, ignoringListener } from "../../tunnel/streams.ts";
@@ -134,8 +134,8 @@ export function createDirectory({ nowMs, random, metrics, known }: DirectoryPart
   };
 
   return (askingNara, head, exchange) => {
-    const target = parseTarget(head.target);
-    if (head.method !== "GET" || target?.path !== directoryPath) {
+    const [path = ""] = head.target.split("?", 1);
+    if (head.method !== "GET" || path !== directoryPath) {
       exchange.cancel("forbidden");
       return ignoringListener;
     }
@@ -144,7 +144,7 @@ export function createDirectory({ nowMs, random, metrics, known }: DirectoryPart
       exchange.cancel("busy");
       return ignoringListener;
     }
-    const name = queryValue(target.rawQuery, "name");
+    const name = queryValue(head.target.slice(path.length + 1), "name");
     return serveWholeRequest(exchange, 0, async () => {
       const body = utf8(directoryText(name === "" ? sampleFor(askingNara) : findByName(name)));
       const fields = [

@@ -37,7 +37,7 @@ const maxQueryLength = 11 * 63 * 12 + "target=&asked=,,,,,,,,,".length;
  * @param target path and query, as sent
  */
 export function isMeshRequest(method: string, target: string): boolean {
-  const [path = "", ...query] = target.split("?");
+  const [path = ""] = target.split("?", 1);
   const isSent = Object.hasOwn(meshRequests, path) && meshRequests[path as MeshPath] === method;
-  return isSent && query.join("?").length <= maxQueryLength;
+  return isSent && target.length - path.length - 1 <= maxQueryLength;
 }

@@ -1,0 +1,70 @@
+/**
+ * Lets sources take turns, however expensive their bytes are (docs/decisions/open-internet.md, 19).
+ *
+ * In one turn of the event loop, Node reads up to 2 MB from each connection. Limits of bytes and frames
+ * cannot know how long that takes. So the time is measured, and when a source has used its part of a turn,
+ * its connections wait for the next one. Nothing is dropped, and an idle server is as fast as before.
+ */
+import type { Duplex } from "node:stream";
+import { setImmediate } from "node:timers";
+import { readingMsPerTurn } from "../limits.ts";
+import type { NetworkSource } from "./sources.ts";
+
+/**
+ * Must be called after the listeners for `data` were added.
+ *
+ * @param isPausedByOwner whether the connection must stay paused when its turn comes
+ */
+export type TakeTurns = (
+  connection: Duplex,
+  source: NetworkSource,
+  isPausedByOwner?: () => boolean,
+) => void;
+
+interface Turn {
+  usedMs: number;
+  /** Each function continues one connection. */
+  readonly waiting: Set<() => void>;
+}
+
+export function createReadingTurns(nowMs = (): number => performance.now()): TakeTurns {
+  /** The present turn, by the largest network of a source. */
+  const turns = new Map<string, Turn>();
+
+  const beginNextTurn = (): void => {
+    const ended = [...turns.values()];
+    turns.clear();
+    for (const { waiting } of ended) {
+      // The first one has had the time of this turn, so it continues last.
+      const [first, ...others] = waiting;
+      for (const resume of [...others, first]) resume?.();
+    }
+  };
+  const turnOf = ({ keys, address }: NetworkSource): Turn => {
+    if (turns.size === 0) setImmediate(beginNextTurn);
+    const network = keys.at(-1) ?? address;
+    const turn = turns.get(network) ?? { usedMs: 0, waiting: new Set() };
+    turns.set(network, turn);
+    return turn;
+  };
+
+  return (connection, source, isPausedByOwner = () => false) => {
+    const resume = (): void => {
+      if (!isPausedByOwner()) connection.resume();
+    };
+    const receivers = connection.listeners("data");
+    connection.removeAllListeners("data");
+    connection.on("data", (bytes: Buffer) => {
+      const turn = turnOf(source);
+      if (turn.usedMs >= readingMsPerTurn) {
+        connection.pause();
+        connection.unshift(bytes);
+        turn.waiting.add(resume);
+        return;
+      }
+      const startMs = nowMs();
+      for (const receive of receivers) receive.call(connection, bytes);
+      turn.usedMs += nowMs() - startMs;
+    });
+  };
+}
