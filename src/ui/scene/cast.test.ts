@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { withNaras } from "./cast.ts";
+import { isFarAway, withNaras } from "./cast.ts";
+import type { News } from "./scenes.ts";
 
 const places = (cast: ReturnType<typeof withNaras>) =>
   Object.fromEntries(cast.map(({ name, place }) => [name, place]));
@@ -19,4 +20,20 @@ test("on a full hill, the nara that took part in no scene for the longest time m
 test("after the window became narrower, everybody stands on a place that exists", () => {
   const wide = withNaras([], ["fox", "owl", "bear", "cat"], 4);
   expect(places(withNaras(wide, ["cat"], 2))).toEqual({ owl: 1, cat: 0 });
+});
+
+test("news is far away if it is between strangers and the hill is full", () => {
+  const cast = withNaras([], ["fox", "owl"], 2);
+  const tease: News = {
+    ...{ name: "social tease", actor: "bear", target: "cat", isMine: false },
+    ...{ atMs: 0, eventId: "", words: "", icon: "" },
+  };
+  const isFar = (change: Partial<News>, places = 2): boolean =>
+    isFarAway({ ...tease, ...change }, cast, places, (name) => name === "friend");
+  expect(isFar({})).toBe(true);
+  expect(isFar({ name: "observation restart", actor: "fox" })).toBe(true);
+  expect(isFar({}, 3)).toBe(false);
+  expect(isFar({ target: "owl" })).toBe(false);
+  expect(isFar({ actor: "friend" })).toBe(false);
+  expect(isFar({ target: "me", isMine: true })).toBe(false);
 });

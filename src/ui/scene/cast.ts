@@ -1,4 +1,5 @@
 /** Which neighbours stand on the hill, and where. A neighbour keeps its place while it stands there. */
+import { type News, narasIn } from "./scenes.ts";
 
 export interface PlacedNara {
   readonly name: string;
@@ -29,4 +30,18 @@ export const withNaras = (
     (name) => here.find((one) => one.name === name) ?? { name, place: free.shift() ?? 0 },
   );
   return [...stay, ...came];
+};
+
+/** News between strangers is far away if the hill is full. Nobody makes room for them. */
+export const isFarAway = (
+  news: News,
+  cast: readonly PlacedNara[],
+  places: number,
+  hasGreetedMe: (name: string) => boolean,
+): boolean => {
+  // The actor of an observation has only noticed what happened.
+  const names = news.name.startsWith("observation") ? [news.target] : narasIn(news);
+  const isNear = (name: string): boolean =>
+    hasGreetedMe(name) || cast.some((one) => one.name === name);
+  return !news.isMine && cast.length >= places && !names.some(isNear);
 };

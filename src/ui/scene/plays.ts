@@ -34,6 +34,23 @@ export const play = (stage: Stage, crowd: readonly News[], players: Players): vo
   if (first !== undefined) plays[sceneOf(first).play](stage, [first, ...others], players);
 };
 
+/** News from far away: a shooting star for each piece, three at most. */
+export const playFarAway = (stage: Stage, count: number): void => {
+  for (let star = 0; star < Math.min(count, 3); star++) {
+    const from = { x: stage.width * (0.08 + star * 0.1), y: stage.scaled(84 + star * 30) };
+    // The slope is that of its tail (things.css).
+    const length = stage.width * 0.6;
+    const to = { x: from.x + length, y: from.y + length * Math.tan(Math.PI / 18) };
+    const frames = [
+      { ...moveTo(from), opacity: 0 },
+      { opacity: 1, offset: 0.15 },
+      { opacity: 1, offset: 0.75 },
+      { ...moveTo(to), opacity: 0 },
+    ];
+    stage.add("far-star", "", frames, { atMs: 400 + star * 450, lastsMs: 2400, easing: "linear" });
+  }
+};
+
 const plays: Readonly<Record<PlayName, Play>> = {
   greet(stage, news, players) {
     const mine = stage.body(players.me);
@@ -60,7 +77,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
       const body = stage.body(actor);
       if (body === undefined) continue;
       const home = stage.centreOf(body);
-      const sky = { x: home.x - 260, y: home.y - 360 };
+      const sky = { x: home.x - stage.scaled(260), y: home.y - stage.scaled(360) };
       const streak = { atMs: 0, lastsMs: 1300, easing: "ease-in" };
       stage.add("star", "", [moveTo(sky), { ...moveTo(home), opacity: 0.2 }], streak);
       stage.move(body, [{ scale: 0 }, { scale: 0 }, { scale: 1.25 }, { scale: 1 }], {
@@ -77,13 +94,14 @@ const plays: Readonly<Record<PlayName, Play>> = {
       if (body === undefined) continue;
       const home = stage.centreOf(body);
       const isLeft = home.x < stage.centreOf(stage.body(players.me) ?? body).x;
-      const away = `${isLeft ? -home.x - 90 : home.x + 90}px -10px`;
+      const edge = isLeft ? -body.offsetWidth : stage.width + body.offsetWidth;
+      const away = moveTo({ x: edge - home.x, y: stage.scaled(-10) });
       stage.say(body, players.spoken.parting[temperIn(players, actor)], {
         atMs: 300,
         lastsMs: 2200,
       });
       stage.move(body, wave, { atMs: 300, lastsMs: 1600 });
-      stage.move(body, [{ translate: "0 0" }, { translate: away }, { translate: away }], {
+      stage.move(body, [{ translate: "0 0" }, away, away], {
         // It is removed at the end of the scene, so it must not be back before.
         atMs: 2300,
         lastsMs: 3600,
@@ -100,7 +118,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
     stage.say(teaser, words, { atMs: 400, lastsMs: 4800 });
     stage.move(teaser, windUp, { atMs: 300, lastsMs: 900 });
     const flight = { atMs: 900, lastsMs: 800, easing: "linear" };
-    stage.add("pebble", "", arc(from, to, isMine ? 150 : 90), flight);
+    stage.add("pebble", "", arc(from, to, stage.scaled(isMine ? 150 : 90)), flight);
     const hitMs = flight.atMs + flight.lastsMs;
     const temper = temperIn(players, target);
     stage.move(teased, flinch[temper](from.x < to.x ? 1 : -1), { atMs: hitMs, lastsMs: 2600 });
@@ -112,9 +130,13 @@ const plays: Readonly<Record<PlayName, Play>> = {
     if (carrier === undefined) return;
     const from = stage.centreOf(carrier);
     const owner = stage.body(target);
-    const to = owner && owner !== carrier ? stage.centreOf(owner) : { x: from.x + 300, y: -60 };
+    const sky = { x: from.x + stage.scaled(300), y: stage.scaled(-60) };
+    const to = owner && owner !== carrier ? stage.centreOf(owner) : sky;
     stage.move(carrier, hop, { atMs: comingMs, lastsMs: 700 });
-    stage.add("postcard", icon, arc(from, to, 90), { atMs: comingMs + 500, lastsMs: 2600 });
+    stage.add("postcard", icon, arc(from, to, stage.scaled(90)), {
+      atMs: comingMs + 500,
+      lastsMs: 2600,
+    });
   },
 
   "postcard-home"(stage, [{ route = [], words }], { me }) {
@@ -166,7 +188,10 @@ const plays: Readonly<Record<PlayName, Play>> = {
     visit(stage, bringer, mine, 0.4, { atMs: comingMs, lastsMs: 3600 });
     const [from, to] = [stage.centreOf(bringer), stage.centreOf(mine)];
     const given = { x: from.x + (to.x - from.x) * 0.5, y: from.y + (to.y - from.y) * 0.5 };
-    stage.add("zine", "", arc(given, to, 40), { atMs: comingMs + 1300, lastsMs: 1800 });
+    stage.add("zine", "", arc(given, to, stage.scaled(40)), {
+      atMs: comingMs + 1300,
+      lastsMs: 1800,
+    });
     stage.move(
       mine,
       [{ rotate: "0deg" }, { rotate: "7deg" }, { rotate: "7deg" }, { rotate: "0deg" }],
@@ -213,7 +238,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
   "keep-note"(stage, [{ actor, target }]) {
     const [keeper, owner] = [stage.body(actor), stage.body(target)];
     if (keeper === undefined || owner === undefined) return;
-    stage.add("sign", "🗝️", arc(stage.centreOf(owner), stage.centreOf(keeper), 80), {
+    stage.add("sign", "🗝️", arc(stage.centreOf(owner), stage.centreOf(keeper), stage.scaled(80)), {
       atMs: comingMs,
       lastsMs: 1900,
     });
@@ -259,7 +284,7 @@ const travel = (
     if (before === undefined) return;
     const atMs = comingMs + stop * legMs;
     const flight = { atMs: atMs - legMs, lastsMs: legMs };
-    stage.add("postcard", before.stamp, arc(before, { x, y }, 70), flight);
+    stage.add("postcard", before.stamp, arc(before, { x, y }, stage.scaled(70)), flight);
     stage.move(body, hop, { atMs: atMs - 100, lastsMs: 600 });
     const above = { x, y: y - body.offsetHeight * 0.55 };
     if (stop < stops.length - 1) stage.add("sign", stamp, pop(above), { atMs, lastsMs: 1300 });
@@ -281,9 +306,15 @@ const visit = (
   timing: { readonly atMs: number; readonly lastsMs: number },
 ): Point => {
   const [from, to] = [stage.centreOf(visitor), stage.centreOf(host)];
-  const spot = { x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part + 30 };
+  const spot = {
+    x: from.x + (to.x - from.x) * part,
+    y: from.y + (to.y - from.y) * part + stage.scaled(30),
+  };
   const home = { translate: "0 0", scale: 1 };
-  const near = { ...moveTo({ x: spot.x - from.x, y: spot.y - from.y }), scale: 1.6 };
+  const near = {
+    ...moveTo({ x: spot.x - from.x, y: spot.y - from.y }),
+    scale: 1 + stage.scaled(0.6),
+  };
   stage.move(visitor, [home, { ...near, offset: 0.2 }, { ...near, offset: 0.78 }, home], timing);
   return spot;
 };

@@ -1,5 +1,5 @@
 /** Decides which news is played next, and when. One scene at a time, with a pause after each. */
-import { isUrgent, type News, onePerActor, sceneOf } from "./scenes.ts";
+import { isUrgent, type News, narasIn, onePerActor, sceneOf } from "./scenes.ts";
 
 export interface SceneQueue {
   add(news: News): void;
@@ -10,6 +10,8 @@ export interface SceneQueue {
   next(nowMs: number): readonly News[] | undefined;
   /** When `next` should be called. Undefined if nothing waits. */
   nextAtMs(): number | undefined;
+  /** Whether this nara takes part in news that waits. */
+  hasNewsOf(name: string): boolean;
 }
 
 /** Older news is only told in the timeline. */
@@ -57,5 +59,6 @@ export const createSceneQueue = (myName: string, maxCrowd: () => number): SceneQ
       const news = first();
       return news && startsAtMs(news);
     },
+    hasNewsOf: (name) => waiting.some((news) => narasIn(news).includes(name)),
   };
 };

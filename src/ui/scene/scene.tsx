@@ -2,24 +2,20 @@
  * Plays on the first screen what happens among the naras (docs/decisions/living-scene.md): neighbours
  * on the hill, the scenes, and the sentence that says what is happening.
  */
-import { createEffect, createMemo, createSignal, For, onCleanup, Show } from "solid-js";
-import type { NeighbourView } from "../../nara/view/view.ts";
+import { createEffect, createSignal, For, Show } from "solid-js";
 import { Avatar } from "../avatar/Avatar.tsx";
 import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
 import { usePage, useTexts } from "../page-context.ts";
-import { shownOnline } from "../shown-online.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
-import { type PlacedNara, withNaras } from "./cast.ts";
 import { habitAt, habitLastsMs, habitPauseMs, playHabit } from "./habits.ts";
 import { Introduction } from "./introduction.tsx";
 import { createMood, feelingAbout, type MoodName, moodName } from "./mood.ts";
-import { play } from "./plays.ts";
-import { createNewsReader, latestNews } from "./read-news.ts";
-import { createSceneQueue } from "./scene-queue.ts";
-import { type News, sceneOf, temperOf } from "./scenes.ts";
+import { latestNews } from "./read-news.ts";
+import { createScenePlayer } from "./scene-player.ts";
+import { type News, temperOf } from "./scenes.ts";
 import { Sentence } from "./sentence.tsx";
-import { createStage, type Stage } from "./stage.ts";
+import type { Stage } from "./stage.ts";
 import { Touch } from "./touch.tsx";
 import "./hill.css";
 
@@ -36,20 +32,15 @@ interface SceneProps {
 }
 
 export const Scene = (props: SceneProps) => {
-  const { absence, client, flags, reducedMotion } = usePage();
+  const { absence, client, flags } = usePage();
   const texts = useTexts(sceneTexts);
   const { spoken } = texts;
   const { view } = client;
   const [isNew, setNew] = createSignal(!flags.has("introduced"));
   const me = view.me.name;
-  const queue = createSceneQueue(me, places);
-  const readNews = createNewsReader();
-  const [cast, setCast] = createSignal<readonly PlacedNara[]>([]);
   const [shown, setShown] = createSignal<readonly News[]>(latestNews(view));
   let hill!: HTMLUListElement;
   let things!: HTMLDivElement;
-  let isPlaying = false;
-  let timer: number | undefined;
   const mood = createMood();
   const [moodShown, setMoodShown] = createSignal<MoodName>("even");
   let habits = 0;
@@ -61,59 +52,26 @@ export const Scene = (props: SceneProps) => {
     setMoodShown(moodName(mood.at(Date.now())));
   };
 
-  const neighbour = (name: string): NeighbourView | undefined =>
-    view.neighbours.find((one) => one.name === name);
-  const isHere = (one: NeighbourView | undefined): boolean =>
-    one !== undefined && shownOnline(one, view) === "ONLINE";
   const bodyOf = (name: string): HTMLElement | undefined =>
     (name === me
       ? props.area.querySelector<HTMLElement>(".pat .avatar")
       : hill.querySelector<HTMLElement>(`[data-nara="${CSS.escape(name)}"] > a`)) ?? undefined;
-
-  /** While nothing waits, everybody who is online and has greeted my nara may stand on the hill. */
-  const updateCast = (): void => {
-    if (queue.nextAtMs() !== undefined) return;
-    const here = cast().filter(({ name }) => isHere(neighbour(name)));
-    const free = places() - here.length;
-    const names = new Set(here.map(({ name }) => name));
-    const others =
-      free > 0
-        ? view.neighbours.filter((one) => one.greetedMe && !names.has(one.name) && isHere(one))
-        : [];
-    if (others.length === 0 && here.length === cast().length) return;
-    const more = others.slice(0, free).map(({ name }) => name);
-    setCast(withNaras(here, more, places()));
-  };
 
   const onTouch = (): void => {
     feel(0.2);
     setNew(false);
   };
 
-  /** Browsers begin the animations of an element anew if it moves in the document. */
-  const inOrderOfPlaces = (): readonly PlacedNara[] =>
-    [...cast()].sort((one, other) => one.place - other.place);
-
-  let stage: Stage | undefined;
-  const openStage = (): Stage => {
-    stage = createStage({ area: props.area, things, isStill: reducedMotion, body: bodyOf });
-    return stage;
-  };
-
-  const start = (news: readonly News[]): void => {
-    const naras = news
-      .flatMap(({ actor, target, route = [] }) => [actor, target, ...route.map(({ nara }) => nara)])
-      .filter((name) => name !== me && neighbour(name) !== undefined);
-    setCast(withNaras(cast(), naras, places()));
+  const onScene = (news: readonly News[]): void => {
+    habitAtMs = Date.now() + habitPauseMs;
     setShown(news);
-    const personalityOf = (name: string) => (name === me ? view.me : neighbour(name))?.personality;
-    play(openStage(), news, { me, spoken, personalityOf });
     for (const one of news) {
       if (one.isMine) feel(feelingAbout(one, me, temperOf(view.me.personality)));
     }
   };
 
-  const startHabit = (): void => {
+  const startHabit = (stage: Stage): void => {
+    habitAtMs = Date.now() + habitPauseMs;
     const body = bodyOf(me);
     feel(0);
     const habit = isNoticing
@@ -121,8 +79,7 @@ export const Scene = (props: SceneProps) => {
       : habitAt(moodShown(), new Date().getHours(), habits);
     isNoticing = false;
     habits += 1;
-    if (body !== undefined)
-      playHabit(openStage(), body, habit, temperOf(view.me.personality), spoken);
+    if (body !== undefined) playHabit(stage, body, habit, temperOf(view.me.personality), spoken);
   };
   /** My nara is glad to see a person again. It has never seen a new one before. */
   createEffect(() => {
@@ -132,58 +89,17 @@ export const Scene = (props: SceneProps) => {
     habitAtMs = Date.now();
   });
 
-  const end = (): void => {
-    isPlaying = false;
-    stage?.end();
-  };
-  const endAfter = (lastsMs: number): void => {
-    isPlaying = true;
-    habitAtMs = Date.now() + habitPauseMs;
-    timer = window.setTimeout(() => {
-      end();
-      continueQueue();
-    }, lastsMs);
-  };
-
-  /** Plays what comes next, or waits for it. News ends a habit. */
-  const continueQueue = (): void => {
-    if (document.visibilityState === "hidden") return;
-    const news = queue.next(Date.now());
-    if (news?.[0] !== undefined) {
-      window.clearTimeout(timer);
-      end();
-      start(news);
-      endAfter(sceneOf(news[0]).lastsMs);
-      return;
-    }
-    if (isPlaying) return;
-    window.clearTimeout(timer);
-    updateCast();
-    if (Date.now() >= habitAtMs) {
-      startHabit();
-      endAfter(habitLastsMs);
-      return;
-    }
-    const nextAtMs = Math.min(queue.nextAtMs() ?? habitAtMs, habitAtMs);
-    timer = window.setTimeout(continueQueue, Math.max(50, nextAtMs - Date.now()));
-  };
-
-  const onHill = createMemo(() => cast().flatMap(({ name }) => neighbour(name) ?? []));
-  createEffect(() => {
-    const { me, timeline, postcards, mesh } = view;
-    const seen = { me, timeline, postcards, mesh, neighbours: onHill() };
-    for (const news of readNews(seen, Date.now())) queue.add(news);
-    // Inside an effect, neighbours that come to the hill would not be drawn before the scene begins.
-    queueMicrotask(continueQueue);
+  const { cast, neighbour } = createScenePlayer({
+    stage: () => ({ area: props.area, things, body: bodyOf }),
+    places,
+    regulars: () => view.neighbours.filter(({ greetedMe }) => greetedMe),
+    waitsForOwnScene: true,
+    onScene,
+    filler: { atMs: () => habitAtMs, lastsMs: habitLastsMs, play: startHabit },
   });
   createEffect(() => {
     const button = props.area.querySelector<HTMLElement>(".pat");
     if (button !== null) button.dataset.mood = moodShown();
-  });
-  document.addEventListener("visibilitychange", continueQueue);
-  onCleanup(() => {
-    window.clearTimeout(timer);
-    document.removeEventListener("visibilitychange", continueQueue);
   });
 
   return (
@@ -196,7 +112,7 @@ export const Scene = (props: SceneProps) => {
         )}
       </Show>
       <ul class="hill" aria-label={texts.hill} ref={hill}>
-        <For each={inOrderOfPlaces()}>
+        <For each={cast()}>
           {({ name, place }) => (
             <Show when={neighbour(name)}>
               {(looks) => (

@@ -196,6 +196,10 @@ export const sceneNameOf = (kind: string, action = ""): SceneName | undefined =>
 export const isUrgent = ({ name, target }: News, myName: string): boolean =>
   target === myName && (name === "social tease" || name === "social wave");
 
+/** All naras that take part. */
+export const narasIn = ({ actor, target, route = [] }: News): readonly string[] =>
+  [actor, target, ...route.map(({ nara }) => nara)].filter((name) => name !== "");
+
 /** Of several pieces of news of one nara, the last one. */
 export const onePerActor = (news: readonly News[]): readonly News[] => [
   ...new Map(news.map((one) => [one.actor, one])).values(),

@@ -17,10 +17,22 @@ export interface Timing {
   readonly easing?: string;
 }
 
-/** What is only there for a part of a scene (hill.css). `sign` is any text or emoji. */
-export type ThingKind = "pebble" | "postcard" | "zine" | "star" | "light" | "flash" | "sign";
+/** What is only there for a part of a scene (things.css). `sign` is any text or emoji. */
+export type ThingKind =
+  | "pebble"
+  | "postcard"
+  | "zine"
+  | "star"
+  | "far-star"
+  | "light"
+  | "flash"
+  | "sign";
 
 export interface Stage {
+  /** Pixels. */
+  readonly width: number;
+  /** A distance on the first screen, made smaller for a small stage. */
+  scaled(pixels: number): number;
   /** The body of a nara; undefined if it is not on the hill. */
   body(name: string): HTMLElement | undefined;
   centreOf(body: Element): Point;
@@ -37,7 +49,7 @@ export interface Stage {
 }
 
 export interface StageParts {
-  /** The whole scene. */
+  /** The whole scene. It must be positioned. */
   readonly area: HTMLElement;
   /** Contains the things of a scene. */
   readonly things: HTMLElement;
@@ -46,8 +58,11 @@ export interface StageParts {
 }
 
 const popMs = 260;
+/** The least height of the first screen. On a lower stage, all distances are shorter. */
+const fullHeight = 384;
 
 export const createStage = ({ area, things, isStill, body }: StageParts): Stage => {
+  const scaled = (pixels: number): number => pixels * Math.min(1, area.clientHeight / fullHeight);
   const animations: Animation[] = [];
   /** Where something is said in this scene. */
   const bubbles: { left: number; top: number; width: number; height: number }[] = [];
@@ -65,13 +80,16 @@ export const createStage = ({ area, things, isStill, body }: StageParts): Stage 
   };
 
   /** The place of the body in the layout, wherever it moves now. */
-  const centreOf = ({ parentElement: place }: Element): Point =>
-    place === null
-      ? { x: 0, y: 0 }
-      : {
-          x: place.offsetLeft + place.offsetWidth / 2,
-          y: place.offsetTop + place.offsetHeight / 2,
-        };
+  const centreOf = ({ parentElement: place }: Element): Point => {
+    if (place === null) return { x: 0, y: 0 };
+    let [x, y] = [place.offsetWidth / 2, place.offsetHeight / 2];
+    let box: Element | null = place;
+    for (; box instanceof HTMLElement && box !== area; box = box.offsetParent) {
+      x += box.offsetLeft;
+      y += box.offsetTop;
+    }
+    return { x, y };
+  };
 
   const put = (kind: ThingKind | "words", text: string): HTMLElement => {
     const thing = document.createElement("span");
@@ -83,6 +101,8 @@ export const createStage = ({ area, things, isStill, body }: StageParts): Stage 
   };
 
   return {
+    width: area.clientWidth,
+    scaled,
     body,
     centreOf,
     move: (element, frames, timing) => animate(element, frames, timing),
@@ -99,7 +119,8 @@ export const createStage = ({ area, things, isStill, body }: StageParts): Stage 
       if (words === "") return;
       const bubble = put("words", words);
       const { offsetWidth: width, offsetHeight: height } = bubble;
-      const left = Math.min(Math.max(x - width / 4, 8), area.clientWidth - width - 8);
+      const gap = Math.max(2, scaled(8));
+      const left = Math.min(Math.max(x - width / 4, gap), area.clientWidth - width - gap);
       const isCovered = (top: number): boolean =>
         bubbles.some(
           (other) =>
@@ -107,8 +128,10 @@ export const createStage = ({ area, things, isStill, body }: StageParts): Stage 
             left < other.left + other.width &&
             other.left < left + width,
         );
-      let top = Math.max(y - speaker.offsetHeight * 0.45 - height, 70);
-      while (isCovered(top)) top -= 12;
+      let top = Math.max(y - speaker.offsetHeight * 0.45 - height, scaled(70));
+      while (isCovered(top) && top >= gap) top -= gap;
+      // There is no room above the others.
+      while (isCovered(top)) top += gap;
       bubbles.push({ left, top, width, height });
       const pop = Math.min(0.3, popMs / timing.lastsMs);
       const at = { translate: `${left}px ${top}px`, visibility: "visible" };

@@ -3,6 +3,7 @@
 import { quip } from "../../nara/events/quips.ts";
 import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
 import type { SceneName } from "../scene/scenes.ts";
+import { sampleNeighbour } from "./sample-view.ts";
 
 const stamps = ["🌟", "🎉", "🚀", "💫", "🌈", "🌸"];
 const icons: Readonly<Record<string, string>> = { game: "✂️", trend: "🎩", social: "💌" };
@@ -64,4 +65,16 @@ export const sampleNews = (
     isMine: isNote || target === me.name,
   };
   return { timeline: [entry] };
+};
+
+/** Two changes: friends fill the hill, and then a stranger teases another one. */
+export const sampleFarNews = (view: NaraView, nowMs: number): readonly NaraViewDelta[] => {
+  const online = (seed: number, greetedMe: boolean) =>
+    ({ ...sampleNeighbour(seed, nowMs), online: "ONLINE", greetedMe }) as const;
+  const friends = [0, 1, 2, 3, 4, 5].map((seed) => online(seed, true));
+  const strangers = [100, 101].map((seed) => online(seed + played * 2, false));
+  return [
+    { neighbours: new Map([...friends, ...strangers].map((one) => [one.name, one])) },
+    sampleNews("social tease", { ...view, neighbours: strangers }, nowMs, false),
+  ];
 };

@@ -3,12 +3,13 @@
  * `?mine=7` chooses another nara.
  */
 import { render } from "solid-js/web";
+import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
 import { withDelta } from "../../worker/protocol.ts";
 import { App } from "../app.tsx";
-import { type SceneName, sceneNameOf, scenes } from "../scene/scenes.ts";
+import { sceneNameOf, scenes } from "../scene/scenes.ts";
 import { preferredLanguage, translateDocument } from "../texts/page-language.ts";
 import { createFakeHost, runningState } from "./fake-host.ts";
-import { sampleNews } from "./sample-news.ts";
+import { sampleFarNews, sampleNews } from "./sample-news.ts";
 
 const asked = new URLSearchParams(location.search);
 localStorage.setItem("nara-tab:birth-shown", "yes");
@@ -25,11 +26,13 @@ if (root !== null) render(() => <App host={host} translation={translation} />, r
 
 let isMine = true;
 
-const playNow = (name: SceneName): void => {
+/** Each change has a task of its own, so that the page shows it before the next one. */
+const send = (changesOf: (view: NaraView) => readonly NaraViewDelta[]): void => {
   if (state.status !== "running") return;
-  const delta = sampleNews(name, state.view, Date.now(), isMine);
-  state = { ...state, view: withDelta(state.view, delta) };
-  host.sendDelta(delta);
+  for (const delta of changesOf(state.view)) {
+    state = { ...state, view: withDelta(state.view, delta) };
+    setTimeout(() => host.sendDelta(delta));
+  }
 };
 
 const names = Object.keys(scenes).flatMap((name) => sceneNameOf(name) ?? []);
@@ -47,10 +50,16 @@ if (choice !== null) {
           with my nara
         </label>
         {names.map((name) => (
-          <button type="button" onClick={() => playNow(name)}>
+          <button
+            type="button"
+            onClick={() => send((view) => [sampleNews(name, view, Date.now(), isMine)])}
+          >
             {name}
           </button>
         ))}
+        <button type="button" onClick={() => send((view) => sampleFarNews(view, Date.now()))}>
+          far away
+        </button>
       </>
     ),
     choice,

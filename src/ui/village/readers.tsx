@@ -1,6 +1,15 @@
 /** My nara and those of the others who read the same website, and what they do together. */
 
-import { createEffect, createMemo, createSignal, For, type JSX, onCleanup, Show } from "solid-js";
+import {
+  createEffect,
+  createMemo,
+  createSignal,
+  For,
+  type JSX,
+  on,
+  onCleanup,
+  Show,
+} from "solid-js";
 import type { Hand } from "../../nara/services/rock-paper-scissors/hands.ts";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import { handIcons, hands } from "../../worker/protocol.ts";
@@ -10,6 +19,8 @@ import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
 import { teaseResult } from "../deed-results.ts";
 import { gameResult } from "../games/game-result.ts";
 import { usePage, useTexts } from "../page-context.ts";
+import { createScenePlayer } from "../scene/scene-player.ts";
+import type { News } from "../scene/scenes.ts";
 import { touchAnswer } from "../scene/touch-answer.ts";
 import { deedResultsTexts } from "../texts/en/deed-results.ts";
 import { embedTexts } from "../texts/en/embed.ts";
@@ -17,7 +28,7 @@ import { gameTexts } from "../texts/en/games.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { touchTexts } from "../texts/en/touch.ts";
 import { villageTexts } from "../texts/en/village.ts";
-import { hereText, latestIconOf, neighboursIn, newsIn, offerTo } from "./shown-in-village.ts";
+import { hereText, neighboursIn, newsIn, offerTo, shownPartOf } from "./shown-in-village.ts";
 import "./readers.css";
 
 /** How long the answer to a click is shown, instead of the news. */
@@ -43,17 +54,41 @@ export const Readers = (props: ReadersProps) => {
   const { me } = client.view;
   const neighbours = createMemo(() => neighboursIn(client.view));
   const [areOthersHidden, setOthersHidden] = createSignal(flags.has("others-hidden"));
-  const drawn = (): readonly NeighbourView[] =>
-    areOthersHidden() ? [] : neighbours().slice(0, maxDrawn - 1);
   const [chosenName, setChosenName] = createSignal("");
-  const chosen = createMemo(() => drawn().find(({ name }) => name === chosenName()));
+  const chosen = createMemo(() => neighbours().find(({ name }) => name === chosenName()));
+  const [played, setPlayed] = createSignal<readonly News[]>([]);
+  let area!: HTMLDivElement;
+  let things!: HTMLDivElement;
+  let myButton: HTMLButtonElement | undefined;
+  /** Only pictures move, so that the buttons stay under the pointer. */
+  const body = (name: string): HTMLElement | undefined =>
+    area.querySelector<HTMLElement>(`[data-nara="${CSS.escape(name)}"] .avatar`) ?? undefined;
+  const player = createMemo(
+    on(areOthersHidden, (areHidden) =>
+      areHidden
+        ? undefined
+        : createScenePlayer({
+            stage: () => ({ area, things, body }),
+            places: () => maxDrawn - 1,
+            regulars: neighbours,
+            waitsForOwnScene: false,
+            keptName: chosenName,
+            shownPartOf,
+            onScene: setPlayed,
+          }),
+    ),
+  );
+  const drawn = (): readonly NeighbourView[] =>
+    player()
+      ?.cast()
+      .flatMap(({ name }) => player()?.neighbour(name) ?? []) ?? [];
   let chosenButton: HTMLElement | undefined;
   const news = (): string => {
     const name = chosen()?.name;
     if (name !== undefined && props.answer.busy()) return texts.waitingFor(name);
     if (props.answer.text() !== "") return props.answer.text();
     if (name !== undefined) return offerTo(texts, name);
-    return areOthersHidden() ? me.name : newsIn(texts, scene, client.view, now());
+    return areOthersHidden() ? me.name : newsIn(texts, scene, client.view, played(), now());
   };
   let pats = 0;
   let avatar: AvatarHandle | undefined;
@@ -72,33 +107,42 @@ export const Readers = (props: ReadersProps) => {
   return (
     <div class="readers">
       <p class="how-many">{hereText(texts, neighbours())}</p>
-      <ul aria-label={embed.villageTitle}>
-        <li class="me">
-          <button type="button" class="link" title={me.name} onClick={pat}>
-            <span class="latest-icon" aria-hidden="true">
-              {props.isWaving && "👋"}
-            </span>
-            <Avatar looks={me} size={88} live onHandle={(taken) => (avatar = taken)} />
-            <span class="you" aria-hidden="true">
-              {texts.you}
-            </span>
-            <span class="hidden">{texts.yourNaraNamed(me.name)}</span>
-          </button>
-        </li>
-        <For each={drawn()}>
-          {(neighbour) => (
-            <Neighbour
-              looks={neighbour}
-              isChosen={neighbour.name === chosenName()}
-              onChoose={(button) => {
-                chosenButton = button;
-                props.answer.show("");
-                setChosenName(neighbour.name === chosenName() ? "" : neighbour.name);
-              }}
-            />
-          )}
-        </For>
-      </ul>
+      <div class="stage" ref={area}>
+        <ul aria-label={embed.villageTitle}>
+          <li class="me" data-nara={me.name}>
+            <button type="button" class="link" title={me.name} onClick={pat} ref={myButton}>
+              <span class="waving" aria-hidden="true">
+                {props.isWaving && "👋"}
+              </span>
+              <Avatar
+                looks={me}
+                size={88}
+                live
+                pointerArea={() => myButton}
+                onHandle={(taken) => (avatar = taken)}
+              />
+              <span class="you" aria-hidden="true">
+                {texts.you}
+              </span>
+              <span class="hidden">{texts.yourNaraNamed(me.name)}</span>
+            </button>
+          </li>
+          <For each={drawn()}>
+            {(neighbour) => (
+              <Neighbour
+                looks={neighbour}
+                isChosen={neighbour.name === chosenName()}
+                onChoose={(button) => {
+                  chosenButton = button;
+                  props.answer.show("");
+                  setChosenName(neighbour.name === chosenName() ? "" : neighbour.name);
+                }}
+              />
+            )}
+          </For>
+        </ul>
+        <div class="things" aria-hidden="true" ref={things} />
+      </div>
       <p class="news" role="status">
         {news()}
       </p>
@@ -135,20 +179,21 @@ interface NeighbourProps {
 }
 
 const Neighbour = (props: NeighbourProps) => {
-  const { client, now } = usePage();
+  let button: HTMLButtonElement | undefined;
+  /** It is only drawn until its last scene is over. */
+  const hasLeft = (): boolean => props.looks.online !== "ONLINE";
   return (
-    <li>
+    <li data-nara={props.looks.name} aria-hidden={hasLeft()}>
       <button
+        ref={button}
+        disabled={hasLeft()}
         type="button"
         class="link"
         title={props.looks.name}
         aria-pressed={props.isChosen}
         onClick={(event) => props.onChoose(event.currentTarget)}
       >
-        <span class="latest-icon" aria-hidden="true">
-          {latestIconOf(props.looks.name, client.view, now())}
-        </span>
-        <Avatar looks={props.looks} size={64} />
+        <Avatar looks={props.looks} size={64} pointerArea={() => button} />
         <span class="hidden">{props.looks.name}</span>
       </button>
     </li>

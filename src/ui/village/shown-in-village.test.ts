@@ -1,52 +1,64 @@
 import { expect, test } from "vitest";
+import type { SocialPayload } from "../../nara/events/social.ts";
+import { describeEvent, newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
+import { lineOf } from "../../nara/view/recall.ts";
+import { newsOf } from "../scene/read-news.ts";
+import { type News, sceneNameOf, scenes } from "../scene/scenes.ts";
 import { offlinePlaza } from "../testing/fake-host.ts";
-import { sampleEntry, sampleNeighbour, sampleView } from "../testing/sample-view.ts";
+import { sampleNeighbour, sampleView } from "../testing/sample-view.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { villageTexts } from "../texts/en/village.ts";
-import { hereText, latestIconOf, neighboursIn, newsIn } from "./shown-in-village.ts";
+import { hereText, neighboursIn, newsIn, shownPartOf } from "./shown-in-village.ts";
 
 const nowMs = 1e12;
 const view = sampleView(0, nowMs);
-const howdy = (name: string) => sampleEntry(0, name, nowMs - 1000);
+const howdy: News = {
+  ...{ name: "howdy", actor: "calm-fox-042", target: "", isMine: true },
+  ...{ atMs: nowMs - 1000, eventId: "", words: "", icon: "" },
+};
 
-test("a village shows no words that somebody chose", () => {
+test("a village shows no names that somebody chose", () => {
   const named = (name: string) =>
     ({ ...sampleNeighbour(0, nowMs), name, online: "ONLINE" }) as const;
   const neighbours = [named("calm-fox-042"), named("buy-pills-042"), named("alice")];
   expect(neighboursIn({ neighbours }).map(({ name }) => name)).toEqual(["calm-fox-042"]);
-  expect(
-    newsIn(villageTexts, sceneTexts, { ...view, timeline: [howdy("calm-fox-042")] }, nowMs),
-  ).toBe("calm-fox-042 says howdy");
-  const trend = { ...howdy("calm-fox-042"), kind: "trend", text: "buy pills" } as const;
-  expect(
-    newsIn(villageTexts, sceneTexts, { ...view, timeline: [howdy("buy-pills-042"), trend] }, nowMs),
-  ).not.toContain("pills");
+  expect(shownPartOf(howdy)).toEqual(howdy);
+  expect(shownPartOf({ ...howdy, actor: "buy-pills-042" })).toBeUndefined();
+  expect(shownPartOf({ ...howdy, name: "social wave", target: "buy-pills-042" })).toBeUndefined();
+});
+
+test("a village plays a tease without its reason", () => {
+  const payload: Partial<SocialPayload> = {
+    ...{ type: "tease", actor: "calm-fox-042", target: "calm-owl", reason: "buy pills" },
+  };
+  const event = newSyncEvent("social", 1n, payload) as SyncEvent;
+  const line = { ...describeEvent(event), ...lineOf(event, "calm-owl") };
+  const news = newsOf({ ...line, id: "", atMs: nowMs, signed: true }, "calm-owl") as News;
+  expect(news.words).toBe("buy pills");
+  expect(shownPartOf(news)?.name).toBe("social tease");
+  expect(JSON.stringify(shownPartOf(news))).not.toContain("pills");
+});
+
+test("a village plays no trends, postcards or other scenes with what somebody wrote", () => {
+  const names = Object.keys(scenes).flatMap((name) => sceneNameOf(name) ?? []);
+  expect(names.filter((name) => shownPartOf({ ...howdy, name }))).toEqual([
+    ...["howdy", "hey-there", "chau", "social tease", "social wave"],
+    ...["game won", "game lost", "game drawn"],
+  ]);
 });
 
 test("without a connection, the village says so", () => {
-  expect(
-    newsIn(villageTexts, sceneTexts, { ...view, plaza: offlinePlaza(nowMs) }, nowMs),
-  ).toContain("No connection");
+  const offline = { ...view, plaza: offlinePlaza(nowMs) };
+  expect(newsIn(villageTexts, sceneTexts, offline, [howdy], nowMs)).toContain("No connection");
 });
 
 test("after a minute, the village shows no news, but what a reader can do", () => {
   const fox = { ...sampleNeighbour(0, nowMs), name: "calm-fox-042", online: "ONLINE" } as const;
-  const village = { ...view, neighbours: [fox], timeline: [howdy(fox.name)] };
-  expect(newsIn(villageTexts, sceneTexts, village, nowMs + 50_000)).toBe("calm-fox-042 says howdy");
-  expect(newsIn(villageTexts, sceneTexts, village, nowMs + 60_000)).toBe(
-    "Choose a nara to tease it, or to play with it",
-  );
-  expect(newsIn(villageTexts, sceneTexts, { ...village, neighbours: [] }, nowMs + 60_000)).toBe(
-    "Looking for neighbours…",
-  );
-});
-
-test("the icon of what a neighbour did is shown for a few seconds", () => {
-  const { icon } = howdy("calm-fox-042");
-  const timeline = [howdy("calm-fox-042")];
-  expect(latestIconOf("calm-fox-042", { timeline }, nowMs)).toBe(icon);
-  expect(latestIconOf("calm-owl-042", { timeline }, nowMs)).toBe("");
-  expect(latestIconOf("calm-fox-042", { timeline }, nowMs + 10_000)).toBe("");
+  const textAfter = (ms: number, neighbours = [fox]): string =>
+    newsIn(villageTexts, sceneTexts, { ...view, neighbours }, [howdy], nowMs + ms);
+  expect(textAfter(50_000)).toBe("calm-fox-042 says howdy");
+  expect(textAfter(60_000)).toBe("Choose a nara to tease it, or to play with it");
+  expect(textAfter(60_000, [])).toBe("Looking for neighbours…");
 });
 
 test("readers count, my own nara included, and residents do not", () => {

@@ -1,10 +1,9 @@
 /** What a reader of a website sees of the naras of the others. Nothing of it is text that somebody wrote. */
-import type { NeighbourView, TimelineEntry } from "../../nara/view/view.ts";
+import type { NeighbourView } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
 import { isGeneratedName, isVillageResidentName } from "../../worker/generated-names.ts";
-import { latestNews } from "../scene/read-news.ts";
 import { outdatedAfterMs } from "../scene/scene-queue.ts";
-import { sentenceOf } from "../scene/scenes.ts";
+import { type News, narasIn, type PlayName, sceneOf, sentenceOf } from "../scene/scenes.ts";
 import type { sceneTexts } from "../texts/en/scene.ts";
 import type { villageTexts } from "../texts/en/village.ts";
 
@@ -25,36 +24,25 @@ export const hereText = (texts: VillageTexts, neighbours: readonly NeighbourView
 export const offerTo = (texts: VillageTexts, name: string): string =>
   isVillageResidentName(name) ? texts.residentChosen(name) : texts.readerChosen(name);
 
-/** The names of trends are free text. */
-const hasFixedText = ({ kind, about, actor = about }: TimelineEntry): boolean =>
-  kind !== "trend" && [about, actor].every(isShownName);
+/** All other plays show what somebody wrote, such as a trend or a postcard, or need a landscape. */
+const shownPlays: readonly PlayName[] = ["greet", "arrive", "leave", "tease", "wave", "game"];
 
-/** The news of the last minute. Without any, what the reader can do. */
+/** What a village plays of a piece of news; undefined for nothing. The words of a tease can be any text. */
+export const shownPartOf = (news: News): News | undefined =>
+  shownPlays.includes(sceneOf(news).play) && narasIn(news).every(isShownName)
+    ? { ...news, words: "" }
+    : undefined;
+
+/** The sentence of the last scene, for a minute. Then what the reader can do. */
 export const newsIn = (
   texts: VillageTexts,
   scene: typeof sceneTexts,
-  { me, neighbours, plaza, timeline }: Pick<NaraView, "me" | "neighbours" | "plaza" | "timeline">,
+  { me, neighbours, plaza }: Pick<NaraView, "me" | "neighbours" | "plaza">,
+  played: readonly News[],
   nowMs: number,
 ): string => {
   if (plaza.state === "offline") return texts.offline;
-  const recent = timeline.filter(
-    (entry) => hasFixedText(entry) && nowMs - entry.atMs < outdatedAfterMs,
-  );
-  const news = sentenceOf(scene, latestNews({ me, timeline: recent }), me.name);
-  if (news !== "") return news;
+  if (played.some(({ atMs }) => nowMs - atMs < outdatedAfterMs))
+    return sentenceOf(scene, played, me.name);
   return neighboursIn({ neighbours }).length === 0 ? scene.noNews : texts.chooseNara;
 };
-
-const shownKinds: readonly TimelineEntry["kind"][] = ["hey-there", "howdy", "social"];
-/** How long the icon is shown. */
-const iconMs = 8000;
-
-/** The icon of what a neighbour has just done; "" if it did nothing. */
-export const latestIconOf = (
-  name: string,
-  { timeline }: Pick<NaraView, "timeline">,
-  nowMs: number,
-): string =>
-  timeline.findLast(
-    ({ about, kind, atMs }) => about === name && shownKinds.includes(kind) && nowMs - atMs < iconMs,
-  )?.icon ?? "";

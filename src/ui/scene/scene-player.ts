@@ -1,0 +1,145 @@
+/**
+ * Plays the news of my nara, one scene after the other, and keeps the list of those who stand on the stage.
+ * The first screen and villages use it (docs/decisions/living-scene.md).
+ */
+import { type Accessor, createEffect, createMemo, createSignal, onCleanup } from "solid-js";
+import type { NeighbourView } from "../../nara/view/view.ts";
+import { usePage, useTexts } from "../page-context.ts";
+import { shownOnline } from "../shown-online.ts";
+import { sceneTexts } from "../texts/en/scene.ts";
+import { isFarAway, type PlacedNara, withNaras } from "./cast.ts";
+import { play, playFarAway } from "./plays.ts";
+import { createNewsReader } from "./read-news.ts";
+import { createSceneQueue } from "./scene-queue.ts";
+import { type News, narasIn, sceneOf } from "./scenes.ts";
+import { createStage, type Stage, type StageParts } from "./stage.ts";
+import "./things.css";
+
+export interface ScenePlayerParts {
+  /** Called before each scene. */
+  stage(): Omit<StageParts, "isStill">;
+  /** How many neighbours fit on the stage. */
+  places(): number;
+  /** These neighbours stand there also without a scene, if there is room. */
+  regulars(): readonly NeighbourView[];
+  /** A regular whose scene waits in the queue only appears with this scene. */
+  readonly waitsForOwnScene: boolean;
+  /** This neighbour never makes room for others; "" for none. */
+  keptName?(): string;
+  /** What may be shown of a piece of news; undefined for nothing. All of it by default. */
+  shownPartOf?(news: News): News | undefined;
+  onScene(news: readonly News[]): void;
+  /** What is played while nothing happens. News ends it. */
+  readonly filler?: {
+    atMs(): number;
+    readonly lastsMs: number;
+    play(stage: Stage): void;
+  };
+}
+
+export interface ScenePlayer {
+  /** In the order of their places: browsers begin the animations of an element anew if it moves. */
+  readonly cast: Accessor<readonly PlacedNara[]>;
+  neighbour(name: string): NeighbourView | undefined;
+}
+
+/** It stops when its owner is removed. */
+export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
+  const { client, reducedMotion } = usePage();
+  const { spoken } = useTexts(sceneTexts);
+  const { view } = client;
+  const { places, filler, shownPartOf = (news) => news } = parts;
+  const me = view.me.name;
+  const queue = createSceneQueue(me, places);
+  const readNews = createNewsReader();
+  const regulars = createMemo(parts.regulars);
+  const [cast, setCast] = createSignal<readonly PlacedNara[]>([]);
+  /** Undefined between scenes. */
+  let stage: Stage | undefined;
+  let timer: number | undefined;
+
+  const neighbour = (name: string): NeighbourView | undefined =>
+    view.neighbours.find((one) => one.name === name);
+  const isOnline = (one: NeighbourView | undefined): boolean =>
+    one !== undefined && shownOnline(one, view) === "ONLINE";
+
+  /** Those who have gone disappear after their last scene, and regulars take the free places. */
+  const updateCast = (): void => {
+    const here = cast().filter(({ name }) => isOnline(neighbour(name)) || queue.hasNewsOf(name));
+    const names = new Set(here.map(({ name }) => name));
+    const more = regulars()
+      .filter((one) => !names.has(one.name) && isOnline(one))
+      .map(({ name }) => name)
+      .filter((name) => !(parts.waitsForOwnScene && queue.hasNewsOf(name)))
+      .slice(0, Math.max(0, places() - here.length));
+    if (more.length > 0 || here.length < cast().length) setCast(withNaras(here, more, places()));
+  };
+
+  const end = (): void => {
+    window.clearTimeout(timer);
+    stage?.end();
+    stage = undefined;
+  };
+  const openStage = (lastsMs: number): Stage => {
+    end();
+    timer = window.setTimeout(() => {
+      end();
+      continueQueue();
+    }, lastsMs);
+    stage = createStage({ ...parts.stage(), isStill: reducedMotion });
+    return stage;
+  };
+
+  const start = (crowd: readonly News[], lastsMs: number): void => {
+    const hasGreeted = (name: string): boolean => neighbour(name)?.greetedMe === true;
+    const near = crowd.filter((news) => !isFarAway(news, cast(), places(), hasGreeted));
+    const kept = cast().flatMap(({ name }) => (name === parts.keptName?.() ? name : []));
+    const naras = near.flatMap(narasIn).filter((name) => name !== me && neighbour(name));
+    setCast(withNaras(cast(), [...kept, ...naras], places()));
+    // The sentence may change the room for the stage.
+    parts.onScene(crowd);
+    const personalityOf = (name: string) => (name === me ? view.me : neighbour(name))?.personality;
+    const opened = openStage(lastsMs);
+    play(opened, near, { me, spoken, personalityOf });
+    playFarAway(opened, crowd.length - near.length);
+  };
+
+  /** Plays what comes next, or waits for it. */
+  const continueQueue = (): void => {
+    if (document.visibilityState === "hidden") return;
+    const crowd = queue.next(Date.now());
+    if (crowd?.[0] !== undefined) {
+      start(crowd, sceneOf(crowd[0]).lastsMs);
+      return;
+    }
+    if (stage !== undefined) return;
+    window.clearTimeout(timer);
+    updateCast();
+    if (filler !== undefined && Date.now() >= filler.atMs()) {
+      filler.play(openStage(filler.lastsMs));
+      return;
+    }
+    const times = [queue.nextAtMs(), filler?.atMs()].filter((atMs) => atMs !== undefined);
+    if (times.length === 0) return;
+    timer = window.setTimeout(continueQueue, Math.max(50, Math.min(...times) - Date.now()));
+  };
+
+  const onStage = createMemo(() => cast().flatMap(({ name }) => neighbour(name) ?? []));
+  createEffect(() => {
+    const { me, timeline, postcards, mesh } = view;
+    const seen = { me, timeline, postcards, mesh, neighbours: onStage() };
+    const shown = readNews(seen, Date.now()).flatMap((news) => shownPartOf(news) ?? []);
+    for (const news of shown) queue.add(news);
+    // Regulars also come and go without news.
+    regulars();
+    // Inside an effect, neighbours that come to the stage would not be drawn before the scene begins.
+    queueMicrotask(continueQueue);
+  });
+  document.addEventListener("visibilitychange", continueQueue);
+  onCleanup(() => {
+    end();
+    document.removeEventListener("visibilitychange", continueQueue);
+  });
+
+  return { cast: () => [...cast()].sort((one, other) => one.place - other.place), neighbour };
+};
