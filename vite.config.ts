@@ -17,7 +17,11 @@ const terse: Plugin = {
   async renderChunk(code, { name }) {
     // It comes minified, and takes this plugin long.
     if (name.startsWith("mqtt")) return null;
-    const { code: shorter } = await minify(code, { module: true, ecma: 2020 });
+    const { code: shorter } = await minify(code, {
+      module: true,
+      ecma: 2020,
+      compress: { passes: 2 },
+    });
     return shorter === undefined ? null : { code: shorter, map: null };
   },
 };
@@ -74,7 +78,8 @@ export default defineConfig({
     plugins: () => [terse],
     rolldownOptions: {
       checks: { pluginTimings: false },
-      output: { entryFileNames: namesOfWorkers },
+      // Annotations are for bundlers, and none reads the built worker.
+      output: { entryFileNames: namesOfWorkers, comments: { annotation: false } },
     },
   },
 });

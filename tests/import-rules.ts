@@ -49,6 +49,7 @@ const mayPageImport = (target: string, typeOnly: boolean): boolean =>
 const pageFilesForServer = [
   "src/ui/avatar/paint.ts",
   "src/ui/avatar/portrait.ts",
+  "src/ui/texts/en/drops.ts",
   "src/ui/escape-html.ts",
   "src/ui/texts/amounts.ts",
   "src/ui/texts/en/common.ts",
@@ -64,6 +65,7 @@ const pageFilesForServer = [
 const naraFolders: readonly string[] = [
   "base",
   "codec",
+  "texts",
   "identity",
   "events",
   "ledger",

@@ -17,6 +17,7 @@ test("a page takes its lock before it says hello, and holds it", async () => {
       protocol: protocolVersion,
       pageLock: "page 1",
       bringsNara: false,
+      language: "en",
       outlivesPages: true,
       origin: "https://nara.example",
     },
@@ -109,12 +110,7 @@ test("a worker that cannot be loaded is reported and opened again", async () => 
   const page = setUp();
   page.link.hello();
   page.workers[0]?.fail();
-  expect(page.troubles).toEqual([
-    {
-      type: "unreachable",
-      why: "The program of your nara could not be loaded. Check your connection.",
-    },
-  ]);
+  expect(page.troubles).toEqual([{ type: "unreachable" }]);
   await page.clock.advance(5000);
   page.workers[1]?.tell(welcome);
   expect(page.troubles.at(-1)).toBeUndefined();
@@ -210,6 +206,7 @@ function setUp({ hasLocks = true } = {}) {
     origin: "https://nara.example",
     pageLock: "page 1",
     bringsNara: false,
+    language: "en",
     openWorker,
   });
   link.onMessage((message) => heard.push(message));

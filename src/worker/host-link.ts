@@ -3,6 +3,7 @@
  * the host does not answer. The page holds a lock while it is open, so the host notices its end.
  */
 import type { Cancel, Clock } from "../nara/base/ports.ts";
+import type { Language } from "../nara/texts/languages.ts";
 import type { Locks } from "./locks.ts";
 import {
   type NaraCopy,
@@ -23,10 +24,9 @@ export interface WorkerPort {
   close(): void;
 }
 
-/** Why the nara does not answer. `why` is a sentence for a person. */
+/** Why the nara does not answer. */
 export interface HostTrouble {
   readonly type: "unreachable" | "silent" | "outdated";
-  readonly why: string;
 }
 
 export interface HostLink {
@@ -48,6 +48,7 @@ export interface HostLinkParts {
   /** Different for every page. */
   readonly pageLock: string;
   readonly bringsNara: boolean;
+  readonly language: Language;
   /** @param isLastSilent the last worker did not answer, so it may be frozen. */
   openWorker(isLastSilent: boolean): WorkerPort;
 }
@@ -89,10 +90,7 @@ export function createHostLink(parts: HostLinkParts): HostLink {
     });
     port.onError(() => {
       if (port !== worker) return;
-      reportTrouble({
-        type: "unreachable",
-        why: "The program of your nara could not be loaded. Check your connection.",
-      });
+      reportTrouble({ type: "unreachable" });
     });
     return port;
   };
@@ -128,10 +126,7 @@ export function createHostLink(parts: HostLinkParts): HostLink {
 
   /** A host of an older version ends after our hello. The next one has our version. */
   const awaitNewerHost = (): void => {
-    reportTrouble({
-      type: "outdated",
-      why: "Your nara is being updated.",
-    });
+    reportTrouble({ type: "outdated" });
     cancelTimeout = parts.clock.after(oldHostStopMs, reopenWorker);
   };
 
@@ -149,7 +144,7 @@ export function createHostLink(parts: HostLinkParts): HostLink {
 
   const onTimeout = (): void => {
     if (trouble?.type !== "unreachable") {
-      reportTrouble({ type: "silent", why: "Your nara does not answer. Trying again…" });
+      reportTrouble({ type: "silent" });
     }
     timeoutMs = Math.min(2 * timeoutMs, maxTimeoutMs);
     isSilent = true;
@@ -185,7 +180,7 @@ export function createHostLink(parts: HostLinkParts): HostLink {
   const sendHello = (pageLock: string): void => {
     if (worker === undefined) return;
     const { outlivesPages } = worker;
-    const { origin, bringsNara } = parts;
+    const { origin, bringsNara, language } = parts;
     worker.post({
       type: "hello",
       protocol: protocolVersion,
@@ -193,6 +188,7 @@ export function createHostLink(parts: HostLinkParts): HostLink {
       outlivesPages,
       origin,
       bringsNara,
+      language,
       copy,
     });
   };

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import { createVirtualClock } from "../nara/testing/virtual-clock.ts";
+import { alwaysEnglish } from "../nara/texts/texts.ts";
 import { sampleView } from "../ui/testing/sample-view.ts";
 import { createOutbox } from "./outbox.ts";
 import { createMemoryValues } from "./testing/memory-values.ts";
@@ -23,7 +24,7 @@ function openPage(clock = createVirtualClock(), values = createMemoryValues(), i
       return connection.answer;
     },
   };
-  const outbox = createOutbox({ nara, identity: { id }, values, clock });
+  const outbox = createOutbox({ nara, identity: { id }, values, clock, texts: alwaysEnglish });
   outbox.start();
   return { outbox, sent, connection, clock, values };
 }

@@ -6,6 +6,7 @@ import type { Neighbour } from "../neighbours/neighbourhood.ts";
 import { zeroStatus } from "../neighbours/status.ts";
 import { createProjections } from "../projections/projections.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
+import { english } from "../texts/texts.ts";
 import { cloutLadder } from "./clout-ladder.ts";
 
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
@@ -26,7 +27,7 @@ function ladderAfter(eventsAt: (nowNs: bigint) => readonly SyncEvent[], names: r
   const projections = createProjections(ledger, giver, clock);
   for (const event of eventsAt(clock.nowNs())) ledger.add(event);
   const neighbours = () => names.map(online);
-  return cloutLadder({ myName: "ann", clock, ledger, projections, neighbours });
+  return cloutLadder({ myName: "ann", clock, ledger, projections, neighbours }, english);
 }
 
 const postcard = (tsNs: bigint, target: string, how: string) =>

@@ -17,6 +17,7 @@ const alice: EmbeddedNara = {
     lastWords: "",
     publicKey: "",
   },
+  lastWordsIn: { es: "" },
 };
 
 let clock: VirtualClock;

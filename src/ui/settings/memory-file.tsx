@@ -5,6 +5,7 @@ import { Answer, createAnswer } from "../answer.tsx";
 import { strong } from "../emphasis.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { commonTexts } from "../texts/en/common.ts";
+import { dropTexts } from "../texts/en/drops.ts";
 import { memoryTexts } from "../texts/en/memory.ts";
 import { downloadFile } from "./download-file.ts";
 
@@ -66,6 +67,7 @@ export const MemoryFile = () => {
 const ImportReport = (props: { readonly imported: Imported }) => {
   const texts = useTexts(memoryTexts);
   const common = useTexts(commonTexts);
+  const { meanings } = useTexts(dropTexts);
   const known = (): number => props.imported.report.refused.duplicate ?? 0;
   const refusals = () => props.imported.refusals.filter(({ reason }) => reason !== "duplicate");
   const refused = (): number => refusals().reduce((sum, { count }) => sum + count, 0);
@@ -86,7 +88,7 @@ const ImportReport = (props: { readonly imported: Imported }) => {
             <For each={refusals()}>
               {(refusal) => (
                 <tr>
-                  <td>{refusal.meaning}</td>
+                  <td>{meanings[refusal.reason]}</td>
                   <td class="number">{common.count(refusal.count)}</td>
                 </tr>
               )}

@@ -2,10 +2,12 @@
 import { For, Show } from "solid-js";
 import { usePage, useTexts } from "../page-context.ts";
 import { connectionTexts } from "../texts/en/connection.ts";
+import { dropTexts } from "../texts/en/drops.ts";
 
 export const RejectedMessages = () => {
   const { client } = usePage();
   const texts = useTexts(connectionTexts);
+  const { meanings } = useTexts(dropTexts);
   const reasons = () => [...client.view.drops].sort((a, b) => b.count - a.count);
   return (
     <>
@@ -32,7 +34,7 @@ export const RejectedMessages = () => {
               {(drop) => (
                 <tr>
                   <td>
-                    {drop.meaning}
+                    {meanings[drop.reason]}
                     <br />
                     <code>{drop.reason}</code>
                   </td>

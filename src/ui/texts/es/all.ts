@@ -11,6 +11,7 @@ import { connection } from "./connection.ts";
 import { dates } from "./dates.ts";
 import { deedResults } from "./deed-results.ts";
 import { diary } from "./diary.ts";
+import { drops } from "./drops.ts";
 import { embed } from "./embed.ts";
 import { event } from "./event.ts";
 import { firstScreen } from "./first-screen.ts";
@@ -55,6 +56,7 @@ export const spanish: readonly Topic[] = [
   dates,
   deedResults,
   diary,
+  drops,
   embed,
   event,
   firstScreen,
