@@ -1,5 +1,6 @@
 /** A nara on another website (docs/embedding.md). */
 import { expect, type Page, test } from "@playwright/test";
+import type { Deed } from "../src/nara/view/view.ts";
 import { embedLine } from "../src/ui/embed/embed-line.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { startWebsite, type Website } from "./support/website.ts";
@@ -44,6 +45,29 @@ test("scripts of the website learn when the nara appears and what it says, and c
   await page.goto(website.url);
   await expect(frameOn(page).getByText("👋")).toBeVisible();
   await expect(page).not.toHaveTitle("A blog");
+});
+
+test("the nara acts out a new tease, and says it in the language of the website", async ({
+  page,
+}) => {
+  const news = await fetch(`${server.url}/embed/${name}/news`);
+  const reader = news.body?.pipeThrough(new TextDecoderStream()).getReader();
+  const nara = JSON.parse((await reader?.read())?.value?.replace("data:", "") ?? "");
+  await reader?.cancel();
+  const lastDeed: Deed = { action: "tease", reason: "random", target: "bob", atMs: Date.now() };
+  await page.route("**/news", (route) =>
+    route.fulfill({
+      contentType: "text/event-stream",
+      headers: { "access-control-allow-origin": "*" },
+      body: `data: ${JSON.stringify({ ...nara, lastDeed })}\n\n`,
+    }),
+  );
+  website.html = `<div lang="es">${website.html}</div>`;
+  await page.goto(website.url);
+  const pebble = frameOn(page).locator(".thing[data-kind=pebble]");
+  await expect(pebble).toHaveCSS("position", "absolute");
+  await expect(frameOn(page).getByText("alguien tenía que decir algo")).toBeVisible();
+  expect(await page.locator("nara-embed").boundingBox()).toMatchObject({ height: 240 });
 });
 
 test("it works on a page with a strict policy and Trusted Types", async ({ page }) => {

@@ -53,9 +53,15 @@ test("readers of a website are neighbours, and those of another website are not"
   const elsewhere = await visit(website.url.replace("localhost", "news.localhost"));
   const [name, stranger] = [await ownName(one), await ownName(elsewhere)];
   await frameOn(other).getByRole("button", { name }).click();
+  const size = await one.locator("nara-embed").boundingBox();
   await frameOn(other).getByRole("button", { name: "Tease" }).click();
   await expect(frameOn(other).getByRole("status")).toContainText(`you call to ${name}`);
   await expect(frameOn(one).getByRole("status")).toContainText("teases you");
+  await expect(frameOn(one).locator(".thing[data-kind=pebble]")).toBeAttached();
+  expect(await one.locator("nara-embed").boundingBox()).toEqual(size);
+  const stage = await frameOn(one).locator(".things").boundingBox();
+  const buttons = await frameOn(one).locator("footer").boundingBox();
+  expect((stage?.y ?? 0) + (stage?.height ?? Number.NaN)).toBeLessThan(buttons?.y ?? 0);
   await expect(frameOn(other).getByRole("button", { name: stranger })).toBeHidden();
 });
 
@@ -93,7 +99,11 @@ test("a reader can hide the others, also for later visits", async () => {
   const page = await visit();
   const creatures = frameOn(page).getByRole("listitem");
   await expect(creatures).not.toHaveCount(1);
+  // The residents greet the reader.
+  const things = frameOn(page).locator(".thing");
+  await expect(things).not.toHaveCount(0);
   await frameOn(page).getByRole("button", { name: "Hide the others" }).click();
+  expect(await things.count()).toBe(0);
   await expect(creatures).toHaveCount(1);
   await page.reload();
   await expect(frameOn(page).getByRole("button", { name: "Show the others" })).toBeVisible();
@@ -195,6 +205,7 @@ test("a website can show only how many readers are there", async () => {
   await expect(page.getByText("1 reader is here", { exact: true })).toBeVisible();
   await visit();
   await expect(page.getByText("2 readers are here", { exact: true })).toBeVisible();
+  await expect(frameOn(page).locator(".things, canvas")).toHaveCount(0);
 });
 
 test("a guest also appears if the browser forbids the frame to store anything", async ({

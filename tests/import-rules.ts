@@ -32,6 +32,7 @@ const workerFilesForPages = [
   "src/worker/protocol.ts",
   "src/worker/connect.ts",
   "src/worker/app-updates.ts",
+  "src/worker/deed-words.ts",
   "src/worker/generated-names.ts",
   "src/worker/key-values.ts",
   "src/worker/moving/moving-code.ts",

@@ -2,23 +2,34 @@
  * Quips: the jokes that a page shows for teases. Only the reason of a tease is sent, and each nara
  * has its own texts (docs/protocol/ui-and-api.md §b, Quips).
  */
-import { english, type Texts } from "../texts/texts.ts";
+import { quips as englishQuips } from "../texts/en/quips.ts";
+import type { Texts } from "../texts/texts.ts";
 
 const quipsPerReason = 4;
+
+/** The reasons that this program knows. Others may tease for any reason. */
+export type TeaseReason = keyof Texts["quips"];
+
+export const hasQuips = (reason: string): reason is TeaseReason =>
+  Object.hasOwn(englishQuips, reason);
 
 /**
  * The quip for a reason and a target. It does not depend on who teases. "" for reasons without
  * quips.
  */
-export function quip(reason: string, target: string, { quips }: Texts = english): string {
+export function quip(
+  reason: string,
+  target: string,
+  { quips }: Pick<Texts, "quips"> = { quips: englishQuips },
+): string {
   const index = quipIndex(reason, target);
   if (index === undefined) return "";
-  return (quips[reason as keyof typeof quips][index] ?? "").replace("{}", () => target);
+  return (quips[reason as TeaseReason][index] ?? "").replace("{}", () => target);
 }
 
 /** Index of the quip for a target (docs/protocol/tables/tease-reasons.json, template_index). */
 export function quipIndex(reason: string, target: string): number | undefined {
-  if (!Object.hasOwn(english.quips, reason)) return undefined;
+  if (!hasQuips(reason)) return undefined;
   let sum = 0;
   for (const character of target) sum += character.codePointAt(0) ?? 0;
   return sum % quipsPerReason;

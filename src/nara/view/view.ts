@@ -5,6 +5,7 @@
  */
 
 import type { EventKindName } from "../events/event-kinds.ts";
+import type { TeaseReason } from "../events/quips.ts";
 import type { Aura, Barrio, OnlineState, Personality } from "../identity/looks.ts";
 import type { MemoryMode } from "../identity/memory-mode.ts";
 import type { ForgetReason } from "../ledger/ledger-types.ts";
@@ -38,8 +39,6 @@ export type {
   PostcardsView,
   PostcardUnderWay,
 } from "../services/postcards/postcards-view.ts";
-
-import type { Language } from "../texts/languages.ts";
 
 export type { LastRecoveryView, RecoveryProgressView } from "../services/recovery/recovery-view.ts";
 export type { GamesView, Score } from "../services/rock-paper-scissors/games-view.ts";
@@ -100,11 +99,15 @@ export interface EmbeddedNara extends Omit<NaraLooks, "barrio" | "chattiness"> {
   /** Free text; "" for none. */
   readonly nickname: string;
   readonly isOnline: boolean;
-  /** What it said last to another nara, such as "hey there"; "" if unknown. Never free text. */
-  readonly lastWords: string;
-  /** The same in the other languages. */
-  readonly lastWordsIn: Readonly<Record<Exclude<Language, "en">, string>>;
+  /** Null if unknown. */
+  readonly lastDeed: Deed | null;
 }
+
+/** What a nara did, as facts. A frame plays them, and puts them into words of its language. */
+export type Deed = { readonly atMs: number } & (
+  | { readonly action: "hey-there" | "chau" | "wave" }
+  | { readonly action: "tease"; readonly reason: TeaseReason; readonly target: string }
+);
 
 /** The kind of an event, or what else a line of the timeline is about. */
 export type TimelineKind = EventKindName | TimelineNote["kind"] | "plaza" | "key-conflict";

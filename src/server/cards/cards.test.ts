@@ -10,8 +10,7 @@ const looks = {
   id: "",
   aura: { primary: "#2FB5A0", secondary: "#0E6E8C" },
   personality: { agreeableness: 50, sociability: 50, chill: 50 },
-  ...{ flair: "", trend: "", trendEmoji: "", nickname: "", lastWords: "", publicKey: "" },
-  lastWordsIn: { es: "" },
+  ...{ flair: "", trend: "", trendEmoji: "", nickname: "", lastDeed: null, publicKey: "" },
 };
 
 /** Cards whose pictures are their texts. */

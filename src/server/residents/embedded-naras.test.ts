@@ -1,5 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { createNetwork } from "../../../tests/support/network.ts";
+import { msOf } from "../../nara/base/nanoseconds.ts";
 import { openManners } from "../../nara/identity/manners.ts";
 import { type AskedResident, createEmbeddedNaras } from "./embedded-naras.ts";
 
@@ -9,7 +10,7 @@ function knownTo(residents: readonly AskedResident[]) {
   return known;
 }
 
-test("residents know how a nara looks, whether it is online, and what it said last", async () => {
+test("residents know how a nara looks, whether it is online, and what it did last", async () => {
   const network = createNetwork();
   const known = knownTo([network.join("alice"), network.join("bob")]);
   const carol = network.join("carol", { manners: { ...openManners, nickname: "<b>Caro</b>" } });
@@ -17,16 +18,25 @@ test("residents know how a nara looks, whether it is online, and what it said la
   const { id, publicKey, aura, personality } = carol.view().me;
   expect(known.find("carol")).toMatchObject({
     ...{ name: "carol", id, publicKey, aura, personality, nickname: "<b>Caro</b>" },
-    ...{ isOnline: true, lastWords: "hey there" },
+    ...{ isOnline: true, lastDeed: { action: "hey-there" } },
   });
 
+  const atMs = msOf(network.clock.nowNs());
   await carol.tease("bob");
   await network.clock.advance(10_000);
-  expect(known.find("carol")?.lastWords).toBe("somebody had to say something");
-  expect(known.find("carol")?.lastWordsIn.es).toBe("alguien tenía que decir algo");
+  expect(known.find("carol")?.lastDeed).toEqual({
+    action: "tease",
+    reason: "random",
+    target: "bob",
+    atMs,
+  });
+
+  await carol.wave("bob");
+  await network.clock.advance(10_000);
+  expect(known.find("carol")?.lastDeed?.action).toBe("wave");
 
   await Promise.all([carol.stop(), network.clock.advance(10_000)]);
-  expect(known.find("carol")).toMatchObject({ isOnline: false, lastWords: "chau" });
+  expect(known.find("carol")).toMatchObject({ isOnline: false, lastDeed: { action: "chau" } });
 });
 
 test("a single resident is known, but no nara that nobody has met", async () => {
@@ -50,5 +60,5 @@ test("no event is read to find a nara, because quiet naras would cost a search o
   for (const read of ["newest", "about", "events", "ofKind"] as const) {
     vi.spyOn(alice.runtime.ledger, read).mockImplementation(() => expect.fail(read));
   }
-  expect(known.find("bob")?.lastWords).toBe("hey there");
+  expect(known.find("bob")?.lastDeed?.action).toBe("hey-there");
 });

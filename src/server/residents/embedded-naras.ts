@@ -1,12 +1,12 @@
 /** What the residents know about a nara, for embeds and pictures on other websites. */
-import { quip } from "../../nara/events/quips.ts";
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import { hasQuips } from "../../nara/events/quips.ts";
+import { socialAction } from "../../nara/events/social.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import type { Ledger } from "../../nara/ledger/ledger.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline, type Neighbour } from "../../nara/neighbours/neighbourhood.ts";
-import { spanish } from "../../nara/texts/es/spanish.ts";
-import { english, type Texts } from "../../nara/texts/texts.ts";
-import type { EmbeddedNara } from "../../nara/view/view.ts";
+import type { Deed, EmbeddedNara } from "../../nara/view/view.ts";
 
 export type { EmbeddedNara } from "../../nara/view/view.ts";
 
@@ -25,21 +25,21 @@ export interface EmbeddedNaras {
 }
 
 export function createEmbeddedNaras(): EmbeddedNaras {
-  /** Each with the last words of all naras that it remembers. */
-  const residents = new Map<AskedResident, LastWords>();
+  /** Each with the last deeds of all naras that it remembers. */
+  const residents = new Map<AskedResident, LastDeeds>();
   return {
-    add: (resident) => void residents.set(resident, followLastWords(resident.runtime.ledger)),
+    add: (resident) => void residents.set(resident, followLastDeeds(resident.runtime.ledger)),
     find(name) {
       const [latest] = [...residents]
-        .flatMap(([resident, lastWords]) => {
+        .flatMap(([resident, lastDeeds]) => {
           const neighbour = resident.neighbour(name);
-          return neighbour?.isMet ? [{ neighbour, lastWords }] : [];
+          return neighbour?.isMet ? [{ neighbour, lastDeeds }] : [];
         })
         .sort((one, other) => lastSeenS(other.neighbour) - lastSeenS(one.neighbour));
-      if (latest !== undefined) return describeNeighbour(latest.neighbour, latest.lastWords);
+      if (latest !== undefined) return describeNeighbour(latest.neighbour, latest.lastDeeds);
       // Nobody else has met a resident that lives alone.
-      for (const [resident, lastWords] of residents) {
-        if (resident.name === name) return describeResident(resident, lastWords);
+      for (const [resident, lastDeeds] of residents) {
+        if (resident.name === name) return describeResident(resident, lastDeeds);
       }
       return undefined;
     },
@@ -48,21 +48,21 @@ export function createEmbeddedNaras(): EmbeddedNaras {
 
 const lastSeenS = ({ life }: Neighbour): number => life.lastSeenS;
 
-const describeNeighbour = (neighbour: Neighbour, lastWords: LastWords): EmbeddedNara => ({
+const describeNeighbour = (neighbour: Neighbour, lastDeeds: LastDeeds): EmbeddedNara => ({
   ...looksOf({ ...neighbour.status, name: neighbour.name }),
   nickname: neighbour.status.nickname,
   isOnline: isOnline(neighbour),
-  ...lastWords.of(neighbour.name),
+  lastDeed: lastDeeds.of(neighbour.name),
 });
 
-const describeResident = (resident: AskedResident, lastWords: LastWords): EmbeddedNara => ({
+const describeResident = (resident: AskedResident, lastDeeds: LastDeeds): EmbeddedNara => ({
   ...looksOf(resident.me()),
   nickname: "",
   isOnline: true,
-  ...lastWords.of(resident.name),
+  lastDeed: lastDeeds.of(resident.name),
 });
 
-type EmbeddedLooks = Omit<EmbeddedNara, "nickname" | "isOnline" | "lastWords" | "lastWordsIn">;
+type EmbeddedLooks = Omit<EmbeddedNara, "nickname" | "isOnline" | "lastDeed">;
 
 /** Without everything else that is known about the nara. */
 const looksOf = (nara: EmbeddedLooks): EmbeddedLooks => {
@@ -70,16 +70,16 @@ const looksOf = (nara: EmbeddedLooks): EmbeddedLooks => {
   return { name, id, publicKey, aura, personality, flair, trend, trendEmoji, buzz };
 };
 
-interface LastWords {
-  /** "" if the ledger contains none, or has forgotten the last ones. */
-  of(name: string): Pick<EmbeddedNara, "lastWords" | "lastWordsIn">;
+interface LastDeeds {
+  /** Null if the ledger contains none, or has forgotten the last one. */
+  of(name: string): Deed | null;
 }
 
-/** Remembers who said what last, because a search takes up to 20 ms in a large ledger. */
-function followLastWords(ledger: Ledger): LastWords {
+/** Remembers who did what last, because a search takes up to 20 ms in a large ledger. */
+function followLastDeeds(ledger: Ledger): LastDeeds {
   const latest = new Map<string, SyncEvent>();
   const add = (event: SyncEvent): void => {
-    if (wordsIn(event, english) === "") return;
+    if (deedIn(event) === null) return;
     const before = latest.get(event.emitter);
     if (before === undefined || before.tsNs <= event.tsNs) latest.set(event.emitter, event);
   };
@@ -91,14 +91,19 @@ function followLastWords(ledger: Ledger): LastWords {
   return {
     of: (name) => {
       const event = latest.get(name);
-      return { lastWords: wordsIn(event, english), lastWordsIn: { es: wordsIn(event, spanish) } };
+      return event === undefined ? null : deedIn(event);
     },
   };
 }
 
-/** Others may tease for any reason, but only the known reasons have a quip. */
-function wordsIn(event: SyncEvent | undefined, texts: Texts): string {
-  if (event?.kind === "hey-there" || event?.kind === "chau") return texts.events.said[event.kind];
-  if (event?.kind !== "social" || event.payload.type !== "tease") return "";
-  return quip(event.payload.reason, event.payload.target, texts);
+/** Null for events that a frame does not play. */
+function deedIn(event: SyncEvent): Deed | null {
+  const atMs = msOf(event.tsNs);
+  if (event.kind === "hey-there" || event.kind === "chau") return { action: event.kind, atMs };
+  if (event.kind !== "social") return null;
+  const action = socialAction(event.payload);
+  if (action === "wave") return { action, atMs };
+  const { reason, target } = event.payload;
+  // Others may tease for any reason, but only the known reasons have a quip.
+  return action === "tease" && hasQuips(reason) ? { action, atMs, reason, target } : null;
 }

@@ -14,10 +14,9 @@ const alice: EmbeddedNara = {
   ...{
     personality: { agreeableness: 1, sociability: 2, chill: 3 },
     buzz: 4,
-    lastWords: "",
+    lastDeed: null,
     publicKey: "",
   },
-  lastWordsIn: { es: "" },
 };
 
 let clock: VirtualClock;

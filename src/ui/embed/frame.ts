@@ -3,14 +3,20 @@
  * the news of the server, and tells the host page only its height (docs/decisions/embedding.md).
  */
 import { addressOf, decodeSubject } from "../../addresses.ts";
-import type { EmbeddedNara } from "../../nara/view/view.ts";
+import type { Deed, EmbeddedNara } from "../../nara/view/view.ts";
+import { wordsOf } from "../../worker/deed-words.ts";
 import { createAvatarRenderer } from "../avatar/avatar-renderer.ts";
+import { outdatedAfterMs } from "../scene/scene-queue.ts";
+import { temperOf } from "../scene/scenes.ts";
+import { createStage } from "../scene/stage.ts";
+import thingStyles from "../scene/things.css?inline";
 import { buzzLevel } from "../texts/amounts.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { common } from "../texts/es/common.ts";
 import { applyAura } from "../theme/apply-aura.ts";
 import { embedTextsIn, languageOfFrame } from "./frame-language.ts";
 import { followHostPage, tellHostPage } from "./host-page.ts";
+import { ownPartLastsMs, playOwnPart } from "./own-part.ts";
 
 const language = languageOfFrame(window);
 const texts = embedTextsIn[language];
@@ -26,31 +32,77 @@ const avatar = createAvatarRenderer(window).add(canvas, {
 document.documentElement.lang = language;
 document.title = name;
 link.href = addressOf("nara", name);
+const styles = new CSSStyleSheet();
+styles.replaceSync(thingStyles);
+document.adoptedStyleSheets = [styles];
 
 function find<Found extends Element>(selector: string): Found {
   return document.querySelector(selector) as Found;
 }
 
-function show(nara: EmbeddedNara | null): void {
-  if (nara === null) {
-    find("#mood").textContent = texts.notMet(name);
-    return;
+function createPlayer() {
+  /** What the server said last. */
+  let latest: EmbeddedNara | null = null;
+  let shownDeedAtMs: number | undefined;
+  let isPlaying = false;
+
+  /** News waits for the end of a scene. Only the latest one is played then. */
+  function showLatest(): void {
+    if (isPlaying) return;
+    if (latest === null) {
+      find("#mood").textContent = texts.notMet(name);
+      return;
+    }
+    const { aura, buzz, isOnline, lastDeed, nickname } = latest;
+    const isNew =
+      lastDeed !== null &&
+      lastDeed.atMs !== shownDeedAtMs &&
+      Date.now() - lastDeed.atMs < outdatedAfterMs;
+    shownDeedAtMs = lastDeed?.atMs;
+    const words = lastDeed === null ? "" : wordsOf(lastDeed, language);
+    applyAura(document.documentElement.style, aura);
+    // A nara that leaves falls asleep after its scene.
+    avatar.setLooks(latest, !isOnline && !isNew);
+    find("#words").textContent = words && `“${words}”`;
+    find("#name").textContent = nickname === "" ? name : `${name} (${nickname})`;
+    const mood = isOnline ? moods[buzzLevel(buzz)] : texts.asleep;
+    find("#mood").textContent = mood;
+    tellHostPage(words || mood);
+    if (isNew) play(lastDeed.action);
   }
-  const { aura, buzz, isOnline, nickname } = nara;
-  const lastWords = language === "en" ? nara.lastWords : nara.lastWordsIn[language];
-  applyAura(document.documentElement.style, aura);
-  avatar.setLooks(nara, !isOnline);
-  find("#words").textContent = lastWords && `“${lastWords}”`;
-  find("#name").textContent = nickname === "" ? name : `${name} (${nickname})`;
-  const mood = isOnline ? moods[buzzLevel(buzz)] : texts.asleep;
-  find("#mood").textContent = mood;
-  tellHostPage(lastWords || mood);
+
+  function play(action: Deed["action"]): void {
+    if (isPlaying || latest === null) return;
+    isPlaying = true;
+    const stage = createStage({
+      area: link,
+      things: find(".things"),
+      isStill: matchMedia("(prefers-reduced-motion: reduce)").matches,
+      body: () => canvas,
+    });
+    playOwnPart(stage, canvas, action, temperOf(latest.personality));
+    setTimeout(() => {
+      stage.end();
+      isPlaying = false;
+      showLatest();
+    }, ownPartLastsMs);
+  }
+
+  return {
+    show(nara: EmbeddedNara | null): void {
+      latest = nara;
+      showLatest();
+    },
+    wave(): void {
+      find("#words").textContent = "👋";
+      avatar.pat();
+      play("wave");
+    },
+  };
 }
 
-followHostPage(() => {
-  find("#words").textContent = "👋";
-  avatar.pat();
-});
+const player = createPlayer();
+followHostPage(player.wave);
 
 /** Open while somebody sees the frame. */
 let news: EventSource | undefined;
@@ -60,7 +112,7 @@ function followNews(): void {
   if (isSeen === (news !== undefined)) return;
   news?.close();
   news = isSeen ? new EventSource(`${location.pathname}/news`) : undefined;
-  news?.addEventListener("message", ({ data }) => show(JSON.parse(data)));
+  news?.addEventListener("message", ({ data }) => player.show(JSON.parse(data)));
 }
 document.addEventListener("visibilitychange", followNews);
 new IntersectionObserver((entries) => {
