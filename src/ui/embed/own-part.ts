@@ -20,7 +20,7 @@ export const playOwnPart = (
       return;
     case "tease":
       stage.move(body, windUp, { atMs: 300, lastsMs: 900 });
-      stage.add("pebble", "", arc(home, { x: stage.width + 10, y: home.y }, stage.scaled(90)), {
+      stage.add("pebble", "", arc(home, { x: stage.width + 10, y: home.y }, stage.scaled(50)), {
         atMs: 900,
         lastsMs: 800,
         easing: "linear",

@@ -6,24 +6,31 @@ export const moveTo = ({ x, y }: Point): Keyframe => ({
   translate: `${x.toFixed(1)}px ${y.toFixed(1)}px`,
 });
 
-/** A path through the air, `height` px above the straight line at its middle. */
+/** The centre of a thing stays this far below the upper edge, which is near on a small stage. */
+const leastY = 14;
+
+/** A path through the air, at most `height` px above the straight line at its middle. */
 export const arc = (from: Point, to: Point, height: number): Keyframe[] =>
   Array.from({ length: 9 }, (_, step) => {
     const part = step / 8;
-    const lift = 4 * height * part * (1 - part);
+    const room = Math.max(0, (from.y + to.y) / 2 - leastY);
+    const lift = 4 * Math.min(height, room) * part * (1 - part);
     return {
       ...moveTo({ x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part - lift }),
       rotate: `${Math.round(part * 24 - 12)}deg`,
     };
   });
 
-export const pop = (point: Point): Keyframe[] => [
-  { ...moveTo(point), scale: 0 },
-  { ...moveTo(point), scale: 1.3, offset: 0.12 },
-  { ...moveTo(point), scale: 1, offset: 0.2 },
-  { ...moveTo(point), scale: 1, offset: 0.9 },
-  { ...moveTo(point), scale: 0 },
-];
+export const pop = ({ x, y }: Point): Keyframe[] => {
+  const at = moveTo({ x, y: Math.max(y, leastY) });
+  return [
+    { ...at, scale: 0 },
+    { ...at, scale: 1.3, offset: 0.12 },
+    { ...at, scale: 1, offset: 0.2 },
+    { ...at, scale: 1, offset: 0.9 },
+    { ...at, scale: 0 },
+  ];
+};
 
 export const hop: Keyframe[] = [
   { transform: "none" },

@@ -6,6 +6,8 @@ import { createEffect, createSignal, For, Show } from "solid-js";
 import { Avatar } from "../avatar/Avatar.tsx";
 import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
 import { usePage, useTexts } from "../page-context.ts";
+import { type Cue, cueOf } from "../sound/tunes.ts";
+import { createVoice } from "../sound/voice.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
 import { habitAt, habitLastsMs, habitPauseMs, playHabit } from "./habits.ts";
@@ -42,6 +44,7 @@ export const Scene = (props: SceneProps) => {
   let hill!: HTMLUListElement;
   let things!: HTMLDivElement;
   const mood = createMood();
+  const voice = createVoice(window, flags);
   const [moodShown, setMoodShown] = createSignal<MoodName>("even");
   let habits = 0;
   let isNoticing = false;
@@ -57,7 +60,8 @@ export const Scene = (props: SceneProps) => {
       ? props.area.querySelector<HTMLElement>(".pat .avatar")
       : hill.querySelector<HTMLElement>(`[data-nara="${CSS.escape(name)}"] > a`)) ?? undefined;
 
-  const onTouch = (): void => {
+  const onTouch = (cue: Cue): void => {
+    voice(cue, temperOf(view.me.personality));
     feel(0.2);
     setNew(false);
   };
@@ -65,6 +69,8 @@ export const Scene = (props: SceneProps) => {
   const onScene = (news: readonly News[]): void => {
     habitAtMs = Date.now() + habitPauseMs;
     setShown(news);
+    const [cue] = news.flatMap((one) => cueOf(one, me) ?? []);
+    if (cue !== undefined) voice(cue, temperOf(view.me.personality));
     for (const one of news) {
       if (one.isMine) feel(feelingAbout(one, me, temperOf(view.me.personality)));
     }

@@ -39,6 +39,7 @@ import { settings } from "./settings.ts";
 import { sharing } from "./sharing.ts";
 import { soul } from "./soul.ts";
 import { soulReminder } from "./soul-reminder.ts";
+import { sound } from "./sound.ts";
 import { timeline } from "./timeline.ts";
 import { titles } from "./titles.ts";
 import { touch } from "./touch.ts";
@@ -84,6 +85,7 @@ export const spanish: readonly Topic[] = [
   sharing,
   soul,
   soulReminder,
+  sound,
   timeline,
   titles,
   touch,
