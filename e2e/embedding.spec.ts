@@ -67,7 +67,13 @@ test("the nara acts out a new tease, and says it in the language of the website"
   const pebble = frameOn(page).locator(".thing[data-kind=pebble]");
   await expect(pebble).toHaveCSS("position", "absolute");
   await expect(frameOn(page).getByText("alguien tenía que decir algo")).toBeVisible();
-  expect(await page.locator("nara-embed").boundingBox()).toMatchObject({ height: 240 });
+  const overflow = await frameOn(page)
+    .locator("html")
+    .evaluate(({ scrollWidth, scrollHeight }) => [
+      scrollWidth - innerWidth,
+      scrollHeight - innerHeight,
+    ]);
+  expect(overflow).toEqual([0, 0]);
 });
 
 test("it works on a page with a strict policy and Trusted Types", async ({ page }) => {

@@ -9,19 +9,13 @@ import { setNewest } from "../../base/bounded-map.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
-import { quip } from "../../events/quips.ts";
+import { quip, type TeaseReason } from "../../events/quips.ts";
 import { type WaveOrStamp, waveOrStampPayload } from "../../events/social.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
 import type { Delivery, DirectMessages, TeaseDelivery } from "../gossip/direct.ts";
 import { createTeaseCooldown } from "./tease-cooldown.ts";
-import {
-  saidByAnother,
-  type TeaseReason,
-  type Teaser,
-  teaseReason,
-  waitsForOthers,
-} from "./teases.ts";
+import { saidByAnother, type Teaser, teaseReason, waitsForOthers } from "./teases.ts";
 
 export interface SocialParts {
   /** The identity of this nara. */

@@ -2,20 +2,13 @@
  * Decides whether a nara teases another one, and why. The first reason that applies is used
  * (docs/protocol/presence-and-life.md §7; docs/protocol/tables/tease-reasons.json).
  */
+
 import { utf8 } from "../../codec/utf8.ts";
+import type { TeaseReason } from "../../events/quips.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import { hash64 } from "../../identity/hash64.ts";
 import type { OnlineState, Personality } from "../../identity/looks.ts";
 import { noticesNumber } from "./nice-numbers.ts";
-
-export type TeaseReason =
-  | "high-restarts"
-  | "nice-number"
-  | "comeback"
-  | "trend-abandon"
-  | "random"
-  /** Only residents use it, for naras that are new (server/residents/welcome.ts). */
-  | "newcomer";
 
 /** What is known about the neighbour that was just seen. Times are Unix seconds. */
 export interface TeaseOccasion {
