@@ -26,3 +26,10 @@ test("each mistake is found", () => {
     "wrong start (by more than a minute)",
   ]);
 });
+
+test("a nara that came back keeps its start, and its restart must be counted", () => {
+  const back = { sinceS: 2000, untilS: undefined, earlier: { bornS: 1000, restarts: 1 } };
+  expect(mistakesIn({ ...right, Restarts: 1 }, back, 2200)).toEqual([]);
+  expect(mistakesIn(right, back, 2100)).toEqual([]);
+  expect(mistakesIn(right, back, 2200)).toEqual(["missed restarts"]);
+});

@@ -4,6 +4,8 @@ import * as v from "valibot";
 /** When a nara was present, in Unix seconds. */
 export interface Presence {
   readonly sinceS: number;
+  /** When it started for the first time, and how often it has come back. Undefined during its first stay. */
+  readonly earlier?: { readonly bornS: number; readonly restarts: number } | undefined;
   /** Undefined while it is present. */
   readonly untilS: number | undefined;
 }
@@ -16,10 +18,11 @@ export interface Mistakes {
     "not online, but it is here": number;
     "missing, but it said chau": number;
     "restarts that never happened": number;
+    "missed restarts": number;
     "unknown start after ten minutes": number;
     "wrong start (by more than a minute)": number;
   };
-  /** `alice: bob is ONLINE, but it has left` with the number of minutes. */
+  /** `alice about bob: online, but it has left`, with the number of minutes. */
   readonly examples: Map<string, number>;
 }
 
@@ -30,6 +33,7 @@ export const noMistakes = (): Mistakes => ({
     "not online, but it is here": 0,
     "missing, but it said chau": 0,
     "restarts that never happened": 0,
+    "missed restarts": 0,
     "unknown start after ten minutes": 0,
     "wrong start (by more than a minute)": 0,
   },
@@ -88,7 +92,7 @@ export async function compareBeliefs(
 
 export function mistakesIn(
   belief: Belief | undefined,
-  { sinceS, untilS }: Presence,
+  { sinceS, untilS, earlier }: Presence,
   nowS: number,
 ): readonly (keyof Mistakes["counts"])[] {
   const found: (keyof Mistakes["counts"])[] = [];
@@ -98,11 +102,14 @@ export function mistakesIn(
   if (untilS !== undefined && nowS - untilS > graceS && state === "ONLINE")
     found.push("online, but it has left");
   if (untilS !== undefined && state === "MISSING") found.push("missing, but it said chau");
-  if (belief !== undefined && belief.Restarts > 0) found.push("restarts that never happened");
-  if (untilS === undefined && nowS - sinceS > knownAfterS) {
+  const { bornS, restarts } = earlier ?? { bornS: sinceS, restarts: 0 };
+  const believedRestarts = belief?.Restarts ?? 0;
+  if (believedRestarts > restarts) found.push("restarts that never happened");
+  if (believedRestarts < restarts && nowS - sinceS > graceS) found.push("missed restarts");
+  if (untilS === undefined && nowS - bornS > knownAfterS) {
     const startS = belief?.StartTime ?? 0;
     if (startS === 0) found.push("unknown start after ten minutes");
-    else if (Math.abs(startS - sinceS) > toleranceS)
+    else if (Math.abs(startS - bornS) > toleranceS)
       found.push("wrong start (by more than a minute)");
   }
   return found;

@@ -1,15 +1,16 @@
 /**
  * Compares what naras believe about each other with the truth, once a minute, in a living network:
- * residents of a server, one page that stays, and pages that open for a minute and close again.
+ * residents of a server, one page that stays, one that comes back again and again, and pages that open for a
+ * minute and close again.
  *
  *     BELIEFS_MINUTES=30     how long to watch (default: 10)
  *     BELIEFS_PLAZA=URL      plaza to join (default: the server's own)
  *     BELIEFS_APIS=URL,URL   web APIs of naras of the reference on that plaza. Their mistakes are the
  *                            baseline
  */
-import type { Browser } from "@playwright/test";
+import type { BrowserContext, Page } from "@playwright/test";
 import { freePort } from "../e2e/support/free-port.ts";
-import { naraNameOn } from "../e2e/support/nara-page.ts";
+import { naraNameOn, openView } from "../e2e/support/nara-page.ts";
 import { startProgram } from "../e2e/support/program.ts";
 import { compareBeliefs, type Mistakes, noMistakes, type Presence } from "./belief-mistakes.ts";
 import { launchChromium } from "./launch-chromium.ts";
@@ -23,6 +24,9 @@ const minuteMs = 60_000;
 /** A visitor closes its page after this time. The next one comes half a minute later. */
 const visitMs = 60_000;
 const betweenVisitsMs = 30_000;
+/** The page that comes back is open for the first of these times, and closed for the second. */
+const regularStayMs = 6 * minuteMs;
+const regularAbsenceMs = 3 * minuteMs;
 
 const browser = await launchChromium();
 const firstApi = await freePort();
@@ -43,9 +47,10 @@ const ownApis = Array.from(
 );
 const presences = new Map<string, Presence>();
 try {
-  const staying = await openPage(browser);
+  const staying = await openPage(await newProfile());
+  ownApis.push(await openWebApi(staying.page));
   const endMs = Date.now() + minutes * minuteMs;
-  const visits = visitUntil(endMs);
+  const visits = Promise.all([visitUntil(endMs), comeBackUntil(endMs)]);
   const [ours, theirs] = [noMistakes(), noMistakes()];
   for (let minute = 1; minute <= minutes; minute++) {
     await sleep(endMs - (minutes - minute) * minuteMs - Date.now());
@@ -60,39 +65,70 @@ try {
   await server.stop();
 }
 
-/** Opens a page in a new browser profile, and notes how long its nara is present. */
-async function openPage(on: Browser) {
-  const context = await on.newContext();
-  const page = await context.newPage();
+function newProfile(): Promise<BrowserContext> {
+  return browser.newContext({ reducedMotion: "reduce" });
+}
+
+/** Opens a page, and notes how long its nara is present. */
+async function openPage(profile: BrowserContext) {
+  const page = await profile.newPage();
   const sinceS = Date.now() / 1000;
   await page.goto(pageUrl);
   // The first page may have to wait for a busy machine.
   await page.locator("[data-me]").first().waitFor({ timeout: minuteMs });
   const name = await naraNameOn(page);
-  presences.set(name, { sinceS, untilS: undefined });
+  const before = presences.get(name);
+  const earlier = before && {
+    bornS: before.earlier?.bornS ?? before.sinceS,
+    restarts: (before.earlier?.restarts ?? 0) + 1,
+  };
+  presences.set(name, { sinceS, untilS: undefined, earlier });
   return {
+    page,
     async close() {
-      await context.close();
-      presences.set(name, { sinceS, untilS: Date.now() / 1000 });
+      await page.close({ runBeforeUnload: true });
+      presences.set(name, { sinceS, untilS: Date.now() / 1000, earlier });
     },
   };
 }
 
+/** Turns on the web API of a page, as a person does. @returns its address */
+async function openWebApi(page: Page): Promise<string> {
+  await openView(page, "/settings/connection");
+  const form = page.getByRole("form", { name: "Web API" });
+  await form.getByRole("checkbox").check();
+  await form.getByRole("button", { name: "Save" }).click();
+  return new URL(await form.locator("code").innerText()).origin;
+}
+
+/** The whole profile closes, so its relay has to say chau. */
 async function visitUntil(endMs: number): Promise<void> {
   while (Date.now() + visitMs < endMs) {
-    const visitor = await openPage(browser);
+    const profile = await newProfile();
+    const visitor = await openPage(profile);
     await sleep(visitMs);
     await visitor.close();
+    await profile.close();
     await sleep(betweenVisitsMs);
   }
 }
 
+async function comeBackUntil(endMs: number): Promise<void> {
+  const profile = await newProfile();
+  while (Date.now() + regularStayMs + regularAbsenceMs < endMs) {
+    const regular = await openPage(profile);
+    await sleep(regularStayMs);
+    await regular.close();
+    await sleep(regularAbsenceMs);
+  }
+}
+
 function report(ours: Mistakes, theirs: Mistakes): void {
+  const hasBaseline = theirs.beliefs > 0;
   const kinds = Object.keys(ours.counts) as (keyof Mistakes["counts"])[];
   for (const kind of kinds) {
     const figure = shareOf(ours, kind);
     const baseline = shareOf(theirs, kind);
-    const hasBaseline = theirs.beliefs > 0;
     printMeasurement({
       name: kind,
       figure,
@@ -102,9 +138,21 @@ function report(ours: Mistakes, theirs: Mistakes): void {
       isWithinBudget: figure <= (hasBaseline ? baseline : 0),
     });
   }
+  printMeasurement({
+    name: "longest time that one belief was wrong",
+    figure: longestMinutes(ours),
+    unit: "min",
+    ...(hasBaseline && { baseline: longestMinutes(theirs) }),
+    budget: hasBaseline ? "≤ the reference" : "0 min",
+    isWithinBudget: longestMinutes(ours) <= longestMinutes(theirs),
+  });
   for (const [mistake, count] of [...ours.examples].slice(0, 20)) {
     console.log(`    ${mistake}, ${count} ${count === 1 ? "minute" : "minutes"}`);
   }
+}
+
+function longestMinutes({ examples }: Mistakes): number {
+  return Math.max(0, ...examples.values());
 }
 
 /** In percent of all compared beliefs. */
