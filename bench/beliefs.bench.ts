@@ -98,7 +98,7 @@ async function openWebApi(page: Page): Promise<string> {
   const form = page.getByRole("form", { name: "Web API" });
   await form.getByRole("checkbox").check();
   await form.getByRole("button", { name: "Save" }).click();
-  return new URL(await form.locator("code").innerText()).origin;
+  return new URL((await form.locator("code").textContent()) ?? "").origin;
 }
 
 /** The whole profile closes, so its relay has to say chau. */
