@@ -362,6 +362,7 @@ async function openOwnPlaza(
       // MQTT has no headers, so a trusted proxy names no client.
       const source = entries.sourceOf({ socket, headers: {} });
       embedded.admit(tcpClient(socket, source));
+      // If a turn continues a client that the plaza has paused, the plaza pauses it again after one piece.
       entries.takeTurns(socket, source);
     });
     entries.limitConnections(

@@ -8,6 +8,7 @@
 import type { Duplex } from "node:stream";
 import { setImmediate } from "node:timers";
 import { readingMsPerTurn } from "../limits.ts";
+import { interceptData } from "./intercept-data.ts";
 import type { NetworkSource } from "./sources.ts";
 
 /**
@@ -52,9 +53,7 @@ export function createReadingTurns(nowMs = (): number => performance.now()): Tak
     const resume = (): void => {
       if (!isPausedByOwner()) connection.resume();
     };
-    const receivers = connection.listeners("data");
-    connection.removeAllListeners("data");
-    connection.on("data", (bytes: Buffer) => {
+    interceptData(connection, (bytes, passOn) => {
       const turn = turnOf(source);
       if (turn.usedMs >= readingMsPerTurn) {
         connection.pause();
@@ -63,7 +62,7 @@ export function createReadingTurns(nowMs = (): number => performance.now()): Tak
         return;
       }
       const startMs = nowMs();
-      for (const receive of receivers) receive.call(connection, bytes);
+      passOn(bytes);
       turn.usedMs += nowMs() - startMs;
     });
   };

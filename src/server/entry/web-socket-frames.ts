@@ -17,6 +17,7 @@ import { createUnfinishedMessageLimit } from "../plaza/unfinished-messages.ts";
 import { createSourceBudgets } from "../relay/budgets.ts";
 import { closeWebSocket } from "./close-web-socket.ts";
 import { resetConnection } from "./end-connection.ts";
+import { interceptData } from "./intercept-data.ts";
 import type { NetworkSource } from "./sources.ts";
 import { createTokenBucket } from "./token-bucket.ts";
 
@@ -84,15 +85,13 @@ export function createFrameLimit(
       clearInterval(progressCheck);
       countUnfinished(0);
     });
-    const receivers = connection.listeners("data");
-    connection.removeAllListeners("data");
-    connection.on("data", (bytes: Buffer) => {
+    interceptData(connection, (bytes, passOn) => {
       if (isClosed) return;
       const refusal = refusalOf(bytes);
       if (refusal !== undefined) return close(refusal);
       countUnfinished(frames.unfinishedBytes());
       if (isClosed) return;
-      for (const receive of receivers) receive.call(connection, bytes);
+      passOn(bytes);
     });
   };
 }

@@ -14,7 +14,7 @@ export function startVillageResidents(
   const { maxBytes, bytesPerMessage } = limits.heardByResidents;
   /** Undefined after the stop. */
   let present: Residents | undefined;
-  let earlierHaveLeft: Promise<void> | undefined;
+  let previousStopped: Promise<unknown> | undefined;
 
   const start = (): Residents => {
     let heardBytes = 0;
@@ -28,7 +28,7 @@ export function startVillageResidents(
         heardBytes += bytes + bytesPerMessage;
         if (heardBytes < maxBytes || present !== residents) return;
         present = start();
-        earlierHaveLeft = residents.stop();
+        previousStopped = Promise.all([previousStopped, residents.stop()]).then(() => {});
       }),
     });
     return residents;
@@ -39,7 +39,7 @@ export function startVillageResidents(
     async stop() {
       const last = present;
       present = undefined;
-      await Promise.all([earlierHaveLeft, last?.stop()]);
+      await Promise.all([previousStopped, last?.stop()]);
     },
   };
 }

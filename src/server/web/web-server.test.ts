@@ -8,7 +8,7 @@ import { usedBytes } from "../../../tests/support/used-bytes.ts";
 import { maxMessagePieces } from "../../adapters/plaza/message-bounds.ts";
 import { listen } from "../../adapters/plaza/test-broker.ts";
 import { createEntryRules } from "../entry/entry-rules.ts";
-import { maxUnansweredRequests, maxWebSocketMessageBytes } from "../limits.ts";
+import { maxUnansweredRequests, maxWebSocketMessageBytes, readingMsPerTurn } from "../limits.ts";
 import { sendRaw, statusOf, waitUntil } from "../relay/testing.ts";
 import { createWebServer } from "./web-server.ts";
 
@@ -100,6 +100,30 @@ test("a flood of empty WebSocket messages, pongs or fragments ends the connectio
     const [code, reason] = (await once(socket, "close")) as [number, Buffer];
     expect(`${code} ${reason}`).toBe("1008 too many frames");
   }
+});
+
+test("WebSockets of one source whose messages take long are read in different turns", async () => {
+  let turn = 0;
+  const readInTurns: number[] = [];
+  const slow = createWebServer({
+    pages: new Hono(),
+    entries: createEntryRules(),
+    admit: ({ stream }) =>
+      stream.on("data", () => {
+        readInTurns.push(turn);
+        setImmediate(() => turn++);
+        const endMs = performance.now() + readingMsPerTurn;
+        while (performance.now() <= endMs);
+      }),
+  });
+  onTestFinished(() => void slow.close());
+  const url = `ws://127.0.0.1:${await listen(slow)}/mqtt`;
+  const sockets = [new WebSocket(url, ["mqtt"]), new WebSocket(url, ["mqtt"])];
+  await Promise.all(sockets.map((socket) => once(socket, "open")));
+  for (const socket of sockets) socket.send(Buffer.from("x"));
+  await waitUntil(() => readInTurns.length === 2);
+  for (const socket of sockets) socket.terminate();
+  expect(readInTurns).toEqual([0, 1]);
 });
 
 test("a WebSocket message in pieces of one byte ends the connection", async () => {

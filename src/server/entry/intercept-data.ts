@@ -1,0 +1,20 @@
+import type { Duplex } from "node:stream";
+
+/**
+ * Gets the bytes of a connection before its present listeners for `data`. They get only what `intercept`
+ * passes on. The function that was installed last comes first.
+ *
+ * The earlier listeners cannot remove themselves afterwards. `ws` tries this when a WebSocket closes, and
+ * ignores the bytes that it still gets.
+ */
+export function interceptData(
+  connection: Duplex,
+  intercept: (bytes: Buffer, passOn: (bytes: Buffer) => void) => void,
+): void {
+  const listeners = connection.listeners("data");
+  const passOn = (bytes: Buffer): void => {
+    for (const listener of listeners) listener.call(connection, bytes);
+  };
+  connection.removeAllListeners("data");
+  connection.on("data", (bytes: Buffer) => intercept(bytes, passOn));
+}
