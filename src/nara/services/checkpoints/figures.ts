@@ -8,6 +8,7 @@
  * single liar can change the figures only as much as voters tolerate (docs/decisions/standing.md;
  * docs/differences.md, Checkpoints).
  */
+import type { CheckpointPayload } from "../../events/checkpoint.ts";
 import type { SyncEventOf } from "../../events/sync-event.ts";
 import { latestCheckpointOf, provenOnly } from "../../ledger/queries.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
@@ -49,16 +50,10 @@ export function figuresOf(nara: FiguresSource, name: string, nowS: bigint): Figu
     checkpoint !== undefined && checkpoint.observation.start_time > 0n
       ? checkpoint.observation.start_time
       : median(reports.flatMap(({ startTimeS: value }) => (value > 0n ? [value] : [])));
-  const countedRestarts =
+  const restarts =
     checkpoint === undefined
       ? median(reports.flatMap(({ restarts: value }) => (value > 0n ? [value] : [])))
-      : checkpoint.observation.restarts + countRestartsSince(reports, checkpoint.as_of_time);
-  // Most reports contain the time of the birth, not of the restart. The reference misses these restarts
-  // after a checkpoint, and would refuse a number that is much higher than its own. Two observers must
-  // have reached the number.
-  const confirmedRestarts = sorted(reports.map((report) => report.restarts)).at(-2) ?? 0n;
-  const missedRestarts = atLeastZero(confirmedRestarts - countedRestarts);
-  const restarts = countedRestarts + lesserOf(missedRestarts, tolerance.restarts);
+      : restartsAfter(checkpoint, reports);
   const observedUptimeS = BigInt(nara.projections.uptimes.uptimeOf(name, Number(nowS)));
   const maxUptimeS =
     checkpoint === undefined
@@ -117,6 +112,18 @@ const emptyReport = (): ObserverReport => ({
   restartsReportedNs: 0n,
   starts: new Set(),
 });
+
+/**
+ * Most reports of a restart contain the time of the birth, so `countRestartsSince` misses them, as the
+ * reference does. A higher number counts too, if two observers have reached it. It adds no more than voters
+ * of the reference tolerate.
+ */
+function restartsAfter(checkpoint: CheckpointPayload, reports: readonly ObserverReport[]): bigint {
+  const counted =
+    checkpoint.observation.restarts + countRestartsSince(reports, checkpoint.as_of_time);
+  const secondHighest = sorted(reports.map(({ restarts }) => restarts)).at(-2) ?? 0n;
+  return counted + lesserOf(atLeastZero(secondHighest - counted), tolerance.restarts);
+}
 
 /**
  * Counts the restarts after the last checkpoint. Each later start time is one restart. Start times
