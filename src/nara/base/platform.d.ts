@@ -7,6 +7,6 @@ declare class TextEncoder {
 }
 
 declare class TextDecoder {
-  constructor(label: string, options: { readonly fatal: boolean; readonly ignoreBOM: boolean });
-  decode(bytes: Uint8Array): string;
+  constructor(label: string, options: { readonly ignoreBOM: boolean });
+  decode(bytes: Uint8Array | Uint16Array): string;
 }

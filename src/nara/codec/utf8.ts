@@ -1,7 +1,8 @@
 /** Encodes and decodes UTF-8. Malformed text gives the same result as in Go. */
 
 const encoder = new TextEncoder();
-const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
+const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
+const unitDecoder = new TextDecoder("utf-16le", { ignoreBOM: true });
 
 /** The UTF-8 bytes of `text`; a lone surrogate becomes U+FFFD. */
 export const utf8 = (text: string): Uint8Array<ArrayBuffer> => encoder.encode(text);
@@ -18,11 +19,9 @@ export const utf8Into = (text: string, buffer: Uint8Array): number =>
  * (The Encoding Standard makes one U+FFFD of a truncated sequence.) A byte order mark is kept.
  */
 export function fromUtf8(bytes: Uint8Array): string {
-  try {
-    return decoder.decode(bytes);
-  } catch {
-    return fromBrokenUtf8(bytes);
-  }
+  // A decoder that throws would let others cause thousands of exceptions, which are slow.
+  const text = decoder.decode(bytes);
+  return text.includes("\ufffd") ? fromBrokenUtf8(bytes) : text;
 }
 
 /** `text` with every lone surrogate replaced by U+FFFD. */
@@ -58,9 +57,6 @@ export function compareUtf8(left: string, right: string): number {
 /** Surrogates stand for code points above U+FFFF, so they come after all other units. */
 const rank = (unit: number): number => (unit >= 0xd800 && unit < 0xe000 ? unit + 0x10000 : unit);
 
-/** How many arguments any engine accepts in one call. */
-const unitsAtOnce = 4096;
-
 const isLowSurrogate = (unit: number): boolean => unit >= 0xdc00 && unit < 0xe000;
 
 /** Works in one pass, so that completely broken bytes take no longer than others. */
@@ -78,7 +74,7 @@ function fromBrokenUtf8(bytes: Uint8Array): string {
     }
     index += length === 0 ? 1 : length;
   }
-  return textOfUnits(units.subarray(0, count));
+  return unitDecoder.decode(units.subarray(0, count));
 }
 
 /** @param length bytes of the valid sequence that begins at `index` */
@@ -89,14 +85,6 @@ function codePoint(bytes: Uint8Array, index: number, length: number): number {
   for (let next = index + 1; next < index + length; next++)
     point = (point << 6) | ((bytes[next] ?? 0) & 0x3f);
   return point;
-}
-
-function textOfUnits(units: Uint16Array): string {
-  const pieces: string[] = [];
-  for (let index = 0; index < units.length; index += unitsAtOnce) {
-    pieces.push(String.fromCharCode(...units.subarray(index, index + unitsAtOnce)));
-  }
-  return pieces.join("");
 }
 
 /** Length of the valid sequence that begins at `index`; 0 if there is none (Unicode, table 3-7). */

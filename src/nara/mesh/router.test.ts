@@ -1,4 +1,4 @@
-import { beforeEach, expect, test } from "vitest";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { maxBatchBytes, maxFrameBytes } from "../base/limits.ts";
 import type { MeshResponse } from "../base/mesh-transport.ts";
@@ -311,4 +311,12 @@ test("work for an answer is counted once, by an estimate or by the measured time
     (await nara.ask(signed(alice, "/events/sync", '{"from":"alice","mode":"sample"}'))).status,
   ).toBe(200);
   expect(charged).toEqual(["time", "time"]);
+});
+
+test("a body that the endpoint does not use is not decoded, because anybody may send megabytes", async () => {
+  const decode = vi.spyOn(TextDecoder.prototype, "decode");
+  onTestFinished(() => decode.mockRestore());
+  const body = new Uint8Array(1000).fill(0xff);
+  expect((await nara.ask({ ...unsigned("/ping"), body })).status).toBe(200);
+  expect(decode).not.toHaveBeenCalledWith(body);
 });

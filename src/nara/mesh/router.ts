@@ -105,7 +105,10 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
     if (refusal !== undefined) return refusal;
     const answer = isTooLarge(endpoint, body)
       ? bodyTooLarge()
-      : await runEndpoint(endpoint, toEndpointRequest(request, target, { sender, payer }));
+      : await runEndpoint(
+          endpoint,
+          toEndpointRequest(endpoint, request, target, { sender, payer }),
+        );
     const signed = workBudget.measure(payer, () =>
       signResponse({ name: me.name, keyPair }, clock.nowNs(), answer.body),
     );
@@ -127,7 +130,10 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
     const payer = unnamedCaller(request.headers);
     const refusal = refusalFor(payer, endpoint, request.body);
     if (refusal !== undefined) return refusal;
-    return runEndpoint(endpoint, toEndpointRequest(request, target, { sender: "", payer }));
+    return runEndpoint(
+      endpoint,
+      toEndpointRequest(endpoint, request, target, { sender: "", payer }),
+    );
   };
 }
 
@@ -153,6 +159,7 @@ const isTooLarge = ({ maxBodyBytes }: Endpoint, body: Uint8Array): boolean =>
   maxBodyBytes > 0 && body.length > maxBodyBytes;
 
 const toEndpointRequest = (
+  { maxBodyBytes }: Endpoint,
   request: MeshRequest,
   { rawQuery }: Target,
   { sender, payer }: Pick<EndpointRequest, "sender" | "payer">,
@@ -160,7 +167,7 @@ const toEndpointRequest = (
   method: request.method,
   headers: request.headers,
   rawQuery,
-  body: fromUtf8(request.body),
+  body: maxBodyBytes > 0 ? fromUtf8(request.body) : "",
   sender,
   payer,
 });

@@ -19,6 +19,7 @@ import {
   type Streams,
   streamLimits,
 } from "../../tunnel/streams.ts";
+import { readingMsPerTurn } from "../limits.ts";
 
 /** A resident's connection to the mesh. */
 export interface ResidentMesh extends MeshTransport {
@@ -97,17 +98,27 @@ export function createResidentTunnel(clock: Clock, limits: StreamLimits): Reside
 
 /**
  * Delivers frames in order, but only in a later turn of the event loop, when the sender has
- * finished its work.
+ * finished its work. Frames take turns with everything else, like those of WebSockets (reading-turns.ts).
  */
 function createFrameQueue(receive: (frame: Uint8Array) => void): (frame: Uint8Array) => void {
   let waiting: Uint8Array[] = [];
+  const deliver = (): void => {
+    const endMs = performance.now() + readingMsPerTurn;
+    const frames = waiting.slice();
+    let delivered = 0;
+    try {
+      for (const frame of frames) {
+        delivered += 1;
+        receive(frame);
+        if (performance.now() >= endMs) break;
+      }
+    } finally {
+      waiting = waiting.slice(delivered);
+      if (waiting.length > 0) setImmediate(deliver);
+    }
+  };
   return (frame) => {
     waiting.push(frame);
-    if (waiting.length > 1) return;
-    setImmediate(() => {
-      const frames = waiting;
-      waiting = [];
-      for (const frame of frames) receive(frame);
-    });
+    if (waiting.length === 1) setImmediate(deliver);
   };
 }
