@@ -150,7 +150,7 @@ function narasShownBy(event: SyncEvent): readonly string[] {
       const tells = type === "restart" || type === "first-seen" || isState(online_state);
       return tells && subject !== "" ? [subject] : [];
     }
-    case "checkpoint":
+    default:
       return [];
   }
 }

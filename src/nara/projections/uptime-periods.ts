@@ -88,10 +88,7 @@ function stateIn(event: SyncEvent, subject: string): "online" | "offline" | unde
       if (type !== "status-change") return undefined;
       return online_state === "ONLINE" ? "online" : "offline";
     }
-    case "social":
-    case "ping":
-    case "seen":
-    case "checkpoint":
+    default:
       return undefined;
   }
 }

@@ -341,7 +341,7 @@ function kindsIn(ledger: Remembered): readonly MemoryOfKind[] {
   const held = ledger.countsByKind();
   return Object.entries(ledger.forgotten())
     .map(([kind, reasons]) => ({
-      kind,
+      kind: kind as EventKindName,
       held: held.get(kind as EventKindName) ?? 0,
       forgotten: Object.fromEntries(
         Object.entries(reasons).filter(([reason, count]) => count > 0 && !isReplaced(reason)),

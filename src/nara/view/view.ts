@@ -183,7 +183,7 @@ export interface MemoryView {
 
 export interface MemoryOfKind {
   /** Name of the kind. */
-  readonly kind: string;
+  readonly kind: EventKindName;
   readonly held: number;
   /** Reasons with a count of 0 are missing. */
   readonly forgotten: { readonly [Reason in ForgetReason]?: number };

@@ -38,9 +38,7 @@ export function createStream({ me, clock, ledger }: WebApiParts): Stream {
         return event.payload.actor === me.name || event.payload.target === me.name;
       case "observation":
         return event.payload.observer === me.name;
-      case "ping":
-      case "seen":
-      case "checkpoint":
+      default:
         return false;
     }
   };

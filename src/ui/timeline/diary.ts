@@ -39,19 +39,27 @@ export const diaryOf = (
   });
 };
 
-/** They only tell who is online. There are many of them, also about my nara. */
-const comingsAndGoings: readonly TimelineKind[] = [
-  "hey-there",
-  "chau",
-  "observation",
-  "ping",
-  "seen",
-  "plaza",
-];
+/** Whether a kind only tells who is online. There are many such entries, also about my nara. */
+const isComingOrGoing: Readonly<Record<TimelineKind, boolean>> = {
+  "hey-there": true,
+  chau: true,
+  observation: true,
+  ping: true,
+  seen: true,
+  plaza: true,
+  social: false,
+  checkpoint: false,
+  howdy: false,
+  "howdy-sent": false,
+  met: false,
+  trend: false,
+  game: false,
+  "key-conflict": false,
+};
 
 /** What my nara and others did with each other is most important, then what others did among themselves. */
 const rank = ({ kind, isMine }: TimelineEntry): number => {
-  if (comingsAndGoings.includes(kind)) return 2;
+  if (isComingOrGoing[kind]) return 2;
   return isMine ? 0 : 1;
 };
 

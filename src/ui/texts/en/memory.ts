@@ -1,10 +1,11 @@
 /** The settings of the memory, and the names of the kinds of events. */
+import type { EventKindName } from "../../../nara/events/event-kinds.ts";
 import { withThinSpaces } from "../amounts.ts";
 
 export const memoryTexts = {
   topic: "memory" as const,
   /** "Hey there" for the kind `hey-there`. */
-  kind: (kind: string) => kind.charAt(0).toUpperCase() + kind.slice(1).replace("-", " "),
+  kind: (kind: EventKindName) => kind.charAt(0).toUpperCase() + kind.slice(1).replace("-", " "),
   introduction:
     "Your nara forgets everything when you close the page, and the least important events when its memory is full. You can export events to a file.",
   fullness: <Part>(held: Part, capacity: number) => [

@@ -1,22 +1,23 @@
+import type { EventKindName } from "../../../nara/events/event-kinds.ts";
 import { withThinSpaces } from "../amounts.ts";
 import type { memoryTexts } from "../en/memory.ts";
 
 const events = (count: number): string =>
   count === 1 ? "1 evento" : `${withThinSpaces(count)} eventos`;
 
-const kinds: ReadonlyMap<string, string> = new Map([
-  ["chau", "Chau"],
-  ["checkpoint", "Acta"],
-  ["hey-there", "Llegada"],
-  ["observation", "Observación"],
-  ["ping", "Ping"],
-  ["seen", "Visto"],
-  ["social", "Social"],
-]);
+const kinds: Readonly<Record<EventKindName, string>> = {
+  chau: "Chau",
+  checkpoint: "Acta",
+  "hey-there": "Llegada",
+  observation: "Observación",
+  ping: "Ping",
+  seen: "Visto",
+  social: "Social",
+};
 
 export const memory: typeof memoryTexts = {
   topic: "memory",
-  kind: (kind) => kinds.get(kind) ?? kind,
+  kind: (kind) => kinds[kind],
   introduction:
     "Tu nara lo olvida todo cuando cierras la página, y los eventos menos importantes cuando se llena su memoria. Puedes exportar los eventos a un archivo.",
   fullness: (held, capacity) => [held, ` de ${events(capacity)}`],
