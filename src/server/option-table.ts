@@ -22,8 +22,8 @@ export interface OptionRow {
   readonly isPath?: true;
   readonly help: string;
   /**
-   * Reads the value. A message that begins with "must" is followed by the given value. Any other
-   * message is a whole sentence.
+   * Reads the value. A refusal of `readBy` is a whole sentence. Any other message stands between
+   * the name of the option and the given value: "must be a host".
    */
   readonly schema: v.GenericSchema<string, unknown>;
 }

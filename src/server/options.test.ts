@@ -199,8 +199,8 @@ test("a wrong option is refused in one line that names it", () => {
     ["--mesh-ports 0-70000", /^--mesh-ports must be/],
     ["--mesh-host a/b", /^--mesh-host must be a host, not "a\/b"/],
     ["--mesh-domain Relay/x", /^--mesh-domain must be a domain like relay.example, not "Relay\/x"/],
-    ["--mesh-cidr 127.1.0.0", /^--mesh-cidr must be like 127.1.0.0\/16/],
-    ["--mesh-cidr 127.1.0.1/16", /^--mesh-cidr must be 127.1.0.0\/16/],
+    ["--mesh-cidr 127.1.0.0", /^--mesh-cidr: The range must be like 127.1.0.0\/16/],
+    ["--mesh-cidr 127.1.0.1/16", /^--mesh-cidr: .* first address: 127.1.0.0\/16/],
     ["--mesh-port 0", /^--mesh-port must be 1 to 65535/],
     [
       "--mesh-cidr 127.1.0.0/16 --mesh-ports 1-2",

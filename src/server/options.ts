@@ -134,8 +134,8 @@ function readValues(given: GivenOptions): Outcome<Values> {
 }
 
 /** The part of a refusal that follows the name of the option. */
-function valueRefusal({ message, input }: v.BaseIssue<unknown>, given: string): string {
-  if (!message.startsWith("must ")) return `: ${message}`;
+function valueRefusal({ type, message, input }: v.BaseIssue<unknown>, given: string): string {
+  if (type === "raw_transform") return `: ${message}`;
   return ` ${message}, not ${quoted(typeof input === "string" ? input : given)}`;
 }
 

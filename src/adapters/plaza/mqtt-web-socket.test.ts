@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { WebSocket as NodeWebSocket, WebSocketServer } from "ws";
+import { spanish } from "../../nara/texts/es/spanish.ts";
 import { createWebSocketPlaza } from "./mqtt-web-socket.ts";
 import { plazaAcceptance } from "./plaza-acceptance.ts";
 import { reasonOfWebSocket } from "./reasons.ts";
@@ -25,7 +26,7 @@ plazaAcceptance("MQTT over a browser's WebSocket", async () => {
 
 test("what the server says as it closes the WebSocket reaches the nara", async () => {
   const server = new WebSocketServer({ port: 0, host: "127.0.0.1" });
-  server.on("connection", (socket) => socket.close(1013, "plaza unreachable: nobody answers"));
+  server.on("connection", (socket) => socket.close(4502, "nobody answers"));
   await new Promise((resolve) => server.once("listening", resolve));
   const { port } = server.address() as { port: number };
   const plaza = createWebSocketPlaza({ url: `ws://127.0.0.1:${port}/mqtt`, openSocket });
@@ -43,6 +44,15 @@ test("an address that is no WebSocket's closes every attempt saying so", async (
 test("control characters in a server's reason do not reach a person", () => {
   const closed = { code: 1013, reason: "too\u0000 \u001b[31mbusy\n" };
   expect(reasonOfWebSocket(closed, true, "ws://x/")).toBe("too [31mbusy");
+});
+
+test.each([
+  [1001, spanish.connection.goingAway],
+  [1012, "el servidor de la plaza se está reiniciando"],
+])("the close code %i is translated, also if the server adds a reason", (code, expected) => {
+  expect(reasonOfWebSocket({ code, reason: "in English" }, true, "ws://x/", spanish)).toBe(
+    expected,
+  );
 });
 
 function reasonAt(plaza: ReturnType<typeof createWebSocketPlaza>): Promise<string> {

@@ -18,8 +18,11 @@ const connackTimeout = "connack timeout";
 const keepaliveTimeout = "Keepalive timeout";
 
 export const leftReason = "left the plaza";
-/** A server closes WebSockets with this reason if it cannot reach its broker. Details follow a colon. */
-export const unreachablePrefix = "plaza unreachable";
+/**
+ * A server closes WebSockets with this code if it cannot reach its broker. The reason has the details.
+ * The code is from the range for private use (RFC 6455 §7.4.2).
+ */
+export const noBrokerCode = 4502;
 
 /** @param address of the plaza, without credentials. */
 export function reasonOf(fault: unknown, address: string, { connection }: Texts = english): string {
@@ -57,15 +60,11 @@ export function reasonOfWebSocket(
   { connection }: Texts = english,
 ): string | undefined {
   const reason = closed.reason.replace(/[\p{C}\s]+/gu, " ").trim();
-  if (reason.startsWith(unreachablePrefix)) {
-    const details = reason.slice(unreachablePrefix.length).replace(/^[:\s]+/, "");
-    return connection.noBroker(details);
-  }
-  if (reason !== "") return connection.closedByPlaza(reason);
-  if (!opened) return connection.nobodyAnswers(address);
+  if (closed.code === noBrokerCode) return connection.noBroker(reason);
   if (closed.code === 1001) return connection.goingAway;
-  if (closed.code === 1012) return connection.restarting;
-  return undefined;
+  if (closed.code === 1012) return connection.restarting(reason);
+  if (reason !== "") return connection.closedByPlaza(reason);
+  return opened ? undefined : connection.nobodyAnswers(address);
 }
 
 function faultParts(fault: unknown): {

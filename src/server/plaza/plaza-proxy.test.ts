@@ -160,8 +160,8 @@ test("when the plaza is down, a page gets CONNACK 3 and the reason", async () =>
   socket.send(packetBytes(connectPacket({})));
   const [code, reason] = await once(socket, "close");
   expect(Buffer.concat(messages)).toEqual(Buffer.from([0x20, 2, 0, 3]));
-  expect(code).toBe(1013);
-  expect(String(reason)).toMatch(/^plaza unreachable: nobody answers at mqtt:\/\/127\.0\.0\.1:/);
+  expect(code).toBe(4502);
+  expect(String(reason)).toMatch(/^nobody answers at mqtt:\/\/127\.0\.0\.1:/);
   expect(await reasonAt(page)).toMatch(
     /^the server cannot reach its broker: nobody answers at mqtt:/,
   );

@@ -6,7 +6,7 @@ import { openBrokerStream } from "../../adapters/plaza/broker-stream.ts";
 import { withNewClientIds } from "../../adapters/plaza/client-ids.ts";
 import { createNodePlaza } from "../../adapters/plaza/mqtt-node.ts";
 import type { PlazaUrl } from "../../adapters/plaza/plaza-url.ts";
-import { reasonOf, unreachablePrefix } from "../../adapters/plaza/reasons.ts";
+import { noBrokerCode, reasonOf } from "../../adapters/plaza/reasons.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Plaza } from "../../nara/base/ports.ts";
 import { english } from "../../nara/texts/texts.ts";
@@ -76,7 +76,7 @@ export function createPlazaProxy(parts: PlazaProxyParts): Outcome<PlazaProxy> {
         });
         if (answered) return { closeReason: { code: closeCode.restart, reason: why } };
         return {
-          closeReason: { code: closeCode.tryLater, reason: `${unreachablePrefix}: ${why}` },
+          closeReason: { code: noBrokerCode, reason: why },
           packet: connack(serverUnavailable),
         };
       },

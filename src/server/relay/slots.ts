@@ -77,14 +77,14 @@ export function readIpv4Prefix(text: string): Outcome<Ipv4Prefix> {
   const parts = address.split(".").map(Number);
   const length = Number(bits);
   if (parts.length !== 4 || parts.some((part) => part > 255) || !(length >= 8 && length <= 30)) {
-    return refuse("must be like 127.1.0.0/16, from /8 to /30");
+    return refuse("The range must be like 127.1.0.0/16, from /8 to /30");
   }
   const first = parts.reduce((sum, part) => sum * 256 + part, 0);
   const count = 2 ** (32 - length);
   return first % count === 0
     ? accept({ first, count })
     : refuse(
-        `must be ${ipv4Text(first - (first % count))}/${length}: the rest is not of the prefix`,
+        `The range must begin at its first address: ${ipv4Text(first - (first % count))}/${length}`,
       );
 }
 

@@ -10,7 +10,7 @@ export const connectionTexts = {
   timeout: (address: string) => `no answer in time from ${address}`,
   silentPlaza: "the plaza stopped answering",
   goingAway: "the plaza's server is going away",
-  restarting: "the plaza's server is restarting",
+  restarting: (english: string) => english || "the plaza's server is restarting",
   closedByPlaza: (english: string) => english,
   lost: (english: string) => `the connection to the plaza was lost${english && ` (${english})`}`,
   noMesh: (english: string) => english,

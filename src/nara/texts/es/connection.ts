@@ -8,7 +8,7 @@ export const connection: typeof connectionTexts = {
   timeout: (address) => `${address} no respondió a tiempo`,
   silentPlaza: "la plaza dejó de responder",
   goingAway: "el servidor de la plaza se está apagando",
-  restarting: "el servidor de la plaza se está reiniciando",
+  restarting: () => "el servidor de la plaza se está reiniciando",
   closedByPlaza: () => "la plaza cerró la conexión",
   lost: () => "se perdió la conexión con la plaza",
   noMesh: () => "este nara no está conectado a la malla",
