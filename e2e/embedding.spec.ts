@@ -1,6 +1,6 @@
 /** A nara on another website (docs/embedding.md). */
 import { expect, type Page, test } from "@playwright/test";
-import type { Deed } from "../src/nara/view/view.ts";
+import type { LastAction } from "../src/nara/view/view.ts";
 import { embedLine } from "../src/ui/embed/embed-line.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { startWebsite, type Website } from "./support/website.ts";
@@ -54,12 +54,17 @@ test("the nara acts out a new tease, and says it in the language of the website"
   const reader = news.body?.pipeThrough(new TextDecoderStream()).getReader();
   const nara = JSON.parse((await reader?.read())?.value?.replace("data:", "") ?? "");
   await reader?.cancel();
-  const lastDeed: Deed = { action: "tease", reason: "random", target: "bob", atMs: Date.now() };
+  const lastAction: LastAction = {
+    action: "tease",
+    reason: "random",
+    target: "bob",
+    atMs: Date.now(),
+  };
   await page.route("**/news", (route) =>
     route.fulfill({
       contentType: "text/event-stream",
       headers: { "access-control-allow-origin": "*" },
-      body: `data: ${JSON.stringify({ ...nara, lastDeed })}\n\n`,
+      body: `data: ${JSON.stringify({ ...nara, lastAction })}\n\n`,
     }),
   );
   website.html = `<div lang="es">${website.html}</div>`;

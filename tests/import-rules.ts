@@ -32,7 +32,6 @@ const workerFilesForPages = [
   "src/worker/protocol.ts",
   "src/worker/connect.ts",
   "src/worker/app-updates.ts",
-  "src/worker/deed-words.ts",
   "src/worker/generated-names.ts",
   "src/worker/key-values.ts",
   "src/worker/moving/moving-code.ts",
@@ -95,6 +94,14 @@ const layers: readonly Layer[] = [
     mayImport: (target) =>
       startsWithAny(target, "src/nara/") ||
       isOneOf(target, "#sha256", "@noble/hashes", "@noble/ciphers", "valibot"),
+  },
+  {
+    folder: "src/ui/embed/action-words.ts",
+    rule: "the words of an embedded nara import only the nara's quips, its texts for events, and its types",
+    mayImport: (target, typeOnly) =>
+      /^src\/nara\/texts\/\w+\/(events|quips)\.ts$/.test(target) ||
+      target === "src/nara/events/quips.ts" ||
+      (typeOnly && target.startsWith("src/nara/")),
   },
   {
     folder: "src/ui/souvenirs/",

@@ -72,20 +72,20 @@ const wavesAndStamps = new Map<string, { readonly action: SocialAction; readonly
   ...stamps.map((icon) => [`stamp ${icon}`, { action: "stamp", icon }] as const),
 ]);
 
-/** Everything that `socialAction` returns, without "". */
+/** Everything that `socialAction` returns, without "other". */
 export const socialActions: readonly string[] = [
   ...["tease", ...newsReasons],
   ...new Set([...wavesAndStamps.values()].map(({ action }) => action)),
 ];
 
-/** What happened exactly: "tease", "stamp" and so on; "" for a reason that this program does not know. */
+/** What happened exactly: "tease", "stamp" and so on; "other" for a reason that this program does not know. */
 export const socialAction = ({
   type,
   reason,
 }: Pick<SocialPayload, "type" | "reason">): SocialAction => {
   if (type === "tease") return "tease";
   const news = newsReasons.find((one) => one === reason);
-  return news ?? ((type === "observation" && wavesAndStamps.get(reason)?.action) || "");
+  return news ?? ((type === "observation" && wavesAndStamps.get(reason)?.action) || "other");
 };
 
 /** Like evidence, these events are kept by naras of every personality, and change nobody's clout. */
@@ -132,7 +132,7 @@ export const social = eventKind("social", {
     const text = texts.events.social[action](actor, target);
     const icon =
       (type === "observation" && wavesAndStamps.get(reason)?.icon) || icons.get(type) || "💬";
-    if (action === "tease" || action === "")
+    if (action === "tease" || action === "other")
       return { icon, text, detail: quip(reason, target, texts) || reason };
     return {
       icon,

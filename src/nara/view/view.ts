@@ -100,11 +100,11 @@ export interface EmbeddedNara extends Omit<NaraLooks, "barrio" | "chattiness"> {
   readonly nickname: string;
   readonly isOnline: boolean;
   /** Null if unknown. */
-  readonly lastDeed: Deed | null;
+  readonly lastAction: LastAction | null;
 }
 
 /** What a nara did, as facts. A frame plays them, and puts them into words of its language. */
-export type Deed = { readonly atMs: number } & (
+export type LastAction = { readonly atMs: number } & (
   | { readonly action: "hey-there" | "chau" | "wave" }
   | { readonly action: "tease"; readonly reason: TeaseReason; readonly target: string }
 );

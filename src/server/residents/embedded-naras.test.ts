@@ -18,13 +18,13 @@ test("residents know how a nara looks, whether it is online, and what it did las
   const { id, publicKey, aura, personality } = carol.view().me;
   expect(known.find("carol")).toMatchObject({
     ...{ name: "carol", id, publicKey, aura, personality, nickname: "<b>Caro</b>" },
-    ...{ isOnline: true, lastDeed: { action: "hey-there" } },
+    ...{ isOnline: true, lastAction: { action: "hey-there" } },
   });
 
   const atMs = msOf(network.clock.nowNs());
   await carol.tease("bob");
   await network.clock.advance(10_000);
-  expect(known.find("carol")?.lastDeed).toEqual({
+  expect(known.find("carol")?.lastAction).toEqual({
     action: "tease",
     reason: "random",
     target: "bob",
@@ -33,10 +33,10 @@ test("residents know how a nara looks, whether it is online, and what it did las
 
   await carol.wave("bob");
   await network.clock.advance(10_000);
-  expect(known.find("carol")?.lastDeed?.action).toBe("wave");
+  expect(known.find("carol")?.lastAction?.action).toBe("wave");
 
   await Promise.all([carol.stop(), network.clock.advance(10_000)]);
-  expect(known.find("carol")).toMatchObject({ isOnline: false, lastDeed: { action: "chau" } });
+  expect(known.find("carol")).toMatchObject({ isOnline: false, lastAction: { action: "chau" } });
 });
 
 test("a single resident is known, but no nara that nobody has met", async () => {
@@ -60,5 +60,5 @@ test("no event is read to find a nara, because quiet naras would cost a search o
   for (const read of ["newest", "about", "events", "ofKind"] as const) {
     vi.spyOn(alice.runtime.ledger, read).mockImplementation(() => expect.fail(read));
   }
-  expect(known.find("bob")?.lastDeed?.action).toBe("hey-there");
+  expect(known.find("bob")?.lastAction?.action).toBe("hey-there");
 });

@@ -6,7 +6,7 @@ import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import type { Ledger } from "../../nara/ledger/ledger.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline, type Neighbour } from "../../nara/neighbours/neighbourhood.ts";
-import type { Deed, EmbeddedNara } from "../../nara/view/view.ts";
+import type { EmbeddedNara, LastAction } from "../../nara/view/view.ts";
 
 export type { EmbeddedNara } from "../../nara/view/view.ts";
 
@@ -26,20 +26,20 @@ export interface EmbeddedNaras {
 
 export function createEmbeddedNaras(): EmbeddedNaras {
   /** Each with the last deeds of all naras that it remembers. */
-  const residents = new Map<AskedResident, LastDeeds>();
+  const residents = new Map<AskedResident, LastActions>();
   return {
-    add: (resident) => void residents.set(resident, followLastDeeds(resident.runtime.ledger)),
+    add: (resident) => void residents.set(resident, followLastActions(resident.runtime.ledger)),
     find(name) {
       const [latest] = [...residents]
-        .flatMap(([resident, lastDeeds]) => {
+        .flatMap(([resident, lastActions]) => {
           const neighbour = resident.neighbour(name);
-          return neighbour?.isMet ? [{ neighbour, lastDeeds }] : [];
+          return neighbour?.isMet ? [{ neighbour, lastActions }] : [];
         })
         .sort((one, other) => lastSeenS(other.neighbour) - lastSeenS(one.neighbour));
-      if (latest !== undefined) return describeNeighbour(latest.neighbour, latest.lastDeeds);
+      if (latest !== undefined) return describeNeighbour(latest.neighbour, latest.lastActions);
       // Nobody else has met a resident that lives alone.
-      for (const [resident, lastDeeds] of residents) {
-        if (resident.name === name) return describeResident(resident, lastDeeds);
+      for (const [resident, lastActions] of residents) {
+        if (resident.name === name) return describeResident(resident, lastActions);
       }
       return undefined;
     },
@@ -48,21 +48,21 @@ export function createEmbeddedNaras(): EmbeddedNaras {
 
 const lastSeenS = ({ life }: Neighbour): number => life.lastSeenS;
 
-const describeNeighbour = (neighbour: Neighbour, lastDeeds: LastDeeds): EmbeddedNara => ({
+const describeNeighbour = (neighbour: Neighbour, lastActions: LastActions): EmbeddedNara => ({
   ...looksOf({ ...neighbour.status, name: neighbour.name }),
   nickname: neighbour.status.nickname,
   isOnline: isOnline(neighbour),
-  lastDeed: lastDeeds.of(neighbour.name),
+  lastAction: lastActions.of(neighbour.name),
 });
 
-const describeResident = (resident: AskedResident, lastDeeds: LastDeeds): EmbeddedNara => ({
+const describeResident = (resident: AskedResident, lastActions: LastActions): EmbeddedNara => ({
   ...looksOf(resident.me()),
   nickname: "",
   isOnline: true,
-  lastDeed: lastDeeds.of(resident.name),
+  lastAction: lastActions.of(resident.name),
 });
 
-type EmbeddedLooks = Omit<EmbeddedNara, "nickname" | "isOnline" | "lastDeed">;
+type EmbeddedLooks = Omit<EmbeddedNara, "nickname" | "isOnline" | "lastAction">;
 
 /** Without everything else that is known about the nara. */
 const looksOf = (nara: EmbeddedLooks): EmbeddedLooks => {
@@ -70,16 +70,16 @@ const looksOf = (nara: EmbeddedLooks): EmbeddedLooks => {
   return { name, id, publicKey, aura, personality, flair, trend, trendEmoji, buzz };
 };
 
-interface LastDeeds {
+interface LastActions {
   /** Null if the ledger contains none, or has forgotten the last one. */
-  of(name: string): Deed | null;
+  of(name: string): LastAction | null;
 }
 
 /** Remembers who did what last, because a search takes up to 20 ms in a large ledger. */
-function followLastDeeds(ledger: Ledger): LastDeeds {
+function followLastActions(ledger: Ledger): LastActions {
   const latest = new Map<string, SyncEvent>();
   const add = (event: SyncEvent): void => {
-    if (deedIn(event) === null) return;
+    if (actionIn(event) === null) return;
     const before = latest.get(event.emitter);
     if (before === undefined || before.tsNs <= event.tsNs) latest.set(event.emitter, event);
   };
@@ -91,13 +91,13 @@ function followLastDeeds(ledger: Ledger): LastDeeds {
   return {
     of: (name) => {
       const event = latest.get(name);
-      return event === undefined ? null : deedIn(event);
+      return event === undefined ? null : actionIn(event);
     },
   };
 }
 
 /** Null for events that a frame does not play. */
-function deedIn(event: SyncEvent): Deed | null {
+function actionIn(event: SyncEvent): LastAction | null {
   const atMs = msOf(event.tsNs);
   if (event.kind === "hey-there" || event.kind === "chau") return { action: event.kind, atMs };
   if (event.kind !== "social") return null;

@@ -14,7 +14,7 @@ const alice: EmbeddedNara = {
   ...{
     personality: { agreeableness: 1, sociability: 2, chill: 3 },
     buzz: 4,
-    lastDeed: null,
+    lastAction: null,
     publicKey: "",
   },
 };

@@ -2,10 +2,11 @@
  * The language of a frame stands behind `#` in its address. Browsers do not send this part, so all languages
  * share one answer of the server, and one entry in caches.
  */
+
+import type { Language } from "../../nara/texts/languages.ts";
 import { embedTexts } from "../texts/en/embed.ts";
 import { embed } from "../texts/es/embed.ts";
 import { firstLanguageIn } from "../texts/language-tags.ts";
-import type { Language } from "../texts/languages.ts";
 
 /** Scripts for other websites are one file each, so they cannot load a language later. */
 export const embedTextsIn: Readonly<Record<Language, typeof embedTexts>> = {

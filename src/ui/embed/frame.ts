@@ -3,8 +3,8 @@
  * the news of the server, and tells the host page only its height (docs/decisions/embedding.md).
  */
 import { addressOf, decodeSubject } from "../../addresses.ts";
-import type { Deed, EmbeddedNara } from "../../nara/view/view.ts";
-import { wordsOf } from "../../worker/deed-words.ts";
+import type { Language } from "../../nara/texts/languages.ts";
+import type { EmbeddedNara, LastAction } from "../../nara/view/view.ts";
 import { createAvatarRenderer } from "../avatar/avatar-renderer.ts";
 import { outdatedAfterMs } from "../scene/scene-queue.ts";
 import { temperOf } from "../scene/scenes.ts";
@@ -14,13 +14,19 @@ import { buzzLevel } from "../texts/amounts.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { common } from "../texts/es/common.ts";
 import { applyAura } from "../theme/apply-aura.ts";
+import { wordsOf } from "./action-words.ts";
 import { embedTextsIn, languageOfFrame } from "./frame-language.ts";
 import { followHostPage, tellHostPage } from "./host-page.ts";
 import { ownPartLastsMs, playOwnPart } from "./own-part.ts";
 
+const commonTextsIn: Readonly<Record<Language, typeof commonTexts>> = {
+  en: commonTexts,
+  es: common,
+};
+
 const language = languageOfFrame(window);
 const texts = embedTextsIn[language];
-const moods = { en: commonTexts, es: common }[language].buzz;
+const moods = commonTextsIn[language].buzz;
 const name = decodeSubject(location.pathname.split("/").at(-1) ?? "");
 const link = find<HTMLAnchorElement>("a");
 const canvas = find<HTMLCanvasElement>("canvas");
@@ -43,7 +49,7 @@ function find<Found extends Element>(selector: string): Found {
 function createPlayer() {
   /** What the server said last. */
   let latest: EmbeddedNara | null = null;
-  let shownDeedAtMs: number | undefined;
+  let shownActionAtMs: number | undefined;
   let isPlaying = false;
 
   /** News waits for the end of a scene. Only the latest one is played then. */
@@ -53,13 +59,13 @@ function createPlayer() {
       find("#mood").textContent = texts.notMet(name);
       return;
     }
-    const { aura, buzz, isOnline, lastDeed, nickname } = latest;
+    const { aura, buzz, isOnline, lastAction, nickname } = latest;
     const isNew =
-      lastDeed !== null &&
-      lastDeed.atMs !== shownDeedAtMs &&
-      Date.now() - lastDeed.atMs < outdatedAfterMs;
-    shownDeedAtMs = lastDeed?.atMs;
-    const words = lastDeed === null ? "" : wordsOf(lastDeed, language);
+      lastAction !== null &&
+      lastAction.atMs !== shownActionAtMs &&
+      Date.now() - lastAction.atMs < outdatedAfterMs;
+    shownActionAtMs = lastAction?.atMs;
+    const words = lastAction === null ? "" : wordsOf(lastAction, language);
     applyAura(document.documentElement.style, aura);
     // A nara that leaves falls asleep after its scene.
     avatar.setLooks(latest, !isOnline && !isNew);
@@ -68,16 +74,16 @@ function createPlayer() {
     const mood = isOnline ? moods[buzzLevel(buzz)] : texts.asleep;
     find("#mood").textContent = mood;
     tellHostPage(words || mood);
-    if (isNew) play(lastDeed.action);
+    if (isNew) play(lastAction.action);
   }
 
-  function play(action: Deed["action"]): void {
+  function play(action: LastAction["action"]): void {
     if (isPlaying || latest === null) return;
     isPlaying = true;
     const stage = createStage({
       area: link,
       things: find(".things"),
-      isStill: matchMedia("(prefers-reduced-motion: reduce)").matches,
+      isReducedMotion: matchMedia("(prefers-reduced-motion: reduce)").matches,
       body: () => canvas,
     });
     playOwnPart(stage, canvas, action, temperOf(latest.personality));

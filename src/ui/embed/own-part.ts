@@ -1,5 +1,5 @@
 /** How a single nara acts out its own part of a scene. The others are outside of its frame. */
-import type { Deed } from "../../nara/view/view.ts";
+import type { LastAction } from "../../nara/view/view.ts";
 import { arc, bows, moveTo, wave, windUp } from "../scene/movements.ts";
 import type { Temper } from "../scene/scenes.ts";
 import type { Stage } from "../scene/stage.ts";
@@ -9,7 +9,7 @@ export const ownPartLastsMs = 4000;
 export const playOwnPart = (
   stage: Stage,
   body: HTMLElement,
-  action: Deed["action"],
+  action: LastAction["action"],
   temper: Temper,
 ): void => {
   const home = stage.centreOf(body);

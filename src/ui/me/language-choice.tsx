@@ -1,9 +1,11 @@
 /** Lets the person choose the language. The page is then loaded again (docs/decisions/texts.md). */
+
+import type { Language } from "../../nara/texts/languages.ts";
 import { Answer, createAnswer } from "../answer.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { Segments } from "../segments.tsx";
 import { meTexts } from "../texts/en/me.ts";
-import { type Language, languages } from "../texts/languages.ts";
+import { languages } from "../texts/languages.ts";
 import { storeLanguage } from "../texts/page-language.ts";
 
 const options = (Object.keys(languages) as Language[]).map((language) => ({

@@ -17,7 +17,7 @@ import "./things.css";
 
 export interface ScenePlayerParts {
   /** Called before each scene. */
-  stage(): Omit<StageParts, "isStill">;
+  stage(): Omit<StageParts, "isReducedMotion">;
   /** How many neighbours fit on the stage. */
   places(): number;
   /** These neighbours stand there also without a scene, if there is room. */
@@ -30,7 +30,7 @@ export interface ScenePlayerParts {
   shownPartOf?(news: News): News | undefined;
   onScene(news: readonly News[]): void;
   /** What is played while nothing happens. News ends it. */
-  readonly filler?: {
+  readonly idleAnimation?: {
     atMs(): number;
     readonly lastsMs: number;
     play(stage: Stage): void;
@@ -48,7 +48,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
   const { client, reducedMotion } = usePage();
   const { spoken } = useTexts(sceneTexts);
   const { view } = client;
-  const { places, filler, shownPartOf = (news) => news } = parts;
+  const { places, idleAnimation, shownPartOf = (news) => news } = parts;
   const me = view.me.name;
   const queue = createSceneQueue(me, places);
   const readNews = createNewsReader();
@@ -86,7 +86,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
       end();
       continueQueue();
     }, lastsMs);
-    stage = createStage({ ...parts.stage(), isStill: reducedMotion });
+    stage = createStage({ ...parts.stage(), isReducedMotion: reducedMotion });
     return stage;
   };
 
@@ -115,11 +115,11 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     if (stage !== undefined) return;
     window.clearTimeout(timer);
     updateCast();
-    if (filler !== undefined && Date.now() >= filler.atMs()) {
-      filler.play(openStage(filler.lastsMs));
+    if (idleAnimation !== undefined && Date.now() >= idleAnimation.atMs()) {
+      idleAnimation.play(openStage(idleAnimation.lastsMs));
       return;
     }
-    const times = [queue.nextAtMs(), filler?.atMs()].filter((atMs) => atMs !== undefined);
+    const times = [queue.nextAtMs(), idleAnimation?.atMs()].filter((atMs) => atMs !== undefined);
     if (times.length === 0) return;
     timer = window.setTimeout(continueQueue, Math.max(50, Math.min(...times) - Date.now()));
   };

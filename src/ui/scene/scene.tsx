@@ -101,7 +101,7 @@ export const Scene = (props: SceneProps) => {
     regulars: () => view.neighbours.filter(({ greetedMe }) => greetedMe),
     waitsForOwnScene: true,
     onScene,
-    filler: { atMs: () => habitAtMs, lastsMs: habitLastsMs, play: startHabit },
+    idleAnimation: { atMs: () => habitAtMs, lastsMs: habitLastsMs, play: startHabit },
   });
   createEffect(() => {
     const button = props.area.querySelector<HTMLElement>(".pat");

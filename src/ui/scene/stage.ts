@@ -53,7 +53,7 @@ export interface StageParts {
   readonly area: HTMLElement;
   /** Contains the things of a scene. */
   readonly things: HTMLElement;
-  readonly isStill: boolean;
+  readonly isReducedMotion: boolean;
   body(name: string): HTMLElement | undefined;
 }
 
@@ -61,7 +61,7 @@ const popMs = 260;
 /** The least height of the first screen. On a lower stage, all distances are shorter. */
 const fullHeight = 384;
 
-export const createStage = ({ area, things, isStill, body }: StageParts): Stage => {
+export const createStage = ({ area, things, isReducedMotion, body }: StageParts): Stage => {
   const scaled = (pixels: number): number => pixels * Math.min(1, area.clientHeight / fullHeight);
   const animations: Animation[] = [];
   /** Where something is said in this scene. */
@@ -74,7 +74,7 @@ export const createStage = ({ area, things, isStill, body }: StageParts): Stage 
   ): void => {
     const animation = element.animate(frames, { delay: atMs, duration: lastsMs, easing });
     animations.push(animation);
-    if (!isStill) return;
+    if (!isReducedMotion) return;
     animation.pause();
     animation.currentTime = atMs + lastsMs / 2;
   };
@@ -107,9 +107,10 @@ export const createStage = ({ area, things, isStill, body }: StageParts): Stage 
     centreOf,
     move: (element, frames, timing) => animate(element, frames, timing),
     add(kind, text, frames, timing) {
-      if (isStill && kind === "flash") return;
+      if (isReducedMotion && kind === "flash") return;
       // A still picture shows a postcard once, where it arrives.
-      if (isStill && kind === "postcard") things.querySelector("[data-kind=postcard]")?.remove();
+      if (isReducedMotion && kind === "postcard")
+        things.querySelector("[data-kind=postcard]")?.remove();
       const thing = put(kind, text);
       // Invisible before and after its time.
       animate(thing, [{ visibility: "visible" }, { visibility: "visible" }], timing);

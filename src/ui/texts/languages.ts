@@ -1,5 +1,6 @@
 /** The languages of the page, and which one a person gets (docs/decisions/texts.md). */
 
+import type { Language } from "../../nara/texts/languages.ts";
 import { firstLanguageIn } from "./language-tags.ts";
 import type { Topic } from "./topic.ts";
 
@@ -18,9 +19,7 @@ export const languages = {
     direction: "ltr",
     load: async () => (await import("./es/all.ts")).spanish,
   },
-} satisfies Readonly<Record<string, LanguageEntry>>;
-
-export type Language = keyof typeof languages;
+} satisfies Readonly<Record<Language, LanguageEntry>>;
 
 export interface Translation {
   readonly language: Language;

@@ -1,11 +1,6 @@
 /** Chooses the language of a document, and stores the choice of the person. */
-import {
-  firstKnownLanguage,
-  type Language,
-  languages,
-  loadTranslation,
-  type Translation,
-} from "./languages.ts";
+import type { Language } from "../../nara/texts/languages.ts";
+import { firstKnownLanguage, languages, loadTranslation, type Translation } from "./languages.ts";
 
 const storageKey = "nara-tab:language";
 

@@ -4,16 +4,18 @@ export const connectionTexts = {
   /** @param code CONNACK return code of MQTT 3.1.1 (§3.2.2.3) */
   refused: (code: number): string =>
     connackReasons[code] ?? `the plaza refused the connection (code ${code})`,
-  noBroker: (english: string): string =>
-    english === "" ? connackReasons[3] : `${connackReasons[3]}: ${english}`,
+  noBroker: (untranslatedDetail: string): string =>
+    untranslatedDetail === "" ? connackReasons[3] : `${connackReasons[3]}: ${untranslatedDetail}`,
   nobodyAnswers: (address: string) => `nobody answers at ${address}`,
   timeout: (address: string) => `no answer in time from ${address}`,
   silentPlaza: "the plaza stopped answering",
   goingAway: "the plaza's server is going away",
-  restarting: (english: string) => english || "the plaza's server is restarting",
-  closedByPlaza: (english: string) => english,
-  lost: (english: string) => `the connection to the plaza was lost${english && ` (${english})`}`,
-  noMesh: (english: string) => english,
+  restarting: (untranslatedDetail: string) =>
+    untranslatedDetail || "the plaza's server is restarting",
+  closedByPlaza: (untranslatedDetail: string) => untranslatedDetail,
+  lost: (untranslatedDetail: string) =>
+    `the connection to the plaza was lost${untranslatedDetail && ` (${untranslatedDetail})`}`,
+  noMesh: (untranslatedDetail: string) => untranslatedDetail,
 };
 
 const connackReasons = [

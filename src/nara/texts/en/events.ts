@@ -45,7 +45,7 @@ export const eventTexts = {
     "journey-complete": (_: string, target: string) => `a postcard of ${target} has returned`,
     "journey-timeout": (_: string, target: string) => `a postcard of ${target} got lost on the way`,
     "stash-stored": (actor: string, target: string) => `${actor} keeps a note of ${target}`,
-    "": (actor: string, target: string) => `${actor} talks about ${target}`,
+    other: (actor: string, target: string) => `${actor} talks about ${target}`,
   },
   noticed: (actor: string) => `${actor} noticed it`,
 };

@@ -1,7 +1,7 @@
 /** Why the host of a nara does not carry out a command of a page. */
 export const hostTexts = {
   error: "An error occurred. The browser's console has the details. Please try again.",
-  invalidInput: (english: string) => `This is not possible: ${english}.`,
+  invalidInput: (untranslatedDetail: string) => `This is not possible: ${untranslatedDetail}.`,
   starting: "Your nara is starting. Please wait.",
   noNara: "There is no nara yet. Import a soul or create a new nara first.",
   useOtherTab: (name: string) => `${name} runs in another tab. Use that tab, or close it.`,
@@ -26,18 +26,19 @@ export const hostTexts = {
   badParcel:
     "What arrived is not a nara, or this version of the page is older than the other one. Reload both pages and try again with a new code.",
 
-  cannotRead: (english: string) => `The storage of this browser cannot be read: ${english}.`,
-  cannotWrite: (english: string) =>
-    `The storage of this browser cannot be written: ${english}. Free some space and try again.`,
+  cannotRead: (untranslatedDetail: string) =>
+    `The storage of this browser cannot be read: ${untranslatedDetail}.`,
+  cannotWrite: (untranslatedDetail: string) =>
+    `The storage of this browser cannot be written: ${untranslatedDetail}. Free some space and try again.`,
   lostSoul: "The storage of this browser lost a soul that was just written. Load the page again.",
   notASoul: "The stored value is not a soul with a name.",
-  importStopped: (english: string) =>
-    `The import stopped before the end of the file: ${english}. Please try again.`,
+  importStopped: (untranslatedDetail: string) =>
+    `The import stopped before the end of the file: ${untranslatedDetail}. Please try again.`,
   outboxFull: (most: number) => `There is no connection, and ${most} postcards wait already.`,
   noOutbox: "There is no connection, and this browser cannot keep the postcard.",
   noWebApi: "The web API could not be loaded. Load the page again to try once more.",
 
-  badAddress: (english: string) => english,
+  badAddress: (untranslatedDetail: string) => untranslatedDetail,
   hashInAddress: (address: string) =>
     `The address "${address}" must not contain "#". Remove that part.`,
   insecureAddress: (address: string) =>

@@ -15,11 +15,11 @@ export const refusalTexts = {
   emptyPostcard: "The postcard is empty. Write a message first.",
   longPostcard: (most: number, over: number) =>
     `A postcard holds ${most} characters. Shorten your message by ${over}.`,
-  noWayHome: (english: string) =>
-    `Nobody could bring it home: ${english || "Other naras cannot call yours."}`,
+  noWayHome: (untranslatedDetail: string) =>
+    `Nobody could bring it home: ${untranslatedDetail || "Other naras cannot call yours."}`,
   noCarrier: "No neighbour can carry a postcard now. Try again in a minute.",
-  notTaken: (name: string, english: string) =>
-    `${name} did not take the postcard (${english}). Try again in a minute.`,
+  notTaken: (name: string, untranslatedDetail: string) =>
+    `${name} did not take the postcard (${untranslatedDetail}). Try again in a minute.`,
   forgottenPostcard: "Your nara has forgotten this postcard.",
 
   unknownPlayer: (name: string) => `Wait until your nara has met ${name}.`,
@@ -36,7 +36,7 @@ export const refusalTexts = {
   hasCheckpoint: "Your nara has a new checkpoint already. Try again in ten minutes.",
   tooFewOnline: (needed: number, online: number) =>
     `A vote needs ${needed} neighbours, but ${online} are online. Try again later.`,
-  notProposed: (english: string) => english,
+  notProposed: (untranslatedDetail: string) => untranslatedDetail,
   // These follow "There is no new checkpoint:".
   voteCutOff: "the connection to the plaza was lost during the vote",
   noVotes: "nobody voted",

@@ -43,7 +43,7 @@ export const events: typeof eventTexts = {
     "journey-complete": (_, target) => `volvió una postal de ${target}`,
     "journey-timeout": (_, target) => `una postal de ${target} se perdió por el camino`,
     "stash-stored": (actor, target) => `${actor} guarda una nota de ${target}`,
-    "": (actor, target) => `${actor} habla de ${target}`,
+    other: (actor, target) => `${actor} habla de ${target}`,
   },
   noticed: (actor) => `lo notó ${actor}`,
 };

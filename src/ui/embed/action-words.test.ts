@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { wordsOf } from "./deed-words.ts";
+import { wordsOf } from "./action-words.ts";
 
 test("what an embedded nara did is put into words in each language", () => {
   const tease = { action: "tease", reason: "random", target: "bob", atMs: 0 } as const;
