@@ -233,7 +233,7 @@ export const descriptionOf = (event: SyncEvent, texts: Texts): EventDescription 
     ? { icon: "🕯️", ...texts.events.stillHere(event.payload.actor) }
     : describeEvent(event, texts);
 
-/** The rest of its line. */
+/** A timeline entry without its icon and words. */
 export function lineOf(
   event: SyncEvent,
   myName: string,

@@ -1,5 +1,6 @@
 /** Warns about a lost connection and a wrong clock. */
 import { createMemo, Show } from "solid-js";
+import { isLeftOnPurpose } from "../left-on-purpose.ts";
 import { Notice } from "../notice.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { noticesTexts } from "../texts/en/notices.ts";
@@ -13,8 +14,6 @@ export const PlazaNotice = () => {
     const { plaza } = client.view;
     return plaza.state === "offline" ? plaza : undefined;
   });
-  /** The person chose to stay off the plaza, so the nara does not try to connect. */
-  const isLeftOnPurpose = (): boolean => offline()?.nextTryAtMs === 0;
   /** The reason is perhaps a wrong address or password, which the person can correct. */
   const noConnection = (): string =>
     client.settings().plazaUrl === ""
@@ -28,7 +27,9 @@ export const PlazaNotice = () => {
           {(why) => <Notice icon="💤">{texts.notUpToDate(why())}</Notice>}
         </Show>
         <Show when={offline()}>
-          <Notice icon="🌫️">{isLeftOnPurpose() ? texts.offThePlaza : noConnection()}</Notice>
+          <Notice icon="🌫️">
+            {isLeftOnPurpose(offline()) ? texts.offThePlaza : noConnection()}
+          </Notice>
         </Show>
         <Show when={skew()}>{(line) => <Notice icon="🕰️">{line()}</Notice>}</Show>
       </div>
@@ -36,9 +37,9 @@ export const PlazaNotice = () => {
         {(plaza) => (
           <p class="notice-more">
             {offlineText(texts, now(), plaza())}{" "}
-            <Show when={isLeftOnPurpose() || client.settings().plazaUrl !== ""}>
+            <Show when={isLeftOnPurpose(offline()) || client.settings().plazaUrl !== ""}>
               <Link view="settings" subject="connection" class="link">
-                {isLeftOnPurpose() ? texts.changePlazaChoice : texts.chooseAnotherPlaza}
+                {isLeftOnPurpose(offline()) ? texts.changePlazaChoice : texts.chooseAnotherPlaza}
               </Link>
             </Show>
           </p>

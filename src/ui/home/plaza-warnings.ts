@@ -1,24 +1,30 @@
 /** Decides what the page says about a lost connection and a wrong clock. */
 import type { PlazaView } from "../../nara/view/view.ts";
+import { isLeftOnPurpose } from "../left-on-purpose.ts";
 import type { noticesTexts } from "../texts/en/notices.ts";
 
 type OfflinePlaza = Extract<PlazaView, { state: "offline" }>;
 
-/** @param plaza `nextTryAtMs` is 0 if the person chose to stay off the plaza. */
+/** Texts round down to whole seconds. With this they round up, so a countdown never shows 0 s. */
+const roundUpToSecondMs = 999;
+/** A smaller difference between clocks does no harm. Events more than 60 s ahead are refused. */
+const minShownSkewMs = 20_000;
+
 export const offlineText = (
   texts: typeof noticesTexts,
   nowMs: number,
-  { sinceMs, nextTryAtMs }: Pick<OfflinePlaza, "sinceMs" | "nextTryAtMs">,
+  plaza: Pick<OfflinePlaza, "sinceMs" | "nextTryAtMs">,
 ): string => {
-  if (nextTryAtMs === 0) return texts.offlineOnPurpose;
+  if (isLeftOnPurpose(plaza)) return texts.offlineOnPurpose;
+  const { sinceMs, nextTryAtMs } = plaza;
   return nextTryAtMs > nowMs
-    ? texts.nextTryIn(nowMs - sinceMs, nextTryAtMs - nowMs + 999)
+    ? texts.nextTryIn(nowMs - sinceMs, nextTryAtMs - nowMs + roundUpToSecondMs)
     : texts.nextTryNow(nowMs - sinceMs);
 };
 
-/** Undefined for a small difference. (Events more than 60 s ahead are refused.) */
+/** Undefined for a small difference. */
 export const clockSkewText = (
   texts: typeof noticesTexts,
   skewMs: number | null,
 ): string | undefined =>
-  skewMs === null || Math.abs(skewMs) < 20_000 ? undefined : texts.wrongClock(skewMs);
+  skewMs === null || Math.abs(skewMs) < minShownSkewMs ? undefined : texts.wrongClock(skewMs);

@@ -20,7 +20,10 @@ export interface Candidate {
   readonly acquaintance: Acquaintance;
 }
 
-/** The time for which a candidate was seen online, multiplied by its share of all time. */
+/**
+ * The time for which a candidate was seen online, multiplied by the share of the known time in which
+ * it was online.
+ */
 export const reliability = ({ knownMinutes, onlineMinutes }: Acquaintance): number =>
   knownMinutes === 0 ? 0 : onlineMinutes ** 2 / knownMinutes;
 
