@@ -3,6 +3,11 @@ import { memoryProfile } from "../../nara/identity/memory-mode.ts";
 import { memoryTexts } from "./en/memory.ts";
 import { memory } from "./es/memory.ts";
 
+test("one event is not called events", () => {
+  expect(memoryTexts.forgotten.total(1)).toBe("1 event since your nara started.");
+  expect(memoryTexts.file.exported(1, "a")).toBe("1 event is in the file a, in your downloads.");
+});
+
 test("the texts of the memory modes name the true numbers of events", () => {
   for (const mode of ["short", "medium", "hog"] as const) {
     const written = memoryTexts.size.modes[mode].replaceAll(/\s/g, "");

@@ -1,13 +1,16 @@
 /** The list of all remembered events. */
 import { withThinSpaces } from "../amounts.ts";
 
+const memories = (count: number): string =>
+  count === 1 ? "1 memory" : `${withThinSpaces(count)} memories`;
+
 export const memoryBrowserTexts = {
   topic: "memory-browser" as const,
   title: "All memories",
   loading: "Loading…",
-  total: (count: number) => (count === 1 ? "1 memory" : `${withThinSpaces(count)} memories`),
+  total: memories,
   matching: (count: number, all: number) =>
-    `${withThinSpaces(count)} of ${withThinSpaces(all)} memories match`,
+    `${withThinSpaces(count)} of ${memories(all)} ${count === 1 ? "matches" : "match"}`,
   showNewer: "Show newer ones",
   tryAgain: "Try again",
   search: "Search",

@@ -2,16 +2,16 @@
 import type { EventKindName } from "../../../nara/events/event-kinds.ts";
 import { withThinSpaces } from "../amounts.ts";
 
+const events = (count: number): string =>
+  count === 1 ? "1 event" : `${withThinSpaces(count)} events`;
+
 export const memoryTexts = {
   topic: "memory" as const,
   /** "Hey there" for the kind `hey-there`. */
   kind: (kind: EventKindName) => kind.charAt(0).toUpperCase() + kind.slice(1).replace("-", " "),
   introduction:
     "Your nara forgets everything when you close the page, and the least important events when its memory is full. You can export events to a file.",
-  fullness: <Part>(held: Part, capacity: number) => [
-    held,
-    ` of ${withThinSpaces(capacity)} events`,
-  ],
+  fullness: <Part>(held: Part, capacity: number) => [held, ` of ${events(capacity)}`],
   notSigned: (count: number) => `${withThinSpaces(count)} of them not signed`,
   size: {
     title: "Size",
@@ -19,7 +19,7 @@ export const memoryTexts = {
     automaticMode: {
       short: "short here",
       medium: "medium here",
-      hog: "hog here",
+      hog: "very large here",
       custom: "custom here",
     },
     modes: {
@@ -32,12 +32,12 @@ export const memoryTexts = {
     numberHint: "One event needs about 600 bytes.",
     badNumber: (least: number, most: number) =>
       `Enter a whole number from ${withThinSpaces(least)} to ${withThinSpaces(most)}.`,
-    saved: (capacity: number) => `Saved. There is room for ${withThinSpaces(capacity)} events.`,
+    saved: (capacity: number) => `Saved. There is room for ${events(capacity)}.`,
   },
   forgotten: {
     title: "Forgotten events",
     none: "None yet.",
-    total: (count: number) => `${withThinSpaces(count)} events since your nara started.`,
+    total: (count: number) => `${events(count)} since your nara started.`,
     kindColumn: "Kind",
     keptColumn: "Kept",
     forgottenColumn: "Forgotten",
@@ -54,7 +54,7 @@ export const memoryTexts = {
     introduction: "The file has one event in each line. An import adds only events that are valid.",
     export: "Export memories",
     exported: (count: number, file: string) =>
-      `${withThinSpaces(count)} events are in the file ${file}, in your downloads.`,
+      `${events(count)} ${count === 1 ? "is" : "are"} in the file ${file}, in your downloads.`,
     import: "Import memories",
     importing: "Importing…",
     imported: <Part>(

@@ -6,7 +6,7 @@ export const notebookTexts = {
   introduction:
     "Your friends keep this note for you. It is encrypted with your soul, so they cannot read it. It is not stored in this browser. With your soul you can read it anywhere.",
   note: "Your note",
-  tooLong: (bytes: number) => `The note is ${bytes} bytes too long.`,
+  tooLong: (bytes: number) => `The note is ${bytes === 1 ? "1 byte" : `${bytes} bytes`} too long.`,
   notSaved: "Not saved yet.",
   saving: "Saving…",
   saved: "Saved.",

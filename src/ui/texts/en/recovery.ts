@@ -11,5 +11,5 @@ export const recoveryTexts = {
     `Fetching memories: ${withThinSpaces(events)} of ${withThinSpaces(wanted)} events from ${neighbours(sources)}`,
   nothingMissed: "No neighbour had events that your nara missed.",
   fetched: (events: number, sources: number) =>
-    `Your nara fetched ${withThinSpaces(events)} missed events from ${neighbours(sources)}.`,
+    `Your nara fetched ${withThinSpaces(events)} missed ${events === 1 ? "event" : "events"} from ${neighbours(sources)}.`,
 };

@@ -35,7 +35,8 @@ export const sceneTexts = {
     answersPostcard: ({ actor, target }) => `${says(actor, "answer")} ${owned(target)} postcard`,
     stampsPostcard: ({ actor, target }) => `${says(actor, "stamp")} ${owned(target)} postcard`,
     postcardReturns: ({ target }) => `${owned(target)} postcard is home again`,
-    myPostcardReturns: ({ stamps }) => `your postcard is home, with ${countInWords(stamps)} stamps`,
+    myPostcardReturns: ({ stamps }) =>
+      `your postcard is home, with ${countInWords(stamps)} ${stamps === 1 ? "stamp" : "stamps"}`,
     postcardPassesMe: ({ actor }) => `you stamp ${owned(actor)} postcard`,
     keepsNote: ({ actor, target }) => `${says(actor, "keep")} a secret note of ${named(target)}`,
     wakes: ({ target }) => `${says(target, "wake")} up from a nap`,
