@@ -212,7 +212,7 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
         round: BigInt(number),
       };
       const sent = nara.emit(proposal, payload);
-      if (!sent.ok) return refuse(nara.texts().refusals.notProposed(sent.refusal));
+      if (!sent.ok) return refuse(nara.texts().refusals.notSent);
       proposedAsOfS.add(lastAsOfS);
       const open = createRound(
         { ...payload, signature: sent.value.signature },
@@ -244,7 +244,7 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
       if (votes.length === 0) return endWithoutAgreement((texts) => texts.noVotes);
       if (closing.proposal.round === 1n) {
         const again = propose(2, trimmedMeans(counted));
-        if (!again.ok) endWithoutAgreement(() => again.refusal);
+        if (!again.ok) endWithoutAgreement((texts) => texts.notProposedAgain);
         return;
       }
       endedAtS = nowS();

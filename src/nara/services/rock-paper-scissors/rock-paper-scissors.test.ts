@@ -112,7 +112,7 @@ test("a nara that stops during a game has not won", async () => {
   await its.mock.runtime.stop();
   expect(await playing).toEqual({
     ok: false,
-    refusal: "Your nara has stopped.",
+    refusal: "Your nara has stopped. Load the page again.",
   });
   expect(its.told).toEqual([]);
 });

@@ -1,7 +1,8 @@
 /** Why the host of a nara does not carry out a command of a page. */
 export const hostTexts = {
   error: "An error occurred. The browser's console has the details. Please try again.",
-  invalidInput: (untranslatedDetail: string) => `This is not possible: ${untranslatedDetail}.`,
+  invalidInput: (untranslatedDetail: string) =>
+    `This is not possible: ${untranslatedDetail}. Change it and try again.`,
   starting: "Your nara is starting. Please wait.",
   noNara: "There is no nara yet. Import a soul or create a new nara first.",
   useOtherTab: (name: string) => `${name} runs in another tab. Use that tab, or close it.`,
@@ -20,7 +21,7 @@ export const hostTexts = {
   takenName: (name: string) => `One of your neighbours is called ${name}. Choose another name.`,
   hiddenName: (name: string) =>
     `Readers of websites only see generated names, so nobody would see ${name}.`,
-  tooLate: "It is too late. The old nara was deleted.",
+  tooLate: "It is too late. The old nara was deleted. Import its soul if you saved it.",
   tooManyReplaced: (most: number) =>
     `This browser keeps ${most} replaced naras already, each for a day. Bring one of them back, or try again later.`,
   badParcel:
@@ -34,8 +35,9 @@ export const hostTexts = {
   notASoul: "The stored value is not a soul with a name.",
   importStopped: (untranslatedDetail: string) =>
     `The import stopped before the end of the file: ${untranslatedDetail}. Please try again.`,
-  outboxFull: (most: number) => `There is no connection, and ${most} postcards wait already.`,
-  noOutbox: "There is no connection, and this browser cannot keep the postcard.",
+  outboxFull: (most: number) =>
+    `There is no connection, and ${most} postcards wait already. Try again later.`,
+  noOutbox: "There is no connection, and this browser cannot keep the postcard. Try again later.",
   noWebApi: "The web API could not be loaded. Load the page again to try once more.",
 
   badAddress: (untranslatedDetail: string) => untranslatedDetail,

@@ -20,7 +20,7 @@ export const refusalTexts = {
   noCarrier: "No neighbour can carry a postcard now. Try again in a minute.",
   notTaken: (name: string, untranslatedDetail: string) =>
     `${name} did not take the postcard (${untranslatedDetail}). Try again in a minute.`,
-  forgottenPostcard: "Your nara has forgotten this postcard.",
+  forgottenPostcard: "Your nara has forgotten this postcard. Choose another one.",
 
   unknownPlayer: (name: string) => `Wait until your nara has met ${name}.`,
   stillPlaying: (name: string) => `Finish your present game with ${name} first.`,
@@ -28,7 +28,7 @@ export const refusalTexts = {
   silentPlayer: (name: string) => `${name} does not answer. Play with another neighbour.`,
   unreachablePlayer: (name: string) => `${name} cannot be reached. Try again in a minute.`,
   unwillingPlayer: (name: string) => `${name} does not want to play now. Try again later.`,
-  stopped: "Your nara has stopped.",
+  stopped: "Your nara has stopped. Load the page again.",
 
   stillVoting: "There is a vote about your nara already. Wait for its result.",
   justStarted: "Your nara has just started. Try again in two minutes.",
@@ -36,9 +36,9 @@ export const refusalTexts = {
   hasCheckpoint: "Your nara has a new checkpoint already. Try again in ten minutes.",
   tooFewOnline: (needed: number, online: number) =>
     `A vote needs ${needed} neighbours, but ${online} are online. Try again later.`,
-  notProposed: (untranslatedDetail: string) => untranslatedDetail,
   // These follow "There is no new checkpoint:".
   voteCutOff: "the connection to the plaza was lost during the vote",
+  notProposedAgain: "the second proposal was not sent",
   noVotes: "nobody voted",
   tooFewVotes: (votes: number, needed: number) =>
     `only ${votes} neighbours voted, but ${needed} are needed`,

@@ -2,7 +2,8 @@ import type { hostTexts } from "../en/host.ts";
 
 export const host: typeof hostTexts = {
   error: "Hubo un error. Los detalles están en la consola del navegador. Inténtalo de nuevo.",
-  invalidInput: () => "No es posible: lo que indicaste no es válido o es demasiado grande.",
+  invalidInput: () =>
+    "No es posible: lo que indicaste no es válido o es demasiado grande. Cámbialo e inténtalo de nuevo.",
   starting: "Tu nara está arrancando. Espera un momento.",
   noNara: "Aún no hay ningún nara. Importa un alma o crea un nara nuevo.",
   useOtherTab: (name) => `${name} está en otra pestaña. Usa esa pestaña o ciérrala.`,
@@ -21,7 +22,7 @@ export const host: typeof hostTexts = {
   takenName: (name) => `Uno de tus vecinos se llama ${name}. Elige otro nombre.`,
   hiddenName: (name) =>
     `Los lectores de los sitios web solo ven nombres generados, así que nadie vería a ${name}.`,
-  tooLate: "Es demasiado tarde. El nara anterior ya se borró.",
+  tooLate: "Es demasiado tarde. El nara anterior ya se borró. Importa su alma si la guardaste.",
   tooManyReplaced: (most) =>
     `Este navegador ya guarda ${most} naras reemplazados, cada uno por un día. Recupera uno o inténtalo más tarde.`,
   badParcel:
@@ -34,8 +35,9 @@ export const host: typeof hostTexts = {
     "El almacenamiento de este navegador perdió un alma recién guardada. Recarga la página.",
   notASoul: "Lo que está guardado no es un alma con nombre.",
   importStopped: () => "La importación se detuvo antes del final del archivo. Inténtalo de nuevo.",
-  outboxFull: (most) => `No hay conexión, y ya hay ${most} postales esperando.`,
-  noOutbox: "No hay conexión, y este navegador no puede guardar la postal.",
+  outboxFull: (most) =>
+    `No hay conexión, y ya hay ${most} postales esperando. Inténtalo más tarde.`,
+  noOutbox: "No hay conexión, y este navegador no puede guardar la postal. Inténtalo más tarde.",
   noWebApi: "No se pudo cargar la API web. Recarga la página para intentarlo otra vez.",
 
   badAddress: () =>

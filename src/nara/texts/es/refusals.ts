@@ -20,7 +20,7 @@ export const refusals: typeof refusalTexts = {
   noWayHome: () => "Nadie podría traerla de vuelta: los otros naras no pueden llamar al tuyo.",
   noCarrier: "Ahora ningún vecino puede llevar una postal. Inténtalo de nuevo en un minuto.",
   notTaken: (name) => `${name} no aceptó la postal. Inténtalo de nuevo en un minuto.`,
-  forgottenPostcard: "Tu nara ha olvidado esta postal.",
+  forgottenPostcard: "Tu nara ha olvidado esta postal. Elige otra.",
 
   unknownPlayer: (name) => `Espera a que tu nara conozca a ${name}.`,
   stillPlaying: (name) => `Termina primero tu partida con ${name}.`,
@@ -28,7 +28,7 @@ export const refusals: typeof refusalTexts = {
   silentPlayer: (name) => `${name} no responde. Juega con otro vecino.`,
   unreachablePlayer: (name) => `No se puede llegar a ${name}. Inténtalo de nuevo en un minuto.`,
   unwillingPlayer: (name) => `${name} no quiere jugar ahora. Inténtalo más tarde.`,
-  stopped: "Tu nara se ha detenido.",
+  stopped: "Tu nara se ha detenido. Recarga la página.",
 
   stillVoting: "Ya hay una votación sobre tu nara. Espera el resultado.",
   justStarted: "Tu nara acaba de empezar. Inténtalo de nuevo en dos minutos.",
@@ -36,8 +36,8 @@ export const refusals: typeof refusalTexts = {
   hasCheckpoint: "Tu nara ya tiene un acta nueva. Inténtalo de nuevo en diez minutos.",
   tooFewOnline: (needed, online) =>
     `Una votación necesita ${needed} vecinos, pero hay ${online} en línea. Inténtalo más tarde.`,
-  notProposed: () => "no se pudo enviar la propuesta",
   voteCutOff: "se perdió la conexión con la plaza durante la votación",
+  notProposedAgain: "no se envió la segunda propuesta",
   noVotes: "nadie votó",
   tooFewVotes: (votes, needed) => `solo hubo ${votes} de los ${needed} votos necesarios`,
   noAgreement: (votes, needed) => `dos veces estuvieron de acuerdo menos de ${needed} de ${votes}`,
