@@ -116,6 +116,20 @@ test.each([
   expect(teased.map((nara) => teasesIn(nara).length > 0)).toEqual([false, false, true]);
 });
 
+test("the owner of a nara sees its tease once, also if the nara ignores such teases", async () => {
+  const { clock, join } = createNetwork({ crypto: createSimulatedCrypto() });
+  const manners = { ...openManners, teasesOthers: false };
+  const bob = join("bob", { manners, transport: "mqtt" });
+  join("dora", { manners });
+  await clock.pass({ minutes: 3 });
+  expect(await waitFor(clock, bob.tease("dora"))).toMatchObject({ ok: true });
+  const shown = () => bob.view().timeline.filter(({ text }) => text === "bob teases dora");
+  expect(shown()).toMatchObject([{ action: "tease", isMine: true }]);
+  await clock.pass({ minutes: 5 });
+  expect(shown()).toHaveLength(1);
+  expect(teasesIn(bob)).toEqual([]);
+});
+
 test("trends start, spread and end, and followers show them in their Status and flair", async () => {
   const { clock, naras, published } = startNaras();
   const seen = new Set<string>();

@@ -15,6 +15,7 @@ import {
 import type { Personality } from "../identity/looks.ts";
 import { alreadyChecked } from "../ledger/checked-event.ts";
 import type { Ledger } from "../ledger/ledger.ts";
+import type { IgnoredTeases } from "../trust/ignored-teases.ts";
 import { remembers } from "../trust/personality-filter.ts";
 import type { Behaviour, StageTools } from "./behaviour.ts";
 import type { Calls } from "./calls.ts";
@@ -33,6 +34,7 @@ export interface EmitterParts {
   readonly ledger: Ledger;
   /** Decides which of its own events the nara remembers. */
   readonly personality: Personality;
+  readonly ignoredTeases: IgnoredTeases;
   readonly calls: Calls;
   readonly drops: DropCounters;
   readonly log: Logger;
@@ -81,6 +83,8 @@ export function createEmitter(parts: EmitterParts): Emitter {
         drops.count(added.refusal);
         return added;
       }
+    } else if (parts.ignoredTeases.isWanted(event)) {
+      parts.ignoredTeases.add(event);
     }
     if (behaviour.plaza?.isPublished?.(signed.value.payload) !== false) {
       publish(behaviour, signed.value);

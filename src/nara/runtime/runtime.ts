@@ -113,7 +113,7 @@ export interface RuntimeParts {
   isReadOnly?(): boolean;
   onPlaza?(state: PlazaView): void;
   onDrop?(reason: DropReason): void;
-  /** Somebody has teased this nara, which ignores it. */
+  /** This nara has teased or was teased, and its personality ignores it. */
   onIgnoredTease?(tease: SyncEvent): void;
   onConflict?(conflict: KeyConflict): void;
   /** A message was received whose author's key is unknown. */
@@ -240,6 +240,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     drops,
     log,
     personality: parts.identity.personality,
+    ignoredTeases,
     isReadOnly: () => parts.isReadOnly?.() === true,
     isStopping: () => hasStopped,
     publish: (topic, payload, qos) => connection.publish(topic, payload, qos),

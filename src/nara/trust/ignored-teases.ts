@@ -1,13 +1,13 @@
 /**
- * The teases of this nara that its personality ignores (personality-filter.ts). They are not in the
- * ledger, are not passed on, and change no opinion. They are kept here because the owner of the nara
- * wants to know who teased it.
+ * The teases of or by this nara that its personality ignores (personality-filter.ts). They are not in
+ * the ledger or in zines, and change no opinion. They are kept here because the owner of the nara
+ * wants to know who teased it, and whom it teased.
  */
 import { setNewest } from "../base/bounded-map.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 
 export interface IgnoredTeases {
-  /** Whether the event is a tease of this nara. */
+  /** Whether the event is a tease of or by this nara. */
   isWanted(event: SyncEvent): boolean;
   /** @param event proven, and wanted */
   add(event: SyncEvent): void;
@@ -25,7 +25,9 @@ export function createIgnoredTeases(
   const teases = new Map<string, SyncEvent>();
   return {
     isWanted: ({ kind, payload }) =>
-      kind === "social" && payload.type === "tease" && payload.target === me,
+      kind === "social" &&
+      payload.type === "tease" &&
+      (payload.target === me || payload.actor === me),
     add(event) {
       setNewest(teases, event.id, event, maxTeases);
       onAdd(event);
