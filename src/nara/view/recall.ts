@@ -233,7 +233,7 @@ export const descriptionOf = (event: SyncEvent, texts: Texts): EventDescription 
     ? { icon: "🕯️", ...texts.events.stillHere(event.payload.actor) }
     : describeEvent(event, texts);
 
-/** The rest of its line. */
+/** A timeline entry without its icon and words. */
 export function lineOf(
   event: SyncEvent,
   myName: string,
@@ -341,7 +341,7 @@ function kindsIn(ledger: Remembered): readonly MemoryOfKind[] {
   const held = ledger.countsByKind();
   return Object.entries(ledger.forgotten())
     .map(([kind, reasons]) => ({
-      kind,
+      kind: kind as EventKindName,
       held: held.get(kind as EventKindName) ?? 0,
       forgotten: Object.fromEntries(
         Object.entries(reasons).filter(([reason, count]) => count > 0 && !isReplaced(reason)),
