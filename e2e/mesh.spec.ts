@@ -79,7 +79,7 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
     await storeSoul(late, server.url, lateSport);
     await visitAfterBirth(late, server.url);
     await openMesh(late);
-    await expect(late.getByText(/fetched \d+ missed events/)).toHaveCount(1, {
+    await expect(late.getByText(/fetched \d+ missed events?/)).toHaveCount(1, {
       timeout: 120_000,
     });
     await late.keyboard.press("Escape");
