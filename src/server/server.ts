@@ -42,6 +42,7 @@ import type { MeshLimits } from "./relay/limits.ts";
 import { egressLimits, meshLimits } from "./relay/limits.ts";
 import { createMetrics } from "./relay/metrics.ts";
 import { createRelayMesh } from "./relay/relay-mesh.ts";
+import { startDailyLife } from "./residents/daily-life.ts";
 import { createEmbeddedNaras } from "./residents/embedded-naras.ts";
 import { createMemories } from "./residents/memories.ts";
 import { withOutageLog } from "./residents/outage-log.ts";
@@ -284,6 +285,10 @@ async function startWith(
       void memories.bringBack(name, resident);
     },
   });
+  const stopDailyLife =
+    options.plaza === undefined
+      ? startDailyLife({ clock, random, residents: residents.joined })
+      : undefined;
   const writeVisitors = async (): Promise<void> => visitors?.write(residents.joined());
   const visitorsTimer = setInterval(writeVisitors, visitorsWrittenEveryMs);
   const hostText = hostAndPort(options.host, port.value);
@@ -300,6 +305,7 @@ async function startWith(
     stop: async () => {
       clearInterval(visitorsTimer);
       welcome.stop();
+      stopDailyLife?.();
       await residents.stop();
       await writeVisitors();
       await webApis.value?.stop();

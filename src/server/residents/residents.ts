@@ -4,16 +4,13 @@ import type { MemoryOwner } from "../../nara/backup/restore.ts";
 import type { Guide, MeshTransport } from "../../nara/base/mesh-transport.ts";
 import type { Cancel, Clock, Crypto, Log, Plaza, Ports, Random } from "../../nara/base/ports.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
-import type { Nara } from "../../nara/nara.ts";
 import type { WebApi } from "../../nara/web-api/web-api.ts";
 import { residentStaggerMs } from "../limits.ts";
+import type { LivingResident } from "./daily-life.ts";
 import type { AskedResident } from "./embedded-naras.ts";
 
 /** What the server needs from a nara. */
-export interface Resident
-  extends MemoryOwner,
-    AskedResident,
-    Pick<Nara, "tease" | "sendPostcard" | "play"> {
+export interface Resident extends MemoryOwner, Omit<AskedResident, "runtime">, LivingResident {
   /** Undefined while the web API is off. */
   readonly webApi?: WebApi | undefined;
   start(): void;

@@ -30,6 +30,10 @@ function openServer() {
         isMet: true,
         life: { ...stranger(other).life, online: left.has(other) ? "OFFLINE" : "ONLINE" },
       }),
+      wave: async (target) => {
+        done.push(`wave at ${target}`);
+        return accept({ way: "direct", isKept: true });
+      },
       tease: async (target, reason) => {
         done.push(`${reason} tease of ${target}`);
         return accept({ way: "direct", isKept: true, words: "" });
@@ -63,14 +67,24 @@ test("a newcomer is teased once, gets one postcard, and plays once", async () =>
   expect(done).toEqual(["newcomer tease of carol", "postcard for carol", "game with carol"]);
 });
 
-test("residents do not welcome each other, nor somebody who was here before", async () => {
+test("residents do not welcome each other, nor somebody who was here a moment ago", async () => {
   const { clock, done, arrive } = openServer();
   arrive("alice");
-  arrive("dave", 3_600_000);
+  arrive("dave", 60_000);
   await clock.advance(60_000);
   arrive("dave");
   await clock.advance(60_000);
   expect(done).toEqual([]);
+});
+
+test("a visitor that returns gets one wave and one postcard", async () => {
+  const { clock, done, arrive } = openServer();
+  arrive("dave", 3_600_000);
+  arrive("dave");
+  await clock.advance(60_000);
+  arrive("dave");
+  await clock.advance(60_000);
+  expect(done).toEqual(["wave at dave", expect.stringMatching(/^welcome back, dave/)]);
 });
 
 test("a newcomer that has left again is not welcomed", async () => {

@@ -1,7 +1,7 @@
 /**
  * Residents welcome a nara that they have never met: one teases it, one sends a postcard, which it
- * stamps, too, and one plays with it. So something happens in its first minute. All of this is what
- * every nara can do.
+ * stamps, too, and one plays with it. So something happens in its first minute. A nara that
+ * returns gets a wave and a postcard. All of this is what every nara can do.
  */
 import { setNewest } from "../../nara/base/bounded-map.ts";
 import type { Cancel, Clock, Random } from "../../nara/base/ports.ts";
@@ -11,9 +11,10 @@ import type { Ledger } from "../../nara/ledger/ledger-types.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline } from "../../nara/neighbours/neighbourhood.ts";
 import { hands } from "../../nara/services/rock-paper-scissors/hands.ts";
+import { pick } from "./pick.ts";
 
 export interface WelcomingResident
-  extends Pick<Nara, "name" | "neighbour" | "tease" | "sendPostcard" | "play"> {
+  extends Pick<Nara, "name" | "neighbour" | "wave" | "tease" | "sendPostcard" | "play"> {
   readonly runtime: { readonly ledger: Pick<Ledger, "about" | "onAdd"> };
 }
 
@@ -30,29 +31,38 @@ export interface Welcome {
 }
 
 /** Time after the hey_there. By then, a newcomer has been greeted and its page shows it. */
-const teaseAfterMs = 11_000;
+const firstDeedAfterMs = 11_000;
 const postcardAfterMs = 24_000;
 const gameAfterMs = 38_000;
 /** A hey_there that is older than this was fetched later. */
 const maxAgeNs = 10_000_000_000n;
+/** A nara that was away for less time, such as a page that is reloaded, is not welcomed back. */
+const minAbsenceNs = 300_000_000_000n;
 /** Every postcard travels to all naras, so a crowd of newcomers does not get one each. */
-const perMinute = { teases: 20, games: 20, postcards: 3 } as const;
-/** Newcomers that are remembered. */
-const maxNewcomers = 1000;
+const perMinute = { waves: 20, teases: 20, games: 20, postcards: 3 } as const;
+/** Visitors whose last welcome is remembered. */
+const maxVisitors = 1000;
 
-const greetings: readonly ((name: string) => string)[] = [
+type Greeting = (name: string) => string;
+
+const greetings: readonly Greeting[] = [
   (name) => `welcome, ${name}! the moon is free, the umbrellas are not`,
   (name) => `${name} is here. act normal`,
   (name) => `to ${name}: please do not feed the trees after midnight`,
   (name) => `dear ${name}, the loud house is mine. sorry in advance`,
 ];
 
+const greetingsAfterReturn: readonly Greeting[] = [
+  (name) => `welcome back, ${name}! we kept your spot warm`,
+  (name) => `welcome back, ${name}. the trees asked about you`,
+  (name) => `welcome back, ${name}! nobody touched your things. much`,
+  (name) => `welcome back, ${name}. the hill was lopsided without you`,
+];
+
 export function createWelcome({ clock, random }: WelcomeParts): Welcome {
   const residents: WelcomingResident[] = [];
-  const welcomed = new Map<string, true>();
-  const isWithinRate = createRateLimit(clock, 3);
-  const pick = <Item>(items: readonly Item[]): Item | undefined =>
-    items[Math.floor(random.fraction() * items.length)];
+  const welcomedAtNs = new Map<string, bigint>();
+  const isWithinRate = createRateLimit(clock, Object.keys(perMinute).length);
 
   const waiting = new Set<Cancel>();
   const later = (ms: number, task: () => void): void => {
@@ -63,27 +73,28 @@ export function createWelcome({ clock, random }: WelcomeParts): Welcome {
     waiting.add(cancel);
   };
 
-  /** Each part is done by another resident, if the newcomer is still here. */
-  const welcome = (name: string): void => {
-    const [teaser, writer, player] = shuffled(residents, random);
-    const seesNewcomer = (resident: WelcomingResident): boolean => {
-      const neighbour = resident.neighbour(name);
-      return neighbour !== undefined && isOnline(neighbour);
-    };
-    later(teaseAfterMs, () => {
-      if (teaser === undefined || !seesNewcomer(teaser)) return;
-      if (isWithinRate("teases", perMinute.teases)) void teaser.tease(name, "newcomer");
-    });
-    later(postcardAfterMs, () => {
-      if (writer === undefined || !seesNewcomer(writer)) return;
-      if (!isWithinRate("postcards", perMinute.postcards)) return;
-      void writer.sendPostcard(pick(greetings)?.(name) ?? "");
-    });
-    later(gameAfterMs, () => {
-      const hand = pick(hands);
-      if (player === undefined || hand === undefined || !seesNewcomer(player)) return;
-      if (isWithinRate("games", perMinute.games)) void player.play(name, hand);
-    });
+  /** Each part is done by another resident, if the visitor is still here. */
+  const welcome = (name: string, isNew: boolean): void => {
+    const [first, writer, player] = shuffled(residents, random);
+    const plan = (
+      afterMs: number,
+      resident: WelcomingResident | undefined,
+      kind: keyof typeof perMinute,
+      act: (resident: WelcomingResident) => Promise<unknown>,
+    ): void =>
+      later(afterMs, () => {
+        const visitor = resident?.neighbour(name);
+        if (resident === undefined || visitor === undefined || !isOnline(visitor)) return;
+        if (isWithinRate(kind, perMinute[kind])) void act(resident);
+      });
+    const greeting = pick(isNew ? greetings : greetingsAfterReturn, random)?.(name) ?? "";
+    plan(postcardAfterMs, writer, "postcards", (one) => one.sendPostcard(greeting));
+    if (!isNew) {
+      plan(firstDeedAfterMs, first, "waves", (one) => one.wave(name));
+      return;
+    }
+    plan(firstDeedAfterMs, first, "teases", (one) => one.tease(name, "newcomer"));
+    plan(gameAfterMs, player, "games", (one) => one.play(name, pick(hands, random) ?? "rock"));
   };
 
   return {
@@ -95,11 +106,15 @@ export function createWelcome({ clock, random }: WelcomeParts): Welcome {
       const { ledger } = resident.runtime;
       ledger.onAdd(({ event }) => {
         const { kind, emitter: name, tsNs } = event;
-        if (kind !== "hey-there" || clock.nowNs() - tsNs > maxAgeNs || welcomed.has(name)) return;
-        const isKnown = ledger.about(name).some((other) => other.tsNs < tsNs);
-        const isResident = residents.some((one) => one.name === name);
-        setNewest(welcomed, name, true, maxNewcomers);
-        if (!isKnown && !isResident) welcome(name);
+        if (kind !== "hey-there" || clock.nowNs() - tsNs > maxAgeNs) return;
+        const isRecent = (atNs: bigint): boolean => tsNs - atNs < minAbsenceNs;
+        const lastWelcomeNs = welcomedAtNs.get(name);
+        if (lastWelcomeNs !== undefined && isRecent(lastWelcomeNs)) return;
+        setNewest(welcomedAtNs, name, tsNs, maxVisitors);
+        const earlier = ledger.about(name).filter((other) => other.tsNs < tsNs);
+        const wasJustHere = earlier.some((other) => other.emitter === name && isRecent(other.tsNs));
+        if (wasJustHere || residents.some((one) => one.name === name)) return;
+        welcome(name, earlier.length === 0 && lastWelcomeNs === undefined);
       });
     },
   };
