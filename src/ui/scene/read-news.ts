@@ -43,6 +43,8 @@ export const createNewsReader = () => {
     const hasJustStarted = nowMs - me.lastStartAtMs < newbornMs;
     const fromTimeline = timeline
       .filter(({ id }) => (known ? !known.has(id) : hasJustStarted))
+      // Neighbours also tell what happened before my nara started.
+      .filter(({ atMs }) => atMs >= me.lastStartAtMs)
       .flatMap((entry) => newsOf(entry, me.name) ?? []);
     seen = new Set(timeline.map(({ id }) => id));
 

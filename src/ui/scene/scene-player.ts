@@ -41,6 +41,8 @@ export interface ScenePlayer {
   /** In the order of their places: browsers begin the animations of an element anew if it moves. */
   readonly cast: Accessor<readonly PlacedNara[]>;
   neighbour(name: string): NeighbourView | undefined;
+  /** Whether this neighbour takes part in the scene that is being played. */
+  isActing(name: string): boolean;
 }
 
 /** It stops when its owner is removed. */
@@ -54,6 +56,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
   const readNews = createNewsReader();
   const regulars = createMemo(parts.regulars);
   const [cast, setCast] = createSignal<readonly PlacedNara[]>([]);
+  const [acting, setActing] = createSignal<readonly string[]>([]);
   /** Undefined between scenes. */
   let stage: Stage | undefined;
   let timer: number | undefined;
@@ -79,6 +82,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     window.clearTimeout(timer);
     stage?.end();
     stage = undefined;
+    setActing([]);
   };
   const openStage = (lastsMs: number): Stage => {
     end();
@@ -100,6 +104,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     parts.onScene(crowd);
     const personalityOf = (name: string) => (name === me ? view.me : neighbour(name))?.personality;
     const opened = openStage(lastsMs);
+    setActing(naras);
     play(opened, near, { me, spoken, personalityOf });
     playFarAway(opened, crowd.length - near.length);
   };
@@ -141,5 +146,9 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     document.removeEventListener("visibilitychange", continueQueue);
   });
 
-  return { cast: () => [...cast()].sort((one, other) => one.place - other.place), neighbour };
+  return {
+    cast: () => [...cast()].sort((one, other) => one.place - other.place),
+    neighbour,
+    isActing: (name) => acting().includes(name),
+  };
 };

@@ -52,6 +52,18 @@ test("several neighbours that greet are one scene, and each takes part once", ()
   expect(queue.nextAtMs()).toBeUndefined();
 });
 
+test("greetings are played once a minute", () => {
+  const queue = createSceneQueue("me", () => 6);
+  const greetedAfter = (ms: number, name: string) => {
+    queue.add(news("howdy", name, "", startMs + ms));
+    return actors(queue.next(startMs + ms));
+  };
+  expect(greetedAfter(0, "fox")).toEqual(["fox"]);
+  expect(greetedAfter(10_000, "owl")).toBeUndefined();
+  expect(queue.hasNewsOf("owl")).toBe(false);
+  expect(greetedAfter(60_000, "bear")).toEqual(["bear"]);
+});
+
 test("news that waited for a minute is skipped", () => {
   const queue = createSceneQueue("me", () => 6);
   queue.add(news("howdy", "fox"));

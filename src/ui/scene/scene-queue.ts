@@ -18,12 +18,15 @@ export interface SceneQueue {
 export const outdatedAfterMs = 60_000;
 /** Pause after a scene. What others do is played less often, which saves the battery. */
 const pauseMs = { mine: 1800, others: 6000 } as const;
+/** Neighbours answer a hey_there one after the other. The later ones come to the hill without a scene. */
+const greetingPauseMs = 60_000;
 const maxWaiting = 50;
 
 /** @param maxCrowd how many neighbours fit on the hill */
 export const createSceneQueue = (myName: string, maxCrowd: () => number): SceneQueue => {
   let waiting: readonly News[] = [];
   let endedAtMs = 0;
+  let greetedAtMs = 0;
   let mayBeInterrupted = true;
 
   const startsAtMs = (news: News): number => {
@@ -40,7 +43,10 @@ export const createSceneQueue = (myName: string, maxCrowd: () => number): SceneQ
       waiting = [...waiting, news].slice(-maxWaiting);
     },
     next(nowMs) {
-      waiting = waiting.filter(({ atMs }) => nowMs - atMs < outdatedAfterMs);
+      const mayGreet = nowMs - greetedAtMs >= greetingPauseMs;
+      waiting = waiting.filter(
+        ({ name, atMs }) => nowMs - atMs < outdatedAfterMs && (name !== "howdy" || mayGreet),
+      );
       const news = first();
       if (news === undefined || nowMs < startsAtMs(news)) return undefined;
       const { crowd, lastsMs } = sceneOf(news);
@@ -51,6 +57,7 @@ export const createSceneQueue = (myName: string, maxCrowd: () => number): SceneQ
       waiting = waiting.filter(
         (other) => !played.some(({ name, actor }) => name === other.name && actor === other.actor),
       );
+      if (news.name === "howdy") greetedAtMs = nowMs;
       endedAtMs = nowMs + lastsMs;
       mayBeInterrupted = !news.isMine || news.name === "zine";
       return played;

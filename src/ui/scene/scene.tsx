@@ -95,7 +95,7 @@ export const Scene = (props: SceneProps) => {
     habitAtMs = Date.now();
   });
 
-  const { cast, neighbour } = createScenePlayer({
+  const { cast, neighbour, isActing } = createScenePlayer({
     stage: () => ({ area: props.area, things, body: bodyOf }),
     places,
     regulars: () => view.neighbours.filter(({ greetedMe }) => greetedMe),
@@ -122,7 +122,7 @@ export const Scene = (props: SceneProps) => {
           {({ name, place }) => (
             <Show when={neighbour(name)}>
               {(looks) => (
-                <li data-nara={name} data-place={place}>
+                <li data-nara={name} data-place={place} classList={{ acting: isActing(name) }}>
                   <Link view="nara" subject={name} label={texts.onHill(name)}>
                     <Avatar looks={looks()} size={110} />
                     <span class="worn">{looks().trendEmoji}</span>

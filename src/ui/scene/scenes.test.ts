@@ -47,6 +47,15 @@ test.each(playable)("%s is found in the view, and has a sentence of at most ten 
   }
 });
 
+test("a tease from before the start of my nara is not played", () => {
+  const sample = sampleView(8, nowMs);
+  const view = { ...sample, me: { ...sample.me, lastStartAtMs: nowMs } };
+  const read = createNewsReader();
+  read(view, nowMs);
+  const told = withDelta(view, sampleNews("social tease", view, nowMs - 5000, false));
+  expect(read(told, nowMs + 1000)).toEqual([]);
+});
+
 test("a postcard that returned while another page was open is news for one minute", () => {
   const view = { ...sampleView(8, nowMs), timeline: [] };
   const returned = withDelta(view, sampleNews("postcard-home", view, nowMs));

@@ -1,10 +1,12 @@
 /** The sentence under the name of my nara: what is happening, or what happened last. */
 import { Show } from "solid-js";
 import { usePage, useTexts } from "../page-context.ts";
+import { shownOnline } from "../shown-online.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
 import { type News, sentenceOf } from "./scenes.ts";
+import { TeaseBack } from "./tease-back.tsx";
 
 /** It is older than "just now" after this time. */
 const freshMs = 60_000;
@@ -29,8 +31,17 @@ export const Sentence = (props: { readonly news: readonly News[] }) => {
     const other = one.actor === client.view.me.name ? one.target : one.actor;
     return other === "" ? undefined : ({ view: "nara", subject: other } as const);
   };
+  /** The neighbour that has teased my nara, while it is online. */
+  const teaser = (): string | undefined => {
+    const { view } = client;
+    const one = news();
+    if (one?.name !== "social tease" || one.target !== view.me.name || isOffline())
+      return undefined;
+    const neighbour = view.neighbours.find(({ name }) => name === one.actor);
+    return neighbour && shownOnline(neighbour, view) === "ONLINE" ? neighbour.name : undefined;
+  };
   return (
-    <p class="latest">
+    <div class="latest">
       <span role="status">
         <Show when={link()} fallback={text()}>
           {(to) => (
@@ -43,6 +54,9 @@ export const Sentence = (props: { readonly news: readonly News[] }) => {
       <Show when={isOld()}>
         <span class="soft">{common.timeAgo(now(), news()?.atMs ?? 0)}</span>
       </Show>
-    </p>
+      <Show when={teaser()} keyed>
+        {(name) => <TeaseBack name={name} />}
+      </Show>
+    </div>
   );
 };

@@ -40,7 +40,7 @@ export interface Stage {
   move(body: Element, frames: Keyframe[], timing: Timing): void;
   /** Adds a thing that is only there for a part of the scene. */
   add(kind: ThingKind, text: string, frames: Keyframe[], timing: Timing): void;
-  /** Shows words above a body. @param at where the body is at that time; its place by default */
+  /** Shows words above a body, in a bubble that points at it. @param at where the body is at that time; its place by default */
   say(body: HTMLElement, words: string, timing: Timing, at?: Point): void;
   /** Removes everything that belongs to this scene. */
   end(): void;
@@ -121,7 +121,8 @@ export const createStage = ({ area, things, isReducedMotion, body }: StageParts)
       const bubble = put("words", words);
       const { offsetWidth: width, offsetHeight: height } = bubble;
       const gap = Math.max(2, scaled(8));
-      const left = Math.min(Math.max(x - width / 4, gap), area.clientWidth - width - gap);
+      const left = Math.min(Math.max(x - width / 2, gap), area.clientWidth - width - gap);
+      bubble.style.setProperty("--speaker-x", `${x - left}px`);
       const isCovered = (top: number): boolean =>
         bubbles.some(
           (other) =>
@@ -129,7 +130,7 @@ export const createStage = ({ area, things, isReducedMotion, body }: StageParts)
             left < other.left + other.width &&
             other.left < left + width,
         );
-      let top = Math.max(y - speaker.offsetHeight * 0.45 - height, scaled(70));
+      let top = Math.max(y - speaker.offsetHeight * 0.45 - height - gap, scaled(70));
       while (isCovered(top) && top >= gap) top -= gap;
       // There is no room above the others.
       while (isCovered(top)) top += gap;

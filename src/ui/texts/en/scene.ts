@@ -23,6 +23,7 @@ export const sceneTexts = {
   whatIsNara: "What is a nara?",
   offline: "Your nara stays at home.",
   noNews: "Looking for neighbours…",
+  teaseBack: "Tease back",
   hill: "On the hill",
   onHill: (name: string) => `${name}, on the hill`,
   /** At most ten words, in the present tense. */
@@ -38,14 +39,14 @@ export const sceneTexts = {
     myPostcardReturns: ({ stamps }) =>
       `your postcard is home, with ${countInWords(stamps)} ${stamps === 1 ? "stamp" : "stamps"}`,
     postcardPassesMe: ({ actor }) => `you stamp ${owned(actor)} postcard`,
-    keepsNote: ({ actor, target }) => `${says(actor, "keep")} a secret note of ${named(target)}`,
+    keepsNote: ({ actor, target }) => `${says(actor, "keep")} ${owned(target)} note safe`,
     wakes: ({ target }) => `${says(target, "wake")} up from a nap`,
     isMissing: ({ target }) => `nobody has heard of ${named(target)} for a while`,
     checkpoint: ({ target }) =>
       `the neighbours agree how old ${target === null ? "you are" : `${target} is`}`,
-    gameWon: ({ actor }) => `you beat ${named(actor)}`,
-    gameLost: ({ actor }) => `${says(actor, "win")} at rock-paper-scissors`,
-    gameDrawn: ({ actor }) => `you and ${named(actor)} think alike`,
+    gameWon: ({ actor }) => `your nara wins rock-paper-scissors against ${named(actor)}`,
+    gameLost: ({ actor }) => `${says(actor, "win")} rock-paper-scissors against your nara`,
+    gameDrawn: ({ actor }) => `your nara and ${named(actor)} draw at rock-paper-scissors`,
     joinsTrend: ({ actor }) => `${says(actor, "follow")} a new fashion`,
     leavesTrend: ({ actor }) => `${says(actor, "leave")} the fashion to others`,
     bringsZine: ({ actor }) => `${named(actor)} tells you what it has heard`,
@@ -72,5 +73,12 @@ export const sceneTexts = {
     },
     parting: { calm: "chau.", shy: "…chau", proud: "you will miss me", lively: "chau! chau!" },
     waking: "…what day is it?",
+    habits: {
+      doze: "zzz",
+      hum: "♪ la la la",
+      stretch: "*yawn*",
+      "look-at-the-sky": "ooh, up there",
+      "turn-away": "hmpf.",
+    },
   },
 };

@@ -13,6 +13,7 @@ export const scene: typeof sceneTexts = {
   whatIsNara: "¿Qué es un nara?",
   offline: "Tu nara se queda en casa.",
   noNews: "Buscando vecinos…",
+  teaseBack: "Devolver la broma",
   hill: "En la colina",
   onHill: (name) => `${name}, en la colina`,
   sentences: {
@@ -33,15 +34,15 @@ export const scene: typeof sceneTexts = {
     postcardPassesMe: ({ actor }) => `sellas ${postcardOf(actor)}`,
     keepsNote: ({ actor, target }) =>
       target === null
-        ? `${says(actor, "te guarda")} una nota secreta`
-        : `${says(actor, "guarda")} una nota secreta de ${target}`,
+        ? `${says(actor, "guarda")} bien tu nota`
+        : `${says(actor, "guarda")} bien la nota de ${target}`,
     wakes: ({ target }) => `${says(target, "despierta")} de la siesta`,
     isMissing: ({ target }) => `hace rato que nadie sabe de ${target ?? "ti"}`,
     checkpoint: ({ target }) =>
       `los vecinos acuerdan qué edad ${target === null ? "tienes" : `tiene ${target}`}`,
-    gameWon: ({ actor }) => (actor === null ? "ganas" : `le ganas a ${actor}`),
-    gameLost: ({ actor }) => `${says(actor, "te gana")} a piedra, papel o tijera`,
-    gameDrawn: ({ actor }) => `${says(actor, "piensa")} igual que tú`,
+    gameWon: ({ actor }) => `tu nara vence a ${actor ?? "otro"} en piedra, papel o tijera`,
+    gameLost: ({ actor }) => `${says(actor, "vence")} a tu nara en piedra, papel o tijera`,
+    gameDrawn: ({ actor }) => `${says(actor, "empata")} con tu nara en piedra, papel o tijera`,
     joinsTrend: ({ actor }) => `${says(actor, "sigue")} una moda nueva`,
     leavesTrend: ({ actor }) => `${says(actor, "deja")} la moda para otros`,
     bringsZine: ({ actor }) => `${says(actor, "te cuenta")} lo que ha oído`,
@@ -61,5 +62,12 @@ export const scene: typeof sceneTexts = {
     return: { calm: "ahí estás.", shy: "…volviste", proud: "por fin.", lively: "¡tú! ¡eres tú!" },
     parting: { calm: "chau.", shy: "…chau", proud: "me vas a extrañar", lively: "¡chau! ¡chau!" },
     waking: "…¿qué día es hoy?",
+    habits: {
+      doze: "zzz",
+      hum: "♪ la la la",
+      stretch: "*bostezo*",
+      "look-at-the-sky": "oh, allá arriba",
+      "turn-away": "bah.",
+    },
   },
 };
