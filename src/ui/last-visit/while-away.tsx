@@ -1,17 +1,26 @@
 /** Tells in a few lines what happened while the person was away. Shows nothing if that is unknown. */
-import { createResource, For, Show } from "solid-js";
+import { createResource, For, onMount, Show } from "solid-js";
+import type { AwayLine } from "../../nara/view/view.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { noticesTexts } from "../texts/en/notices.ts";
 import { Link } from "../views/navigation.tsx";
+import { withNewLines } from "./with-new-lines.ts";
+import "./last-visit.css";
 
 /** The nara learns it from its neighbours, so the page asks again and again at first. */
 const askEveryMs = 5000;
 const askForMs = 90_000;
 const neighbours = { view: "neighbours" } as const;
 
+/** What the card tells about one absence. */
+interface Told {
+  readonly returnedAtMs: number | undefined;
+  readonly lines: readonly AwayLine[];
+}
+
 export const WhileAway = () => {
-  const { client, now, absence } = usePage();
+  const { client, now, absence, reducedMotion } = usePage();
   const texts = useTexts(noticesTexts);
   const common = useTexts(commonTexts);
   const [latest, setLatest] = absence;
@@ -22,23 +31,32 @@ export const WhileAway = () => {
     const passedMs = Math.min(askForMs, Math.max(0, returnedMsAgo()));
     return present && present.returnedAtMs + Math.floor(passedMs / askEveryMs) * askEveryMs;
   };
-  const [lines] = createResource(questionAtMs, async () => {
+  const [told] = createResource<Told, number>(questionAtMs, async (_, { value: before }) => {
+    const returnedAtMs = latest()?.returnedAtMs;
+    const shown = before?.returnedAtMs === returnedAtMs ? (before?.lines ?? []) : [];
     const answer = await client.ask("while-away", { hidden: latest()?.hidden ?? null });
-    if (!answer.ok) return null;
+    if (!answer.ok) return { returnedAtMs, lines: shown };
+    const lines = withNewLines(shown, answer.value ?? []);
     const isLastQuestion = returnedMsAgo() >= askForMs;
-    if (answer.value === null || (answer.value.length === 0 && isLastQuestion)) {
+    if (answer.value === null || (lines.length === 0 && isLastQuestion)) {
       setLatest(undefined);
     }
-    return answer.value;
+    return { returnedAtMs, lines };
   });
+  /** Its place is at the lower edge of the screen. A person that has scrolled is not disturbed. */
+  const bringIntoView = (card: HTMLElement): void =>
+    onMount(() => {
+      if (window.scrollY > 0) return;
+      card.scrollIntoView({ block: "nearest", behavior: reducedMotion ? "auto" : "smooth" });
+    });
   const close = (): void => {
     setLatest(undefined);
     void client.ask("while-away-read", {});
   };
   return (
-    <Show when={latest() && lines.latest?.length ? lines.latest : undefined}>
+    <Show when={latest() && told.latest?.lines.length ? told.latest.lines : undefined}>
       {(known) => (
-        <aside class="note while-away" aria-labelledby="while-away-title">
+        <aside class="note while-away" aria-labelledby="while-away-title" ref={bringIntoView}>
           <h2 id="while-away-title">{texts.whileAway}</h2>
           <ul>
             <For each={known()}>
