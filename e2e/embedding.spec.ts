@@ -29,6 +29,7 @@ test("one line shows a nara on another website, and a click opens its page", asy
   await page.goto(website.url);
   await expect(frameOn(page).getByText(name)).toBeVisible();
   await expect(page.getByRole("img", { name })).toBeHidden();
+  await expect(page.locator("nara-embed")).toHaveCSS("height", "240px");
   const opened = page.context().waitForEvent("page");
   await frameOn(page).getByRole("link").click();
   expect((await opened).url()).toBe(`${server.url}/nara/${name}`);

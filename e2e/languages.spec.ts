@@ -64,6 +64,19 @@ test.describe("in a Spanish browser", () => {
   });
 });
 
+test("a village follows a dark website, also if its translation arrives late", async ({ page }) => {
+  website.html = withScript('<nara-embed lang="es" style="color-scheme: dark"></nara-embed>');
+  const isLoaded = page.waitForEvent("frameattached").then(async (frame) => {
+    await frame.waitForURL(/village/);
+  });
+  await page.route("**/assets/all-*.js", async (route) => {
+    await isLoaded;
+    await route.continue();
+  });
+  await page.goto(website.url);
+  await expect(page.frameLocator("iframe").locator("html")).toHaveCSS("color-scheme", "dark");
+});
+
 test("frames on a Spanish website are Spanish, also in an English browser", async ({ page }) => {
   website.html = withScript(`<html lang="es"><nara-embed nara="fox"></nara-embed>
     <nara-embed village="blog"></nara-embed><nara-embed village="blog" count></nara-embed>`);

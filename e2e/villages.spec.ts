@@ -7,6 +7,7 @@ import {
   type Page,
   test,
 } from "@playwright/test";
+import { villageLine } from "../src/ui/embed/embed-line.ts";
 import { visit as openOwnPage } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { startWebsite, type Website } from "./support/website.ts";
@@ -63,6 +64,25 @@ test("readers of a website are neighbours, and those of another website are not"
   const buttons = await frameOn(one).locator("footer").boundingBox();
   expect((stage?.y ?? 0) + (stage?.height ?? Number.NaN)).toBeLessThan(buttons?.y ?? 0);
   await expect(frameOn(other).getByRole("button", { name: stranger })).toBeHidden();
+});
+
+test("a reader waves at another one", async () => {
+  const [one, other] = [await visit(), await visit()];
+  const name = await ownName(one);
+  await frameOn(other).getByRole("button", { name }).click();
+  await frameOn(other).getByRole("button", { name: "Wave" }).click();
+  await expect(frameOn(other).getByRole("status")).toContainText("You wave");
+  await expect(frameOn(one).getByRole("status")).toContainText("waves at you");
+});
+
+test("the line to copy keeps the place of the readers until they appear", async () => {
+  const line = `${villageLine(server.url)}<hr>`;
+  website.html = line.replace("embed.js", "missing.js");
+  const before = await (await visit()).locator("hr").boundingBox();
+  website.html = line;
+  const page = await visit();
+  await ownName(page);
+  expect(await page.locator("hr").boundingBox()).toEqual(before);
 });
 
 test("readers play with each other", async () => {

@@ -3,13 +3,17 @@ import type { RunningServer } from "./server.ts";
 
 type BannerParts = Pick<RunningServer, "url" | "plazaAddresses" | "residents" | "webApis">;
 
-export function banner({ url, plazaAddresses, residents, webApis }: BannerParts): string {
+/** @param publicUrl origin under which browsers reach the server, if it is not the one at which it listens. */
+export function banner(
+  { url, plazaAddresses, residents, webApis }: BannerParts,
+  publicUrl?: string,
+): string {
   const names = residents.length === 0 ? "nobody yet: you will be the first" : residents.join(", ");
   return [
     "",
-    "  The server is running.",
+    publicUrl === undefined ? "  The server is running." : `  The server is running at ${url}`,
     "",
-    `  Open ${url} and you are a nara.`,
+    `  Open ${publicUrl ?? url} and you are a nara.`,
     "",
     `  plaza      ${plazaAddresses.join("  ")}`,
     `  residents  ${names}`,

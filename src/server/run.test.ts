@@ -72,6 +72,12 @@ test("after the start, the addresses and the names of the residents are printed"
   expect(program.errors).toEqual([]);
 });
 
+test("with --public-url, people are sent there, and the address of the server itself comes first", async () => {
+  const program = fakeProcess("--public-url https://nara.example");
+  await run(program, serverThat());
+  expect(program.printed[0]).toMatch(/127\.0\.0\.1:8080.*Open https:\/\/nara\.example/s);
+});
+
 test("help is printed and nothing is started", async () => {
   const program = fakeProcess("--help");
   await run(program, neverStarts);

@@ -68,7 +68,7 @@ export async function run(ports: ProcessPorts, start: StartServer): Promise<void
   if (!started.ok) return fail(ports, started.refusal);
   server = started.value;
   if (options.dump !== undefined) ports.onDumpSignal(() => void server?.dump());
-  ports.print(banner(server));
+  ports.print(banner(server, options.publicUrls[0]));
 }
 
 function fail(ports: ProcessPorts, why: string): void {

@@ -152,6 +152,10 @@ test("with --embed-on, only the listed websites have a village", async () => {
   const other = new WebSocket(`${address}/other.example`, ["mqtt"]);
   const [, reason] = await once(other, "close");
   expect(String(reason)).toBe("this server has no village with this name");
+  await once(new WebSocket(`${address}/other.example`, ["mqtt"]), "close");
+  expect(lines.map(({ text }) => text).filter((text) => text.includes("village"))).toEqual([
+    'Refused the village "other.example". With --embed-on, its name must be one of: blog.example.',
+  ]);
 });
 
 test("clients of the plaza over TCP have the limits of one source, also behind a trusted proxy", async () => {

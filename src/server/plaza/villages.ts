@@ -5,6 +5,7 @@
  * leaves it.
  */
 import { createStreamPlaza } from "../../adapters/plaza/mqtt-node.ts";
+import { setNewest } from "../../nara/base/bounded-map.ts";
 import type { Cancel, Clock, Crypto, Log, Random } from "../../nara/base/ports.ts";
 import type { NetworkSource } from "../entry/sources.ts";
 import { villageLimits } from "../limits.ts";
@@ -52,6 +53,15 @@ export function createVillages(parts: VillagesParts): Villages {
     limits.openingsAlwaysPerAddress,
   );
   const villages = new Map<string, Village>();
+  /** Readers try again and again, so the log names each refused village once. */
+  const refusedNames = new Map<string, true>();
+
+  const warnOfRefused = (name: string): void => {
+    if (refusedNames.has(name)) return;
+    setNewest(refusedNames, name, true, limits.maxVillages);
+    const text = `Refused the village ${JSON.stringify(name)}. With --embed-on, its name must be one of: ${names.join(", ")}.`;
+    sharedLimits.log({ level: "warn", service: "plaza", text });
+  };
 
   /** Undefined if too many villages were opened in a short time. */
   const open = (name: string, source: NetworkSource): Village | undefined => {
@@ -85,6 +95,7 @@ export function createVillages(parts: VillagesParts): Villages {
   return {
     admit(name, client) {
       if (names.length > 0 && !names.includes(name)) {
+        warnOfRefused(name);
         const reason = "this server has no village with this name";
         return client.close({ code: closeCode.policy, reason });
       }

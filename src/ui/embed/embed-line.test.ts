@@ -4,7 +4,7 @@ import { embedLine } from "./embed-line.ts";
 test("the line to copy has a link and a picture for pages without the script", () => {
   expect(embedLine("alice", "https://nara.example")).toBe(
     '<nara-embed nara="alice"><a href="https://nara.example/nara/alice">' +
-      '<img src="https://nara.example/card/alice.png" width="320" height="240" style="max-width:100%;height:auto" alt="alice"></a>' +
+      '<img src="https://nara.example/card/alice.png" width="320" height="240" style="max-width:100%;height:auto;vertical-align:bottom" alt="alice"></a>' +
       '</nara-embed><script src="https://nara.example/embed.js" async></script>',
   );
 });

@@ -1,4 +1,4 @@
-/** The line of HTML that shows a nara on any website (docs/embedding.md). */
+/** The lines of HTML that show naras on any website (docs/embedding.md). */
 import { addressOf } from "../../addresses.ts";
 import { escapeHtml } from "../escape-html.ts";
 
@@ -14,7 +14,13 @@ export const embedLine = (name: string, origin: string): string => {
   const text = escapeHtml(name);
   return [
     `<nara-embed nara="${text}"><a href="${origin}${addressOf("nara", name)}">`,
-    `<img src="${origin}/card/${subject}.png" width="320" height="240" style="max-width:100%;height:auto" alt="${text}"></a></nara-embed>`,
-    `<script src="${origin}/embed.js" async></script>`,
+    `<img src="${origin}/card/${subject}.png" width="320" height="240" style="max-width:100%;height:auto;vertical-align:bottom" alt="${text}"></a></nara-embed>`,
+    scriptOf(origin),
   ].join("");
 };
+
+/** Shows the readers of the website. The style keeps their place until the script has loaded. */
+export const villageLine = (origin: string): string =>
+  `<nara-embed style="display:grid;min-height:240px"></nara-embed>${scriptOf(origin)}`;
+
+const scriptOf = (origin: string): string => `<script src="${origin}/embed.js" async></script>`;

@@ -7,7 +7,7 @@ import { hasServer } from "../../worker/static-host.ts";
 import { CopyButton } from "../copy-button.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { sharingTexts } from "../texts/en/sharing.ts";
-import { addressOfFrame, embedLine } from "./embed-line.ts";
+import { addressOfFrame, embedLine, villageLine } from "./embed-line.ts";
 import { withLanguage } from "./frame-language.ts";
 
 export const EmbedOffer = (props: { readonly name: string }) => {
@@ -31,6 +31,10 @@ export const EmbedOffer = (props: { readonly name: string }) => {
           </textarea>
         </label>
         <CopyButton text={embedLine(props.name, location.origin)} />
+        <p>
+          {texts.villageLine(<code>{villageLine(location.origin)}</code>)}{" "}
+          <CopyButton text={villageLine(location.origin)} />
+        </p>
       </details>
     </Show>
   );

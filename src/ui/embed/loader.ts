@@ -107,6 +107,8 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
 
   readonly #receive = ({ source, origin, data }: MessageEvent): void => {
     if (source !== this.#frame.contentWindow || origin !== this.#frameOrigin) return;
+    // A frame that loads a translation does not listen yet at its `load` event.
+    this.#tellFrame(false);
     const { height, news } = data as FromFrame;
     if (this.hasAttribute("count")) this.#showText(news);
     else {

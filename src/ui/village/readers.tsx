@@ -16,7 +16,7 @@ import { handIcons, hands } from "../../worker/protocol.ts";
 import type { CommandAnswer } from "../answer.tsx";
 import { Avatar } from "../avatar/Avatar.tsx";
 import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
-import { teaseResult } from "../deed-results.ts";
+import { teaseResult, waveResult } from "../deed-results.ts";
 import { gameResult } from "../games/game-result.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { createScenePlayer } from "../scene/scene-player.ts";
@@ -193,7 +193,7 @@ const Neighbour = (props: NeighbourProps) => {
         aria-pressed={props.isChosen}
         onClick={(event) => props.onChoose(event.currentTarget)}
       >
-        <Avatar looks={props.looks} size={64} pointerArea={() => button} />
+        <Avatar looks={props.looks} size={96} pointerArea={() => button} />
         <span class="hidden">{props.looks.name}</span>
       </button>
     </li>
@@ -213,6 +213,13 @@ const Actions = (props: ActionsProps) => {
   const results = useTexts(deedResultsTexts);
   const { answer } = props;
   const game = useTexts(gameTexts);
+  const wave = async (): Promise<void> => {
+    const { name } = props;
+    await answer.send(
+      () => client.ask("wave", { name }),
+      (sent) => waveResult(results, sent, name),
+    );
+  };
   const tease = async (): Promise<void> => {
     const { name } = props;
     await answer.send(
@@ -228,6 +235,9 @@ const Actions = (props: ActionsProps) => {
   };
   return (
     <footer>
+      <button type="button" aria-disabled={answer.busy()} onClick={() => void wave()}>
+        {texts.wave}
+      </button>
       <button type="button" aria-disabled={answer.busy()} onClick={() => void tease()}>
         {texts.tease}
       </button>
@@ -244,8 +254,13 @@ const Actions = (props: ActionsProps) => {
           </button>
         )}
       </For>
-      <button type="button" onClick={() => props.onClose()}>
-        {texts.back}
+      <button
+        type="button"
+        aria-label={texts.back}
+        title={texts.back}
+        onClick={() => props.onClose()}
+      >
+        ×
       </button>
     </footer>
   );

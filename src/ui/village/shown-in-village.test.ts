@@ -57,7 +57,7 @@ test("after a minute, the village shows no news, but what a reader can do", () =
   const textAfter = (ms: number, neighbours = [fox]): string =>
     newsIn(villageTexts, sceneTexts, { ...view, neighbours }, [howdy], nowMs + ms);
   expect(textAfter(50_000)).toBe("calm-fox-042 says howdy");
-  expect(textAfter(60_000)).toBe("Choose a nara to tease it, or to play with it");
+  expect(textAfter(60_000)).toBe("Choose a nara to wave, tease or play");
   expect(textAfter(60_000, [])).toBe("Looking for neighbours…");
 });
 

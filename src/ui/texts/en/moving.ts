@@ -61,10 +61,10 @@ export const movingTexts = {
       `There is no nara for this code at ${host}. Take a new code, and open the same address on both devices.`,
   },
   arrived: {
-    title: "Nara from the other device",
+    title: "Arriving nara",
     ready: <Part>(name: Part) => [
       name,
-      " is ready to move here. Accept it only if you sent it yourself. If it lived on a website, that website can still recognise it.",
+      " is ready to move here. Accept it only if you started this move yourself: on your other device, or with “Keep this creature” on a website. If it lived on a website, that website can still recognise it.",
     ],
     plaza: <Part>(url: Part) => ["It meets others on the plaza ", url, "."],
     replaces: <Part>(italic: (words: string) => Part, name: Part) => [

@@ -44,7 +44,7 @@ export const sceneTexts = {
     checkpoint: ({ target }) =>
       `the neighbours agree how old ${target === null ? "you are" : `${target} is`}`,
     gameWon: ({ actor }) => `you beat ${named(actor)}`,
-    gameLost: ({ actor }) => `${says(actor, "win")} at rock-paper-scissors`,
+    gameLost: ({ actor }) => `${says(actor, "beat")} you at rock-paper-scissors`,
     gameDrawn: ({ actor }) => `you and ${named(actor)} think alike`,
     joinsTrend: ({ actor }) => `${says(actor, "follow")} a new fashion`,
     leavesTrend: ({ actor }) => `${says(actor, "leave")} the fashion to others`,

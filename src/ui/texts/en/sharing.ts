@@ -9,4 +9,5 @@ export const sharingTexts = {
   embed: "Embed",
   preview: (name: string) => `Preview of ${name}`,
   copyLine: "Copy this line into any website:",
+  villageLine: <Part>(line: Part) => ["Or show the readers of your website as naras: ", line],
 };

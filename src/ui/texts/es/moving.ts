@@ -61,10 +61,10 @@ export const moving: typeof movingTexts = {
       `No hay ningún nara con este código en ${host}. Usa un código nuevo y abre la misma dirección en los dos dispositivos.`,
   },
   arrived: {
-    title: "Nara del otro dispositivo",
+    title: "Nara que llega",
     ready: (name) => [
       name,
-      " está listo para mudarse aquí. Acéptalo solo si lo enviaste tú. Si vivía en un sitio web, ese sitio aún puede reconocerlo.",
+      " está listo para mudarse aquí. Acéptalo solo si tú iniciaste esta mudanza: en tu otro dispositivo, o con «Quedármela» en un sitio web. Si vivía en un sitio web, ese sitio aún puede reconocerlo.",
     ],
     plaza: (url) => ["Se encuentra con otros en la plaza ", url, "."],
     replaces: (italic, name) => [

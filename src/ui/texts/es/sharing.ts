@@ -9,4 +9,5 @@ export const sharing: typeof sharingTexts = {
   embed: "Insertar",
   preview: (name) => `Vista previa de ${name}`,
   copyLine: "Copia esta línea en cualquier sitio web:",
+  villageLine: (line) => ["O muestra a los lectores de tu sitio como naras: ", line],
 };
