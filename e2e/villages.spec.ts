@@ -70,6 +70,8 @@ test("a reader waves at another one", async () => {
   const [one, other] = [await visit(), await visit()];
   const name = await ownName(one);
   await frameOn(other).getByRole("button", { name }).click();
+  // A nara drops the events of naras that it has not met yet.
+  await expect(frameOn(one).getByRole("button", { name: await ownName(other) })).toBeVisible();
   await frameOn(other).getByRole("button", { name: "Wave" }).click();
   await expect(frameOn(other).getByRole("status")).toContainText("You wave");
   await expect(frameOn(one).getByRole("status")).toContainText("waves at you");
