@@ -49,11 +49,19 @@ const ownName = async (page: Page): Promise<string> => {
   return text?.replace(", your nara", "") ?? "";
 };
 
+/** The reader of `chooser` clicks on the nara of `chosen`. @returns its name */
+async function choose(chosen: Page, chooser: Page): Promise<string> {
+  // A nara drops the events of naras that it has not met yet.
+  await expect(frameOn(chosen).getByRole("button", { name: await ownName(chooser) })).toBeVisible();
+  const name = await ownName(chosen);
+  await frameOn(chooser).getByRole("button", { name }).click();
+  return name;
+}
+
 test("readers of a website are neighbours, and those of another website are not", async () => {
   const [one, other] = [await visit(), await visit()];
   const elsewhere = await visit(website.url.replace("localhost", "news.localhost"));
-  const [name, stranger] = [await ownName(one), await ownName(elsewhere)];
-  await frameOn(other).getByRole("button", { name }).click();
+  const [name, stranger] = [await choose(one, other), await ownName(elsewhere)];
   const size = await one.locator("nara-embed").boundingBox();
   await frameOn(other).getByRole("button", { name: "Tease" }).click();
   await expect(frameOn(other).getByRole("status")).toContainText(`you call to ${name}`);
@@ -68,10 +76,7 @@ test("readers of a website are neighbours, and those of another website are not"
 
 test("a reader waves at another one", async () => {
   const [one, other] = [await visit(), await visit()];
-  const name = await ownName(one);
-  await frameOn(other).getByRole("button", { name }).click();
-  // A nara drops the events of naras that it has not met yet.
-  await expect(frameOn(one).getByRole("button", { name: await ownName(other) })).toBeVisible();
+  await choose(one, other);
   await frameOn(other).getByRole("button", { name: "Wave" }).click();
   await expect(frameOn(other).getByRole("status")).toContainText("You wave");
   await expect(frameOn(one).getByRole("status")).toContainText("waves at you");
