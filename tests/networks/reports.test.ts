@@ -83,3 +83,28 @@ test("what another nara has reported does not count against the limit of reports
     );
   expect(reportsOfAlice).toHaveLength(1);
 });
+
+test("a late report of a short absence costs no more uptime than the absence took", async () => {
+  const { clock, join } = createFastNetwork();
+  const alice = join("alice");
+  const first = join("bob");
+  await clock.pass({ minutes: 6 });
+  const { uptimes } = alice.runtime.projections;
+  const secondsNow = (): number => Number(clock.nowNs() / 1_000_000_000n);
+  const lostS = (): number => secondsNow() - uptimes.uptimeOf("bob", secondsNow());
+  const lostBeforeS = lostS();
+  const leftNs = clock.nowNs();
+  await Promise.all([first.stop(), clock.pass({ seconds: 1 })]);
+  join("bob");
+  await clock.pass({ minutes: 5 });
+  // Alice checks only every ten seconds, so she may have missed the absence.
+  for (const { id, payload } of alice.runtime.ledger.targeting("observation", "bob")) {
+    expect(payload.online_state, id).not.toBe("OFFLINE");
+  }
+  const report = { observer: "alice", subject: "bob", type: "status-change", importance: 2n };
+  const event = newSyncEvent("observation", leftNs, { ...report, online_state: "OFFLINE" });
+  alice.runtime.ledger.add({ ...event, emitter: "alice" });
+  await clock.pass({ minutes: 1 });
+  expect(uptimes.isUp("bob")).toBe(true);
+  expect(lostS() - lostBeforeS).toBeLessThan(10);
+});

@@ -20,8 +20,8 @@ export interface Uptimes {
   uptimeOf(subject: string, nowS: number): number;
   /** Whether the nara is online, by status changes and backfills. */
   isUp(subject: string): boolean;
-  /** Whether a status change was reported after the latest checkpoint. */
-  hasChanged(subject: string): boolean;
+  /** The time of the last status change; undefined if none was reported after the latest checkpoint. */
+  lastChangeNs(subject: string): bigint | undefined;
   /** The latest checkpoint about a nara. Of two with the same time the first that arrived. */
   checkpointOf(subject: string): SyncEventOf<"checkpoint"> | undefined;
   /** The events behind the uptime, the newest first. */
@@ -112,10 +112,10 @@ export function createUptimes(trusted: TrustedReporters = allReportersCount): Up
     },
     uptimeOf: (subject, nowS) => totalUntil(countOf(subject), nowS),
     isUp: (subject) => countOf(subject).onlineSinceS !== undefined,
-    hasChanged(subject) {
+    lastChangeNs(subject) {
       const history = histories.get(subject);
       const last = history && reportsThatCount(history).changes.at(-1);
-      return last !== undefined && secondsOf(last.tsNs) > countOf(subject).afterS;
+      return last && secondsOf(last.tsNs) > countOf(subject).afterS ? last.tsNs : undefined;
     },
     checkpointOf,
     why(subject) {

@@ -6,7 +6,7 @@ import { secondsOf } from "../../base/nanoseconds.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import { oldestFirst } from "../../sync/time-order.ts";
-import type { Reports } from "./reports.ts";
+import { lastChauNs, type Reports } from "./reports.ts";
 import { changeNeighbour, type PresenceState } from "./state.ts";
 
 /**
@@ -42,10 +42,6 @@ export async function countMissedRestarts(
     .filter((neighbour) => isOnline(neighbour) && hasUncountedChau(state, neighbour));
   await Promise.all(mayHaveRestarted.slice(0, maxAsked).map(countRestart));
 }
-
-/** 0 if the nara has not said chau. */
-const lastChauNs = ({ nara }: PresenceState, name: string): bigint =>
-  oldestFirst(nara.ledger.targeting("chau", name)).at(-1)?.tsNs ?? 0n;
 
 /** Whether a nara has said chau after its last known restart, and after its checkpoint. */
 function hasUncountedChau(state: PresenceState, { name, life }: Neighbour): boolean {

@@ -92,6 +92,10 @@ export const isReportedMissing = (
       event.tsNs > nowNs - reportedRecentlyNs,
   );
 
+/** 0 if the nara has not said chau. */
+export const lastChauNs = ({ nara }: PresenceState, name: string): bigint =>
+  oldestFirst(nara.ledger.targeting("chau", name)).at(-1)?.tsNs ?? 0n;
+
 export function createReports(
   state: PresenceState,
   { askAbout, hasJustReturned }: ReportsParts,
@@ -185,6 +189,18 @@ export function createReports(
     return oldest !== undefined && oldest.tsNs > startedNs - startTogetherNs;
   };
 
+  /**
+   * The time of the first hey_there after a nara's last chau, if that is after the last reported change. The
+   * report of its absence may have arrived minutes after its return.
+   */
+  const returnAfter = (name: string, changedNs: bigint | undefined): bigint | undefined => {
+    if (changedNs === undefined) return undefined;
+    const leftNs = lastChauNs(state, name);
+    return oldestFirst(ledger.targeting("hey-there", name)).find(
+      ({ tsNs }) => tsNs > changedNs && tsNs > leftNs,
+    )?.tsNs;
+  };
+
   const reportIfItCameOrLeft = ({ name, life: { online: presence } }: Neighbour): void => {
     const latest = online.latestPresenceOf(name);
     // The missing detector reports naras that are missing.
@@ -192,11 +208,13 @@ export function createReports(
     if (uptimes.isUp(name) === (presence === "ONLINE")) return;
     const checkpointNs = (uptimes.checkpointOf(name)?.payload.as_of_time ?? 0n) * nsPerS;
     // A nara is online when it asks for a checkpoint. The reference only counts changes after it.
-    const isSinceCheckpoint = checkpointNs > startedNs && !uptimes.hasChanged(name);
+    const changedNs = uptimes.lastChangeNs(name);
+    const isSinceCheckpoint = checkpointNs > startedNs && changedNs === undefined;
     // A hey_there shows that a nara has just started. Others may have been here for long.
     const isNews = presence === "OFFLINE" || latest.kind === "hey-there" || isSinceCheckpoint;
     if (!isNews && mayLearnMore()) return;
-    const atNs = isSinceCheckpoint ? checkpointNs + nsPerS : latest.tsNs;
+    const returnedNs = presence === "ONLINE" ? returnAfter(name, changedNs) : undefined;
+    const atNs = isSinceCheckpoint ? checkpointNs + nsPerS : (returnedNs ?? latest.tsNs);
     // The ledger may have refused the same report.
     if (reportedNs.get(name) === atNs) return;
     // The next check reports the others.
