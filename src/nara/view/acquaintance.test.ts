@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { naraObservation } from "../events/checkpoint.ts";
 import { newSyncEvent } from "../events/sync-event.ts";
 import { createLedger } from "../ledger/ledger.ts";
 import { createProjections } from "../projections/projections.ts";
@@ -62,18 +63,59 @@ test("online periods follow from the words of the nara and of those with standin
   const change = (observer: string, online_state: string) => ({
     ...{ type: "status-change", observer, subject: "bob", online_state, importance: 2n },
   });
-  const { life, minutesAgo } = meetingOf([
+  const meeting = meetingOf([
     ["hey-there", 60n, { From: "bob", PublicKey: "k" }],
     ["observation", 50n, change("mallory", "OFFLINE")],
     ["observation", 40n, change("carol", "MISSING")],
     ["observation", 10n, change("carol", "ONLINE")],
   ]);
-  const periods = life.online.map(({ fromMs, toMs }) => [
-    minutesAgo(fromMs),
-    toMs && minutesAgo(toMs),
-  ]);
-  expect(periods).toEqual([
+  expect(periodsIn(meeting)).toEqual([
     [60, 40],
+    [10, undefined],
+  ]);
+});
+
+test("naras whose points look the same share a place", () => {
+  const returned = (target: string) => ({
+    ...{ type: "observation", actor: "carol", target, reason: "journey-complete" },
+  });
+  const { life, ownLife } = meetingOf([
+    ["social", 6n, returned("bob")],
+    ["social", 5n, returned("ann")],
+  ]);
+  expect([life.place, ownLife.place]).toEqual([1, 1]);
+});
+
+const checkpointOfBob = (bornAgo: bigint, awake: bigint): Parameters<typeof newSyncEvent> => {
+  const secondsAt = (minutesAgo: bigint) =>
+    createVirtualClock().nowNs() / 1_000_000_000n - minutesAgo * 60n;
+  const observation = {
+    ...naraObservation.zero(),
+    start_time: secondsAt(bornAgo),
+    total_uptime: awake * 60n,
+  };
+  return ["checkpoint", 1n, { subject: "bob", as_of_time: secondsAt(1n), observation }];
+};
+
+const periodsIn = ({ life, minutesAgo }: ReturnType<typeof meetingOf>) =>
+  life.online.map(({ fromMs, toMs }) => [minutesAgo(fromMs), toMs && minutesAgo(toMs)]);
+
+test("a nara that never slept was awake all the time before its checkpoint", () => {
+  expect(periodsIn(meetingOf([checkpointOfBob(10n, 9n)]))).toEqual([
+    [10, 1],
+    [1, undefined],
+  ]);
+});
+
+test("if a nara slept before its checkpoint, the events say when", () => {
+  const meeting = meetingOf([
+    ["hey-there", 60n, { From: "bob", PublicKey: "k" }],
+    ["chau", 50n, { From: "bob", PublicKey: "k" }],
+    ["hey-there", 10n, { From: "bob", PublicKey: "k" }],
+    checkpointOfBob(60n, 19n),
+  ]);
+  expect(periodsIn(meeting)).toEqual([
+    [60, 50],
     [10, undefined],
   ]);
 });

@@ -19,9 +19,28 @@ const maxPeriods = 200;
 
 export const lifeOf = (name: string, parts: LifeParts): LifeView => ({
   bestFriends: parts.projections.teases.friendsOf(name),
-  place: cloutOrder(parts).findIndex(([other, points]) => other === name && points !== 0) + 1,
+  place: placeOf(name, parts),
   online: onlinePeriods(name, parts),
 });
+
+/** Pages show tenths of points. Naras with the same tenths share a place. */
+const placeOf = (name: string, parts: LifeParts): number => {
+  const tenths = new Map(cloutOrder(parts).map(([one, points]) => [one, Math.round(points * 10)]));
+  const own = tenths.get(name);
+  return own ? [...tenths.values()].indexOf(own) + 1 : 0;
+};
+
+/**
+ * A checkpoint says how long a nara was awake, but not when. So it is only used if the nara was
+ * awake for nine tenths of its life. Otherwise the events before it say when.
+ */
+const checkpointWithoutSleep = (name: string, { uptimes }: LifeParts["projections"]) => {
+  const checkpoint = uptimes.checkpointOf(name);
+  if (checkpoint === undefined) return undefined;
+  const { as_of_time, observation } = checkpoint.payload;
+  const lifeS = as_of_time - observation.start_time;
+  return observation.total_uptime * 10n >= lifeS * 9n ? checkpoint : undefined;
+};
 
 const onlinePeriods = (
   name: string,
@@ -29,11 +48,14 @@ const onlinePeriods = (
 ): readonly OnlinePeriod[] =>
   uptimePeriods(
     name,
-    { ledger: provenOnly(ledger), projections },
+    {
+      ledger: provenOnly(ledger),
+      projections: { uptimes: { checkpointOf: () => checkpointWithoutSleep(name, projections) } },
+    },
     secondsOf(clock.nowNs()),
     ({ emitter }) => emitter === name || hasStanding(emitter),
   )
-    .periods.filter(({ type }) => type === "online")
+    .periods.filter(({ type }) => type !== "offline")
     .slice(-maxPeriods)
     .map(({ startS, endS }) => ({
       fromMs: Number(startS) * 1000,

@@ -12,7 +12,15 @@ import { cloutTexts } from "../texts/en/clout.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { Link } from "../views/navigation.tsx";
 import "./clout.css";
-import { hasClout, type Judge, ownPlaceText, placesFor, pointsFor, tasteText } from "./ladder.ts";
+import {
+  hasClout,
+  type Judge,
+  movesOf,
+  ownPlaceText,
+  placesFor,
+  pointsFor,
+  tasteText,
+} from "./ladder.ts";
 
 export const Clout = () => {
   const { client } = usePage();
@@ -56,7 +64,7 @@ interface LadderProps {
 const Ladder = (props: LadderProps) => {
   const pointsOf = (step: CloutStep): number => pointsFor(props.judge)(step);
   const places = createMemo(() => placesFor(props.steps, pointsOf));
-  const earlierPlaces = createMemo(() => placesFor(props.steps, (step) => step.pointsBefore));
+  const moves = createMemo(() => movesOf(props.steps));
   const inOrder = createMemo(() =>
     [...props.steps].sort(
       (one, other) => (places().get(one.name) ?? 0) - (places().get(other.name) ?? 0),
@@ -70,11 +78,7 @@ const Ladder = (props: LadderProps) => {
           <Step
             step={step}
             place={places().get(step.name) ?? 0}
-            moved={
-              props.judge === "mine"
-                ? (earlierPlaces().get(step.name) ?? 0) - (places().get(step.name) ?? 0)
-                : 0
-            }
+            moved={props.judge === "mine" ? (moves().get(step.name) ?? 0) : 0}
             points={pointsOf(step)}
             highest={highest()}
           />

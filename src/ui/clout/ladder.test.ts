@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { withSign } from "../texts/amounts.ts";
 import { cloutTexts, ordinal } from "../texts/en/clout.ts";
-import { ownPlaceText, placesFor, pointsFor } from "./ladder.ts";
+import { movesOf, ownPlaceText, placesFor, pointsFor } from "./ladder.ts";
 
 const step = (name: string, points: number, byNeighbours: number) => ({
   ...{ name, points, byNeighbours, pointsBefore: 0, changes: [] },
@@ -31,4 +31,24 @@ test("places and points are written as people write them", () => {
     "up 2 places in the last hour",
     "down 1 place in the last hour",
   ]);
+});
+
+test("points that look the same share a place", () => {
+  const steps = [step("ann", 2.01, 0), step("bob", 1.99, 0), step("cy", 0, 0), step("di", 0.01, 0)];
+  const places = placesFor(steps, pointsFor("mine"));
+  expect(Object.fromEntries(places)).toEqual({ ann: 1, bob: 1, cy: 3, di: 3 });
+});
+
+test("a nara only moves if it had clout, and its own points have changed", () => {
+  const from = (pointsBefore: number, name: string, points: number) => ({
+    ...step(name, points, 0),
+    pointsBefore,
+  });
+  const moves = movesOf([
+    from(0, "new", 9),
+    from(1, "up", 5),
+    from(2, "same", 2),
+    from(3, "down", 1),
+  ]);
+  expect(Object.fromEntries(moves)).toEqual({ up: 1, down: -3 });
 });

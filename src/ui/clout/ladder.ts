@@ -6,16 +6,31 @@ import type { cloutTexts } from "../texts/en/clout.ts";
 /** Whose opinion the ladder shows. */
 export type Judge = "mine" | "neighbours";
 
-/** The steps with their place, the highest first. */
+/** The steps with their place, the highest first. Points that look the same share a place. */
 export const placesFor = (
   steps: readonly CloutStep[],
   pointsOf: (step: CloutStep) => number,
-): ReadonlyMap<string, number> =>
-  new Map(
-    [...steps]
-      .sort((one, other) => pointsOf(other) - pointsOf(one) || (one.name < other.name ? -1 : 1))
-      .map(({ name }, at) => [name, at + 1]),
+): ReadonlyMap<string, number> => {
+  const inOrder = [...steps].sort((one, other) => pointsOf(other) - pointsOf(one));
+  const shown = inOrder.map((step) => withSign(pointsOf(step)));
+  return new Map(inOrder.map((step) => [step.name, shown.indexOf(withSign(pointsOf(step))) + 1]));
+};
+
+/**
+ * Places up in the last hour, negative for down. Only naras that had clout before, and whose own
+ * points have changed, have moved.
+ */
+export const movesOf = (steps: readonly CloutStep[]): ReadonlyMap<string, number> => {
+  const now = placesFor(steps, (step) => step.points);
+  const before = placesFor(steps, (step) => step.pointsBefore);
+  return new Map(
+    steps
+      .filter(
+        ({ points, pointsBefore }) => !["0", withSign(points)].includes(withSign(pointsBefore)),
+      )
+      .map(({ name }) => [name, (before.get(name) ?? 0) - (now.get(name) ?? 0)]),
   );
+};
 
 export const pointsFor =
   (judge: Judge) =>

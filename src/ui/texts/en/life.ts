@@ -4,7 +4,7 @@ import { ordinal } from "./clout.ts";
 export const lifeTexts = {
   topic: "life" as const,
   title: "Its life",
-  awake: "When it was awake",
+  awake: "When it was awake, as far as your nara knows",
   teasesMost: <Part>(friend: Part) => ["It teases ", friend, " most."],
   teasedMostBy: <Part>(friend: Part) => ["It is teased most by ", friend, "."],
   /** Instead of the name of the friend. */

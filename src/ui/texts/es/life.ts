@@ -3,7 +3,7 @@ import type { lifeTexts } from "../en/life.ts";
 export const life: typeof lifeTexts = {
   topic: "life",
   title: "Su vida",
-  awake: "Cuándo estuvo despierto",
+  awake: "Cuándo estuvo despierto, por lo que sabe tu nara",
   teasesMost: (friend) => ["Le hace bromas sobre todo a ", friend, "."],
   teasedMostBy: (friend) => ["Quien más bromas le hace es ", friend, "."],
   yourNara: "tu nara",
