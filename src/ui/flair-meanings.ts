@@ -1,4 +1,5 @@
 /** Finds the meaning of each emoji in a flair (docs/protocol/identity.md §4; docs/differences.md). */
+import { firstMarks } from "./shown-flair.ts";
 import type { commonTexts } from "./texts/en/common.ts";
 import type { flairTexts } from "./texts/en/flair.ts";
 
@@ -21,10 +22,8 @@ export function legendOf(
   },
 ): readonly FlairMark[] {
   const meanings = new Map(Object.entries(texts.marks));
-  const marks = [...new Intl.Segmenter().segment(nara.flair)].map(({ segment }) => segment);
-  const legend = marks
-    .slice(0, maxMarks)
-    .map((mark, at) => ({ mark, meaning: meaningOf(mark, at) }));
+  const marks = firstMarks(nara.flair, maxMarks);
+  const legend = marks.map((mark, at) => ({ mark, meaning: meaningOf(mark, at) }));
   return legend.filter(({ mark }, at) => marks.indexOf(mark) === at);
 
   function meaningOf(mark: string, at: number): string {

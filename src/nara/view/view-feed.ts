@@ -278,6 +278,7 @@ function meView({ identity, runtime, presence }: ViewFeedParts): MeView {
     bondValid: identity.bondValid,
     booting: own.booting(),
     lastStartAtMs: own.life().lastRestartS * 1000,
+    restarts: own.life().restarts,
   };
 }
 

@@ -69,6 +69,7 @@ export interface MeView extends NaraLooks {
   /** True for the first 120 s (docs/protocol/presence-and-life.md §3). */
   readonly booting: boolean;
   readonly lastStartAtMs: number;
+  readonly restarts: number;
 }
 
 export interface NeighbourView extends NaraLooks {

@@ -1,6 +1,7 @@
 /** What is special about my nara, in a few words each. */
 import { Show } from "solid-js";
 import { usePage, useTexts } from "../page-context.ts";
+import { shownFlair } from "../shown-flair.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { firstScreenTexts } from "../texts/en/first-screen.ts";
 import { Link } from "../views/navigation.tsx";
@@ -16,7 +17,7 @@ export const Traits = () => {
         <li>
           <Link view="settings" subject="flair" class="chip">
             <span class="hidden">{texts.badges} </span>
-            <span class="flair">{me.flair}</span>
+            <span class="flair">{shownFlair(me)}</span>
           </Link>
         </li>
       </Show>

@@ -5,6 +5,7 @@ import type { NeighbourView } from "../../nara/view/view.ts";
 import { Avatar } from "../avatar/Avatar.tsx";
 import { hiddenWords } from "../hidden-words.tsx";
 import { usePage, useTexts } from "../page-context.ts";
+import { firstMarks, shownFlair } from "../shown-flair.ts";
 import { ShownNickname } from "../shown-nickname.tsx";
 import { isCutOff, shownOnline } from "../shown-online.ts";
 import { commonTexts } from "../texts/en/common.ts";
@@ -12,6 +13,9 @@ import { rosterTexts } from "../texts/en/roster.ts";
 import { Link } from "../views/navigation.tsx";
 import { OnlineStatus } from "./online-status.tsx";
 import { sortNeighbours } from "./sort-neighbours.ts";
+
+/** The page of a nara shows all its badges. */
+const marksOnCard = 4;
 
 /** All neighbours. */
 export const Roster = () => {
@@ -70,7 +74,7 @@ const NeighbourCard = (props: { readonly neighbour: NeighbourView }) => {
           <Show when={neighbour.flair !== ""}>
             <span class="hidden">{texts.badges} </span>
           </Show>
-          <span class="flair">{neighbour.flair}</span>
+          <span class="flair">{firstMarks(shownFlair(neighbour), marksOnCard).join("")}</span>
         </p>
         <h3>
           <Link view="nara" subject={neighbour.name} class="stretched">

@@ -110,7 +110,7 @@ export const sampleNeighbour = (seed: number, nowMs: number): NeighbourView => {
 
 const happenings = [
   ["howdy", "👋", "NAME says howdy", "and told me of 3 others"],
-  ["met", "🤝", "you meet NAME", ""],
+  ["met", "🤝", "you see NAME", ""],
   ["hey-there", "👋", "NAME came to the plaza", "hello there, everyone"],
   ["social", "😈", "NAME teases noisy-bear-189", "back again? we kept your chair warm"],
   ["chau", "👋", "NAME left", "chau, until next time"],
@@ -343,6 +343,7 @@ export const sampleView = (count: number, nowMs: number, mine = 5): NaraView => 
       bondValid: true,
       booting: false,
       lastStartAtMs: nowMs - 260_000,
+      restarts: 0,
     },
     neighbours,
     timeline: Array.from({ length: entries }, (_, at) =>

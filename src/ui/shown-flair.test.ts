@@ -1,0 +1,17 @@
+import { expect, test } from "vitest";
+import { firstMarks, shownFlair } from "./shown-flair.ts";
+
+test("a nara is not shown as the oldest and the youngest at once", () => {
+  expect(shownFlair({ flair: "🐚🧓👑🐦👶", restarts: 0 })).toBe("🐚🧓👶");
+  expect(shownFlair({ flair: "🐚🧓👑🐤🐦", restarts: 0 })).toBe("🐚");
+  expect(shownFlair({ flair: "🐚🧓👑", restarts: 0 })).toBe("🐚🧓👑");
+});
+
+test("the badge for the most restarts needs a restart", () => {
+  expect(shownFlair({ flair: "🐚🔁", restarts: 0 })).toBe("🐚");
+  expect(shownFlair({ flair: "🐚🔁", restarts: 1 })).toBe("🐚🔁");
+});
+
+test("the first marks are whole emojis", () => {
+  expect(firstMarks("🐚🧑‍🚀❄️🍕", 3)).toEqual(["🐚", "🧑‍🚀", "❄️"]);
+});
