@@ -9,6 +9,7 @@ import { shortened } from "../shortened.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { profileTexts } from "../texts/en/profile.ts";
 import { Beliefs } from "./beliefs.tsx";
+import { isCharacterKnown } from "./known-character.ts";
 
 export const Details = (props: { readonly neighbour: NeighbourView }) => {
   const texts = useTexts(profileTexts);
@@ -17,7 +18,9 @@ export const Details = (props: { readonly neighbour: NeighbourView }) => {
     <details class="more" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary class="button">{texts.details}</summary>
       <Show when={isOpen()}>
-        <Character neighbour={props.neighbour} />
+        <Show when={isCharacterKnown(props.neighbour)}>
+          <Character neighbour={props.neighbour} />
+        </Show>
         <Show when={props.neighbour.flair !== ""}>
           <FlairLegend of={props.neighbour} />
         </Show>

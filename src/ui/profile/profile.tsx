@@ -11,6 +11,7 @@ import { Notice } from "../notice.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { OnlineStatus } from "../roster/online-status.tsx";
 import { ShareNara } from "../share-nara.tsx";
+import { shownFlair } from "../shown-flair.ts";
 import { ShownNickname } from "../shown-nickname.tsx";
 import { shownOnline } from "../shown-online.ts";
 import { buzzLevel } from "../texts/amounts.ts";
@@ -21,6 +22,7 @@ import { Link } from "../views/navigation.tsx";
 import { Deeds } from "./deeds.tsx";
 import { Details } from "./details.tsx";
 import { ItsLife } from "./its-life.tsx";
+import { isCharacterKnown } from "./known-character.ts";
 import "./profile.css";
 import { sharedMemories } from "./shared-memories.ts";
 import { UnknownNara } from "./unknown-nara.tsx";
@@ -89,17 +91,23 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
         </div>
         <div>
           <ShownNickname nickname={neighbour().nickname} />
-          <p class="character">{texts.character(neighbour().personality)}</p>
+          <p class="character">
+            {isCharacterKnown(neighbour())
+              ? texts.character(neighbour().personality)
+              : texts.unknownCharacter}
+          </p>
           <p class="portrait-state">
             <OnlineStatus online={online()} />
-            <Show when={online() === "ONLINE"}>
+            <Show when={online() === "ONLINE" && isCharacterKnown(neighbour())}>
               <span class="soft">{mood()}</span>
             </Show>
           </p>
-          <p class="flair large">
-            <span class="hidden">{texts.badges} </span>
-            {neighbour().flair}
-          </p>
+          <Show when={neighbour().flair !== ""}>
+            <p class="flair large">
+              <span class="hidden">{texts.badges} </span>
+              {shownFlair(neighbour())}
+            </p>
+          </Show>
         </div>
       </div>
       <Deeds
@@ -111,7 +119,7 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
       <Show when={neighbour().keyConflicts > 0}>
         <Notice icon="⚠">{texts.keyConflicts(neighbour().keyConflicts)}</Notice>
       </Show>
-      <YouTwo name={neighbour().name} />
+      <YouTwo name={neighbour().name} knowsCharacter={isCharacterKnown(neighbour())} />
       <ItsLife
         name={neighbour().name}
         heading={<h3>{life.title}</h3>}
@@ -133,7 +141,8 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
   );
 };
 
-const YouTwo = (props: { readonly name: string }) => {
+/** @param props.knowsCharacter without it, nobody can guess what it thinks of my nara. */
+const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean }) => {
   const { client, now } = usePage();
   const texts = useTexts(profileTexts);
   const acquaintance = askNara("acquaintance", () => ({ name: props.name }), { everyMs: 15_000 });
@@ -145,7 +154,12 @@ const YouTwo = (props: { readonly name: string }) => {
         <Show when={acquaintance.value()}>
           {(found) => (
             <For
-              each={sharedMemories(texts, found(), games(), now())}
+              each={sharedMemories(
+                texts,
+                props.knowsCharacter ? found() : { ...found(), opinionOfMe: 0 },
+                games(),
+                now(),
+              )}
               fallback={<li class="soft">{texts.nothingShared}</li>}
             >
               {({ icon, text }) => (

@@ -13,6 +13,7 @@ import { type PageContext, usePage, useTexts } from "../page-context.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { profileTexts } from "../texts/en/profile.ts";
 import { Link } from "../views/navigation.tsx";
+import { isCharacterKnown } from "./known-character.ts";
 
 /** @param props.name any text, because it comes from the address. */
 export const UnknownNara = (props: { readonly name: string }) => {
@@ -59,7 +60,11 @@ export const UnknownNara = (props: { readonly name: string }) => {
                 <Avatar looks={{ buzz: 0, ...nara() }} size={168} live asleep={!isAwake(nara())} />
               </div>
               <div>
-                <p class="character">{character(nara().personality).join(", ")}</p>
+                <p class="character">
+                  {isCharacterKnown(nara())
+                    ? character(nara().personality).join(", ")
+                    : texts.unknownCharacter}
+                </p>
                 <p>{whereItIs(nara())}</p>
               </div>
             </div>

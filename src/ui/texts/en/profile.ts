@@ -16,6 +16,7 @@ export const profileTexts = {
     const [first, second, third] = commonTexts.character(personality);
     return `It is ${first}, ${second} and ${third}.`;
   },
+  unknownCharacter: "Your nara does not know its character yet.",
   badges: "Badges",
   keyConflicts: (count: number) =>
     `Another nara used this name with a different key ${count === 1 ? "once" : `${count} times`}. It was rejected.`,

@@ -11,6 +11,7 @@ export const profile: typeof profileTexts = {
   ],
   character: (personality) =>
     `Es ${new Intl.ListFormat("es").format(common.character(personality))}.`,
+  unknownCharacter: "Tu nara aún no conoce su carácter.",
   badges: "Insignias",
   keyConflicts: (count) =>
     `Otro nara usó este nombre con otra clave ${count === 1 ? "una vez" : `${count} veces`}. Fue rechazado.`,
