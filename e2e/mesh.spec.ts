@@ -51,7 +51,7 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
     await profile.getByRole("button", { name: `Tease ${you}` }).click();
     await expect(profile.getByRole("status").filter({ hasText: "you whisper" })).toHaveCount(1);
     await here.keyboard.press("Escape");
-    await expect(timeline(there).filter({ hasText: `${me} teases ${you}` })).not.toHaveCount(0);
+    await expect(timeline(there).filter({ hasText: `${me} teases you` })).not.toHaveCount(0);
   });
 
   await test.step("a postcard returns", async () => {

@@ -8,7 +8,7 @@ import { recoveryTexts } from "../texts/en/recovery.ts";
 import { Link } from "../views/navigation.tsx";
 import { type DiaryDay, diaryOf } from "./diary.ts";
 import { EntryContent } from "./entry-content.tsx";
-import { entryOf, type Story } from "./stories.ts";
+import { entryOf, type Story, timesOf } from "./stories.ts";
 
 /** After midnight, "Today" becomes "Yesterday". */
 const checkDateMs = 60_000;
@@ -81,14 +81,15 @@ interface EntryProps extends Pick<DayProps, "names"> {
 }
 
 const Entry = (props: EntryProps) => {
+  const { client } = usePage();
   const texts = useTexts(diaryTexts);
-  const entry = createMemo(() => entryOf(texts, props.story));
+  const entry = createMemo(() => entryOf(texts, props.story, client.view.me.name));
   return (
     <li class="entry">
       <EntryContent
         entry={entry()}
         id={`entry-${props.id}`}
-        times={props.story.times}
+        times={timesOf(props.story)}
         hasProfile={props.names.has(entry().about)}
       />
     </li>

@@ -30,7 +30,7 @@ const entry = (
 const told = (...timeline: readonly TimelineEntry[]) =>
   diaryOf(diaryTexts, timeline, "me", noon).map(({ title, stories }) => [
     title,
-    ...[...stories.values()].map((story) => entryOf(diaryTexts, story).text),
+    ...[...stories.values()].map((story) => entryOf(diaryTexts, story, "me").text),
   ]);
 
 test("the latest day is first, and so is the latest story of each day", () => {

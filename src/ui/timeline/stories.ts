@@ -32,8 +32,25 @@ const together: ReadonlyMap<string, Deed> = new Map([
 type Deed = keyof typeof diaryTexts.together;
 
 /** Undefined if such entries are not joined. */
-const deedOf = ({ kind, action = "" }: TimelineEntry): Deed | undefined =>
-  together.get(action === "" ? kind : `${kind} ${action}`);
+const deedOf = (entry: TimelineEntry): Deed | undefined => together.get(whatHappened(entry));
+
+const whatHappened = ({ kind, action = "" }: TimelineEntry): string =>
+  action === "" ? kind : `${kind} ${action}`;
+
+/** The return of a postcard tells all of it: that it was passed on, and that others saw it return. */
+const withoutStepsOfReturned = (entries: readonly TimelineEntry[]): readonly TimelineEntry[] => {
+  const returns = entries.filter(({ action }) => action === "journey-complete");
+  const ownReturns = returns.filter(({ actor, target }) => actor === target);
+  const isNear = (entry: TimelineEntry, others: readonly TimelineEntry[]): boolean =>
+    others.some(
+      ({ target, atMs }) => target === entry.target && Math.abs(atMs - entry.atMs) < fiveMinutesMs,
+    );
+  return entries.filter((entry) => {
+    if (entry.action === "journey-pass") return !isNear(entry, returns);
+    const isReport = entry.action === "journey-complete" && entry.actor !== entry.target;
+    return !(isReport && isNear(entry, ownReturns));
+  });
+};
 
 /**
  * @param entries the oldest first.
@@ -48,7 +65,7 @@ export const storiesOf = (
 ): ReadonlyMap<TimelineEntry, Story> => {
   const joined = new Map<TimelineEntry, Story>();
   const firstOf = new Map<string, TimelineEntry>();
-  for (const entry of entries) {
+  for (const entry of withoutStepsOfReturned(entries)) {
     const { text, detail, signed, about } = entry;
     const deed = about === myName ? undefined : deedOf(entry);
     // Postcards of different senders are different stories.
@@ -68,11 +85,33 @@ export const storiesOf = (
   return new Map([...joined].reverse());
 };
 
+/** How often the same happened. A story about several naras counts them in its text. */
+export const timesOf = ({ naras, times }: Story): number => (naras.length === 1 ? times : 1);
+
 /** The entry that tells the story: "six neighbours say howdy". */
-export const entryOf = (texts: typeof diaryTexts, { latest, naras }: Story): TimelineEntry => {
-  if (naras.length === 1) return latest;
+export const entryOf = (
+  texts: typeof diaryTexts,
+  { latest, naras }: Story,
+  myName: string,
+): TimelineEntry => {
+  if (naras.length === 1) return { ...latest, text: withYou(texts, latest, myName) };
   const deed = deedOf(latest);
-  const text = deed ? texts.together[deed](naras.length, latest.target ?? "") : latest.text;
+  const { target = "" } = latest;
+  const text = deed
+    ? texts.together[deed === "passedOn" && target === myName ? "passedOnYours" : deed](
+        naras.length,
+        target,
+      )
+    : withYou(texts, latest, myName);
   // A story about several naras is not one event.
   return { ...latest, text, detail: naras.join(", "), about: "", isEvent: false };
+};
+
+/** Events call my nara by its name. The diary says "you", as in all its other lines. */
+const withYou = (texts: typeof diaryTexts, entry: TimelineEntry, myName: string): string => {
+  const { about, actor = "", target = "", text } = entry;
+  const among = (lines: Readonly<Record<string, (other: string) => string>>) =>
+    new Map(Object.entries(lines)).get(whatHappened(entry));
+  const aboutMe = about === myName ? among(texts.aboutYou)?.(target) : undefined;
+  return aboutMe ?? (target === myName ? among(texts.toYou)?.(actor) : undefined) ?? text;
 };

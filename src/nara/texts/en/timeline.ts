@@ -4,7 +4,7 @@ type Hand = "rock" | "paper" | "scissors";
 export const timelineTexts = {
   plazaOpen: { text: "you step onto the plaza", detail: "" },
   plazaLost: { text: "the plaza is out of reach", detail: "" },
-  met: (name: string) => ({ text: `you meet ${name}`, detail: "a face you had not seen before" }),
+  met: (name: string) => ({ text: `you see ${name}`, detail: "" }),
   howdySent: (name: string) => ({ text: `you say howdy to ${name}`, detail: "" }),
   howdy: (name: string, friends: number) => ({
     text: `${name} says howdy`,

@@ -3,7 +3,7 @@ import type { timelineTexts } from "../en/timeline.ts";
 export const timeline: typeof timelineTexts = {
   plazaOpen: { text: "llegas a la plaza", detail: "" },
   plazaLost: { text: "no se puede llegar a la plaza", detail: "" },
-  met: (name) => ({ text: `conoces a ${name}`, detail: "una cara que no habías visto" }),
+  met: (name) => ({ text: `ves a ${name}`, detail: "" }),
   howdySent: (name) => ({ text: `dices hola a ${name}`, detail: "" }),
   howdy: (name, friends) => ({
     text: `${name} dice hola`,
