@@ -164,7 +164,7 @@ test("an opinion names its witnesses, and the ones that are ignored", async ({ p
 
   const online = profile.getByRole("group").filter({ hasText: /^Online status/ });
   await online.getByText("Why?").click();
-  await expect(online.getByRole("listitem").first()).toContainText("counts");
+  await expect(online.getByRole("listitem").first()).toContainText("believed");
 
   await profile.getByRole("link", { name: "Memories" }).click();
   await expect(memories(page).getByRole("combobox", { name: "Search" })).toHaveValue(neighbour);

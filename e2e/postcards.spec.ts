@@ -56,7 +56,7 @@ test("a postcard travels through residents and another page, and returns with al
   await expect(home(alice.page)).toBeInViewport({ ratio: 0.9 });
   await expect(alice.page).toHaveURL(`${server.url}/post`);
   const wall = postcards(alice.page);
-  await wall.getByText(/^5 hops in/).click();
+  await wall.getByText(/^5 stops in/).click();
   const hops = await wall.locator("ol").getByRole("listitem").locator("bdi").allTextContents();
   expect(hops).toContain(bob.name);
   expect(new Set(hops).size).toBe(5);

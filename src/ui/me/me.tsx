@@ -87,6 +87,9 @@ export const Me = () => {
             )}
           </p>
           <Traits />
+          <Show when={me.barrio.name !== "" && !me.booting}>
+            <p class="soft">{texts.aboutBarrio}</p>
+          </Show>
           <div class="buttons">
             {/* The first one, because it stays in its place when it opens. */}
             <EmbedOffer name={me.name} />

@@ -28,11 +28,11 @@ test("the text says only what is known about a postcard on its way", () => {
 test("the summary of a journey has its hops, and its duration if it is known", () => {
   const hop = { signature: "", nara: "bob", stamp: "🌟", atMs: 0 };
   const card = { id: "1", message: "", sentAtMs: 1000, homeAtMs: 13_000, hops: [hop, hop] };
-  expect(journeySummary(postcardTexts, card)).toBe("2 hops in 12 s");
+  expect(journeySummary(postcardTexts, card)).toBe("2 stops in 12 s");
   expect(journeySummary(postcardTexts, { ...card, homeAtMs: 1400 })).toBe(
-    "2 hops in less than 1 s",
+    "2 stops in less than 1 s",
   );
-  expect(journeySummary(postcardTexts, { ...card, hops: [hop], sentAtMs: 0 })).toBe("1 hop");
+  expect(journeySummary(postcardTexts, { ...card, hops: [hop], sentAtMs: 0 })).toBe("1 stop");
 });
 
 test("the receipt says how long each hop took, unless the clocks contradict each other", () => {

@@ -18,7 +18,7 @@ export const travelStatus = (
   return takenBy === "" ? texts.underWay(since) : texts.takenBy(since, takenBy);
 };
 
-/** "4 hops in 12 s". */
+/** "4 stops in 12 s". */
 export const journeySummary = (
   texts: typeof postcardTexts,
   { hops, sentAtMs, homeAtMs }: PostcardHome,

@@ -20,7 +20,7 @@ export const wordsOf = (translation: Translation, souvenir: Souvenir): CardWords
   day: translation.of(dateTexts).shortDate(souvenir.atMs),
 });
 
-/** "Postcard, 4 hops in 12 s". */
+/** "Postcard, 4 stops in 12 s". */
 export const titleOf = (translation: Translation, souvenir: Souvenir): string => {
   const texts = translation.of(albumTexts);
   const card = postcardOf(souvenir);

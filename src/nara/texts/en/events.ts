@@ -9,7 +9,7 @@ export const eventTexts = {
   }),
   checkpoint: (name: string, voters: number, restarts: bigint, hours: bigint) => ({
     text: `${voters} naras agreed how long ${name} has lived`,
-    detail: `checkpoint: ${restarts} restarts, ${hours} h awake`,
+    detail: `checkpoint: ${restarts} restarts, ${hours || "under 1"} h awake`,
   }),
   restart: (name: string, count: bigint) => ({
     text: `${name} woke up again`,

@@ -6,7 +6,7 @@ export const events: typeof eventTexts = {
   chau: (name) => ({ text: `${name} dice chau`, detail: "y deja la puerta entornada" }),
   checkpoint: (name, voters, restarts, hours) => ({
     text: `${voters} naras acordaron cuánto ha vivido ${name}`,
-    detail: `acta: ${restarts} ${restarts === 1n ? "reinicio" : "reinicios"}, ${hours} h despierto`,
+    detail: `acta: ${restarts} ${restarts === 1n ? "reinicio" : "reinicios"}, ${hours || "menos de 1"} h despierto`,
   }),
   restart: (name, count) => ({
     text: `${name} despertó de nuevo`,

@@ -3,6 +3,7 @@
 export const meTexts = {
   topic: "me" as const,
   moodAndUptime: (mood: string, uptime: string) => `${mood}, awake ${uptime}`,
+  aboutBarrio: "Its neighbourhood follows from how fast its neighbours answer, so it may change.",
   itsLife: "Its life",
   belongings: "What it keeps",
   album: "Album",

@@ -11,9 +11,9 @@ export const opinionsTexts = {
     clout: "How much your nara likes it",
   },
   status: {
-    kept: "counts",
-    outlier: "outlier",
-    superseded: "outdated",
+    kept: "believed",
+    outlier: "too different",
+    superseded: "replaced",
     untrusted: "not trusted yet",
   },
   statusMeaning: {

@@ -46,9 +46,9 @@ export const postcardTexts = {
   ],
   noneReturned: "No postcard has returned yet.",
   returnedList: "Returned postcards, latest first",
-  /** "4 hops in 12 s". @param tookMs undefined if it is unknown */
+  /** "4 stops in 12 s". @param tookMs undefined if it is unknown */
   journey: (hops: number, tookMs: number | undefined) => {
-    const count = hops === 1 ? "1 hop" : `${hops} hops`;
+    const count = hops === 1 ? "1 stop" : `${hops} stops`;
     if (tookMs === undefined) return count;
     return `${count} in ${tookMs < 1000 ? "less than 1 s" : commonTexts.duration(tookMs)}`;
   },
@@ -56,7 +56,7 @@ export const postcardTexts = {
   stamp: "Stamp",
   signed: "signed",
   signaturesChecked: (count: number) =>
-    `Each nara signed the message and all hops before its own. Your nara has checked ${count === 1 ? "the signature" : `all ${count} signatures`}.`,
+    `Each nara signed the message and all stops before its own. Your nara has checked ${count === 1 ? "the signature" : `all ${count} signatures`}.`,
   carriedTitle: "Postcards of others",
   carriedHelp: "Your nara has read them, and passed them on.",
   from: <Part>(sender: Part, ago: string) => ["From ", sender, `, ${ago}`],

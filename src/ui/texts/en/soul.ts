@@ -15,7 +15,7 @@ export const soulTexts = {
   hide: "Hide",
   publicKey: "Public key",
   id: "Id",
-  bond: "Bond",
+  bond: "Name and soul",
   validBond: "The soul was made for this name",
   brokenBond: "The soul was made for another name",
   importAnother: "Import another soul…",
@@ -35,7 +35,7 @@ export const soulTexts = {
     found: "Soul to import",
     whose: <Part>(name: Part) => ["This is ", name],
     validBond: "The name and the soul belong together.",
-    brokenBond: "This soul was made for another name, so its bond would be broken (👤).",
+    brokenBond: "This soul was made for another name, so others would see the badge 👤.",
     same: "This is your present nara. There is nothing to import.",
     replaces: <Part>(name: Part) => ["This replaces ", name, "."],
     wayBack:

@@ -3,6 +3,7 @@ import type { meTexts } from "../en/me.ts";
 export const me: typeof meTexts = {
   topic: "me",
   moodAndUptime: (mood, uptime) => `${mood}, despierto desde hace ${uptime}`,
+  aboutBarrio: "Su barrio depende de lo rápido que responden sus vecinos, así que puede cambiar.",
   itsLife: "Su vida",
   belongings: "Lo que guarda",
   album: "Álbum",

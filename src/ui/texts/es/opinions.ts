@@ -11,9 +11,9 @@ export const opinions: typeof opinionsTexts = {
     clout: "Cuánto le gusta a tu nara",
   },
   status: {
-    kept: "cuenta",
-    outlier: "atípico",
-    superseded: "anticuado",
+    kept: "se lo cree",
+    outlier: "demasiado distinto",
+    superseded: "reemplazado",
     untrusted: "aún sin confianza",
   },
   statusMeaning: {

@@ -44,7 +44,7 @@ export const postcards: typeof postcardTexts = {
   noneReturned: "Todavía no ha vuelto ninguna postal.",
   returnedList: "Postales que volvieron, la más reciente primero",
   journey: (hops, tookMs) => {
-    const count = hops === 1 ? "1 salto" : `${hops} saltos`;
+    const count = hops === 1 ? "1 parada" : `${hops} paradas`;
     if (tookMs === undefined) return count;
     return `${count} en ${tookMs < 1000 ? "menos de 1 s" : common.duration(tookMs)}`;
   },
@@ -52,7 +52,7 @@ export const postcards: typeof postcardTexts = {
   stamp: "Sello",
   signed: "firmada",
   signaturesChecked: (count) =>
-    `Cada nara firmó el mensaje y todos los saltos anteriores al suyo. Tu nara comprobó ${count === 1 ? "la firma" : `las ${count} firmas`}.`,
+    `Cada nara firmó el mensaje y todas las paradas anteriores a la suya. Tu nara comprobó ${count === 1 ? "la firma" : `las ${count} firmas`}.`,
   carriedTitle: "Postales de otros",
   carriedHelp: "Tu nara las leyó y las pasó.",
   from: (sender, ago) => ["De ", sender, `, ${ago}`],

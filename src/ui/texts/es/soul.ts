@@ -15,7 +15,7 @@ export const soul: typeof soulTexts = {
   hide: "Ocultar",
   publicKey: "Clave pública",
   id: "Id",
-  bond: "Vínculo",
+  bond: "Nombre y alma",
   validBond: "El alma se creó para este nombre",
   brokenBond: "El alma se creó para otro nombre",
   importAnother: "Importar otra alma…",
@@ -35,7 +35,7 @@ export const soul: typeof soulTexts = {
     found: "Alma para importar",
     whose: (name) => ["Este es ", name],
     validBond: "El nombre y el alma se corresponden.",
-    brokenBond: "Esta alma se creó para otro nombre, así que su vínculo quedaría roto (👤).",
+    brokenBond: "Esta alma se creó para otro nombre, así que los demás verían la insignia 👤.",
     same: "Este es tu nara actual. No hay nada que importar.",
     replaces: (name) => ["Esto reemplaza a ", name, "."],
     wayBack:
