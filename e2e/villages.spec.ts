@@ -7,6 +7,7 @@ import {
   type Page,
   test,
 } from "@playwright/test";
+import { villageLine } from "../src/ui/embed/embed-line.ts";
 import { visit as openOwnPage } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { startWebsite, type Website } from "./support/website.ts";
@@ -48,11 +49,19 @@ const ownName = async (page: Page): Promise<string> => {
   return text?.replace(", your nara", "") ?? "";
 };
 
+/** The reader of `chooser` clicks on the nara of `chosen`. @returns its name */
+async function choose(chosen: Page, chooser: Page): Promise<string> {
+  // A nara drops the events of naras that it has not met yet.
+  await expect(frameOn(chosen).getByRole("button", { name: await ownName(chooser) })).toBeVisible();
+  const name = await ownName(chosen);
+  await frameOn(chooser).getByRole("button", { name }).click();
+  return name;
+}
+
 test("readers of a website are neighbours, and those of another website are not", async () => {
   const [one, other] = [await visit(), await visit()];
   const elsewhere = await visit(website.url.replace("localhost", "news.localhost"));
-  const [name, stranger] = [await ownName(one), await ownName(elsewhere)];
-  await frameOn(other).getByRole("button", { name }).click();
+  const [name, stranger] = [await choose(one, other), await ownName(elsewhere)];
   const size = await one.locator("nara-embed").boundingBox();
   await frameOn(other).getByRole("button", { name: "Tease" }).click();
   await expect(frameOn(other).getByRole("status")).toContainText(`you call to ${name}`);
@@ -63,6 +72,24 @@ test("readers of a website are neighbours, and those of another website are not"
   const buttons = await frameOn(one).locator("footer").boundingBox();
   expect((stage?.y ?? 0) + (stage?.height ?? Number.NaN)).toBeLessThan(buttons?.y ?? 0);
   await expect(frameOn(other).getByRole("button", { name: stranger })).toBeHidden();
+});
+
+test("a reader waves at another one", async () => {
+  const [one, other] = [await visit(), await visit()];
+  await choose(one, other);
+  await frameOn(other).getByRole("button", { name: "Wave" }).click();
+  await expect(frameOn(other).getByRole("status")).toContainText("You wave");
+  await expect(frameOn(one).getByRole("status")).toContainText("waves at you");
+});
+
+test("the line to copy keeps the place of the readers until they appear", async () => {
+  const line = `${villageLine(server.url)}<hr>`;
+  website.html = line.replace("embed.js", "missing.js");
+  const before = await (await visit()).locator("hr").boundingBox();
+  website.html = line;
+  const page = await visit();
+  await ownName(page);
+  expect(await page.locator("hr").boundingBox()).toEqual(before);
 });
 
 test("readers play with each other", async () => {
