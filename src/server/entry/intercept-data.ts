@@ -17,4 +17,8 @@ export function interceptData(
   };
   connection.removeAllListeners("data");
   connection.on("data", (bytes: Buffer) => intercept(bytes, passOn));
+  // Otherwise `ws` would read what still waits in a paused connection.
+  connection.prependOnceListener("close", () => {
+    if (connection.readableLength > 0) connection.read(connection.readableLength);
+  });
 }

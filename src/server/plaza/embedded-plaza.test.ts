@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { Aedes } from "aedes";
 import type { Packet } from "mqtt-packet";
-import { afterEach, expect, test, vi } from "vitest";
+import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { createStreamPlaza } from "../../adapters/plaza/mqtt-node.ts";
 import { maxUnfinishedLongMessages, plazaClientLimits } from "../limits.ts";
 import { waitUntil } from "../relay/testing.ts";
@@ -126,6 +126,21 @@ test("a nara gets only some of the requests for events that one address sends", 
     ...Array(3).fill("nara/ledger/zoe/request"),
     "nara/plaza/chau",
   ]);
+});
+
+test("a client that acknowledges a message leaves nothing behind", async () => {
+  const createBroker = vi.spyOn(Aedes, "createBroker");
+  const { port } = await openPlaza();
+  const broker = await createBroker.mock.results[0]?.value;
+  createBroker.mockRestore();
+  // This method of the store creates a queue for the client, which nothing deletes.
+  const clear = vi.spyOn(Object.getPrototypeOf(broker.persistence), "outgoingClearMessageId");
+  onTestFinished(() => clear.mockRestore());
+  const client = await openJoinedClient(port, "alice");
+  const acknowledged = once(broker, "ack");
+  client.send({ cmd: "puback", messageId: 1 });
+  await acknowledged;
+  expect(clear).not.toHaveBeenCalled();
 });
 
 test("a client that subscribes, unsubscribes and subscribes again leaves nothing behind", async () => {

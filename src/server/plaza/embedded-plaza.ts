@@ -55,6 +55,9 @@ export function startEmbeddedPlaza(parts: EmbeddedPlazaParts): EmbeddedPlaza {
       maxTopicLevels: 8,
       maxClientsIdLength: 256,
     });
+    // All sessions are clean, so the store has no messages to clear. But it would create a queue for each
+    // client that acknowledges one, and never delete it.
+    Object.assign(Reflect.get(aedes, "persistence"), { outgoingClearMessageId: async () => {} });
     const events: EventEmitter = aedes;
     events.on("error", (error: Error) => restart(error.message));
     return aedes;
