@@ -126,11 +126,14 @@ export const createStage = ({ area, things, isReducedMotion, body }: StageParts)
       const isCovered = (top: number): boolean =>
         bubbles.some(
           (other) =>
-            Math.abs(other.top - top) < Math.max(height, other.height) &&
+            top < other.top + other.height + gap &&
+            other.top < top + height + gap &&
             left < other.left + other.width &&
             other.left < left + width,
         );
       let top = Math.max(y - speaker.offsetHeight * 0.45 - height - gap, scaled(70));
+      // A bubble that is a little lower stays closer to its speaker than one above the others.
+      if (isCovered(top) && !isCovered(top + height)) top += height;
       while (isCovered(top) && top >= gap) top -= gap;
       // There is no room above the others.
       while (isCovered(top)) top += gap;
