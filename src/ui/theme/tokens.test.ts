@@ -52,6 +52,29 @@ test("text has the contrast of WCAG AA for every aura, in light and dark mode", 
   );
 });
 
+test("no ground is brown or olive in dark mode", () => {
+  const grounds = [
+    "surface",
+    "card",
+    "sky-top",
+    "sky-low",
+    "hill-far",
+    "hill-mid",
+    "lamp",
+    "lit",
+  ] as const;
+  fc.assert(
+    fc.property(hex, hex, (primary, secondary) => {
+      const { dark } = tokensFromAura({ primary, secondary });
+      const brown = grounds.filter((ground) => {
+        const { c, h } = hexToOklch(dark[ground])!;
+        return c > 0.015 && h > 20 && h < 120;
+      });
+      expect(brown).toEqual([]);
+    }),
+  );
+});
+
 test("an unknown or invalid aura gives the default colours", () => {
   const tokens = tokensFromAura(defaultAura);
   expect(tokensFromAura({ primary: "", secondary: defaultAura.secondary })).toEqual(tokens);

@@ -91,19 +91,21 @@ const lightTokens = (primary: Oklch, secondary: Oklch): Tokens => {
 const darkTokens = (primary: Oklch, secondary: Oklch): Tokens => {
   const tint = tintStrength(primary);
   const second = tintStrength(secondary);
-  const surface = oklchToHex({ l: 0.215, c: 0.026 * tint, h: primary.h });
-  const card = oklchToHex({ l: 0.27, c: 0.03 * tint, h: primary.h });
-  const skyTop = oklchToHex({ l: 0.185, c: 0.045 * second, h: secondary.h });
-  const skyLow = oklchToHex({ l: 0.31, c: 0.07 * tint, h: primary.h });
-  const lit = oklchToHex({ l: 0.37, c: 0.065, h: 75 });
-  const unlit = oklchToHex({ l: 0.225, c: 0.02 * tint, h: primary.h });
+  const hue = nightHue(primary);
+  const secondHue = nightHue(secondary);
+  const surface = oklchToHex({ l: 0.215, c: 0.026 * tint, h: hue });
+  const card = oklchToHex({ l: 0.27, c: 0.03 * tint, h: hue });
+  const skyTop = oklchToHex({ l: 0.185, c: 0.045 * second, h: secondHue });
+  const skyLow = oklchToHex({ l: 0.31, c: 0.07 * tint, h: hue });
+  const lit = oklchToHex({ l: 0.37, c: 0.075, h: hue });
+  const unlit = oklchToHex({ l: 0.225, c: 0.02 * tint, h: hue });
   const grounds = [surface, card, skyTop, skyLow, unlit];
   return {
     surface,
     card,
-    edge: oklchToHex({ l: 0.37, c: 0.045 * tint, h: primary.h }),
-    ink: readableColour({ l: 0.945, c: 0.02 * tint, h: primary.h }, [...grounds, lit], 1),
-    "ink-soft": readableColour({ l: 0.78, c: 0.035 * tint, h: primary.h }, grounds, 1),
+    edge: oklchToHex({ l: 0.37, c: 0.045 * tint, h: hue }),
+    ink: readableColour({ l: 0.945, c: 0.02 * tint, h: hue }, [...grounds, lit], 1),
+    "ink-soft": readableColour({ l: 0.78, c: 0.035 * tint, h: hue }, grounds, 1),
     accent: readableColour(
       { l: 0.78, c: Math.min(primary.c, 0.15), h: primary.h },
       [surface, card],
@@ -124,16 +126,22 @@ const darkTokens = (primary: Oklch, secondary: Oklch): Tokens => {
     "sky-top": skyTop,
     "sky-low": skyLow,
     orb: oklchToHex({ l: 0.93, c: 0.04, h: 95 }),
-    "hill-far": oklchToHex({ l: 0.345, c: 0.06 * second, h: secondary.h }),
-    "hill-mid": oklchToHex({ l: 0.28, c: 0.05 * tint, h: primary.h }),
+    "hill-far": oklchToHex({ l: 0.345, c: 0.06 * second, h: secondHue }),
+    "hill-mid": oklchToHex({ l: 0.28, c: 0.05 * tint, h: hue }),
     "hill-near": surface,
-    wall: oklchToHex({ l: 0.42, c: 0.03 * tint, h: primary.h }),
-    roof: oklchToHex({ l: 0.47, c: 0.075 * second, h: secondary.h }),
-    lamp: oklchToHex({ l: 0.44, c: 0.085, h: 80 }),
+    wall: oklchToHex({ l: 0.42, c: 0.03 * tint, h: hue }),
+    roof: oklchToHex({ l: 0.47, c: 0.075 * second, h: secondHue }),
+    lamp: oklchToHex({ l: 0.44, c: 0.085, h: hue }),
     lit,
     unlit,
   };
 };
+
+/** The hues from red to yellow-green end here. */
+const lastWarmHue = 135;
+
+/** Dark red, orange and yellow look brown. So red becomes plum, and yellow becomes night blue. */
+const nightHue = ({ h }: Oklch): number => (h < lastWarmHue ? 330 - h / 2 : h);
 
 /** How strongly a colour tints the page: 0 for grey, 1.5 at most. */
 const tintStrength = (colour: Oklch): number => Math.min(1.5, colour.c / 0.1);
