@@ -1,6 +1,7 @@
 /** A map by round-trip time, with my nara in the middle, and the way of the last postcard. */
 
 import { createMemo, For, Show } from "solid-js";
+import type { DistanceView } from "../../nara/view/view.ts";
 import { askNara } from "../ask-nara.ts";
 import { Face } from "../avatar/face.tsx";
 import { usePage, useTexts } from "../page-context.ts";
@@ -10,6 +11,8 @@ import { circlesMs, type MapPlace, mapPlaces, middle, radiusOf } from "./map-pla
 
 /** More would cover each other. */
 const maxNaras = 16;
+/** More names would cover each other, even on a wide map. */
+const maxNamesOnMap = 8;
 
 export const NeighbourMap = () => {
   const { client } = usePage();
@@ -22,6 +25,8 @@ export const NeighbourMap = () => {
   const places = createMemo(() => mapPlaces(nearest()));
   const placeOf = (name: string): MapPlace | undefined =>
     name === client.view.me.name ? middle : places().get(name);
+  const noteOf = ({ isEstimated, rttMs }: DistanceView): string =>
+    isEstimated ? texts.estimated(rttText(rttMs)) : rttText(rttMs);
   const card = () => client.view.postcards.home[0];
   /** The places of its carriers. Those that are not on the map are left out. */
   const way = (): string =>
@@ -41,7 +46,10 @@ export const NeighbourMap = () => {
           </p>
         }
       >
-        <figure class="neighbour-map">
+        <figure
+          class="neighbour-map"
+          data-crowded={nearest().length > maxNamesOnMap ? "" : undefined}
+        >
           <svg viewBox="0 0 100 100" aria-hidden="true">
             <For each={circlesMs}>
               {(ms) => (
@@ -66,10 +74,13 @@ export const NeighbourMap = () => {
                     name={nara.name}
                     place={placeOf(nara.name) ?? middle}
                     size={48}
-                    note={
-                      nara.isEstimated ? texts.estimated(rttText(nara.rttMs)) : rttText(nara.rttMs)
-                    }
+                    note={noteOf(nara)}
                   />
+                  <span class="map-legend" aria-hidden="true">
+                    <Face name={nara.name} size={32} />
+                    <bdi>{nara.name}</bdi>
+                    <span class="soft">{noteOf(nara)}</span>
+                  </span>
                 </li>
               )}
             </For>
