@@ -1,6 +1,6 @@
 /** Phones, and people who need large text. */
 import { expect, test } from "@playwright/test";
-import { visitAfterBirth } from "./support/nara-page.ts";
+import { openView, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 let server: TestServer;
@@ -27,7 +27,7 @@ test("no sheet with settings begins above a phone's screen", async ({ page }) =>
   }
 });
 
-test("with text of twice the size, a phone shows the name, and all pages in one row", async ({
+test("with text of twice the size, a phone shows the name, the pages and whole titles", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });
@@ -40,6 +40,14 @@ test("with text of twice the size, a phone shows the name, and all pages in one 
   const edges = await links.evaluateAll((all) => all.map((link) => link.getBoundingClientRect().y));
   expect(new Set(edges).size).toBe(1);
   for (const link of await links.all()) await expect(link).toBeInViewport({ ratio: 1 });
+
+  await openView(page, "/notebook");
+  const titleLines = await page.getByRole("heading", { name: "Notebook" }).evaluate((title) => {
+    const text = document.createRange();
+    text.selectNodeContents(title);
+    return text.getClientRects().length;
+  });
+  expect(titleLines).toBe(1);
 });
 
 test("the first visit says what a nara is, and the next one offers to install the app", async ({

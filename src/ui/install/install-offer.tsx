@@ -26,12 +26,14 @@ export const InstallOffer = (props: { readonly isHidden: boolean }) => {
   };
   return (
     <Show when={isOffered() && !props.isHidden && installer.way() !== "no"}>
-      <Notice icon="📲">
-        <HowToInstall />{" "}
-        <button type="button" class="link" onClick={close}>
-          {texts.decline}
-        </button>
-      </Notice>
+      <div class="install-offer">
+        <Notice icon="📲">
+          <HowToInstall />{" "}
+          <button type="button" class="link" onClick={close}>
+            {texts.decline}
+          </button>
+        </Notice>
+      </div>
     </Show>
   );
 };

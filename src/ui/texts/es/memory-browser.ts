@@ -11,7 +11,7 @@ export const memoryBrowser: typeof memoryBrowserTexts = {
   showNewer: "Mostrar los nuevos",
   tryAgain: "Reintentar",
   search: "Buscar",
-  searchHint: "Un nombre o una palabra",
+  searchHint: "Nombre o palabra",
   nothingFound: "No se encontraron recuerdos.",
   list: "Recuerdos, primero los más recientes",
   tooLong: "La lista es demasiado larga para mostrar el resto. Elige un tipo o un nombre.",
