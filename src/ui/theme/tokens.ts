@@ -137,11 +137,13 @@ const darkTokens = (primary: Oklch, secondary: Oklch): Tokens => {
   };
 };
 
-/** The hues from red to yellow-green end here. */
+const plumHue = 330;
+/** The warm hues go from plum through red (about 30) to this yellow-green. */
 const lastWarmHue = 135;
 
 /** Dark red, orange and yellow look brown. So red becomes plum, and yellow becomes night blue. */
-const nightHue = ({ h }: Oklch): number => (h < lastWarmHue ? 330 - h / 2 : h);
+const nightHue = ({ h }: Oklch): number =>
+  h < lastWarmHue ? plumHue - h / 2 : Math.min(h, plumHue);
 
 /** How strongly a colour tints the page: 0 for grey, 1.5 at most. */
 const tintStrength = (colour: Oklch): number => Math.min(1.5, colour.c / 0.1);

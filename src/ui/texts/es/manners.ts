@@ -2,7 +2,7 @@ import type { mannersTexts } from "../en/manners.ts";
 
 export const manners: typeof mannersTexts = {
   topic: "manners",
-  title: "Comportamiento",
+  title: "Conducta",
   switches: {
     readOnly: {
       label: "Solo escuchar",

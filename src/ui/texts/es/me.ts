@@ -19,7 +19,7 @@ export const me: typeof meTexts = {
   backupContents: "clave secreta",
   name: "Nombre",
   devices: "Dispositivos",
-  manners: "Comportamiento",
+  manners: "Conducta",
   connection: "Conexión",
   memory: "Memoria",
   language: "Idioma",

@@ -8,7 +8,7 @@ export const settings: typeof settingsTexts = {
     name: "Nombre",
     devices: "Dispositivos",
     flair: "Insignias",
-    manners: "Comportamiento",
+    manners: "Conducta",
     connection: "Conexión",
     memory: "Memoria",
   },
