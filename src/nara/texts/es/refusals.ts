@@ -1,7 +1,7 @@
 import type { refusalTexts } from "../en/refusals.ts";
 
 export const refusals: typeof refusalTexts = {
-  readOnly: "Tu nara solo escucha. Puedes cambiarlo en los ajustes, en Comportamiento.",
+  readOnly: "Tu nara solo escucha. Puedes cambiarlo en los ajustes, en Conducta.",
   notConnected: "Tu nara no está conectado. Inténtalo de nuevo en un minuto.",
   saidSame: "Tu nara acaba de decir lo mismo. Inténtalo más tarde.",
   notSent: "Tu nara no pudo enviarlo. Inténtalo más tarde.",
