@@ -2,10 +2,12 @@
  * Measures the frame rate of a page with many animated avatars, compared with an empty page in the
  * same browser. Chromium renders in software (`--disable-gpu`), so it is slower than with a
  * graphics card. It also measures how often each avatar is drawn. A calm creature is drawn rarely.
+ * Then it measures the frames of scenes (scene-frames.ts).
  */
 import type { Page } from "@playwright/test";
 import { type OpenPage, withChromium } from "./chromium-pages.ts";
 import { median, printMeasurement } from "./report.ts";
+import { printSceneFrames } from "./scene-frames.ts";
 
 const count = 300;
 const runs = 3;
@@ -22,6 +24,7 @@ await withChromium(async (openPage) => {
     crowds.push(await measureCrowd(openPage, count));
   }
   report(crowds, empties);
+  await printSceneFrames(openPage);
 });
 
 interface CrowdRates {

@@ -1,6 +1,6 @@
 /**
  * Plays every scene of the first screen on demand, with a made-up nara: `/scenes` in `npm run dev`.
- * `?mine=7` chooses another nara.
+ * `?mine=7` chooses another nara, and `?count=30` the number of neighbours.
  */
 import { render } from "solid-js/web";
 import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
@@ -18,7 +18,11 @@ const page = await (await fetch("/index.html")).text();
 const landscape = new DOMParser().parseFromString(page, "text/html").querySelector(".landscape");
 if (landscape !== null) document.querySelector("#landscape")?.replaceWith(landscape);
 
-let state = runningState(8, Date.now(), Number(asked.get("mine") ?? 5));
+let state = runningState(
+  Number(asked.get("count") ?? 8),
+  Date.now(),
+  Number(asked.get("mine") ?? 5),
+);
 const host = createFakeHost(state);
 const root = document.querySelector("#page");
 const translation = await translateDocument(window, preferredLanguage(window));
