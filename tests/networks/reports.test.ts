@@ -108,3 +108,25 @@ test("a late report of a short absence costs no more uptime than the absence too
   expect(uptimes.isUp("bob")).toBe(true);
   expect(lostS() - lostBeforeS).toBeLessThan(10);
 });
+
+test("a nara corrects the number of its own restarts when later reports arrive", async () => {
+  const { clock, join } = createFastNetwork();
+  const alice = join("alice");
+  join("bob");
+  const start_time = clock.nowNs() / 1_000_000_000n;
+  for (const restart_num of [1n, 2n]) {
+    await clock.pass({ minutes: 6 });
+    for (const observer of ["bob", "alice"]) {
+      await clock.pass({ seconds: 1 });
+      const report = { observer, subject: "alice", type: "restart", importance: 3n };
+      const event = newSyncEvent("observation", clock.nowNs(), {
+        ...report,
+        start_time,
+        restart_num,
+      });
+      alice.runtime.ledger.add({ ...event, emitter: observer });
+    }
+  }
+  await clock.pass({ minutes: 6 });
+  expect(alice.me().restarts).toBe(2);
+});

@@ -1,6 +1,6 @@
 /**
- * Adopts what others report about the start times and restarts of all neighbours, and about the start
- * time of this nara itself (docs/decisions/reports.md).
+ * Adopts what others report about the start times and restarts of all neighbours, and of this nara
+ * itself (docs/decisions/reports.md).
  *
  * A nara counts restarts itself, but may miss some. So it also believes the highest number that two
  * others report: one of them may be wrong. It never believes less than it has noticed itself, because
@@ -20,8 +20,10 @@ export function adoptOpinions(state: PresenceState): void {
     const adopted = withOpinion(neighbour, lifeFactsOf(state, neighbour.name));
     if (adopted !== neighbour) changeNeighbour(state, adopted);
   }
-  const { startTimeS } = lifeFactsOf(state, nara.me.name);
-  if (startTimeS > 0) own.remember({ ...own.life(), startTimeS });
+  const { startTimeS, restarts } = lifeFactsOf(state, nara.me.name);
+  const life = own.life();
+  if (startTimeS > 0)
+    own.remember({ ...life, startTimeS, restarts: Math.max(life.restarts, restarts) });
 }
 
 /** What the ledger says about the life of a nara. */
