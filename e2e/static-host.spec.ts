@@ -35,6 +35,8 @@ async function startStaticHost(folder: string, base: string) {
 test("two pages on a static host meet at the broker, and a shared link opens there", async ({
   browser,
 }, testInfo) => {
+  // It builds the page first.
+  test.slow();
   const broker = await startBroker();
   const folder = testInfo.outputPath("page");
   const base = "/village/";
