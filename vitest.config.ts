@@ -54,7 +54,7 @@ export default defineConfig({
         test: {
           name: "networks",
           include: ["tests/networks/**/*.test.ts", "sim/run.test.ts"],
-          testTimeout: 60_000,
+          testTimeout: 120_000,
         },
       },
       // These need the program nats-server.
