@@ -7,7 +7,7 @@ export const teaseResult = (
   { words, way, isKept }: CommandResults["tease"],
   name: string,
 ): string => {
-  const direct = isKept ? texts.whispered : texts.shruggedOff;
+  const direct = isKept ? texts.whispered : texts.notRemembered;
   return { direct, plaza: texts.called, zine: texts.passedOn }[way](words, name);
 };
 

@@ -3,8 +3,8 @@
 export const deedResultsTexts = {
   topic: "deed-results" as const,
   whispered: (words: string, name: string) => `“${words}”, you whisper to ${name}.`,
-  shruggedOff: (words: string, name: string) =>
-    `“${words}”, you whisper to ${name}, who shrugs it off.`,
+  notRemembered: (words: string, name: string) =>
+    `“${words}”, you whisper to ${name}, who will not remember it.`,
   called: (words: string, name: string) => `“${words}”, you call to ${name} across the plaza.`,
   passedOn: (words: string, name: string) =>
     `“${words}”: ${name} will hear it from your neighbours.`,

@@ -3,7 +3,7 @@ import type { deedResultsTexts } from "../en/deed-results.ts";
 export const deedResults: typeof deedResultsTexts = {
   topic: "deed-results",
   whispered: (words, name) => `«${words}», le susurras a ${name}.`,
-  shruggedOff: (words, name) => `«${words}», le susurras a ${name}, que se encoge de hombros.`,
+  notRemembered: (words, name) => `«${words}», le susurras a ${name}, que no lo recordará.`,
   called: (words, name) => `«${words}», le gritas a ${name} desde el otro lado de la plaza.`,
   passedOn: (words, name) => `«${words}»: ${name} se enterará por tus vecinos.`,
   waved: (name) => `Saludas a ${name}.`,
