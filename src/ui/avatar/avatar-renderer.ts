@@ -74,10 +74,14 @@ const paintingMs = 100;
 /** An avatar reacts to a finger for this long after it was lifted. */
 const touchEndMs = 900;
 
-/** @param onSlowFrame called about once a second, so that slow things move in the same frames. */
+/**
+ * @param onSlowFrame called about once a second, so that slow things move in the same frames.
+ * @param restMs see `createFrameLoop`.
+ */
 export const createAvatarRenderer = (
   page: Window & typeof globalThis,
   onSlowFrame: (nowMs: number) => void = () => {},
+  restMs?: number,
 ): AvatarRenderer => {
   const { document } = page;
   const avatars = new Map<Element, DrawnAvatar>();

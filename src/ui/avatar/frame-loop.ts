@@ -19,11 +19,18 @@ export interface FramePage {
   clearTimeout(timer: number): void;
 }
 
-/** Pause between two frames while nobody touches the page: about three frames a second. */
-const restMs = 320;
+/** About three frames a second. */
+const usualRestMs = 320;
 
-/** @param draw draws a frame, and returns false to stop the loop. */
-export const createFrameLoop = (page: FramePage, draw: (nowMs: number) => boolean): FrameLoop => {
+/**
+ * @param draw draws a frame, and returns false to stop the loop.
+ * @param restMs pause between two frames while nobody touches the page.
+ */
+export const createFrameLoop = (
+  page: FramePage,
+  draw: (nowMs: number) => boolean,
+  restMs = usualRestMs,
+): FrameLoop => {
   let isRunning = false;
   let fullRateUntilMs = 0;
   /** Set while the loop waits before it requests the next frame. */

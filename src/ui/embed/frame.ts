@@ -30,7 +30,9 @@ const moods = commonTextsIn[language].buzz;
 const name = decodeSubject(location.pathname.split("/").at(-1) ?? "");
 const link = find<HTMLAnchorElement>("a");
 const canvas = find<HTMLCanvasElement>("canvas");
-const avatar = createAvatarRenderer(window).add(canvas, {
+/** On the website of somebody else, a nara at rest gets half as many frames as at home. */
+const restMs = 650;
+const avatar = createAvatarRenderer(window, undefined, restMs).add(canvas, {
   size: canvas.clientWidth,
   live: true,
   pointerArea: link,
