@@ -45,3 +45,16 @@ test("a connection that its owner has paused is not continued", async () => {
   await passTurns(4);
   expect(read).toEqual(["first"]);
 });
+
+test("a connection that sends in each turn cannot keep another one of its source waiting", async () => {
+  const { open, read, passTurns } = expensiveConnections();
+  const [flood, send] = [open("192.0.2.1"), open("192.0.2.1")];
+  await passTurns(1);
+  flood("flood");
+  send("other");
+  for (let turn = 0; turn < 5; turn++) {
+    flood("flood");
+    await passTurns(1);
+  }
+  expect(read.slice(0, 3)).toContain("other");
+});

@@ -24,8 +24,13 @@ export type TakeTurns = (
 
 interface Turn {
   usedMs: number;
-  /** Each function continues one connection. */
-  readonly waiting: Set<() => void>;
+  readonly waiting: Set<Reader>;
+}
+
+/** One connection. */
+interface Reader {
+  lastReadMs: number;
+  resume(): void;
 }
 
 export function createReadingTurns(nowMs = (): number => performance.now()): TakeTurns {
@@ -36,9 +41,10 @@ export function createReadingTurns(nowMs = (): number => performance.now()): Tak
     const ended = [...turns.values()];
     turns.clear();
     for (const { waiting } of ended) {
-      // The first one has had the time of this turn, so it continues last.
-      const [first, ...others] = waiting;
-      for (const resume of [...others, first]) resume?.();
+      const longestWaitingFirst = [...waiting].sort(
+        (one, other) => one.lastReadMs - other.lastReadMs,
+      );
+      for (const reader of longestWaitingFirst) reader.resume();
     }
   };
   const turnOf = ({ keys, address }: NetworkSource): Turn => {
@@ -50,20 +56,24 @@ export function createReadingTurns(nowMs = (): number => performance.now()): Tak
   };
 
   return (connection, source, isPausedByOwner = () => false) => {
-    const resume = (): void => {
-      if (!isPausedByOwner()) connection.resume();
+    const reader: Reader = {
+      lastReadMs: nowMs(),
+      resume() {
+        if (!isPausedByOwner()) connection.resume();
+      },
     };
     interceptData(connection, (bytes, passOn) => {
       const turn = turnOf(source);
       if (turn.usedMs >= readingMsPerTurn) {
         connection.pause();
         connection.unshift(bytes);
-        turn.waiting.add(resume);
+        turn.waiting.add(reader);
         return;
       }
       const startMs = nowMs();
       passOn(bytes);
-      turn.usedMs += nowMs() - startMs;
+      reader.lastReadMs = nowMs();
+      turn.usedMs += reader.lastReadMs - startMs;
     });
   };
 }
