@@ -152,7 +152,7 @@ export const createAvatarRenderer = (
     }
     return painting || animated.length > 0;
   };
-  const loop = createFrameLoop(page, drawFrame);
+  const loop = createFrameLoop(page, drawFrame, restMs);
 
   const pointerOf = (avatar: DrawnAvatar): Pointer => (avatar === watched ? pointer : noPointer);
 
