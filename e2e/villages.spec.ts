@@ -77,6 +77,8 @@ test("readers of a website are neighbours, and those of another website are not"
 test("a reader waves at another one", async () => {
   const [one, other] = [await visit(), await visit()];
   await choose(one, other);
+  // This one has chosen a nara, too, and is told all the same.
+  await choose(other, one);
   await frameOn(other).getByRole("button", { name: "Wave" }).click();
   await expect(frameOn(other).getByRole("status")).toContainText("You wave");
   await expect(frameOn(one).getByRole("status")).toContainText("waves at you");

@@ -20,7 +20,7 @@ import { teaseResult, waveResult } from "../deed-results.ts";
 import { gameResult } from "../games/game-result.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { createScenePlayer } from "../scene/scene-player.ts";
-import type { News } from "../scene/scenes.ts";
+import { isUrgent, type News, sentenceOf } from "../scene/scenes.ts";
 import { touchAnswer } from "../scene/touch-answer.ts";
 import { deedResultsTexts } from "../texts/en/deed-results.ts";
 import { embedTexts } from "../texts/en/embed.ts";
@@ -63,6 +63,14 @@ export const Readers = (props: ReadersProps) => {
   /** Only pictures move, so that the buttons stay under the pointer. */
   const body = (name: string): HTMLElement | undefined =>
     area.querySelector<HTMLElement>(`[data-nara="${CSS.escape(name)}"] .avatar`) ?? undefined;
+  /** While a nara is chosen, there is no news. But the reader must learn what others do to this one. */
+  const onScene = (crowd: readonly News[]): void => {
+    setPlayed(crowd);
+    if (chosen() === undefined || props.answer.busy()) return;
+    const hasAnswer = props.answer.text() !== "";
+    if (crowd.some((one) => isUrgent(one, me.name) || (one.isMine && !hasAnswer)))
+      props.answer.show(sentenceOf(scene, crowd, me.name));
+  };
   const player = createMemo(
     on(areOthersHidden, (areHidden) =>
       areHidden
@@ -74,7 +82,7 @@ export const Readers = (props: ReadersProps) => {
             waitsForOwnScene: false,
             keptName: chosenName,
             shownPartOf,
-            onScene: setPlayed,
+            onScene,
           }),
     ),
   );
