@@ -15,6 +15,9 @@ const engines: Readonly<Record<string, (options: LaunchOptions) => Promise<Engin
   WebKit: startWebKit,
 };
 
+/** Three browsers start at the same time. */
+test.describe.configure({ timeout: 180_000 });
+
 for (const [engineName, startEngine] of Object.entries(engines)) {
   test(`a nara lives in ${engineName}`, { tag: "@engines" }, async ({ launchOptions }) => {
     const server = await startServer("--residents", "1");
