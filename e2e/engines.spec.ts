@@ -15,8 +15,8 @@ const engines: Readonly<Record<string, (options: LaunchOptions) => Promise<Engin
   WebKit: startWebKit,
 };
 
-/** Three browsers start at the same time. */
-test.describe.configure({ timeout: 180_000 });
+/** One after the other, because a second WebKit does not start while another one runs. */
+test.describe.configure({ mode: "default", timeout: 180_000 });
 
 for (const [engineName, startEngine] of Object.entries(engines)) {
   test(`a nara lives in ${engineName}`, { tag: "@engines" }, async ({ launchOptions }) => {
