@@ -3,7 +3,7 @@
  *
  * In one turn of the event loop, Node reads up to 2 MB from each connection. Limits of bytes and frames
  * cannot know how long that takes. So the time is measured, and when a source has used its part of a turn,
- * its connections wait for the next one. Nothing is dropped, and an idle server is as fast as before.
+ * its connections wait for the next one. Bytes that wait are lost only if their connection breaks.
  */
 import type { Duplex } from "node:stream";
 import { setImmediate } from "node:timers";
