@@ -52,6 +52,7 @@ test("a nara moves to a phone and back, twice, with its memories, and nobody cou
     const code = await shownCode(laptop);
     await phone.goto("about:blank");
     await phone.goto(`${server.url}/bring#${code.replaceAll(" ", "")}`);
+    await expect(phone.getByRole("region", { name: "Arriving nara" })).not.toContainText("website");
     await phone.getByRole("button", { name: `Bring ${name} here` }).click();
     await expect(ownName(phone)).toHaveText(name);
     await expect(isAway(laptop)).toBeVisible();

@@ -48,6 +48,11 @@ test("with text of twice the size, a phone shows the name, the pages and whole t
     return text.getClientRects().length;
   });
   expect(titleLines).toBe(1);
+
+  await openView(page, "/memories");
+  const kinds = page.locator(".kind-filter");
+  await expect(kinds.getByRole("button").nth(2)).toBeVisible();
+  expect(await kinds.evaluate((row) => row.scrollWidth - row.clientWidth)).toBe(0);
 });
 
 test("the first visit says what a nara is, and the next one offers to install the app", async ({

@@ -8,6 +8,7 @@ import {
   test,
 } from "@playwright/test";
 import { villageLine } from "../src/ui/embed/embed-line.ts";
+import { handIcons } from "../src/worker/protocol.ts";
 import { visit as openOwnPage } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { startWebsite, type Website } from "./support/website.ts";
@@ -107,6 +108,55 @@ test("readers play with each other", async () => {
   await expect(frameOn(other).getByRole("button", { name })).toBeFocused();
 });
 
+/** Opens the website with a frame of this size, and chooses a resident. */
+const chooseResident = async (width: number, height: number): Promise<FrameLocator> => {
+  website.html += `<style>nara-embed { width: ${width}px; height: ${height}px }</style>`;
+  const frame = frameOn(await visit());
+  await frame.locator("li:not(.me) button").first().click();
+  return frame;
+};
+/** They can play as soon as both have met. */
+const playHand = (frame: FrameLocator, hand: string): Promise<void> =>
+  expect(async () => {
+    await frame.getByRole("button", { name: `Play ${hand}`, disabled: false }).click();
+    const result = new RegExp(`your ${hand}|${hand} and ${hand}`);
+    await expect(frame.getByRole("status")).toContainText(result, { timeout: 3000 });
+  }).toPass();
+
+for (const [width, height] of [
+  [240, 240],
+  [640, 400],
+] as const) {
+  test(`in a game at ${width} × ${height} pixels, naras stay on the stage, and take their names along`, async () => {
+    const frame = await chooseResident(width, height);
+    await playHand(frame, "scissors");
+    await expect(frame.locator(".thing[data-kind=sign]")).toHaveCount(2);
+    const seen = await frame.locator(".stage").evaluate((stage) => {
+      // Both show their hands at this time.
+      for (const animation of stage.getAnimations({ subtree: true })) animation.currentTime = 3500;
+      const room = stage.getBoundingClientRect();
+      const [body, name] = [".avatar", ".name"].map((part) =>
+        stage.querySelector(`[aria-pressed=true] ${part}`)?.getBoundingClientRect(),
+      );
+      return {
+        outside: [...stage.querySelectorAll(".avatar, .name")]
+          .map((part) => part.getBoundingClientRect())
+          .filter(({ top, bottom }) => top < room.top - 1 || bottom > room.bottom + 1),
+        nameOffset: body && name && body.x + body.width / 2 - name.x - name.width / 2,
+      };
+    });
+    expect(seen).toEqual({ outside: [], nameOffset: expect.closeTo(0, 0) });
+  });
+}
+
+test("the picture shows the game that the text tells of", async () => {
+  const frame = await chooseResident(320, 240);
+  for (const [hand, icon] of Object.entries(handIcons)) {
+    await playHand(frame, hand);
+    expect(await frame.locator(".thing[data-kind=sign]").allTextContents()).toContain(icon);
+  }
+});
+
 test("a reader has the same nara on each page of a website, and another one elsewhere", async () => {
   const page = await visit();
   const name = await ownName(page);
@@ -158,7 +208,8 @@ test("a creature that its reader did not accept stays on the website", async () 
   const page = await visit();
   const name = await ownName(page);
   const home = await keepCreature(page);
-  await expect(home.getByRole("button", { name: `Bring ${name} here` })).toBeVisible();
+  await expect(home.getByRole("button", { name: `Keep ${name}` })).toBeVisible();
+  await expect(home.getByRole("heading", { name: "Keep this creature" })).toBeVisible();
   await home.close();
   expect(await ownName(page)).toBe(name);
   await page.reload();
@@ -172,7 +223,7 @@ test("a reader who keeps the creature learns that the website can recognise it, 
   await expect(home.getByText("that website can still recognise it")).toBeVisible();
   // The reader may accept it long after leaving the website.
   await page.goto("about:blank");
-  await home.getByRole("button", { name: `Bring ${name} here` }).click();
+  await home.getByRole("button", { name: `Keep ${name}` }).click();
   await expect(home.locator("[data-me]").first()).toHaveText(name);
   await page.goto(website.url);
   await expect(frameOn(page).getByText(`${name} lives on your own page now`)).toBeVisible();

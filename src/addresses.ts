@@ -19,6 +19,7 @@ export const addresses = {
   me: "/me",
   notebook: "/notebook",
   bring: "/bring",
+  keep: "/keep",
   readers: "/readers/:subject",
   settings: "/settings/:subject",
   about: "/about",

@@ -11,7 +11,7 @@ test("a tease says how it travelled", () => {
     /will not remember it/,
   );
   expect(teaseResult(texts, { ...teased, way: "plaza" }, "fox")).toBe(
-    "“hey, fox”, you call to fox across the plaza.",
+    "“hey, fox”, you call to fox.",
   );
   expect(teaseResult(texts, { ...teased, way: "zine" }, "fox")).toMatch(/from your neighbours/);
 });

@@ -6,7 +6,11 @@ import { compareHands, handIcons, hands } from "../../worker/protocol.ts";
 import type { gameTexts } from "../texts/en/games.ts";
 
 /** The game that a line of the timeline tells of. The result and my hand say which the other one was. */
-export const gameOf = ({ about, icon, action }: TimelineEntry): GameResult => {
+export const gameOf = ({
+  about,
+  icon,
+  action,
+}: Pick<TimelineEntry, "about" | "icon" | "action">): GameResult => {
   const mine = handOf(icon) ?? "rock";
   return gameWith(
     about,

@@ -1,4 +1,4 @@
-/** Shows the nara that arrived from another device, and asks before it replaces the present one. */
+/** Shows the nara that arrived from another device or a website, and asks before it replaces the present one. */
 import { createResource, createSignal, Show } from "solid-js";
 import { Answer, createAnswer } from "../answer.tsx";
 import { Avatar } from "../avatar/Avatar.tsx";
@@ -13,9 +13,16 @@ export interface Arrival {
   readonly parcel: Blob;
 }
 
-export const ArrivedNara = (props: Arrival & { readonly onDone?: (() => void) | undefined }) => {
+interface ArrivedNaraProps extends Arrival {
+  /** It comes from a website. */
+  readonly isKeptGuest: boolean;
+  readonly onDone?: (() => void) | undefined;
+}
+
+export const ArrivedNara = (props: ArrivedNaraProps) => {
   const { client, flags } = usePage();
   const texts = useTexts(movingTexts);
+  const question = props.isKeptGuest ? texts.kept : texts.arrived;
   const answer = createAnswer();
   const [isDone, setDone] = createSignal(false);
   const input = { code: props.code, parcel: props.parcel };
@@ -63,7 +70,7 @@ export const ArrivedNara = (props: Arrival & { readonly onDone?: (() => void) | 
               }
             >
               <p>
-                {texts.arrived.ready(
+                {question.ready(
                   <strong>
                     <bdi>{nara().name}</bdi>
                   </strong>,
@@ -77,7 +84,7 @@ export const ArrivedNara = (props: Arrival & { readonly onDone?: (() => void) | 
               </Show>
               <p class="buttons">
                 <GuardedButton isBusy={answer.busy()} onClick={() => void accept()}>
-                  {texts.arrived.accept(<bdi>{nara().name}</bdi>)}
+                  {question.accept(<bdi>{nara().name}</bdi>)}
                 </GuardedButton>
               </p>
             </Show>

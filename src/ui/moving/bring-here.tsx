@@ -17,6 +17,8 @@ interface BringHereProps {
   readonly code?: string | undefined;
   /** The nara is in another browser of this device, which cannot scan its own screen. */
   readonly isOnSameDevice?: boolean;
+  /** The link came from “Keep this creature” on a website. */
+  readonly isKeptGuest?: boolean | undefined;
   readonly onDone?: () => void;
 }
 
@@ -27,6 +29,7 @@ export const BringHere = (props: BringHereProps) => {
   const texts = useTexts(movingTexts);
   const refusals = useTexts(meetingPlaceTexts);
   const scannedCode = readMovingCode(props.code ?? "");
+  const isKeptGuest = props.isKeptGuest === true && scannedCode !== undefined;
   const [arrival, setArrival] = createSignal<Arrival>();
   const shown = createAnswer();
   const entered = createAnswer();
@@ -41,7 +44,8 @@ export const BringHere = (props: BringHereProps) => {
   };
   const fetchEntered = async (code: string): Promise<void> => {
     const signal = AbortSignal.any([closed.signal, AbortSignal.timeout(enteredCodeTimeoutMs)]);
-    const nothingThere = { ok: false, refusal: texts.here.nothingThere(location.host) } as const;
+    const refusal = isKeptGuest ? texts.kept.nothingThere : texts.here.nothingThere(location.host);
+    const nothingThere = { ok: false, refusal } as const;
     const parcel = await entered.waitFor(
       waitForParcel(refusals, code, signal).then((found) => found ?? nothingThere),
       texts.here.looking,
@@ -80,7 +84,7 @@ export const BringHere = (props: BringHereProps) => {
       when={arrival()}
       fallback={
         <Switch fallback={<EnterOrShowCode enter={<EnterCode />} show={<ShowCode />} />}>
-          <Match when={scannedCode !== undefined && entered.busy()}>
+          <Match when={isKeptGuest || (scannedCode !== undefined && entered.busy())}>
             <Answer answer={entered} />
           </Match>
           <Match when={scannedCode !== undefined || props.isOnSameDevice}>
@@ -89,7 +93,7 @@ export const BringHere = (props: BringHereProps) => {
         </Switch>
       }
     >
-      {(arrived) => <ArrivedNara {...arrived()} onDone={props.onDone} />}
+      {(arrived) => <ArrivedNara {...arrived()} isKeptGuest={isKeptGuest} onDone={props.onDone} />}
     </Show>
   );
 };

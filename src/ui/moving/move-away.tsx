@@ -65,7 +65,7 @@ export const MoveAway = () => {
         {(present) => (
           <ShownCode
             code={present()}
-            scanned={canPhoneOpenLink ? linkWithCode(present()) : undefined}
+            scanned={canPhoneOpenLink ? linkWithCode("bring", present()) : undefined}
           >
             {texts.away.typeThere(italic, canPhoneOpenLink)}
           </ShownCode>

@@ -5,18 +5,21 @@
 import { addressOf } from "../../addresses.ts";
 import { basePath } from "../views/navigation.tsx";
 
-const path = basePath + addressOf("bring");
+/** @param view `keep` if the nara is the guest of a website */
+export const linkWithCode = (view: "bring" | "keep", code: string): string =>
+  `${location.origin}${basePath}${addressOf(view)}#${code.replaceAll(" ", "")}`;
 
-export const linkWithCode = (code: string): string =>
-  `${location.origin}${path}#${code.replaceAll(" ", "")}`;
+/** Whether the person opened this page to keep the guest of a website. */
+export const isKeepAddress = (): boolean => location.pathname === basePath + addressOf("keep");
 
-/** Whether the person opened this page to bring a nara here. */
-export const isBringAddress = (): boolean => location.pathname === path;
+/** Whether the person opened this page to bring a nara here, from a device or a website. */
+export const isBringAddress = (): boolean =>
+  location.pathname === basePath + addressOf("bring") || isKeepAddress();
 
 /** Removes the code from the address of this page, so that it is used only once. */
 export function takeCodeFromAddress(): string | undefined {
   if (!isBringAddress() || location.hash === "") return undefined;
   const code = location.hash;
-  history.replaceState(history.state, "", path);
+  history.replaceState(history.state, "", location.pathname);
   return code;
 }

@@ -6,7 +6,7 @@ import { ReplacedNaras } from "../settings/replaced-naras.tsx";
 import { movingTexts } from "../texts/en/moving.ts";
 import { homeHref } from "../views/navigation.tsx";
 import { BringHere } from "./bring-here.tsx";
-import { isBringAddress, takeCodeFromAddress } from "./moving-link.ts";
+import { isBringAddress, isKeepAddress, takeCodeFromAddress } from "./moving-link.ts";
 import { NewNara } from "./new-nara.tsx";
 import "./moving.css";
 
@@ -15,6 +15,7 @@ export const OnOtherDevice = (props: { readonly name: string }) => {
   const texts = useTexts(movingTexts);
   const answer = createAnswer();
   const code = takeCodeFromAddress();
+  const isKeptGuest = isKeepAddress();
   const [isMoving, setMoving] = createSignal(code !== undefined);
   // A sheet that was open does not open again when the nara is back, but a shared link does.
   if (isBringAddress() || history.state?.sheets > 0) {
@@ -41,7 +42,7 @@ export const OnOtherDevice = (props: { readonly name: string }) => {
       </div>
       <Show when={isMoving()}>
         <div class="leaf">
-          <BringHere code={code} />
+          <BringHere code={code} isKeptGuest={isKeptGuest} />
         </div>
       </Show>
       <ReplacedNaras />

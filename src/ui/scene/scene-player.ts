@@ -28,6 +28,8 @@ export interface ScenePlayerParts {
   keptName?(): string;
   /** What may be shown of a piece of news; undefined for nothing. All of it by default. */
   shownPartOf?(news: News): News | undefined;
+  /** Such news is played at once. */
+  isAwaited?(news: News): boolean;
   onScene(news: readonly News[]): void;
   /** What is played while nothing happens. News ends it. */
   readonly idleAnimation?: {
@@ -134,7 +136,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     const { me, timeline, postcards, mesh } = view;
     const seen = { me, timeline, postcards, mesh, neighbours: onStage() };
     const shown = readNews(seen, Date.now()).flatMap((news) => shownPartOf(news) ?? []);
-    for (const news of shown) queue.add(news);
+    for (const news of shown) queue.add(news, parts.isAwaited?.(news));
     // Regulars also come and go without news.
     regulars();
     // Inside an effect, neighbours that come to the stage would not be drawn before the scene begins.

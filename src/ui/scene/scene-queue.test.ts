@@ -21,6 +21,16 @@ test("what concerns my nara is played first, also if it came later", () => {
   expect(actors(queue.next(startMs))).toEqual(["bear"]);
 });
 
+test("news that the person waits for ends a scene of my nara, and comes before other news", () => {
+  const queue = createSceneQueue("me", () => 6);
+  queue.add(news("game won", "fox"));
+  queue.next(startMs);
+  queue.add(news("social tease", "bear", "me"));
+  queue.add(news("game won", "owl"), true);
+  expect(actors(queue.next(startMs + 1))).toEqual(["owl"]);
+  expect(queue.next(startMs + 2)).toBeUndefined();
+});
+
 test("the next scene waits for the end of the last one, and for a pause", () => {
   const queue = createSceneQueue("me", () => 6);
   queue.add(news("social tease", "fox", "me"));

@@ -2,7 +2,8 @@
 import { isUrgent, type News, narasIn, onePerActor, sceneOf } from "./scenes.ts";
 
 export interface SceneQueue {
-  add(news: News): void;
+  /** @param isAwaited the person waits to see it, so it ends any other scene */
+  add(news: News, isAwaited?: boolean): void;
   /**
    * The news to play now; several if a crowd does the same. Undefined if nothing waits, or if the last
    * scene or the pause after it is not over. Urgent news ends scenes about others and zines.
@@ -25,21 +26,24 @@ const maxWaiting = 50;
 /** @param maxCrowd how many neighbours fit on the hill */
 export const createSceneQueue = (myName: string, maxCrowd: () => number): SceneQueue => {
   let waiting: readonly News[] = [];
+  let awaited: News | undefined;
   let endedAtMs = 0;
   let greetedAtMs = 0;
   let mayBeInterrupted = true;
 
   const startsAtMs = (news: News): number => {
-    if (isUrgent(news, myName) && mayBeInterrupted) return 0;
+    if (news === awaited || (isUrgent(news, myName) && mayBeInterrupted)) return 0;
     return endedAtMs + (news.isMine ? pauseMs.mine : pauseMs.others);
   };
   const first = (): News | undefined =>
+    waiting.find((news) => news === awaited) ??
     waiting.find((news) => isUrgent(news, myName)) ??
     waiting.find(({ isMine }) => isMine) ??
     waiting[0];
 
   return {
-    add(news) {
+    add(news, isAwaited) {
+      if (isAwaited) awaited = news;
       waiting = [...waiting, news].slice(-maxWaiting);
     },
     next(nowMs) {

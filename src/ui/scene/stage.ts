@@ -55,13 +55,21 @@ export interface StageParts {
   readonly things: HTMLElement;
   readonly isReducedMotion: boolean;
   body(name: string): HTMLElement | undefined;
+  /** It goes wherever this body goes, but does not turn or grow with it. */
+  labelOf?(body: Element): Element | null;
 }
 
 const popMs = 260;
 /** The least height of the first screen. On a lower stage, all distances are shorter. */
 const fullHeight = 384;
 
-export const createStage = ({ area, things, isReducedMotion, body }: StageParts): Stage => {
+export const createStage = ({
+  area,
+  things,
+  isReducedMotion,
+  body,
+  labelOf,
+}: StageParts): Stage => {
   const scaled = (pixels: number): number => pixels * Math.min(1, area.clientHeight / fullHeight);
   const animations: Animation[] = [];
   /** Where something is said in this scene. */
@@ -105,7 +113,12 @@ export const createStage = ({ area, things, isReducedMotion, body }: StageParts)
     scaled,
     body,
     centreOf,
-    move: (element, frames, timing) => animate(element, frames, timing),
+    move(element, frames, timing) {
+      animate(element, frames, timing);
+      const label = labelOf?.(element);
+      const path = frames.map(({ scale, transform, ...place }) => place);
+      if (label && path.some(({ translate }) => translate)) animate(label, path, timing);
+    },
     add(kind, text, frames, timing) {
       if (isReducedMotion && kind === "flash") return;
       // A still picture shows a postcard once, where it arrives.

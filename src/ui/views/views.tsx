@@ -95,6 +95,7 @@ const sheets: Readonly<Record<Exclude<ViewName, PageName>, Sheet>> = {
   album: () => <AlbumSheet />,
   notebook: () => <Notebook />,
   bring: () => <BringHere />,
+  keep: () => <BringHere isKeptGuest />,
   readers: (props) => <MeetReaders website={props.subject} />,
   settings: (props) => <Settings tab={props.subject} />,
   about: () => <About />,

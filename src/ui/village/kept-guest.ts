@@ -52,7 +52,7 @@ export function createKeptGuest(
   return {
     async keep() {
       const code = newMovingCode();
-      window.open(linkWithCode(code), "_blank", "noopener");
+      window.open(linkWithCode("keep", code), "_blank", "noopener");
       flags.set("guest-kept", true);
       const sending = sendNara(translation.of(meetingPlaceTexts), client, code);
       if (!(await answer.waitFor(sending)).ok) return;

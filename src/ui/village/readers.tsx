@@ -20,7 +20,7 @@ import { teaseResult, waveResult } from "../deed-results.ts";
 import { gameResult } from "../games/game-result.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { createScenePlayer } from "../scene/scene-player.ts";
-import { isUrgent, type News, sentenceOf } from "../scene/scenes.ts";
+import { isUrgent, type News, narasIn, sentenceOf } from "../scene/scenes.ts";
 import { touchAnswer } from "../scene/touch-answer.ts";
 import { deedResultsTexts } from "../texts/en/deed-results.ts";
 import { embedTexts } from "../texts/en/embed.ts";
@@ -28,7 +28,14 @@ import { gameTexts } from "../texts/en/games.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { touchTexts } from "../texts/en/touch.ts";
 import { villageTexts } from "../texts/en/village.ts";
-import { hereText, neighboursIn, newsIn, offerTo, shownPartOf } from "./shown-in-village.ts";
+import {
+  gameIn,
+  hereText,
+  neighboursIn,
+  newsIn,
+  offerTo,
+  shownPartOf,
+} from "./shown-in-village.ts";
 import "./readers.css";
 
 /** How long the answer to a click is shown, instead of the news. */
@@ -51,6 +58,7 @@ export const Readers = (props: ReadersProps) => {
   const embed = useTexts(embedTexts);
   const scene = useTexts(sceneTexts);
   const touch = useTexts(touchTexts);
+  const games = useTexts(gameTexts);
   const { me } = client.view;
   const neighbours = createMemo(() => neighboursIn(client.view));
   const [areOthersHidden, setOthersHidden] = createSignal(flags.has("others-hidden"));
@@ -60,7 +68,7 @@ export const Readers = (props: ReadersProps) => {
   let area!: HTMLDivElement;
   let things!: HTMLDivElement;
   let myButton: HTMLButtonElement | undefined;
-  /** Only pictures move, so that the buttons stay under the pointer. */
+  /** Only pictures and names move, so that the buttons stay under the pointer. */
   const body = (name: string): HTMLElement | undefined =>
     area.querySelector<HTMLElement>(`[data-nara="${CSS.escape(name)}"] .avatar`) ?? undefined;
   /** While a nara is chosen, there is no news. But the reader must learn what others do to this one. */
@@ -76,12 +84,13 @@ export const Readers = (props: ReadersProps) => {
       areHidden
         ? undefined
         : createScenePlayer({
-            stage: () => ({ area, things, body }),
+            stage: () => ({ area, things, body, labelOf: (picture) => picture.nextElementSibling }),
             places: () => maxDrawn - 1,
             regulars: neighbours,
             waitsForOwnScene: false,
             keptName: chosenName,
             shownPartOf,
+            isAwaited: (news) => news.isMine && narasIn(news).includes(chosenName()),
             onScene,
           }),
     ),
@@ -90,11 +99,21 @@ export const Readers = (props: ReadersProps) => {
     player()
       ?.cast()
       .flatMap(({ name }) => player()?.neighbour(name) ?? []) ?? [];
+  /** While the stage shows a game, the text must not tell of another one. */
+  const gameOnStage = (): string | undefined => {
+    const game = played().map(gameIn)[0];
+    if (game === undefined || !player()?.isActing(game.name)) return undefined;
+    return game.name === chosenName()
+      ? gameResult(games, game)
+      : sentenceOf(scene, played(), me.name);
+  };
   let chosenButton: HTMLElement | undefined;
   const news = (): string => {
     const name = chosen()?.name;
     if (name !== undefined && props.answer.busy()) return texts.waitingFor(name);
-    if (props.answer.text() !== "") return props.answer.text();
+    if (props.answer.refused()) return props.answer.text();
+    const told = gameOnStage() ?? props.answer.text();
+    if (told !== "") return told;
     if (name !== undefined) return offerTo(texts, name);
     return areOthersHidden() ? me.name : newsIn(texts, scene, client.view, played(), now());
   };
@@ -116,9 +135,9 @@ export const Readers = (props: ReadersProps) => {
     <div class="readers">
       <p class="how-many">{hereText(texts, neighbours())}</p>
       <div class="stage" ref={area}>
-        <ul aria-label={embed.villageTitle}>
+        <ul aria-label={embed.villageTitle} style={{ "--count": drawn().length + 1 }}>
           <li class="me" data-nara={me.name}>
-            <button type="button" class="link" title={me.name} onClick={pat} ref={myButton}>
+            <button type="button" class="link" onClick={pat} ref={myButton}>
               <span class="waving" aria-hidden="true">
                 {props.isWaving && "👋"}
               </span>
@@ -129,8 +148,9 @@ export const Readers = (props: ReadersProps) => {
                 pointerArea={() => myButton}
                 onHandle={(taken) => (avatar = taken)}
               />
-              <span class="you" aria-hidden="true">
+              <span class="name" aria-hidden="true">
                 {texts.you}
+                <span>: {me.name}</span>
               </span>
               <span class="hidden">{texts.yourNaraNamed(me.name)}</span>
             </button>
@@ -140,6 +160,7 @@ export const Readers = (props: ReadersProps) => {
               <Neighbour
                 looks={neighbour}
                 isChosen={neighbour.name === chosenName()}
+                isActing={played().length === 1 && player()?.isActing(neighbour.name) === true}
                 onChoose={(button) => {
                   chosenButton = button;
                   props.answer.show("");
@@ -183,6 +204,8 @@ export const Readers = (props: ReadersProps) => {
 interface NeighbourProps {
   readonly looks: NeighbourView;
   readonly isChosen: boolean;
+  /** In a scene without a crowd, whose names would cover each other. */
+  readonly isActing: boolean;
   readonly onChoose: (button: HTMLElement) => void;
 }
 
@@ -191,18 +214,17 @@ const Neighbour = (props: NeighbourProps) => {
   /** It is only drawn until its last scene is over. */
   const hasLeft = (): boolean => props.looks.online !== "ONLINE";
   return (
-    <li data-nara={props.looks.name} aria-hidden={hasLeft()}>
+    <li classList={{ acting: props.isActing }} data-nara={props.looks.name} aria-hidden={hasLeft()}>
       <button
         ref={button}
         disabled={hasLeft()}
         type="button"
         class="link"
-        title={props.looks.name}
         aria-pressed={props.isChosen}
         onClick={(event) => props.onChoose(event.currentTarget)}
       >
         <Avatar looks={props.looks} size={96} pointerArea={() => button} />
-        <span class="hidden">{props.looks.name}</span>
+        <span class="name">{props.looks.name}</span>
       </button>
     </li>
   );

@@ -1,7 +1,9 @@
 /** What a reader of a website sees of the naras of the others. Nothing of it is text that somebody wrote. */
+import type { GameResult } from "../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
 import { isGeneratedName, isVillageResidentName } from "../../worker/generated-names.ts";
+import { gameOf } from "../games/game-result.ts";
 import { outdatedAfterMs } from "../scene/scene-queue.ts";
 import { type News, narasIn, type PlayName, sceneOf, sentenceOf } from "../scene/scenes.ts";
 import type { sceneTexts } from "../texts/en/scene.ts";
@@ -32,6 +34,12 @@ export const shownPartOf = (news: News): News | undefined =>
   shownPlays.includes(sceneOf(news).play) && narasIn(news).every(isShownName)
     ? { ...news, words: "" }
     : undefined;
+
+/** Undefined if the news is not about a game. */
+export const gameIn = ({ name, actor, icon }: News): GameResult | undefined => {
+  const [kind, action = ""] = name.split(" ");
+  return kind === "game" ? gameOf({ about: actor, icon, action }) : undefined;
+};
 
 /** The sentence of the last scene, for a minute. Then what the reader can do. */
 export const newsIn = (

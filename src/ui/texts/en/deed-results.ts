@@ -5,7 +5,7 @@ export const deedResultsTexts = {
   whispered: (words: string, name: string) => `“${words}”, you whisper to ${name}.`,
   notRemembered: (words: string, name: string) =>
     `“${words}”, you whisper to ${name}, who will not remember it.`,
-  called: (words: string, name: string) => `“${words}”, you call to ${name} across the plaza.`,
+  called: (words: string, name: string) => `“${words}”, you call to ${name}.`,
   passedOn: (words: string, name: string) =>
     `“${words}”: ${name} will hear it from your neighbours.`,
   waved: (name: string) => `You wave at ${name}.`,

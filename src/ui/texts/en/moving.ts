@@ -64,7 +64,7 @@ export const movingTexts = {
     title: "Arriving nara",
     ready: <Part>(name: Part) => [
       name,
-      " is ready to move here. Accept it only if you started this move yourself: on your other device, or with “Keep this creature” on a website. If it lived on a website, that website can still recognise it.",
+      " is ready to move here. Accept it only if you started this move yourself, on your other device.",
     ],
     plaza: <Part>(url: Part) => ["It meets others on the plaza ", url, "."],
     replaces: <Part>(italic: (words: string) => Part, name: Part) => [
@@ -80,6 +80,16 @@ export const movingTexts = {
     done: <Part>(name: Part) => [name, " lives here now. Its memories and souvenirs came with it."],
     close: "OK",
     souvenirsNotStored: "Its souvenirs could not be stored here. They are still there.",
+  },
+  /** Instead of the same texts above, if the nara comes from a website. */
+  kept: {
+    title: "Keep this creature",
+    nothingThere: "The creature did not arrive. Choose “Keep this creature” on the website again.",
+    ready: <Part>(name: Part) => [
+      name,
+      " can live on this page from now on. Keep it only if you chose “Keep this creature” on a website yourself. It keeps its name, so that website can still recognise it.",
+    ],
+    accept: <Part>(name: Part) => ["Keep ", name],
   },
   startAnew: "Start with a new nara",
   noNara: {

@@ -19,6 +19,7 @@ export const titlesTexts = {
     me: () => "Me",
     notebook: () => "Notebook",
     bring: () => "Bring your nara here",
+    keep: () => "Keep this creature",
     readers: (website) => `Readers of ${website}`,
     settings: () => "Settings",
     about: () => "What is this?",

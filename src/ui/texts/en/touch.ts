@@ -9,11 +9,7 @@ export const touchTexts = {
   pat: {
     calm: ["hums, very low.", "leans into your hand.", "does not even blink."],
     restless: ["jumps, then glows.", "whirls once around itself.", "fizzes like soda."],
-    sociable: [
-      "wants to tell the whole plaza.",
-      "asks you to do that again.",
-      "sings half a song.",
-    ],
+    sociable: ["wants to tell everybody.", "asks you to do that again.", "sings half a song."],
     shy: ["pretends not to have noticed.", "hides behind its own glow.", "likes it. tells no one."],
     sweet: ["gives you a warm look, without eyes.", "thinks the world of you."],
     contrary: ["allows it. just this once.", "has an opinion about your hands."],

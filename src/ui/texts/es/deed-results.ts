@@ -4,7 +4,7 @@ export const deedResults: typeof deedResultsTexts = {
   topic: "deed-results",
   whispered: (words, name) => `«${words}», le susurras a ${name}.`,
   notRemembered: (words, name) => `«${words}», le susurras a ${name}, que no lo recordará.`,
-  called: (words, name) => `«${words}», le gritas a ${name} desde el otro lado de la plaza.`,
+  called: (words, name) => `«${words}», le gritas a ${name}.`,
   passedOn: (words, name) => `«${words}»: ${name} se enterará por tus vecinos.`,
   waved: (name) => `Saludas a ${name}.`,
   waveOnItsWay: (name) => `Saludas. ${name} lo verá pronto.`,

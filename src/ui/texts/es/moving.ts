@@ -64,7 +64,7 @@ export const moving: typeof movingTexts = {
     title: "Nara que llega",
     ready: (name) => [
       name,
-      " está listo para mudarse aquí. Acéptalo solo si tú iniciaste esta mudanza: en tu otro dispositivo, o con «Quedármela» en un sitio web. Si vivía en un sitio web, ese sitio aún puede reconocerlo.",
+      " está listo para mudarse aquí. Acéptalo solo si tú iniciaste esta mudanza en tu otro dispositivo.",
     ],
     plaza: (url) => ["Se encuentra con otros en la plaza ", url, "."],
     replaces: (italic, name) => [
@@ -80,6 +80,15 @@ export const moving: typeof movingTexts = {
     done: (name) => [name, " ya vive aquí. Se trajo sus recuerdos y sus souvenirs."],
     close: "Aceptar",
     souvenirsNotStored: "Sus souvenirs no se pudieron guardar aquí. Siguen en el otro dispositivo.",
+  },
+  kept: {
+    title: "Quédate con esta criatura",
+    nothingThere: "La criatura no llegó. Vuelve a elegir «Quedármela» en el sitio web.",
+    ready: (name) => [
+      name,
+      " puede vivir en esta página desde ahora. Quédatela solo si tú elegiste «Quedármela» en un sitio web. Conserva su nombre, así que ese sitio aún puede reconocerla.",
+    ],
+    accept: (name) => ["Quedarme con ", name],
   },
   startAnew: "Empezar con un nara nuevo",
   noNara: {

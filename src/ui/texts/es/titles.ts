@@ -18,6 +18,7 @@ export const titles: typeof titlesTexts = {
     me: () => "Yo",
     notebook: () => "Cuaderno",
     bring: () => "Trae tu nara aquí",
+    keep: () => "Quédate con esta criatura",
     readers: (website) => `Lectores de ${website}`,
     settings: () => "Ajustes",
     about: () => "¿Qué es esto?",

@@ -12,7 +12,7 @@ export const touch: typeof touchTexts = {
       "burbujea como un refresco.",
     ],
     sociable: [
-      "quiere contárselo a toda la plaza.",
+      "quiere contárselo a todo el mundo.",
       "te pide que lo hagas otra vez.",
       "canta media canción.",
     ],
