@@ -112,7 +112,10 @@ test("readers play with each other", async () => {
 const chooseResident = async (width: number, height: number): Promise<FrameLocator> => {
   website.html += `<style>nara-embed { width: ${width}px; height: ${height}px }</style>`;
   const frame = frameOn(await visit());
-  await frame.locator("li:not(.me) button").first().click();
+  await frame
+    .getByRole("button", { name: /^[a-z]+-[a-z]+$/ })
+    .first()
+    .click();
   return frame;
 };
 /** They can play as soon as both have met. */
@@ -148,6 +151,14 @@ for (const [width, height] of [
     expect(seen).toEqual({ outside: [], nameOffset: expect.closeTo(0, 0) });
   });
 }
+
+test("the frame becomes lower when the website gives it less room", async () => {
+  website.html += "<style>nara-embed { height: 50vh }</style>";
+  const page = await visit();
+  await expect(page.locator("iframe")).toHaveCSS("opacity", "1");
+  await page.setViewportSize({ width: 800, height: 500 });
+  await expect(page.locator("iframe")).toHaveCSS("height", "250px");
+});
 
 test("the picture shows the game that the text tells of", async () => {
   const frame = await chooseResident(320, 240);

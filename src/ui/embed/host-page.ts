@@ -2,7 +2,7 @@
 
 /** What the frame tells the host page. */
 export interface FromFrame {
-  /** Of its content, CSS pixels. */
+  /** Of its content, CSS pixels; 0 if the content fits any height. */
   readonly height: number;
   /** See `EmbedNews`; "" for none yet. */
   readonly news: string;
@@ -24,7 +24,10 @@ export const followHostPage = (wave: () => void): void =>
   });
 
 /** The host page shows the frame after the first message. */
-export const tellHostPage = (news: string): void => {
-  const message: FromFrame = { height: document.documentElement.scrollHeight, news };
+export const tellHostPage = (
+  news: string,
+  height = document.documentElement.scrollHeight,
+): void => {
+  const message: FromFrame = { height, news };
   parent.postMessage(message, "*");
 };

@@ -135,9 +135,13 @@ export const Readers = (props: ReadersProps) => {
     <div class="readers">
       <p class="how-many">{hereText(texts, neighbours())}</p>
       <div class="stage" ref={area}>
-        <ul aria-label={embed.villageTitle} style={{ "--count": drawn().length + 1 }}>
+        <ul
+          classList={{ "my-scene": played()[0]?.isMine, crowd: played().length > 1 }}
+          aria-label={embed.villageTitle}
+          style={{ "--count": drawn().length + 1 }}
+        >
           <li class="me" data-nara={me.name}>
-            <button type="button" class="link" onClick={pat} ref={myButton}>
+            <button type="button" class="link" title={me.name} onClick={pat} ref={myButton}>
               <span class="waving" aria-hidden="true">
                 {props.isWaving && "👋"}
               </span>
@@ -150,7 +154,6 @@ export const Readers = (props: ReadersProps) => {
               />
               <span class="name" aria-hidden="true">
                 {texts.you}
-                <span>: {me.name}</span>
               </span>
               <span class="hidden">{texts.yourNaraNamed(me.name)}</span>
             </button>
@@ -160,7 +163,7 @@ export const Readers = (props: ReadersProps) => {
               <Neighbour
                 looks={neighbour}
                 isChosen={neighbour.name === chosenName()}
-                isActing={played().length === 1 && player()?.isActing(neighbour.name) === true}
+                isActing={player()?.isActing(neighbour.name) === true}
                 onChoose={(button) => {
                   chosenButton = button;
                   props.answer.show("");
@@ -204,7 +207,6 @@ export const Readers = (props: ReadersProps) => {
 interface NeighbourProps {
   readonly looks: NeighbourView;
   readonly isChosen: boolean;
-  /** In a scene without a crowd, whose names would cover each other. */
   readonly isActing: boolean;
   readonly onChoose: (button: HTMLElement) => void;
 }

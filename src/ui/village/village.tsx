@@ -32,9 +32,8 @@ export const Village = (props: VillageProps) => {
     if (isHere()) applyAura(document.documentElement.style, client.view.me.aura);
   });
   // The website learns nothing else, because it may know who its reader is.
-  createEffect(() => tellHostPage(howMany()));
+  createEffect(() => tellHostPage(howMany(), 0));
   onMount(() => {
-    new ResizeObserver(() => tellHostPage(howMany())).observe(document.body);
     followHostPage(() => {
       setWaving(true);
       setTimeout(() => setWaving(false), waveMs);
