@@ -35,8 +35,8 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
       });
 
       await test.step("it teases the resident", async () => {
-        await click(tab, resident);
-        await click(tab, `😈Tease ${resident}`);
+        await openPageOf(tab, resident);
+        await click(tab, "button", `😈Tease ${resident}`);
         await expect.poll(() => textOf(tab, "dialog [role=status]")).toMatch(/^“.+”/);
       });
 
@@ -49,7 +49,7 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
         const second = await engine.openTab(server.url);
         expect(await nameOfNara(second)).toBe(me);
         await tab.close();
-        await click(second, resident);
+        await openPageOf(second, resident);
         await expect.poll(() => textOf(second, "dialog h2")).toBe(resident);
       });
     } finally {
@@ -101,10 +101,19 @@ async function textOf(tab: Tab, selector: string): Promise<string> {
   return String(await tab.evaluate(expression));
 }
 
-/** Waits for a link or button with this text, and clicks it. */
-async function click(tab: Tab, text: string): Promise<void> {
-  const expression = `[...document.querySelectorAll("a, button")]
-    .filter((element) => element.textContent.trim() === ${JSON.stringify(text)})
+/**
+ * Goes through the list of neighbours. WebKit's driver hides the page, and a hidden page plays no scenes,
+ * so nobody may stand on the hill.
+ */
+async function openPageOf(tab: Tab, name: string): Promise<void> {
+  await click(tab, "nav a", "Neighbours");
+  await click(tab, "a", name);
+}
+
+/** Waits for an element that matches the selector and contains this text, and clicks it. */
+async function click(tab: Tab, selector: string, text: string): Promise<void> {
+  const expression = `[...document.querySelectorAll(${JSON.stringify(selector)})]
+    .filter((element) => element.textContent.includes(${JSON.stringify(text)}))
     .slice(0, 1).map((element) => element.click()).length`;
   await expect.poll(() => tab.evaluate(expression)).toBe(1);
 }
