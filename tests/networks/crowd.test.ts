@@ -23,14 +23,16 @@ test("at most twelve naras answer each hey_there of a crowd, even if messages wa
   for (const { To: to } of network.published("nara/plaza/howdy")) {
     answers.set(to, (answers.get(to) ?? 0) + 1);
   }
-  expect(answers.size).toBe(crowdSize);
+  // The first nara finds an empty plaza.
+  expect(answers.size).toBeGreaterThanOrEqual(crowdSize - 1);
   expect(Math.max(...answers.values())).toBeLessThanOrEqual(12);
   // The last newcomer gets howdys like the first one.
   expect(answers.get(`nara-${crowdSize - 1}`)).toBeGreaterThanOrEqual(3);
-  for (const nara of naras) expect(Object.keys(onlineStates(nara)).length).toBeGreaterThan(30);
   const howdys = network.broker.traffic.filter(({ topic }) => topic === "nara/plaza/howdy");
   expect(Math.max(...howdys.map(({ payload }) => payload.length))).toBeLessThanOrEqual(
     maxHowdyBytes,
   );
+  await network.clock.pass({ seconds: 60 });
+  for (const nara of naras) expect(Object.keys(onlineStates(nara)).length).toBe(crowdSize - 1);
   expect(network.errors).toEqual([]);
 });

@@ -8,7 +8,14 @@ import { noLife } from "../../neighbours/life-record.ts";
 import { hasToldStatus, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import { chooseNeighbours, type Howdy, introducedAs, neighboursThatFit } from "./howdy.ts";
 import type { Greeting } from "./howdy-coordinator.ts";
-import { answersPerMinute, drawDelayMs, drawTurn, volunteerCount } from "./howdy-turn.ts";
+import {
+  answersPerMinute,
+  drawDelayMs,
+  drawTurn,
+  maxAnswerDelayMs,
+  tooFewHowdys,
+  volunteerCount,
+} from "./howdy-turn.ts";
 import { howdy } from "./messages.ts";
 import type { PresenceState } from "./state.ts";
 
@@ -16,8 +23,8 @@ export interface HowdySender {
   /** The plaza has opened. Others may have forgotten the id of this nara. */
   plazaOpened(): void;
   /**
-   * This nara has sent a hey_there. Howdys wait for the first one. Otherwise Go naras, which may still
-   * remember an old chau, would count two restarts.
+   * This nara has sent a hey_there. It sends no howdy before the first one. Otherwise Go naras, which
+   * may still remember an old chau, would count two restarts.
    */
   heyThereSent(): void;
   /**
@@ -38,8 +45,8 @@ const introductionDelayMs = 15_000;
 const firstNewspaperWaitMs = 3_000;
 /** After this time all naras that started together have published their first newspaper. */
 const newHereS = 30;
-/** Howdys that wait for the first hey_there, at most five seconds. */
-const maxWaiting = 100;
+/** A new nara is in reserve for this many of the hey_theres that were sent just before its own. */
+const maxEarlierAnswers = 3;
 /** The online naras are counted again after this time, and not for each hey_there of a flood. */
 const recountAfterMs = 200;
 
@@ -49,8 +56,13 @@ export function createHowdySender(state: PresenceState): HowdySender {
   const mayAnswer = createRateLimit(clock, 2);
   let online = { count: 1, recountAtMs: 0 };
   let hasSent = false;
-  let hasSentHeyThere = false;
-  const waiting: (() => void)[] = [];
+  let firstHeyThereMs: number | undefined;
+  /** Hey_theres of others that were sent after the first one of this nara. */
+  let laterHeyTheres = 0;
+  /** The last hey_theres that were sent before the first one of this nara. */
+  let earlierGreetings: Greeting[] = [];
+  /** How late the last hey_there has arrived. */
+  let lastAgeMs = 0;
 
   /**
    * Whether a neighbour is known well enough not to be invented for a flood. It has sent its
@@ -121,10 +133,6 @@ export function createHowdySender(state: PresenceState): HowdySender {
     });
   };
 
-  const wait = (send: () => void): void => {
-    if (waiting.length < maxWaiting) waiting.push(send);
-  };
-
   const sendAnswer = (greeting: Greeting): void => {
     const { target, mentioned } = greeting;
     const seq = coordinator.answer(greeting, clock.monotonicMs());
@@ -135,49 +143,61 @@ export function createHowdySender(state: PresenceState): HowdySender {
     sendHowdy(target, seq, chooseNeighbours(met, choice));
   };
 
+  const answerNow = (greeting: Greeting, isLastTry = false): void => {
+    if (!coordinator.isWanted(greeting, clock.monotonicMs())) return;
+    if (isWithinLimit(greeting.target)) sendAnswer(greeting);
+    // A real newcomer soon publishes a newspaper. Then the higher limit applies to it.
+    else if (!isLastTry) nara.after(firstNewspaperWaitMs, () => answerNow(greeting, true));
+  };
+
+  const answerUnlessEnough = (greeting: Greeting, enough: number): void => {
+    if (coordinator.arrivedHowdysTo(greeting.target) < enough) answerNow(greeting);
+    // Enough others seem to have answered. Verify their howdys before deciding. If some are forged,
+    // many naras find out at this moment, so each waits again to not answer at the same time.
+    else
+      void nara.caughtUp().then(() => nara.after(drawDelayMs(random), () => answerNow(greeting)));
+  };
+
+  const answerEarlierOnes = (): void => {
+    for (const greeting of earlierGreetings.splice(0)) answerUnlessEnough(greeting, tooFewHowdys);
+  };
+
   return {
     plazaOpened() {
       hasSent = false;
     },
     heyThereSent() {
-      hasSentHeyThere = true;
-      for (const send of waiting.splice(0)) send();
+      firstHeyThereMs ??= clock.monotonicMs();
+      // Volunteers answer first. If messages are late, their howdys take longer, too.
+      nara.after(maxAnswerDelayMs, () => nara.after(2 * lastAgeMs, answerEarlierOnes));
     },
     answer(target, ageMs) {
+      const nowMs = clock.monotonicMs();
+      lastAgeMs = ageMs;
       const isNewHere = own.uptimeS() < newHereS;
+      if (firstHeyThereMs === undefined || (isNewHere && nowMs - ageMs < firstHeyThereMs)) {
+        const greeting = coordinator.startGreeting(target, nowMs, tooFewHowdys);
+        earlierGreetings = [...earlierGreetings, greeting].slice(-maxEarlierAnswers);
+        return;
+      }
+      const heyTheresBetween = isNewHere ? laterHeyTheres : undefined;
+      laterHeyTheres += 1;
       const { delayMs, enough } = drawTurn(
-        { onlineCount: onlineCount(), isNewHere, ageMs },
+        { onlineCount: onlineCount(), heyTheresBetween, ageMs },
         random,
       );
-      const greeting = coordinator.startGreeting(target, clock.monotonicMs(), enough);
-      const answerNow = (isLastTry = false): void => {
-        if (!hasSentHeyThere) {
-          wait(answerNow);
-          return;
-        }
-        if (!coordinator.isWanted(greeting, clock.monotonicMs())) return;
-        if (isWithinLimit(target)) sendAnswer(greeting);
-        // A real newcomer soon publishes a newspaper. Then the higher limit applies to it.
-        else if (!isLastTry) nara.after(firstNewspaperWaitMs, () => answerNow(true));
-      };
-      nara.after(delayMs, () => {
-        if (coordinator.arrivedHowdysTo(target) < enough) return answerNow();
-        // Enough others seem to have answered. Verify their howdys before deciding. If some are
-        // forged, many naras find out at this moment, so each waits again to not answer at the same
-        // time.
-        void nara.caughtUp().then(() => nara.after(drawDelayMs(random), answerNow));
-      });
+      const greeting = coordinator.startGreeting(target, nowMs, enough);
+      nara.after(delayMs, () => answerUnlessEnough(greeting, enough));
     },
     introduceMyself(to) {
       // Go naras learn an id from the sender of a howdy, never from a hey_there (presence-and-life
       // §2).
       const introduceNow = (): void => {
-        if (!hasSentHeyThere) wait(introduceNow);
-        else if (!hasSent) sendHowdy(to, coordinator.introduce(to, clock.monotonicMs()), []);
+        if (!hasSent) sendHowdy(to, coordinator.introduce(to, clock.monotonicMs()), []);
       };
-      if (onlineCount() <= volunteerCount) introduceNow();
-      // With many naras online, this nara will soon answer a hey_there. That howdy contains its id,
-      // too.
+      if (laterHeyTheres === 0 && onlineCount() <= volunteerCount) introduceNow();
+      // If many are online or others are arriving, this nara will soon answer a hey_there. That howdy
+      // contains its id, too.
       else nara.after(introductionDelayMs, introduceNow);
     },
   };

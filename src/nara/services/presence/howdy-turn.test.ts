@@ -8,7 +8,7 @@ const fractions = (...values: number[]) => ({ fraction: () => values.shift() ?? 
 const turnOf = (
   [moment, rank]: readonly [number, number],
   heyThere: Partial<AnswerSituation> & Pick<AnswerSituation, "onlineCount">,
-) => drawTurn({ isNewHere: false, ageMs: 0, ...heyThere }, fractions(moment, rank));
+) => drawTurn({ ageMs: 0, ...heyThere }, fractions(moment, rank));
 
 test("in a small village, half of all naras answer first, and the others unless nine have answered", () => {
   const first = { delayMs: 250, enough: Number.POSITIVE_INFINITY };
@@ -26,8 +26,14 @@ test("among many naras, about four answer first, eleven volunteer, and the other
 });
 
 test("a nara that has just started never answers first", () => {
-  const turn = turnOf([0.5, 0], { onlineCount: 5, isNewHere: true });
+  const turn = turnOf([0.5, 0], { onlineCount: 5, heyTheresBetween: 0 });
   expect(turn).toEqual({ delayMs: 1750, enough: 9 });
+});
+
+test("of naras that have just started, the last nine volunteer, whatever they draw and whomever they know", () => {
+  expect(turnOf([0.5, 0.99], { onlineCount: 150, heyTheresBetween: 8 }).enough).toBe(9);
+  expect(turnOf([0.5, 0], { onlineCount: 1, heyTheresBetween: 9 }).enough).toBe(3);
+  expect(turnOf([0.5, 0], { onlineCount: 1, heyTheresBetween: 9, ageMs: 5_000 }).enough).toBe(0);
 });
 
 test("when messages are late, there are few volunteers and a small reserve, which waits longer", () => {

@@ -13,6 +13,10 @@
  *
  * When messages arrive late, naras do not receive each other's howdys in time. Then there are only
  * about 2 volunteers and about 6 naras in reserve, and the reserve waits for the late messages.
+ *
+ * A nara that has just started does not know how many are online, and chance would sometimes choose
+ * too many of a crowd. So its rank is the number of hey_theres between its own and the one to answer.
+ * Each rank then belongs to exactly one nara.
  * (docs/protocol/presence-and-life.md §2, Howdy; docs/decisions/open-internet.md, 9)
  */
 
@@ -27,8 +31,8 @@ export interface AnswerTurn {
 export interface AnswerSituation {
   /** Number of naras that could answer, this one included. */
   readonly onlineCount: number;
-  /** This nara has just started and may not know all others yet. */
-  readonly isNewHere: boolean;
+  /** Only for a nara that has just started: the hey_theres between its own and this one. */
+  readonly heyTheresBetween?: number | undefined;
   /** Age by the clock of its author. If that clock is wrong, fewer naras answer. */
   readonly ageMs: number;
 }
@@ -36,7 +40,7 @@ export interface AnswerSituation {
 /** Howdys that answer one hey_there (docs/protocol/presence-and-life.md §2). */
 export const enoughHowdys = 10;
 /** Longest wait of a volunteer (docs/protocol/presence-and-life.md §2). */
-const maxAnswerDelayMs = 3_000;
+export const maxAnswerDelayMs = 3_000;
 /** About this many naras answer first or volunteer. If no more are online, all of them do. */
 export const volunteerCount = 15;
 /** When a volunteer has received nine howdys, the tenth is usually on its way. */
@@ -46,7 +50,7 @@ const firstCount = 4;
 /** The first ones have answered after this time. */
 const firstDelayMs = 500;
 /** The reserve answers if there are fewer howdys than this. */
-const tooFewHowdys = 3;
+export const tooFewHowdys = 3;
 /** With a longer delay, a third of the volunteers would answer before they receive a howdy. */
 const longDelayMs = 500;
 /** Number of volunteers, and of naras in reserve, while messages take longer than that. */
@@ -73,25 +77,27 @@ export const drawDelayMs = (random: Pick<Random, "fraction">): number =>
   random.fraction() * maxAnswerDelayMs;
 
 export function drawTurn(
-  { onlineCount, isNewHere, ageMs }: AnswerSituation,
+  { onlineCount, heyTheresBetween, ageMs }: AnswerSituation,
   random: Pick<Random, "fraction">,
 ): AnswerTurn {
   const moment = random.fraction();
-  // About n of all naras draw a rank below n.
-  const rank = random.fraction() * onlineCount;
+  const isNewHere = heyTheresBetween !== undefined;
+  // About n of all naras have a rank below n.
+  const rank = heyTheresBetween ?? random.fraction() * onlineCount;
   const half = onlineCount <= volunteerCount ? onlineCount / 2 : 0;
   if (!isNewHere && rank < Math.max(firstCount, half)) {
     return { delayMs: moment * firstDelayMs, enough: Number.POSITIVE_INFINITY };
   }
   const isLate = ageMs > longDelayMs;
-  const volunteers = isLate ? volunteerCountWhenLate : volunteerCount;
+  const volunteersByChance = isLate ? volunteerCountWhenLate : volunteerCount;
+  const volunteers = isNewHere ? enoughForVolunteers : volunteersByChance;
   if (rank < volunteers) {
     const delayMs = firstDelayMs + moment * (maxAnswerDelayMs - firstDelayMs);
     return { delayMs, enough: enoughForVolunteers };
   }
   const delayMs = (1 + moment) * maxAnswerDelayMs;
   if (!isLate) return { delayMs, enough: tooFewHowdys };
-  const isInReserve = rank < 2 * volunteers;
+  const isInReserve = !isNewHere && rank < 2 * volunteers;
   return {
     delayMs: delayMs + Math.min(ageMs, maxWaitForLateMs),
     enough: isInReserve ? tooFewHowdys : 0,
