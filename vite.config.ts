@@ -20,7 +20,7 @@ const terse: Plugin = {
     const { code: shorter } = await minify(code, {
       module: true,
       ecma: 2020,
-      compress: { passes: 2 },
+      compress: { passes: 3, pure_getters: true, keep_fargs: false },
     });
     return shorter === undefined ? null : { code: shorter, map: null };
   },
@@ -79,7 +79,7 @@ export default defineConfig({
     rolldownOptions: {
       checks: { pluginTimings: false },
       // Annotations are for bundlers, and none reads the built worker.
-      output: { entryFileNames: namesOfWorkers, comments: { annotation: false } },
+      output: { entryFileNames: namesOfWorkers, topLevelVar: true, comments: { annotation: false } },
     },
   },
 });
