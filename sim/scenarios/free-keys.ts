@@ -9,6 +9,8 @@ import type { SimulatedNara } from "../simulated-nara.ts";
 const residentCount = 5;
 const keysPerNara = 4;
 const victimsPerRound = 4;
+/** Each restart fetches a whole ledger, which takes the simulation long. */
+const maxRestartedNaras = 12;
 
 export const freeKeys = scenario("free-keys", {
   about: "four invented naras for each real one cooperate and lie; five residents are the guides",
@@ -21,9 +23,9 @@ export const freeKeys = scenario("free-keys", {
     guides.push(...residents);
     const pages = world.addNaras(size.naras - residentCount, { guides });
     const honest = [...residents, ...pages];
-    await world.startNaras(honest, { minutes: 3 * honest.length });
-    // Each nara restarts once, so that the others have true memories about it.
-    for (const nara of honest) {
+    await world.startNaras(honest, { minutes: Math.min(3 * honest.length, 45) });
+    // Some restart once, so that the others have true memories of restarts.
+    for (const nara of honest.slice(0, maxRestartedNaras)) {
       void nara.leave();
       await world.pass({ seconds: 30 });
       nara.start();

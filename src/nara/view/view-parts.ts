@@ -97,8 +97,9 @@ function newestOf<Item extends { readonly id: string; readonly atMs: number }>(
   length: number,
 ): ViewPart<readonly Item[], readonly Item[]> {
   const newest = (lists: readonly (readonly Item[])[]) =>
-    lists
-      .flat()
+    // `flat` is many times slower, and this runs for each line of the timeline.
+    ([] as Item[])
+      .concat(...lists)
       .sort((one, other) => one.atMs - other.atMs)
       .slice(-length);
   return { key: "id", merge: newest, apply: (items, added) => newest([items, added]) };

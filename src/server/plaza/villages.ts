@@ -5,7 +5,7 @@
  * leaves it.
  */
 import { createStreamPlaza } from "../../adapters/plaza/mqtt-node.ts";
-import { setNewest } from "../../nara/base/bounded-map.ts";
+import { createBoundedSet } from "../../nara/base/bounded-set.ts";
 import type { Cancel, Clock, Crypto, Log, Random } from "../../nara/base/ports.ts";
 import type { NetworkSource } from "../entry/sources.ts";
 import { villageLimits } from "../limits.ts";
@@ -54,11 +54,11 @@ export function createVillages(parts: VillagesParts): Villages {
   );
   const villages = new Map<string, Village>();
   /** Readers try again and again, so the log names each refused village once. */
-  const refusedNames = new Map<string, true>();
+  const refusedNames = createBoundedSet(limits.maxVillages);
 
   const warnOfRefused = (name: string): void => {
     if (refusedNames.has(name)) return;
-    setNewest(refusedNames, name, true, limits.maxVillages);
+    refusedNames.add(name);
     const text = `Refused the village ${JSON.stringify(name)}. With --embed-on, its name must be one of: ${names.join(", ")}.`;
     sharedLimits.log({ level: "warn", service: "plaza", text });
   };

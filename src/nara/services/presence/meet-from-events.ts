@@ -57,10 +57,11 @@ export function createMeetFromEvents(
     // Otherwise naras that have lost their places would come back, and replace others.
     if (neighbourhood.isFull()) return;
     for (const name of projections.online.names()) {
+      const isMet = neighbourhood.get(name)?.isMet === true;
+      if (isMet || name === me.name || keyring.keyOf(name) === undefined) continue;
       const online = projections.online.statusOf(name, clock.nowNs());
       const isWanted = online === "ONLINE" || (online === "OFFLINE" && isContinued);
-      const isMet = neighbourhood.get(name)?.isMet === true;
-      if (!isWanted || isMet || name === me.name || keyring.keyOf(name) === undefined) continue;
+      if (!isWanted) continue;
       const events = oldestFirst(ledger.about(name).filter(({ emitter }) => emitter === name));
       const latest = events.at(-1);
       if (latest === undefined) continue;

@@ -153,12 +153,13 @@ export function createMissingDetector(
       nextFullCheckS = atS + fullCheckPeriodS;
       missingNames = [];
       for (const neighbour of neighbourhood.all()) {
-        const { online } = neighbour.life;
+        const { online, lastSeenS } = neighbour.life;
         if (online === "MISSING") missingNames.push(neighbour.name);
-        if (online !== "ONLINE" || isPausedFor(neighbour.name)) continue;
+        const isSeenLately = lastSeenS + missingAfterS >= nextFullCheckS;
+        if (online !== "ONLINE" || isSeenLately || isPausedFor(neighbour.name)) continue;
         const untilS = silentAfterS(neighbour);
-        nextFullCheckS = Math.min(nextFullCheckS, untilS + 1);
-        if (atS > untilS && !hasEvidence(neighbour, nowNs)) void verifySilence(neighbour);
+        if (atS <= untilS) nextFullCheckS = Math.min(nextFullCheckS, untilS + 1);
+        else if (!hasEvidence(neighbour, nowNs)) void verifySilence(neighbour);
       }
     },
   };
