@@ -21,7 +21,7 @@ export async function startBuiltServer(
     [
       "dist/server/main.js",
       ...["--port", port, "--plaza-tcp", "0", "--mesh-ports", "off"],
-      ...["--residents", String(residents), "--souls", "off"],
+      ...["--residents", String(residents), "--souls", "off", "--calm-residents"],
     ],
     /http:\/\/[^\s/]+:\d+/,
   );

@@ -1,6 +1,6 @@
 /**
- * Measures the processor time of a page that nobody touches, with three residents on the plaza. The
- * time of all processes of the browser counts. Chromium renders in software (`--disable-gpu`).
+ * Measures the processor time of a page that nobody touches, with three calm residents on the plaza.
+ * The time of all processes of the browser counts. Chromium renders in software (`--disable-gpu`).
  *
  *     npm run bench -- idle
  *

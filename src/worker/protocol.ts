@@ -24,6 +24,7 @@ import type { CommandInputs, CommandName } from "./commands.ts";
 import type { MovingNara } from "./moving/parcel.ts";
 import type { Settings } from "./settings.ts";
 
+export { minAbsenceMs } from "../nara/base/limits.ts";
 export { stamps } from "../nara/events/stamps.ts";
 export { maxMemoryEvents, minMemoryEvents } from "../nara/identity/memory-bounds.ts";
 export { maxNicknameCharacters } from "../nara/identity/nickname.ts";
@@ -33,6 +34,7 @@ export { maxMessageCharacters as longestPostcard } from "../nara/services/postca
 export { compareHands, handIcons, hands } from "../nara/services/rock-paper-scissors/hands.ts";
 /** UTF-8 bytes of a note. */
 export { maxNoteBytes as longestNoteBytes } from "../nara/services/stash/note-size.ts";
+export { remembersPostcards } from "../nara/trust/personality-filter.ts";
 export { viewParts, withDelta } from "../nara/view/view-parts.ts";
 export type * from "./commands.ts";
 export type { MemoryChoice } from "./memory-choice.ts";

@@ -3,6 +3,7 @@
  * it without a connection and tell what happened since. Only one visit is stored, with limited size.
  */
 import * as v from "valibot";
+import { minAbsenceMs } from "../nara/base/limits.ts";
 import { msOf } from "../nara/base/nanoseconds.ts";
 import type { Cancel, Clock } from "../nara/base/ports.ts";
 import type { Identity } from "../nara/identity/identity.ts";
@@ -39,8 +40,6 @@ const firstSaveMs = 10_000;
 const saveIntervalMs = 60_000;
 /** Neighbours say howdy within three seconds. Then they can be asked what happened. */
 const catchUpAfterMs = 5000;
-/** Shorter absences are not worth a summary. */
-const minAwayMs = 600_000;
 const maxNeighbours = 60;
 const maxNews = 10;
 
@@ -120,7 +119,7 @@ export function createVisits({ nara, identity, values, clock }: VisitsParts): Vi
 
   const sinceLastVisit = async (): Promise<HiddenTime | null> => {
     const visit = await last;
-    if (visit === null || startedAtMs - visit.endedAtMs < minAwayMs) return null;
+    if (visit === null || startedAtMs - visit.endedAtMs < minAbsenceMs) return null;
     return { fromMs: visit.endedAtMs, toMs: startedAtMs, before: visit.neighbours };
   };
 

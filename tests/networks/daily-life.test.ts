@@ -1,19 +1,27 @@
 /** What residents do while visitors are online (docs/decisions/living-scene.md). */
 import { expect, test } from "vitest";
+import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { socialAction } from "../../src/nara/events/social.ts";
+import { createIdentity } from "../../src/nara/identity/identity.ts";
+import type { Personality } from "../../src/nara/identity/looks.ts";
+import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { openManners } from "../../src/nara/identity/manners.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { startDailyLife } from "../../src/server/residents/daily-life.ts";
-import { createNetwork } from "../support/network.ts";
+import { createNewsReader } from "../../src/ui/scene/read-news.ts";
+import { createSceneQueue } from "../../src/ui/scene/scene-queue.ts";
+import type { News } from "../../src/ui/scene/scenes.ts";
+import { jokeTexts } from "../../src/ui/texts/en/jokes.ts";
+import { createNetwork, seedOf } from "../support/network.ts";
 
-function openServer() {
+function openServer(names = ["ana", "bob", "cleo"]) {
   const network = createNetwork({ meshLatencyMs: 5, crypto: createSimulatedCrypto() });
   const { clock } = network;
   let joined = 0;
   const join = (name: string): Nara => network.join(name, { meshIp: `100.64.0.${++joined}` });
-  const residents = ["ana", "bob", "cleo"].map(join);
+  const residents = names.map(join);
   const done: string[] = [];
   const noting =
     <Rest extends unknown[], Result extends { ok: boolean }>(
@@ -31,53 +39,145 @@ function openServer() {
     tease: noting("tease", nara.tease),
     play: noting("play", nara.play),
     sendPostcard: noting("postcard", nara.sendPostcard),
+    answerPostcard: noting("stamp", nara.answerPostcard),
   }));
   const stop = startDailyLife({ clock, random: createSeededRandom(1), residents: () => watched });
-  return { clock, errors: network.errors, join, residents, done, stop };
+  return { clock, errors: network.errors, join, residents: watched, done, stop };
 }
 
 test("residents do nothing without a visitor, during its welcome, and after it has left", async () => {
   const { clock, join, done } = openServer();
   await clock.pass({ minutes: 5 });
   const visitor = join("vera");
-  await clock.advance(89_000);
+  await clock.advance(59_000);
   void visitor.stop();
   await clock.pass({ minutes: 5 });
   expect(done).toEqual([]);
 });
 
-test("residents wave, tease, play and write, about every third time with the visitor", async () => {
+test("residents wave, tease, play, write and stamp, about every third time with the visitor", async () => {
   const { clock, join, done, errors } = openServer();
   join("vera");
-  await clock.advance(90_000 + 400_000);
-  expect(done.length).toBeGreaterThanOrEqual(400 / 40);
-  const deeds = new Set(done.map((line) => line.split(" ")[0]));
-  expect(deeds).toEqual(new Set(["wave", "tease", "play", "postcard"]));
-  expect(done.filter((line) => line.endsWith(" vera")).length).toBe(Math.floor(done.length / 3));
+  await clock.advance(60_000 + 115_000);
+  const round = done.slice(0, 10);
+  const deeds = new Set(round.map((line) => line.split(" ")[0]));
+  expect(deeds).toEqual(new Set(["wave", "tease", "play", "postcard", "stamp"]));
+  expect(round.filter((line) => line.endsWith(" vera"))).toHaveLength(3);
   expect(errors).toEqual([]);
 });
 
-test("a visitor learns at once that a resident has waved at another one", async () => {
+test("a visitor learns at once that a resident has teased another one, which later teases back", async () => {
   const { clock, join, done } = openServer();
   const visitor = join("vera");
-  await clock.advance(89_000);
+  const teases = () =>
+    visitor.runtime.ledger
+      .ofKind("social")
+      .map(({ payload }) => payload)
+      .filter((payload) => socialAction(payload) === "tease" && payload.reason in jokeTexts.about);
+  await clock.advance(59_000);
   for (let second = 0; second < 45 && done.length === 0; second++) await clock.advance(1000);
   await clock.advance(100);
-  const waves = visitor.runtime.ledger
-    .events()
-    .flatMap(({ kind, payload }) =>
-      kind === "social" && socialAction(payload) === "wave" ? `wave ${payload.target}` : [],
-    );
-  expect(waves).toHaveLength(1);
-  expect(waves).toEqual(done);
+  expect(teases().map(({ target }) => `tease ${target}`)).toEqual(done);
+  await clock.advance(60_000);
+  const [first, second] = teases();
+  expect(second).toMatchObject({ actor: first?.target, target: first?.actor });
 });
+
+test("residents answer the postcard of a visitor with a stamp", async () => {
+  const { clock, join } = openServer();
+  const visitor = join("vera");
+  await clock.advance(70_000);
+  void visitor.sendPostcard("hello");
+  await clock.advance(60_000);
+  expect(visitor.view().timeline).toContainEqual(
+    expect.objectContaining({ action: "stamp", target: "vera" }),
+  );
+});
+
+/** A name whose nara has such a personality in the test network. */
+function nameOf(fits: (personality: Personality) => boolean): string {
+  for (let count = 0; ; count++) {
+    const name = `visitor-${count}`;
+    const soul = bindSoul(seedOf(`${name} of the seed`), name);
+    if (fits(createIdentity(soul, name).personality)) return name;
+  }
+}
+const veryCalm = nameOf(({ chill }) => chill > 85);
+
+/** A personality decides which events a nara remembers, and so what its page can play. */
+test.each([
+  ["sociable", nameOf(({ sociability, chill }) => sociability > 60 && chill < 70)],
+  ["reserved", nameOf(({ sociability, chill }) => sociability < 20 && chill < 85)],
+  ["very calm", veryCalm],
+])(
+  "the first screen of a %s nara plays five different things in minute five, and no joke twice",
+  async (_, name) => {
+    const { clock, join } = openServer(["ana", "bob", "cleo", "dan", "eve", "finn", "gus"]);
+    await clock.advance(30_000);
+    const visitor = join(name);
+    const readNews = createNewsReader(jokeTexts);
+    const queue = createSceneQueue(name, () => 4);
+    const played: (News & { readonly minute: number })[] = [];
+    for (let second = 0; second < 480; second++) {
+      await clock.advance(1000);
+      const nowMs = msOf(clock.nowNs());
+      for (const news of readNews(visitor.view(), nowMs)) queue.add(news);
+      const [news] = queue.next(nowMs) ?? [];
+      if (news !== undefined) played.push({ ...news, minute: 1 + Math.floor(second / 60) });
+    }
+    const fifth = played.filter(({ minute }) => minute === 5);
+    const things = new Set(fifth.map((news) => `${news.name} ${news.isMine}`));
+    expect(things.size).toBeGreaterThanOrEqual(5);
+    const jokesIn = (all: readonly News[]) =>
+      all.flatMap(({ words, name }) =>
+        name === "postcard-passes" || Object.values(jokeTexts.about).includes(words) ? words : [],
+      );
+    expect(jokesIn(fifth)).not.toEqual([]);
+    expect(jokesIn(played)).toEqual([...new Set(jokesIn(played))]);
+  },
+);
 
 test("many visitors cause no more deeds than one", async () => {
   const { clock, join, done } = openServer();
   for (let visitor = 0; visitor < 4; visitor++) join(`visitor-${visitor}`);
-  await clock.advance(90_000 + 200_000);
+  await clock.advance(60_000 + 200_000);
   expect(done.length).toBeGreaterThan(0);
-  expect(done.length).toBeLessThanOrEqual(1 + 200 / 25);
+  expect(done.length).toBeLessThanOrEqual(1 + 200 / 10);
+});
+
+test("residents slow down when the visitor has been there for a quarter of an hour", async () => {
+  const { clock, join, done } = openServer();
+  join("vera");
+  await clock.pass({ minutes: 16 });
+  const before = done.length;
+  await clock.pass({ minutes: 5 });
+  expect(done.length - before).toBeGreaterThan(0);
+  expect(done.length - before).toBeLessThanOrEqual(1 + 300 / 30);
+});
+
+test("in a large network, residents are slow and write no postcards", async () => {
+  const { clock, join, residents, done } = openServer();
+  join("vera");
+  // Each of the three neighbours counts seven times, because so many naras would make the test slow.
+  for (const resident of residents) {
+    const { neighbours } = resident;
+    resident.neighbours = () => Array.from({ length: 7 }, neighbours).flat();
+  }
+  await clock.advance(60_000 + 135_000);
+  expect(done.length).toBeGreaterThanOrEqual(3);
+  expect(done.length).toBeLessThanOrEqual(1 + 135 / 30);
+  expect(done.filter((line) => line.startsWith("postcard"))).toEqual([]);
+});
+
+test("the page knows how a tease arrived that the personality of its nara ignores", async () => {
+  const { clock, join, residents, stop } = openServer();
+  stop();
+  const visitor = join(veryCalm);
+  await clock.advance(30_000);
+  void residents[0]?.tease(visitor.name, "soup");
+  await clock.advance(1000);
+  const tease = visitor.runtime.ignoredTeases.all().at(-1);
+  expect(visitor.recall.event(tease?.id ?? "")?.arrival).toMatchObject({ path: "direct" });
 });
 
 test("residents in read-only mode do nothing", async () => {

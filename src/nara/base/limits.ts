@@ -100,3 +100,9 @@ export const newspaperWaitMs = 310_000;
  * send it within 10 s (`httpRequestTimeoutMs`). About 7000 events fit.
  */
 export const maxParcelBytes = 1024 * 1024;
+
+/**
+ * After this time away, the page tells a person what has happened, and residents welcome the nara back.
+ * A page that is reloaded gets neither.
+ */
+export const minAbsenceMs = 300_000;

@@ -161,6 +161,8 @@ export function createRuntime(parts: RuntimeParts): Runtime {
   const eventHandlers = createHandlers<[SyncEvent, EventArrival]>(ports.log);
   const secondHand = createBoundedSet(maxSecondHand);
   const arrivals = new Map<string, IntakeSource>();
+  const noteArrival = ({ id }: SyncEvent, source: IntakeSource): void =>
+    setNewest(arrivals, id, source, maxArrivals);
   const whyFalse = new Map<EventKindName, (event: never) => DropReason | undefined>();
   const ignoredTeases = createIgnoredTeases(me.name, parts.onIgnoredTease);
   const intake = createIntake({
@@ -174,9 +176,10 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     countDrop: drops.count,
     // Each rule is called with events of its own kind only.
     whyFalse: (event) => whyFalse.get(event.kind)?.(event as never),
+    onIgnored: noteArrival,
     onTaken({ event, source, claimedId }) {
       if ("from" in source && source.from !== event.emitter) secondHand.add(event.id);
-      setNewest(arrivals, event.id, source, maxArrivals);
+      noteArrival(event, source);
       eventHandlers.deliver(event.kind, event, { source, claimedId });
     },
   });

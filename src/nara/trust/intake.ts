@@ -36,6 +36,8 @@ export interface IntakeParts {
   countDrop(reason: DropReason): void;
   /** Called for each event that was added to the ledger. */
   onTaken?(taken: TakenEvent): void;
+  /** Called for each event that was added to `ignoredTeases`. */
+  onIgnored?(tease: SyncEvent, source: IntakeSource): void;
 }
 
 export interface TakenEvent {
@@ -153,7 +155,10 @@ export function createIntake(parts: IntakeParts): Intake {
   const addToLedger = (judged: Judgement, source: IntakeSource): DropReason | undefined => {
     if ("reason" in judged) return judged.reason;
     if (!remembers(personality, judged.event)) {
-      if (judged.tier === "proven") ignoredTeases?.add(judged.event);
+      if (judged.tier === "proven") {
+        ignoredTeases?.add(judged.event);
+        parts.onIgnored?.(judged.event, source);
+      }
       return "filtered";
     }
     if (repeatsCheckpoint(judged)) return "repeated_checkpoint";

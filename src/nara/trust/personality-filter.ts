@@ -41,14 +41,18 @@ export function keepsSocial(personality: Personality, type: string, reason: stri
 export const isImportantEnough = ({ chill }: Personality, event: SyncEvent): boolean =>
   event.kind !== "observation" || event.payload.importance !== 2n || chill <= highestChill.all;
 
-function keepsSocialObservation({ sociability, chill }: Personality, reason: string): boolean {
+/** Whether a nara remembers the journeys of postcards. If not, it gives no clout for them. */
+export const remembersPostcards = ({ sociability }: Personality): boolean =>
+  sociability >= lowestSociability.journeys;
+
+function keepsSocialObservation(personality: Personality, reason: string): boolean {
   switch (reason) {
     case "online":
     case "offline":
-      return chill <= highestChill.all;
+      return personality.chill <= highestChill.all;
     case "journey-pass":
     case "journey-complete":
-      return sociability >= lowestSociability.journeys;
+      return remembersPostcards(personality);
     default:
       return true;
   }

@@ -3,16 +3,28 @@
  * screen has something true to show (docs/decisions/living-scene.md). The whole server does one thing
  * at a time, however many visitors there are. A resident in read-only mode refuses all of it.
  */
+import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock, Random } from "../../nara/base/ports.ts";
 import { shuffled } from "../../nara/base/shuffled.ts";
+import { stamps } from "../../nara/events/stamps.ts";
+import { teaseTopics } from "../../nara/events/tease-topics.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline } from "../../nara/neighbours/neighbourhood.ts";
 import { hands } from "../../nara/services/rock-paper-scissors/hands.ts";
 import { pick } from "./pick.ts";
+import { postcardMessages } from "./postcard-messages.ts";
 
 export type LivingResident = Pick<
   Nara,
-  "name" | "runtime" | "neighbours" | "wave" | "tease" | "sendPostcard" | "play"
+  | "name"
+  | "runtime"
+  | "neighbours"
+  | "view"
+  | "wave"
+  | "tease"
+  | "sendPostcard"
+  | "answerPostcard"
+  | "play"
 >;
 
 export interface DailyLifeParts {
@@ -21,87 +33,89 @@ export interface DailyLifeParts {
   residents(): readonly LivingResident[];
 }
 
-const pauseMs = { least: 25_000, most: 40_000 } as const;
+/** Time between two turns. With the short one, every minute has five turns. */
+const pausesMs = {
+  short: { least: 10_000, most: 11_500 },
+  long: { least: 30_000, most: 45_000 },
+} as const;
 /** This time after its hey_there belongs to the welcome of a visitor (welcome.ts). */
-const welcomeNs = 90_000_000_000n;
+const welcomeMs = 60_000;
+/** A person probably watches for this long after the hey_there. Then the residents slow down. */
+const watchedMs = 900_000;
+/** With more naras online, the residents are slow and write no postcards, which visit all of them. */
+const maxSmallNetwork = 20;
 /** Visitors that are told at once what one resident did to another. The others read it in zines. */
 const maxWitnesses = 10;
+/** An older postcard is not answered. */
+const answeredWithinMs = 90_000;
 
-type Deed = "wave" | "tease" | "play";
-type Turn = readonly [Deed, "resident" | "visitor"] | "postcard";
+/**
+ * Any five turns in a row are five different things. Nobody else learns of a game, so residents only
+ * play with visitors.
+ */
+const turns = [
+  ...["teaseResident", "waveAtVisitor", "writePostcard", "answerPostcard", "playWithVisitor"],
+  ...["teaseBack", "waveAtResident", "writePostcard", "answerPostcard", "teaseVisitor"],
+] as const;
 
-/** Nobody else learns of a game, so residents only play with visitors. A postcard visits all naras. */
-const turns: readonly Turn[] = [
-  ["wave", "resident"],
-  ["tease", "resident"],
-  ["wave", "visitor"],
-  ["wave", "resident"],
-  "postcard",
-  ["play", "visitor"],
-  ["tease", "resident"],
-  ["wave", "resident"],
-  ["tease", "visitor"],
-];
+/** Who takes part in a turn. */
+interface Roles {
+  readonly actor: LivingResident;
+  /** The other residents, in random order. */
+  readonly others: readonly LivingResident[];
+  readonly visitor: string;
+  readonly witnesses: readonly string[];
+}
 
-const postcards: readonly string[] = [
-  "found a very good stone today. that is all",
-  "whoever borrowed my shadow: it is due back at noon",
-  "the cloud over my house is not mine",
-  "counted the stars again. one is new",
-  "soup at my place. bring soup",
-  "i waved at a tree by mistake. it waved back",
-  "lost: one tuesday. answers to no name",
-  "the hill is the same height today. will check tomorrow",
-  "the snail has reached the gate. more news next week",
-  "nothing happened here, and it was lovely",
-];
+/** @returns false if it was refused, such as a second tease of the same nara within five minutes */
+type Deed = (roles: Roles) => Promise<boolean>;
 
 /** @returns a function that ends it */
 export function startDailyLife({ clock, random, residents }: DailyLifeParts): Cancel {
+  const deeds = createDeeds(clock, random);
   let turnCount = 0;
-  let postcardCount = Math.floor(random.fraction() * postcards.length);
 
-  const visitorsOf = (resident: LivingResident): readonly string[] => {
-    const isBeingWelcomed = (name: string): boolean =>
-      resident.runtime.ledger
-        .about(name)
-        .some(({ kind, tsNs }) => kind === "hey-there" && clock.nowNs() - tsNs < welcomeNs);
-    return resident
+  /** The online visitors, each with the time since its latest hey_there. */
+  const visitorsOf = (resident: LivingResident) =>
+    resident
       .neighbours()
-      .filter(isOnline)
-      .map(({ name }) => name)
-      .filter((name) => !residents().some((one) => one.name === name) && !isBeingWelcomed(name));
-  };
+      .filter((one) => isOnline(one) && !residents().some(({ name }) => name === one.name))
+      .map(({ name }) => {
+        const arrivals = resident.runtime.ledger
+          .about(name)
+          .flatMap(({ kind, tsNs }) => (kind === "hey-there" ? msOf(tsNs) : []));
+        return { name, hereMs: msOf(clock.nowNs()) - Math.max(0, ...arrivals) };
+      });
+
+  const isWatched = ({ hereMs }: { readonly hereMs: number }): boolean => hereMs < watchedMs;
 
   const takeTurn = async (): Promise<void> => {
-    const [actor, other] = shuffled(residents(), random);
+    const [actor, ...others] = shuffled(residents(), random);
     if (actor === undefined) return;
-    const visitors = shuffled(visitorsOf(actor), random).slice(0, maxWitnesses);
-    const [visitor] = visitors;
+    const witnesses = shuffled(visitorsOf(actor), random)
+      .filter(({ hereMs }) => hereMs >= welcomeMs)
+      .sort((one, other) => Number(isWatched(other)) - Number(isWatched(one)))
+      .slice(0, maxWitnesses)
+      .map(({ name }) => name);
+    const [visitor] = witnesses;
     const turn = turns[turnCount % turns.length];
     if (visitor === undefined || turn === undefined) return;
     turnCount += 1;
-    if (turn === "postcard") {
-      postcardCount += 1;
-      await actor.sendPostcard(postcards[postcardCount % postcards.length] ?? "");
-      return;
-    }
-    const [deed, whom] = turn;
-    if (whom === "visitor") await act(actor, deed, visitor);
-    else if (other !== undefined && (await act(actor, deed, other.name))) {
-      await tellLatestDeed(actor, other.name, visitors);
-    }
+    const roles = { actor, others, visitor, witnesses };
+    if (!(await deeds[turn](roles))) await deeds.waveAtResident(roles);
   };
 
-  /** A deed that is refused, such as a second tease within five minutes, becomes a wave. */
-  const act = async (actor: LivingResident, deed: Deed, name: string): Promise<boolean> => {
-    if (deed === "tease" && (await actor.tease(name)).ok) return true;
-    if (deed === "play" && (await actor.play(name, pick(hands, random) ?? "rock")).ok) return true;
-    return (await actor.wave(name)).ok;
+  const pauseMs = (): number => {
+    const [resident] = residents();
+    const isSlow =
+      resident !== undefined &&
+      !(isInSmallNetwork(resident) && visitorsOf(resident).some(isWatched));
+    const { least, most } = isSlow ? pausesMs.long : pausesMs.short;
+    return least + random.fraction() * (most - least);
   };
 
   const wait = (): Cancel =>
-    clock.after(pauseMs.least + random.fraction() * (pauseMs.most - pauseMs.least), () => {
+    clock.after(pauseMs(), () => {
       cancel = wait();
       void takeTurn();
     });
@@ -109,18 +123,98 @@ export function startDailyLife({ clock, random, residents }: DailyLifeParts): Ca
   return () => cancel();
 }
 
-/** A wave or a tease only goes to its target. Zines would bring it to others too late for a scene. */
+function createDeeds(
+  clock: DailyLifeParts["clock"],
+  random: DailyLifeParts["random"],
+): Readonly<Record<(typeof turns)[number], Deed>> {
+  const topics = shuffled(teaseTopics, random);
+  let teaseCount = 0;
+  let postcardCount = 0;
+  /** The actor is the resident that was teased last, and the target is the one that did it. */
+  let rivals: Pair | undefined;
+
+  /** The first pair whose tease is not refused. */
+  const tease = async (pairs: readonly Pair[]): Promise<Pair | undefined> => {
+    for (const pair of pairs) {
+      if (!(await pair.actor.tease(pair.target, topics[teaseCount % topics.length])).ok) continue;
+      teaseCount += 1;
+      return pair;
+    }
+    return undefined;
+  };
+
+  return {
+    async teaseResident({ actor, others, witnesses }) {
+      const done = await tease(others.map(({ name }) => ({ actor, target: name })));
+      const teased = others.find(({ name }) => name === done?.target);
+      rivals = teased && { actor: teased, target: actor.name };
+      return done !== undefined && tellLatestDeed(done, witnesses);
+    },
+    async teaseBack({ witnesses }) {
+      const done = rivals && (await tease([rivals]));
+      return done !== undefined && tellLatestDeed(done, witnesses);
+    },
+    async teaseVisitor({ actor, others, visitor }) {
+      const pairs = [actor, ...others].map((one) => ({ actor: one, target: visitor }));
+      return (await tease(pairs)) !== undefined;
+    },
+    async waveAtResident({ actor, others: [other], witnesses }) {
+      if (other === undefined || !(await actor.wave(other.name)).ok) return false;
+      return tellLatestDeed({ actor, target: other.name }, witnesses);
+    },
+    waveAtVisitor: async ({ actor, visitor }) => (await actor.wave(visitor)).ok,
+    playWithVisitor: async ({ actor, visitor }) =>
+      (await actor.play(visitor, pick(hands, random) ?? "rock")).ok,
+    async writePostcard({ actor }) {
+      if (!isInSmallNetwork(actor)) return false;
+      const message = postcardMessages[postcardCount++ % postcardMessages.length] ?? "";
+      return (await actor.sendPostcard(message)).ok;
+    },
+    /** The postcard of a visitor is answered first. */
+    async answerPostcard({ actor, others, witnesses }) {
+      const cards = [actor, ...others.slice(0, 1)].flatMap((carrier) =>
+        carrier
+          .view()
+          .postcards.carriedCards.filter(
+            ({ atMs, answer }) => answer === "" && msOf(clock.nowNs()) - atMs < answeredWithinMs,
+          )
+          .map((card) => ({ ...card, carrier })),
+      );
+      const [latest] = [...cards].sort((one, other) => other.atMs - one.atMs);
+      const card = cards.find(({ from }) => witnesses.includes(from)) ?? latest;
+      if (card === undefined) return false;
+      const { carrier, id, from } = card;
+      if (!(await carrier.answerPostcard(id, pick(stamps, random) ?? "🌸")).ok) return false;
+      return tellLatestDeed({ actor: carrier, target: from }, witnesses);
+    },
+  };
+}
+
+interface Pair {
+  readonly actor: LivingResident;
+  readonly target: string;
+}
+
+const isInSmallNetwork = (resident: LivingResident): boolean =>
+  resident.neighbours().filter(isOnline).length < maxSmallNetwork;
+
+/**
+ * A wave, stamp or tease only goes to its target. Zines would bring it to others too late for a scene.
+ *
+ * @returns false if the actor has done nothing to the target
+ */
 async function tellLatestDeed(
-  { name, runtime }: LivingResident,
-  target: string,
+  { actor: { name, runtime }, target }: Pair,
   witnesses: readonly string[],
-): Promise<void> {
+): Promise<boolean> {
   const [latest] = [...runtime.ledger.about(target), ...runtime.ignoredTeases.all()]
     .filter(
       ({ kind, payload }) =>
         kind === "social" && payload.actor === name && payload.target === target,
     )
     .sort((one, other) => Number(other.tsNs - one.tsNs));
-  if (latest === undefined) return;
-  await Promise.all(witnesses.map((witness) => runtime.mesh.client.sendEvent(witness, latest)));
+  if (latest === undefined) return false;
+  const others = witnesses.filter((witness) => witness !== target);
+  await Promise.all(others.map((witness) => runtime.mesh.client.sendEvent(witness, latest)));
+  return true;
 }

@@ -4,6 +4,8 @@
  * returns gets a wave and a postcard. All of this is what every nara can do.
  */
 import { setNewest } from "../../nara/base/bounded-map.ts";
+import { minAbsenceMs } from "../../nara/base/limits.ts";
+import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock, Random } from "../../nara/base/ports.ts";
 import { createRateLimit } from "../../nara/base/rate-limit.ts";
 import { shuffled } from "../../nara/base/shuffled.ts";
@@ -36,8 +38,6 @@ const postcardAfterMs = 24_000;
 const gameAfterMs = 38_000;
 /** A hey_there that is older than this was fetched later. */
 const maxAgeNs = 10_000_000_000n;
-/** A nara that was away for less time, such as a page that is reloaded, is not welcomed back. */
-const minAbsenceNs = 300_000_000_000n;
 /** Every postcard travels to all naras, so a crowd of newcomers does not get one each. */
 const perMinute = { waves: 20, teases: 20, games: 20, postcards: 3 } as const;
 /** Visitors whose last welcome is remembered. */
@@ -107,7 +107,7 @@ export function createWelcome({ clock, random }: WelcomeParts): Welcome {
       ledger.onAdd(({ event }) => {
         const { kind, emitter: name, tsNs } = event;
         if (kind !== "hey-there" || clock.nowNs() - tsNs > maxAgeNs) return;
-        const isRecent = (atNs: bigint): boolean => tsNs - atNs < minAbsenceNs;
+        const isRecent = (atNs: bigint): boolean => msOf(tsNs - atNs) < minAbsenceMs;
         const lastWelcomeNs = welcomedAtNs.get(name);
         if (lastWelcomeNs !== undefined && isRecent(lastWelcomeNs)) return;
         setNewest(welcomedAtNs, name, tsNs, maxVisitors);

@@ -1,4 +1,4 @@
-/** The small picture of a nara, by its name. It stays empty if nobody knows how the nara looks. */
+/** The small picture of a nara, by its name. If my nara has not met it, the first letter stands for it. */
 import { Show } from "solid-js";
 import type { NaraLooks } from "../../nara/view/view.ts";
 import { usePage } from "../page-context.ts";
@@ -12,7 +12,16 @@ export const Face = (props: { readonly name: string; readonly size: number }) =>
       : client.view.neighbours.find(({ name }) => name === props.name);
   return (
     <span class="face" style={{ width: `${props.size}px`, height: `${props.size}px` }}>
-      <Show when={looks()}>{(found) => <Avatar looks={found()} size={props.size} />}</Show>
+      <Show when={looks()} fallback={<Initial name={props.name} size={props.size} />}>
+        {(found) => <Avatar looks={found()} size={props.size} />}
+      </Show>
     </span>
   );
 };
+
+/** The name itself always stands beside it. */
+const Initial = (props: { readonly name: string; readonly size: number }) => (
+  <span class="initial" style={{ "font-size": `${props.size / 2}px` }} aria-hidden="true">
+    {[...props.name][0]}
+  </span>
+);

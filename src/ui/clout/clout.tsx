@@ -1,6 +1,7 @@
 /** A sheet with a ladder: the naras in the order of their clout, and what changed it. */
 import { createMemo, createSignal, For, Show } from "solid-js";
 import type { CloutStep, CloutView } from "../../nara/view/view.ts";
+import { remembersPostcards } from "../../worker/protocol.ts";
 import { askNara } from "../ask-nara.ts";
 import { Face } from "../avatar/face.tsx";
 import { Bar } from "../bar.tsx";
@@ -15,6 +16,7 @@ import "./clout.css";
 import {
   hasClout,
   type Judge,
+  medalFor,
   movesOf,
   ownPlaceText,
   placesFor,
@@ -37,6 +39,9 @@ export const Clout = () => {
   return (
     <Dialog id="clout" class="clout" title={texts.title}>
       <p class="story-line">{texts.introduction}</p>
+      <Show when={!remembersPostcards(client.view.me.personality)}>
+        <p class="help">{texts.ignoresPostcards}</p>
+      </Show>
       <Segments label={texts.whoseOpinion} options={judges} chosen={judge()} onChoose={setJudge} />
       <Show when={clout.trouble()}>{(why) => <p class="help trouble">{why()}</p>}</Show>
       <Show when={clout.value()}>
@@ -107,7 +112,12 @@ const Step = (props: StepProps) => {
       <span class="step-place">{props.place}</span>
       <details>
         <summary>
-          <Face name={props.step.name} size={44} />
+          <span class="step-face">
+            <Face name={props.step.name} size={44} />
+            <span class="medal" aria-hidden="true">
+              {medalFor(props.place, props.points)}
+            </span>
+          </span>
           <span class="step-name">
             <bdi>{props.step.name}</bdi>
             <Show when={isMine()}> {texts.you}</Show>

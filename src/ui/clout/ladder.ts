@@ -41,6 +41,10 @@ export const pointsFor =
 export const hasClout = (points: readonly number[]): boolean =>
   points.some((one) => withSign(one) !== "0");
 
+/** What the first three wear on the ladder; "" for the others, and for naras that have won no clout. */
+export const medalFor = (place: number, points: number): string =>
+  withSign(points).startsWith("+") ? (["🥇", "🥈", "🥉"][place - 1] ?? "") : "";
+
 /** Whether my nara liked it. "" if it does not matter. @param isOwn my nara did it itself. */
 export const tasteText = (
   { taste }: typeof cloutTexts,

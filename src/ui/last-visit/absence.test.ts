@@ -36,13 +36,13 @@ function openPage() {
   return { absences, hideFor };
 }
 
-test("a page that was hidden for ten minutes counts as an absence, a shorter time does not", () => {
+test("a page that was hidden for five minutes counts as an absence, a shorter time does not", () => {
   const { absences, hideFor } = openPage();
-  hideFor(9);
+  hideFor(4);
   expect(absences).toEqual([]);
-  hideFor(10);
-  const fromMs = 1e12 + 9 * minuteMs;
-  const toMs = fromMs + 10 * minuteMs;
+  hideFor(5);
+  const fromMs = 1e12 + 4 * minuteMs;
+  const toMs = fromMs + 5 * minuteMs;
   expect(absences).toMatchObject([{ hidden: { fromMs, toMs }, returnedAtMs: toMs }]);
   expect(absences[0]?.hidden?.before).toHaveLength(3);
 });

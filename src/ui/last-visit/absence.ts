@@ -1,9 +1,9 @@
 /**
- * Notices that a person was away although the page was open: it was hidden for ten minutes or more.
+ * Notices that a person was away although the page was open: it was hidden for five minutes or more.
  * Phones freeze hidden pages and their nara, and continue them later.
  */
 import { onCleanup } from "solid-js";
-import type { CommandInputs } from "../../worker/protocol.ts";
+import { type CommandInputs, minAbsenceMs } from "../../worker/protocol.ts";
 import type { NaraClient } from "../nara-client.ts";
 
 type HiddenTime = NonNullable<CommandInputs["while-away"]["hidden"]>;
@@ -13,8 +13,6 @@ export interface Absence {
   readonly hidden: HiddenTime | null;
   readonly returnedAtMs: number;
 }
-
-const minHiddenMs = 600_000;
 
 /** Calls `onReturn` after each absence, until the component that called this is removed. */
 export const watchHiddenTime = (
@@ -35,7 +33,7 @@ export const watchHiddenTime = (
       return;
     }
     const toMs = nowMs();
-    if (left !== undefined && toMs - left.fromMs >= minHiddenMs)
+    if (left !== undefined && toMs - left.fromMs >= minAbsenceMs)
       onReturn({ hidden: { ...left, toMs }, returnedAtMs: toMs });
     left = undefined;
   };

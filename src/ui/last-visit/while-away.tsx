@@ -3,8 +3,10 @@ import { createResource, For, onMount, Show } from "solid-js";
 import type { AwayLine } from "../../nara/view/view.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { commonTexts } from "../texts/en/common.ts";
+import { jokeTexts } from "../texts/en/jokes.ts";
 import { noticesTexts } from "../texts/en/notices.ts";
 import { Link } from "../views/navigation.tsx";
+import { withJoke } from "../with-joke.ts";
 import { withNewLines } from "./with-new-lines.ts";
 import "./last-visit.css";
 
@@ -22,6 +24,7 @@ interface Told {
 export const WhileAway = () => {
   const { client, now, absence, reducedMotion } = usePage();
   const texts = useTexts(noticesTexts);
+  const jokes = useTexts(jokeTexts);
   const common = useTexts(commonTexts);
   const [latest, setLatest] = absence;
   const returnedMsAgo = (): number => now() - (latest()?.returnedAtMs ?? 0);
@@ -68,7 +71,7 @@ export const WhileAway = () => {
                     <bdi>{text}</bdi>
                   </Link>
                   <Show when={detail !== ""}>
-                    : <q>{detail}</q>
+                    : <q>{withJoke(jokes, { action: "tease", detail })}</q>
                   </Show>{" "}
                   <span class="soft">{common.timeAgo(now(), atMs)}</span>
                 </li>

@@ -69,6 +69,9 @@ export const Postcards = () => {
         <p class="help">
           {texts.keptInAlbum((words) => (
             <Link view="album">{words}</Link>
+          ))}{" "}
+          {texts.bringClout((words) => (
+            <Link view="clout">{words}</Link>
           ))}
         </p>
         <Show

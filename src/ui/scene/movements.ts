@@ -62,6 +62,20 @@ export const bows: Readonly<Record<Temper, Keyframe[]>> = {
 export const wave: Keyframe[] = [0, -16, 14, -16, 14, -10, 0].map((angle) => ({
   transform: `rotate(${angle}deg)`,
 }));
+/** It leans towards what it watches. @param way 1 for the right, −1 for the left */
+export const watch = (way: number): Keyframe[] => [
+  { transform: "none" },
+  { transform: `translateX(${way * 4}%) rotate(${way * 9}deg)`, offset: 0.2 },
+  { transform: `translateX(${way * 4}%) rotate(${way * 9}deg)`, offset: 0.8 },
+  { transform: "none" },
+];
+/** A hand that appears at a point and waves. */
+export const wavingHand = (at: Point): Keyframe[] =>
+  [0, -25, 20, -25, 20, -25, 20, -25, 0].map((angle) => ({
+    ...moveTo({ x: at.x, y: Math.max(at.y, leastY) }),
+    rotate: `${angle}deg`,
+    scale: angle === 0 ? 0 : 1.2,
+  }));
 export const windUp: Keyframe[] = [
   { transform: "none" },
   { transform: "rotate(-18deg) scale(1.1)" },

@@ -1,6 +1,7 @@
 /** How each scene is played. Times are milliseconds from its beginning. */
 import type { Personality } from "../../nara/view/view.ts";
 import { compareHands, handIcons, hands } from "../../worker/protocol.ts";
+import type { LinePicker } from "./line-picker.ts";
 import {
   arc,
   bows,
@@ -11,16 +12,19 @@ import {
   shakes,
   stretch,
   turnAround,
+  watch,
   wave,
+  wavingHand,
   windUp,
 } from "./movements.ts";
 import { type News, type PlayName, type Spoken, sceneOf, type Temper, temperOf } from "./scenes.ts";
-import type { Point, Stage } from "./stage.ts";
+import type { Point, Stage, Timing } from "./stage.ts";
 
 export interface Players {
   /** The name of my nara. */
   readonly me: string;
   readonly spoken: Spoken;
+  readonly nextOf: LinePicker;
   personalityOf(name: string): Personality | undefined;
 }
 
@@ -115,14 +119,16 @@ const plays: Readonly<Record<PlayName, Play>> = {
     if (teaser === undefined || teased === undefined) return;
     const isMine = players.me === target;
     const [from, to] = [stage.centreOf(teaser), stage.centreOf(teased)];
-    stage.say(teaser, words, { atMs: 400, lastsMs: 4800 });
+    stage.say(teaser, words, { atMs: 400, lastsMs: 5300 });
     stage.move(teaser, windUp, { atMs: 300, lastsMs: 900 });
     const flight = { atMs: 900, lastsMs: 800, easing: "linear" };
     stage.add("pebble", "", arc(from, to, stage.scaled(isMine ? 150 : 90)), flight);
     const hitMs = flight.atMs + flight.lastsMs;
     const temper = temperIn(players, target);
     stage.move(teased, flinch[temper](from.x < to.x ? 1 : -1), { atMs: hitMs, lastsMs: 2600 });
-    stage.say(teased, players.spoken.teased[temper], { atMs: hitMs + 350, lastsMs: 2000 });
+    // It answers when the person has read the joke.
+    react(stage, players, target, "teased", { atMs: hitMs + 1300, lastsMs: 2800 });
+    watchOthers(stage, players, [actor, target]);
   },
 
   "carry-postcard"(stage, [{ actor, target, icon }]) {
@@ -139,6 +145,25 @@ const plays: Readonly<Record<PlayName, Play>> = {
     });
   },
 
+  /** The stamp flies to the writer of the postcard. */
+  "answer-postcard"(stage, news, players) {
+    const [{ actor: first, target }] = news;
+    const writer = stage.body(target);
+    if (writer === undefined) return;
+    const flight = { atMs: comingMs + 300, lastsMs: 1500 };
+    for (const { actor, icon } of news.filter((one) => one.target === target)) {
+      const reader = stage.body(actor);
+      if (reader === undefined) continue;
+      stage.move(reader, hop, { atMs: comingMs, lastsMs: 700 });
+      const way = arc(stage.centreOf(reader), stage.centreOf(writer), stage.scaled(110));
+      stage.add("sign", icon, way, flight);
+    }
+    const hereMs = flight.atMs + flight.lastsMs;
+    stage.move(writer, hop, { atMs: hereMs, lastsMs: 700 });
+    react(stage, players, target, "gotStamp", { atMs: hereMs, lastsMs: 2400 });
+    watchOthers(stage, players, [first, target]);
+  },
+
   "postcard-home"(stage, [{ route = [], words }], { me }) {
     const mine = stage.body(me);
     if (mine === undefined) return;
@@ -152,23 +177,30 @@ const plays: Readonly<Record<PlayName, Play>> = {
     const mine = stage.body(me);
     if (mine === undefined) return;
     const others = route.map(({ nara }) => nara).filter((name) => name !== me);
-    const hereMs = travel(stage, [actor, ...others, me], route, 4200);
+    const hereMs = travel(stage, [actor, ...others, me], route, 3000);
     const { x, y } = stage.centreOf(mine);
     stage.add("postcard", route.at(-1)?.stamp ?? "", pop({ x, y: y + mine.offsetHeight * 0.12 }), {
       atMs: hereMs,
-      lastsMs: 2900,
+      lastsMs: 4200,
     });
-    stage.say(mine, words, { atMs: hereMs + 300, lastsMs: 2700 });
+    stage.say(mine, words, { atMs: hereMs + 100, lastsMs: 4200 });
   },
 
   wave(stage, [{ actor, target }], players) {
     const [waving, waved] = [stage.body(actor), stage.body(target)];
     if (waving === undefined) return;
-    if (target === players.me && waved !== undefined) {
-      visit(stage, waving, waved, 0.25, { atMs: comingMs, lastsMs: 3700 });
-    }
-    stage.move(waving, wave, { atMs: comingMs + 600, lastsMs: 1900 });
-    if (waved !== undefined) bow(stage, waved, temperIn(players, target), comingMs + 1900);
+    const comesCloser = target === players.me && waved !== undefined;
+    const spot = comesCloser
+      ? visit(stage, waving, waved, 0.25, { atMs: comingMs, lastsMs: 4200 })
+      : stage.centreOf(waving);
+    const first = { atMs: comingMs + 400, lastsMs: 2400 };
+    waveHand(stage, waving, spot, first);
+    react(stage, players, actor, "waving", first, spot);
+    if (waved === undefined) return;
+    const second = { atMs: comingMs + 1900, lastsMs: 2400 };
+    waveHand(stage, waved, stage.centreOf(waved), second);
+    react(stage, players, target, "wavedAt", second);
+    watchOthers(stage, players, [actor, target]);
   },
 
   wear(stage, news) {
@@ -219,7 +251,8 @@ const plays: Readonly<Record<PlayName, Play>> = {
     stage.move(middle, hop, { atMs: 3900, lastsMs: 800 });
   },
 
-  game(stage, [{ name, actor, icon }], { me }) {
+  game(stage, [{ name, actor, icon }], players) {
+    const { me, spoken, nextOf } = players;
     const [other, mine] = [stage.body(actor), stage.body(me)];
     if (other === undefined || mine === undefined) return;
     visit(stage, other, mine, 0.3, { atMs: comingMs, lastsMs: 4600 });
@@ -230,9 +263,12 @@ const plays: Readonly<Record<PlayName, Play>> = {
     const side = stage.centreOf(other).x < x ? -1 : 1;
     const shown = { atMs: comingMs + 2000, lastsMs: 2500 };
     const high = mine.offsetHeight;
-    stage.add("sign", icon, pop({ x, y: y - high * 0.55 }), shown);
+    stage.add("sign", icon, pop({ x, y: y - high * 0.25 }), shown);
     const theirs = iconAgainst(icon, name);
     stage.add("sign", theirs, pop({ x: x + side * high * 0.7, y: y - high * 0.2 }), shown);
+    const comment = { atMs: comingMs + 2500, lastsMs: 2300 };
+    if (name === "game drawn") stage.say(mine, nextOf(spoken.drawn), comment);
+    else react(stage, players, me, name === "game won" ? "won" : "lost", comment);
   },
 
   "keep-note"(stage, [{ actor, target }]) {
@@ -295,6 +331,37 @@ const travel = (
 const temperIn = (players: Players, name: string): Temper => {
   const personality = players.personalityOf(name);
   return personality === undefined ? "calm" : temperOf(personality);
+};
+
+type Reaction = "teased" | "waving" | "wavedAt" | "gotStamp" | "won" | "lost";
+
+/** A nara says its next line for this occasion. @param at where it stands; its place by default */
+const react = (
+  stage: Stage,
+  players: Players,
+  name: string,
+  reaction: Reaction,
+  timing: Timing,
+  at?: Point,
+): void => {
+  const body = stage.body(name);
+  const lines = players.spoken[reaction][temperIn(players, name)];
+  if (body !== undefined) stage.say(body, players.nextOf(lines), timing, at);
+};
+
+/** If my nara takes no part in a scene, it leans towards the target. */
+const watchOthers = (stage: Stage, { me }: Players, [actor, target]: readonly [string, string]) => {
+  const [mine, watched] = [stage.body(me), stage.body(target)];
+  if (mine === undefined || watched === undefined || [actor, target].includes(me)) return;
+  const way = stage.centreOf(watched).x < stage.centreOf(mine).x ? -1 : 1;
+  stage.move(mine, watch(way), { atMs: 1400, lastsMs: 3000 });
+};
+
+/** The hand appears on the side that is nearer to the middle of the stage. */
+const waveHand = (stage: Stage, body: HTMLElement, { x, y }: Point, timing: Timing): void => {
+  const side = x < stage.width / 2 - 1 ? 1 : -1;
+  stage.move(body, wave, timing);
+  stage.add("sign", "👋", wavingHand({ x: x + side * body.offsetWidth * 0.42, y }), timing);
 };
 
 /** A neighbour comes closer to my nara and goes back. @returns where it stands in the meantime */

@@ -1,6 +1,8 @@
 /** Finds what is new in the view of a nara since the last look, as news for scenes. */
 import type { TimelineEntry } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
+import type { jokeTexts } from "../texts/en/jokes.ts";
+import { withJoke } from "../with-joke.ts";
 import { outdatedAfterMs } from "./scene-queue.ts";
 import { type News, onePerActor, sceneNameOf, sceneOf } from "./scenes.ts";
 
@@ -30,7 +32,7 @@ export const newsOf = (entry: TimelineEntry, myName: string): News | undefined =
  * nara that has just started, which others greet while its birth is shown, and postcards that returned a moment ago.
  * Their sender was on another page until then.
  */
-export const createNewsReader = () => {
+export const createNewsReader = (jokes: typeof jokeTexts) => {
   let seen: ReadonlySet<string> | undefined;
   let trends: ReadonlyMap<string, string> = new Map();
   let cards: ReadonlySet<string> | undefined;
@@ -45,7 +47,8 @@ export const createNewsReader = () => {
       .filter(({ id }) => (known ? !known.has(id) : hasJustStarted))
       // Neighbours also tell what happened before my nara started.
       .filter(({ atMs }) => atMs >= me.lastStartAtMs)
-      .flatMap((entry) => newsOf(entry, me.name) ?? []);
+      .filter((entry) => !isStepOfCarried(entry, postcards))
+      .flatMap((entry) => newsOf({ ...entry, detail: withJoke(jokes, entry) }, me.name) ?? []);
     seen = new Set(timeline.map(({ id }) => id));
 
     const trendsBefore = trends;
@@ -95,6 +98,14 @@ export const createNewsReader = () => {
     return [...fromTimeline, ...fromPostcards, ...fromTrends, ...fromZines];
   };
 };
+
+/** The scene of a postcard that my nara has carried shows its way. Zines tell the same steps again. */
+const isStepOfCarried = (
+  { action, target, atMs }: TimelineEntry,
+  { carriedCards }: ReadView["postcards"],
+): boolean =>
+  (action === "journey-pass" || action === "journey-complete") &&
+  carriedCards.some((card) => card.from === target && Math.abs(card.atMs - atMs) < outdatedAfterMs);
 
 const newbornMs = 45_000;
 /** Naras exchange zines all the time. */

@@ -6,8 +6,10 @@ import { type Accessor, createEffect, createMemo, createSignal, onCleanup } from
 import type { NeighbourView } from "../../nara/view/view.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { shownOnline } from "../shown-online.ts";
+import { jokeTexts } from "../texts/en/jokes.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { isFarAway, type PlacedNara, withNaras } from "./cast.ts";
+import { createLinePicker } from "./line-picker.ts";
 import { play, playFarAway } from "./plays.ts";
 import { createNewsReader } from "./read-news.ts";
 import { createSceneQueue } from "./scene-queue.ts";
@@ -49,11 +51,13 @@ export interface ScenePlayer {
 export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
   const { client, reducedMotion } = usePage();
   const { spoken } = useTexts(sceneTexts);
+  const jokes = useTexts(jokeTexts);
+  const nextOf = createLinePicker(Date.now());
   const { view } = client;
   const { places, idleAnimation, shownPartOf = (news) => news } = parts;
   const me = view.me.name;
   const queue = createSceneQueue(me, places);
-  const readNews = createNewsReader();
+  const readNews = createNewsReader(jokes);
   const regulars = createMemo(parts.regulars);
   const [cast, setCast] = createSignal<readonly PlacedNara[]>([]);
   const [acting, setActing] = createSignal<readonly string[]>([]);
@@ -105,7 +109,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     const personalityOf = (name: string) => (name === me ? view.me : neighbour(name))?.personality;
     const opened = openStage(lastsMs);
     setActing(naras);
-    play(opened, near, { me, spoken, personalityOf });
+    play(opened, near, { me, spoken, nextOf, personalityOf });
     playFarAway(opened, crowd.length - near.length);
   };
 

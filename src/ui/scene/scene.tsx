@@ -41,6 +41,7 @@ export const Scene = (props: SceneProps) => {
   const [isNew, setNew] = createSignal(!flags.has("introduced"));
   const me = view.me.name;
   const [shown, setShown] = createSignal<readonly News[]>(latestNews(view));
+  const [mine, setMine] = createSignal(shown());
   let hill!: HTMLUListElement;
   let things!: HTMLDivElement;
   const mood = createMood();
@@ -69,6 +70,7 @@ export const Scene = (props: SceneProps) => {
   const onScene = (news: readonly News[]): void => {
     habitAtMs = Date.now() + habitPauseMs;
     setShown(news);
+    if (news.some(({ isMine }) => isMine)) setMine(news);
     const [cue] = news.flatMap((one) => cueOf(one, me) ?? []);
     if (cue !== undefined) voice(cue, temperOf(view.me.personality));
     for (const one of news) {
@@ -110,7 +112,7 @@ export const Scene = (props: SceneProps) => {
 
   return (
     <>
-      <Sentence news={shown()} />
+      <Sentence played={shown()} mine={mine()} />
       <Introduction isNew={isNew()} />
       <Show when={props.area.querySelector<HTMLElement>(".pat")}>
         {(button) => (

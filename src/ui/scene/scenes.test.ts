@@ -6,6 +6,7 @@ import type { TimelineEntry, TimelineKind } from "../../nara/view/view.ts";
 import { type NaraView, withDelta } from "../../nara/view/view-parts.ts";
 import { sampleNews } from "../testing/sample-news.ts";
 import { sampleView } from "../testing/sample-view.ts";
+import { jokeTexts } from "../texts/en/jokes.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { scene as spanish } from "../texts/es/scene.ts";
 import { createNewsReader, latestNews, newsOf } from "./read-news.ts";
@@ -35,7 +36,7 @@ const playable = Object.keys(scenes).flatMap((name) => sceneNameOf(name) ?? []);
 test.each(playable)("%s is found in the view, and has a sentence of at most ten words", (name) => {
   const view = sampleView(8, nowMs);
   for (const isMine of [true, false]) {
-    const read = createNewsReader();
+    const read = createNewsReader(jokeTexts);
     read(view, nowMs);
     const news = read(withDelta(view, sampleNews(name as SceneName, view, nowMs, isMine)), nowMs);
     expect(news.map((one) => one.name)).toEqual([name]);
@@ -50,7 +51,7 @@ test.each(playable)("%s is found in the view, and has a sentence of at most ten 
 test("a tease from before the start of my nara is not played", () => {
   const sample = sampleView(8, nowMs);
   const view = { ...sample, me: { ...sample.me, lastStartAtMs: nowMs } };
-  const read = createNewsReader();
+  const read = createNewsReader(jokeTexts);
   read(view, nowMs);
   const told = withDelta(view, sampleNews("social tease", view, nowMs - 5000, false));
   expect(read(told, nowMs + 1000)).toEqual([]);
@@ -60,9 +61,20 @@ test("a postcard that returned while another page was open is news for one minut
   const view = { ...sampleView(8, nowMs), timeline: [] };
   const returned = withDelta(view, sampleNews("postcard-home", view, nowMs));
   const namesAfter = (ms: number) =>
-    createNewsReader()(returned, nowMs + ms).map(({ name }) => name);
+    createNewsReader(jokeTexts)(returned, nowMs + ms).map(({ name }) => name);
   expect(namesAfter(59_000)).toEqual(["postcard-home"]);
   expect(namesAfter(60_000)).toEqual([]);
+});
+
+test("the steps of a postcard that my nara has carried are not played again", () => {
+  const view = sampleView(8, nowMs);
+  const read = createNewsReader(jokeTexts);
+  read(view, nowMs);
+  const carried = withDelta(view, sampleNews("postcard-passes", view, nowMs));
+  const [step] = sampleNews("social journey-pass", view, nowMs, false).timeline ?? [];
+  const target = carried.postcards.carriedCards[0]!.from;
+  const told = withDelta(carried, { timeline: [{ ...step!, target }] });
+  expect(read(told, nowMs).map(({ name }) => name)).toEqual(["postcard-passes"]);
 });
 
 const nowNs = BigInt(nowMs) * 1_000_000n;

@@ -15,6 +15,7 @@ export type PlayName =
   | "leave"
   | "tease"
   | "carry-postcard"
+  | "answer-postcard"
   | "postcard-home"
   | "postcard-passes"
   | "wave"
@@ -101,12 +102,12 @@ export const scenes = {
   "social tease": tease,
   "social wave": {
     play: "wave",
-    lastsMs: 4500,
+    lastsMs: 5000,
     sentence: "waves",
   },
   "social stamp": {
-    play: "carry-postcard",
-    lastsMs: 4500,
+    play: "answer-postcard",
+    lastsMs: 5000,
     sentence: "answersPostcard",
     crowd: "answerPostcard",
   },

@@ -2,12 +2,11 @@
 
 import { createMemo, For, Show } from "solid-js";
 import { usePage, useTexts } from "../page-context.ts";
-import { recoveryProgressText } from "../recovery-status.ts";
 import { diaryTexts } from "../texts/en/diary.ts";
-import { recoveryTexts } from "../texts/en/recovery.ts";
 import { Link } from "../views/navigation.tsx";
 import { type DiaryDay, diaryOf } from "./diary.ts";
 import { EntryContent } from "./entry-content.tsx";
+import { postcardEntries, withPostcards } from "./postcard-entries.ts";
 import { entryOf, type Story, timesOf } from "./stories.ts";
 
 /** After midnight, "Today" becomes "Yesterday". */
@@ -15,19 +14,17 @@ const checkDateMs = 60_000;
 
 export const DiaryDays = () => {
   const { client, now } = usePage();
-  const recovery = useTexts(recoveryTexts);
   const texts = useTexts(diaryTexts);
   const minute = createMemo(() => Math.floor(now() / checkDateMs) * checkDateMs);
+  const { view } = client;
+  const cards = createMemo(() => postcardEntries(view.postcards, view.me.name));
   const days = createMemo(() =>
-    diaryOf(texts, client.view.timeline, client.view.me.name, minute()),
+    diaryOf(texts, withPostcards(view.timeline, cards()), view.me.name, minute()),
   );
   const titles = createMemo(() => days().map(({ title }) => title), [], { equals: isSameList });
-  const names = createMemo(() => new Set(client.view.neighbours.map(({ name }) => name)));
+  const names = createMemo(() => new Set(view.neighbours.map(({ name }) => name)));
   return (
     <>
-      <p class="remembering" role="status">
-        {recoveryProgressText(recovery, client.view.mesh)}
-      </p>
       <For
         each={titles()}
         fallback={

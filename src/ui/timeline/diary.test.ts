@@ -3,6 +3,7 @@ import type { TimelineEntry } from "../../nara/view/view.ts";
 import { sampleEntry } from "../testing/sample-view.ts";
 import { diaryTexts } from "../texts/en/diary.ts";
 import { diaryOf } from "./diary.ts";
+import { postcardEntries, withPostcards } from "./postcard-entries.ts";
 import { entryOf } from "./stories.ts";
 
 const noon = new Date(2026, 5, 10, 12).getTime();
@@ -67,4 +68,35 @@ test("a day has a few stories only, and keeps those about my nara", () => {
   const [today] = told(mine, ...many);
   expect(today).toHaveLength(1 + 8);
   expect(today?.at(-1)).toBe("owl teases me");
+});
+
+const card = { message: "hello", hops: [], sentAtMs: 0, answer: "" };
+const cards = postcardEntries(
+  {
+    home: [{ ...card, id: "mine", homeAtMs: noon - 3 * hour }],
+    carriedCards: [{ ...card, id: "theirs", from: "owl", atMs: noon - hour }],
+  },
+  "me",
+);
+
+test("postcards that returned or that my nara stamped are told once, with or without their events", () => {
+  const step = (hoursAgo: number, action: string, about: string, target: string) => ({
+    ...entry(hoursAgo, "social", about, `${action} of ${target}`, about === "me"),
+    ...{ action, actor: "me", target },
+  });
+  const postcards = ["you stamped a postcard of owl", "your postcard has returned"];
+  expect(told(...withPostcards([], cards))).toEqual([["Today", ...postcards]]);
+  const events = [
+    step(3, "journey-complete", "me", "me"),
+    step(1, "journey-pass", "me", "owl"),
+    step(0.99, "journey-complete", "owl", "owl"),
+  ];
+  expect(told(...withPostcards(events, cards))).toEqual([
+    ["Today", "journey-complete of owl", ...postcards],
+  ]);
+});
+
+test("later stories do not displace a postcard of my nara", () => {
+  const waves = Array.from({ length: 9 }, (_, at) => entry(2, "social", "fox", `wave ${at}`, true));
+  expect(told(...withPostcards(waves, cards))[0]).toContain("your postcard has returned");
 });

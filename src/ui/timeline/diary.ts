@@ -57,10 +57,14 @@ const isComingOrGoing: Readonly<Record<TimelineKind, boolean>> = {
   "key-conflict": false,
 };
 
-/** What my nara and others did with each other is most important, then what others did among themselves. */
-const rank = ({ kind, isMine }: TimelineEntry): number => {
-  if (isComingOrGoing[kind]) return 2;
-  return isMine ? 0 : 1;
+/**
+ * The postcards of my nara are most important, then what it and others did with each other, then what
+ * others did among themselves.
+ */
+const rank = ({ kind, action, isMine }: TimelineEntry): number => {
+  if (isComingOrGoing[kind]) return 3;
+  if (!isMine) return 2;
+  return action === "journey-complete" ? 0 : 1;
 };
 
 const titleOf = (texts: typeof diaryTexts, atMs: number, nowMs: number): string => {

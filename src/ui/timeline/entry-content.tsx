@@ -6,8 +6,10 @@ import { hiddenWords } from "../hidden-words.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { diaryTexts } from "../texts/en/diary.ts";
+import { jokeTexts } from "../texts/en/jokes.ts";
 import { Time } from "../time.tsx";
 import { Link } from "../views/navigation.tsx";
+import { withJoke } from "../with-joke.ts";
 
 interface EntryContentProps {
   readonly entry: TimelineEntry;
@@ -22,6 +24,7 @@ interface EntryContentProps {
 export const EntryContent = (props: EntryContentProps) => {
   const { now } = usePage();
   const texts = useTexts(diaryTexts);
+  const jokes = useTexts(jokeTexts);
   const { timeAgo } = useTexts(commonTexts);
   return (
     <>
@@ -34,7 +37,7 @@ export const EntryContent = (props: EntryContentProps) => {
         </p>
         <Show when={props.entry.detail !== ""}>
           <p class="entry-detail">
-            <bdi>{props.entry.detail}</bdi>
+            <bdi>{withJoke(jokes, props.entry)}</bdi>
           </p>
         </Show>
         <p class="entry-foot">

@@ -10,9 +10,11 @@ import { usePage, useTexts } from "../page-context.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { dateTexts } from "../texts/en/dates.ts";
 import { eventTexts } from "../texts/en/event.ts";
+import { jokeTexts } from "../texts/en/jokes.ts";
 import { opinionsTexts } from "../texts/en/opinions.ts";
 import { Time } from "../time.tsx";
 import { Link } from "../views/navigation.tsx";
+import { withJoke } from "../with-joke.ts";
 import "./event.css";
 import { arrivalText, proofText } from "./event-origin.ts";
 
@@ -40,6 +42,7 @@ export const Event = (props: { readonly id: string }) => {
 const Story = (props: { readonly event: EventView }) => {
   const { now } = usePage();
   const texts = useTexts(eventTexts);
+  const jokes = useTexts(jokeTexts);
   const { timeAgo } = useTexts(commonTexts);
   const { dateAndTime } = useTexts(dateTexts);
   return (
@@ -52,7 +55,7 @@ const Story = (props: { readonly event: EventView }) => {
           </p>
           <Show when={props.event.detail !== ""}>
             <p class="entry-detail">
-              <bdi>{props.event.detail}</bdi>
+              <bdi>{withJoke(jokes, props.event)}</bdi>
             </p>
           </Show>
           <p class="soft">

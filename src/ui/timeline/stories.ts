@@ -37,8 +37,11 @@ const deedOf = (entry: TimelineEntry): Deed | undefined => together.get(whatHapp
 const whatHappened = ({ kind, action = "" }: TimelineEntry): string =>
   action === "" ? kind : `${kind} ${action}`;
 
-/** The return of a postcard tells all of it: that it was passed on, and that others saw it return. */
-const withoutStepsOfReturned = (entries: readonly TimelineEntry[]): readonly TimelineEntry[] => {
+/** The return of a postcard tells that others passed it on, and that they saw it return. */
+const withoutStepsOfReturned = (
+  entries: readonly TimelineEntry[],
+  myName: string,
+): readonly TimelineEntry[] => {
   const returns = entries.filter(({ action }) => action === "journey-complete");
   const ownReturns = returns.filter(({ actor, target }) => actor === target);
   const isNear = (entry: TimelineEntry, others: readonly TimelineEntry[]): boolean =>
@@ -46,7 +49,7 @@ const withoutStepsOfReturned = (entries: readonly TimelineEntry[]): readonly Tim
       ({ target, atMs }) => target === entry.target && Math.abs(atMs - entry.atMs) < fiveMinutesMs,
     );
   return entries.filter((entry) => {
-    if (entry.action === "journey-pass") return !isNear(entry, returns);
+    if (entry.action === "journey-pass") return entry.actor === myName || !isNear(entry, returns);
     const isReport = entry.action === "journey-complete" && entry.actor !== entry.target;
     return !(isReport && isNear(entry, ownReturns));
   });
@@ -65,7 +68,7 @@ export const storiesOf = (
 ): ReadonlyMap<TimelineEntry, Story> => {
   const joined = new Map<TimelineEntry, Story>();
   const firstOf = new Map<string, TimelineEntry>();
-  for (const entry of withoutStepsOfReturned(entries)) {
+  for (const entry of withoutStepsOfReturned(entries, myName)) {
     const { text, detail, signed, about } = entry;
     const deed = about === myName ? undefined : deedOf(entry);
     // Postcards of different senders are different stories.

@@ -11,6 +11,7 @@ import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
 import { quip, type TeaseReason } from "../../events/quips.ts";
 import { type WaveOrStamp, waveOrStampPayload } from "../../events/social.ts";
+import type { TeaseTopic } from "../../events/tease-topics.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
 import type { Delivery, DirectMessages, TeaseDelivery } from "../gossip/direct.ts";
@@ -41,7 +42,7 @@ export interface Social {
    *
    * @param reason without it, the nara finds one itself
    */
-  tease(name: string, reason?: TeaseReason): Promise<Outcome<TeaseDelivery>>;
+  tease(name: string, reason?: TeaseReason | TeaseTopic): Promise<Outcome<TeaseDelivery>>;
   /** Waves at a neighbour, or stamps its postcard. A refusal is a sentence for people. */
   waveOrStamp(name: string, action: WaveOrStamp): Promise<Outcome<Delivery>>;
 }
@@ -98,7 +99,7 @@ export function createSocial(parts: SocialParts): Social {
 
     const sendTease = async (
       target: string,
-      reason: TeaseReason,
+      reason: TeaseReason | TeaseTopic,
     ): Promise<Outcome<TeaseDelivery>> => {
       if (!isWithinRate("any", teasesPerMinute)) {
         nara.countDrop("rate_limited");

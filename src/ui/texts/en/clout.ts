@@ -10,6 +10,8 @@ export const cloutTexts = {
   topic: "clout" as const,
   title: "Clout",
   introduction: "Good teases and postcards that return bring clout. Every nara has its own taste.",
+  ignoresPostcards:
+    "Your nara is too reserved to give clout for postcards, so they do not count here. More sociable naras count them, yours too.",
   whoseOpinion: "Whose opinion",
   judges: { mine: "Your nara", neighbours: "Its neighbours" },
   nobodyToAsk: "No neighbour is online to ask.",

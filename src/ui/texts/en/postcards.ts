@@ -44,6 +44,11 @@ export const postcardTexts = {
     albumLink("album"),
     " keeps all postcards that returned.",
   ],
+  bringClout: <Part>(cloutLink: (words: string) => Part) => [
+    "Each one brings your nara ",
+    cloutLink("clout"),
+    " with sociable naras.",
+  ],
   noneReturned: "No postcard has returned yet.",
   returnedList: "Returned postcards, latest first",
   /** "4 stops in 12 s". @param tookMs undefined if it is unknown */

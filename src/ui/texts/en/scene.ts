@@ -64,7 +64,58 @@ export const sceneTexts = {
   spoken: {
     greeting: { calm: "hello.", shy: "…hi", proud: "so this is you.", lively: "howdy!!" },
     answer: { calm: "hm.", shy: "…!", proud: "you may stay.", lively: "hi! hi! hi!" },
-    teased: { calm: "mm-hm.", shy: "eep!", proud: "excuse me?!", lively: "ha! good one" },
+    /** Of each list, a nara says one line after the other. */
+    teased: {
+      calm: ["mm-hm.", "fair.", "noted.", "was that a pebble?", "i will mind later.", "anyway."],
+      shy: ["eep!", "…you saw that?", "i am a bush", "…rude", "nobody is home", "…a bit true"],
+      proud: [
+        "excuse me?!",
+        "it is called style.",
+        "you missed.",
+        "jealous.",
+        "i am keeping this pebble.",
+        "my fans will hear of this.",
+      ],
+      lively: [
+        "ha! good one",
+        "again! again!",
+        "it is true!!",
+        "a free pebble!",
+        "ow! ha! ow!",
+        "just you wait!",
+      ],
+    },
+    waving: {
+      calm: ["hello there.", "nice hill.", "still here?"],
+      shy: ["…psst", "…um, hi", "…it is me"],
+      proud: ["yes, it is me.", "you may wave back.", "behold."],
+      lively: ["yoo-hoo!", "over here!!", "look, no hands!"],
+    },
+    wavedAt: {
+      calm: ["hello, you.", "likewise.", "consider me waving."],
+      shy: ["…me?", "…oh. hi", "*tiny wave*"],
+      proud: ["no autographs.", "ah, a fan.", "i waved first."],
+      lively: ["hi!! hi!!", "my favourite!", "i know you!"],
+    },
+    gotStamp: {
+      calm: ["a fine stamp.", "that goes on the wall.", "how nice."],
+      shy: ["…somebody read it", "…for me?", "…oh!"],
+      proud: ["only one?", "well deserved.", "fan mail, again."],
+      lively: ["a stamp!!", "i will lick it!", "best day ever!"],
+    },
+    won: {
+      calm: ["oh. i won.", "these things happen.", "good game."],
+      shy: ["…sorry", "…did i win?", "…yay"],
+      proud: ["naturally.", "pure skill.", "tell everybody."],
+      lively: ["champion!!", "without hands!", "again! again!"],
+    },
+    lost: {
+      calm: ["so be it.", "second place.", "i was resting."],
+      shy: ["…thought so", "…well done", "…oh"],
+      proud: ["i let you win.", "the wind did that.", "that was practice."],
+      lively: ["nooo! again!", "best of nine!", "so close!!"],
+    },
+    drawn: ["stop copying me", "great minds", "we both win?"],
     return: {
       calm: "there you are.",
       shy: "…you came back",

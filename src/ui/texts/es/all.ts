@@ -18,6 +18,7 @@ import { firstScreen } from "./first-screen.ts";
 import { flair } from "./flair.ts";
 import { games } from "./games.ts";
 import { install } from "./install.ts";
+import { jokes } from "./jokes.ts";
 import { life } from "./life.ts";
 import { manners } from "./manners.ts";
 import { me } from "./me.ts";
@@ -64,6 +65,7 @@ export const spanish: readonly Topic[] = [
   flair,
   games,
   install,
+  jokes,
   life,
   manners,
   me,

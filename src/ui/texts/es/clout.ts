@@ -5,6 +5,8 @@ export const clout: typeof cloutTexts = {
   title: "Fama",
   introduction:
     "Las buenas bromas y las postales que vuelven dan fama. Cada nara tiene su propio gusto.",
+  ignoresPostcards:
+    "Tu nara es demasiado reservado para dar fama por postales, así que aquí no cuentan. Los naras más sociables sí las cuentan, también las tuyas.",
   whoseOpinion: "Según quién",
   judges: { mine: "Tu nara", neighbours: "Sus vecinos" },
   nobodyToAsk: "No hay ningún vecino en línea a quien preguntar.",

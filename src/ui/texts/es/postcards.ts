@@ -41,6 +41,11 @@ export const postcards: typeof postcardTexts = {
     albumLink("álbum"),
     " guarda todas las postales que volvieron.",
   ],
+  bringClout: (cloutLink) => [
+    "Cada una le da ",
+    cloutLink("fama"),
+    " a tu nara entre los naras sociables.",
+  ],
   noneReturned: "Todavía no ha vuelto ninguna postal.",
   returnedList: "Postales que volvieron, la más reciente primero",
   journey: (hops, tookMs) => {
