@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { withSign } from "../texts/amounts.ts";
 import { cloutTexts, ordinal } from "../texts/en/clout.ts";
-import { movesOf, ownPlaceText, placesFor, pointsFor } from "./ladder.ts";
+import { medalFor, movesOf, ownPlaceText, placesFor, pointsFor } from "./ladder.ts";
 
 const step = (name: string, points: number, byNeighbours: number) => ({
   ...{ name, points, byNeighbours, pointsBefore: 0, changes: [] },
@@ -51,4 +51,9 @@ test("a nara only moves if it had clout, and its own points have changed", () =>
     from(3, "down", 1),
   ]);
   expect(Object.fromEntries(moves)).toEqual({ up: 1, down: -3 });
+});
+
+test("only the first three wear medals, and only if they have won clout", () => {
+  expect([1, 2, 3, 4].map((place) => medalFor(place, 2))).toEqual(["🥇", "🥈", "🥉", ""]);
+  expect([0.01, -1].map((points) => medalFor(1, points))).toEqual(["", ""]);
 });

@@ -160,7 +160,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
     }
     const hereMs = flight.atMs + flight.lastsMs;
     stage.move(writer, hop, { atMs: hereMs, lastsMs: 700 });
-    react(stage, players, target, "gotStamp", { atMs: hereMs, lastsMs: 2400 });
+    react(stage, players, target, "gotStamp", { atMs: hereMs, lastsMs: 2900 });
     watchOthers(stage, players, [first, target]);
   },
 
@@ -191,13 +191,13 @@ const plays: Readonly<Record<PlayName, Play>> = {
     if (waving === undefined) return;
     const comesCloser = target === players.me && waved !== undefined;
     const spot = comesCloser
-      ? visit(stage, waving, waved, 0.25, { atMs: comingMs, lastsMs: 4200 })
+      ? visit(stage, waving, waved, 0.25, { atMs: comingMs - 400, lastsMs: 4900 })
       : stage.centreOf(waving);
-    const first = { atMs: comingMs + 400, lastsMs: 2400 };
+    const first = { atMs: comingMs + 200, lastsMs: 3000 };
     waveHand(stage, waving, spot, first);
     react(stage, players, actor, "waving", first, spot);
     if (waved === undefined) return;
-    const second = { atMs: comingMs + 1900, lastsMs: 2400 };
+    const second = { atMs: comingMs + 1700, lastsMs: 3000 };
     waveHand(stage, waved, stage.centreOf(waved), second);
     react(stage, players, target, "wavedAt", second);
     watchOthers(stage, players, [actor, target]);
@@ -360,8 +360,10 @@ const watchOthers = (stage: Stage, { me }: Players, [actor, target]: readonly [s
 /** The hand appears on the side that is nearer to the middle of the stage. */
 const waveHand = (stage: Stage, body: HTMLElement, { x, y }: Point, timing: Timing): void => {
   const side = x < stage.width / 2 - 1 ? 1 : -1;
+  // Beside a small body, and at the edge of a large one.
+  const reach = body.offsetWidth * 0.3 + stage.scaled(26);
   stage.move(body, wave, timing);
-  stage.add("sign", "👋", wavingHand({ x: x + side * body.offsetWidth * 0.42, y }), timing);
+  stage.add("sign", "👋", wavingHand({ x: x + side * reach, y }), timing);
 };
 
 /** A neighbour comes closer to my nara and goes back. @returns where it stands in the meantime */

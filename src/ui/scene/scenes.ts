@@ -102,12 +102,12 @@ export const scenes = {
   "social tease": tease,
   "social wave": {
     play: "wave",
-    lastsMs: 5000,
+    lastsMs: 5500,
     sentence: "waves",
   },
   "social stamp": {
     play: "answer-postcard",
-    lastsMs: 5000,
+    lastsMs: 5500,
     sentence: "answersPostcard",
     crowd: "answerPostcard",
   },
