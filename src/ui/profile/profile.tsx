@@ -1,6 +1,6 @@
 /** A sheet about one neighbour: who it is, what I can do with it, and what we share. */
 
-import { For, Show } from "solid-js";
+import { createResource, For, Show } from "solid-js";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import { askNara } from "../ask-nara.ts";
 import { Avatar } from "../avatar/Avatar.tsx";
@@ -21,6 +21,7 @@ import { profileTexts } from "../texts/en/profile.ts";
 import { Link } from "../views/navigation.tsx";
 import { Deeds } from "./deeds.tsx";
 import { Details } from "./details.tsx";
+import { findElsewhere } from "./find-elsewhere.ts";
 import { ItsLife } from "./its-life.tsx";
 import { isCharacterKnown } from "./known-character.ts";
 import "./profile.css";
@@ -68,6 +69,18 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
   const common = useTexts(commonTexts);
   let portrait: AvatarHandle | undefined;
   const neighbour = (): NeighbourView => props.neighbour;
+  const [elsewhere] = createResource(
+    () => !isCharacterKnown(neighbour()) && neighbour().name,
+    (name) => findElsewhere(name, client),
+  );
+  /** A nara that fell asleep before mine started has sent it no looks and no character. */
+  const looks = (): NeighbourView => {
+    const known = neighbour();
+    const other = elsewhere.state === "ready" ? elsewhere().nara : undefined;
+    const isSame = other?.name === known.name && ["", other.id].includes(known.id);
+    if (isCharacterKnown(known) || !isSame) return known;
+    return { ...known, id: other.id, aura: other.aura, personality: other.personality };
+  };
   const online = () => shownOnline(neighbour(), client.view);
   /** "all abuzz, copies bob's style". */
   const mood = (): string => {
@@ -80,7 +93,7 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
       <div class="portrait">
         <div class="pane" data-online={online()}>
           <Avatar
-            looks={neighbour()}
+            looks={looks()}
             size={256}
             live
             asleep={online() !== "ONLINE"}
@@ -92,8 +105,8 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
         <div>
           <ShownNickname nickname={neighbour().nickname} />
           <p class="character">
-            {isCharacterKnown(neighbour())
-              ? texts.character(neighbour().personality)
+            {isCharacterKnown(looks())
+              ? texts.character(looks().personality)
               : texts.unknownCharacter}
           </p>
           <p class="portrait-state">

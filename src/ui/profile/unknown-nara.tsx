@@ -4,15 +4,13 @@
  */
 
 import { createResource, Show } from "solid-js";
-import type { EmbeddedNara } from "../../nara/view/view.ts";
-import { hasServer } from "../../worker/static-host.ts";
 import { Avatar } from "../avatar/Avatar.tsx";
-import { addressOfFrame } from "../embed/embed-line.ts";
 import { EmbedOffer } from "../embed/embed-offer.tsx";
-import { type PageContext, usePage, useTexts } from "../page-context.ts";
+import { usePage, useTexts } from "../page-context.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { profileTexts } from "../texts/en/profile.ts";
 import { Link } from "../views/navigation.tsx";
+import { findElsewhere, type Looks } from "./find-elsewhere.ts";
 import { isCharacterKnown } from "./known-character.ts";
 
 /** @param props.name any text, because it comes from the address. */
@@ -79,39 +77,3 @@ export const UnknownNara = (props: { readonly name: string }) => {
     </Show>
   );
 };
-
-type Looks = Pick<EmbeddedNara, "name" | "id" | "aura" | "personality" | "isOnline">;
-
-interface FoundNara {
-  readonly nara: Looks | undefined;
-  /** The end of the last visit, if only that one knows the nara. */
-  readonly seenAtMs?: number | undefined;
-  /** My own nara remembers events about it. */
-  readonly isRemembered: boolean;
-}
-
-const findElsewhere = async (name: string, client: PageContext["client"]): Promise<FoundNara> => {
-  const [onServer, visit, memories] = await Promise.all([
-    askServer(name),
-    client.ask("last-visit", {}),
-    client.ask("recall", { kinds: [], name, words: "", cursor: "", limit: 1 }),
-  ]);
-  const isRemembered = memories.ok && memories.value.total > 0;
-  if (onServer !== null) return { nara: onServer, isRemembered };
-  const last = visit.ok ? visit.value : null;
-  const nara = last?.neighbours.find((neighbour) => neighbour.name === name);
-  return { nara, seenAtMs: last?.endedAtMs, isRemembered };
-};
-
-/** Null if no resident of the server knows the nara, or if there is no server. */
-const askServer = (name: string): Promise<EmbeddedNara | null> =>
-  new Promise((resolve) => {
-    if (!hasServer) return resolve(null);
-    const news = new EventSource(`${addressOfFrame(name)}/news`);
-    const answer = (nara: EmbeddedNara | null): void => {
-      news.close();
-      resolve(nara);
-    };
-    news.addEventListener("message", ({ data }) => answer(JSON.parse(data)));
-    news.addEventListener("error", () => answer(null));
-  });

@@ -105,8 +105,10 @@ const isStepOfCarried = (
   { carriedCards }: ReadView["postcards"],
 ): boolean =>
   (action === "journey-pass" || action === "journey-complete") &&
-  carriedCards.some((card) => card.from === target && Math.abs(card.atMs - atMs) < outdatedAfterMs);
+  carriedCards.some((card) => card.from === target && Math.abs(card.atMs - atMs) < sameJourneyMs);
 
+/** Most journeys take less than a second, but the clocks of naras differ. */
+const sameJourneyMs = 15_000;
 const newbornMs = 45_000;
 /** Naras exchange zines all the time. */
 const zinePauseMs = 180_000;

@@ -69,11 +69,11 @@ export const storiesOf = (
   const joined = new Map<TimelineEntry, Story>();
   const firstOf = new Map<string, TimelineEntry>();
   for (const entry of withoutStepsOfReturned(entries, myName)) {
-    const { text, detail, signed, about } = entry;
+    const { text, detail, signed, about, target } = entry;
     const deed = about === myName ? undefined : deedOf(entry);
     // Postcards of different senders are different stories.
-    const common = deed === "passedOn" ? `${deed} ${entry.target}` : deed;
-    const subject = common ?? JSON.stringify([text, detail, signed]);
+    const common = deed === "passedOn" ? `${deed} ${target}` : deed;
+    const subject = common ?? JSON.stringify([text, detail, signed, target]);
     const earlier = firstOf.get(subject);
     const first = earlier && entry.atMs - earlier.atMs < joinedForMs ? earlier : entry;
     firstOf.set(subject, first);
