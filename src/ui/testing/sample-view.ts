@@ -215,7 +215,7 @@ const samplePostcards = (
       id: `c${at}`,
       from: name,
       message: greetings[at + 1] ?? "",
-      atMs: nowMs - at * 2_000_000,
+      atMs: nowMs - 90_000 - at * 2_000_000,
       answer: at === 1 ? "🌸" : "",
       hops: [],
     })),
