@@ -48,6 +48,15 @@ test("real naras still publish howdys if ten invented naras answer every hey_the
   expect(sumOf(greetingsOf(network, newcomers))).toBeGreaterThanOrEqual(10);
 });
 
+test("residents that have just started greet a newcomer whose clock is slow", async () => {
+  const { network, invent } = await startResidents(7);
+  await network.clock.pass({ seconds: 12 });
+  const slowClockNs = network.clock.nowNs() - 15_000_000_000n;
+  network.broker.inject("nara/plaza/hey_there", invent("alice").heyThere(slowClockNs));
+  await network.clock.pass({ seconds: 5 });
+  expect(greetingsOf(network, ["alice"])).toEqual([7]);
+});
+
 test("newcomers still get howdys during a flood of invented hey_theres", {
   timeout,
 }, async () => {

@@ -33,7 +33,7 @@ export interface HowdySender {
    * @param ageMs how long ago the hey_there was sent
    */
   answer(target: string, ageMs: number): void;
-  /** Sends a howdy to `to`, unless this nara has sent any howdy since the plaza opened. */
+  /** Sends a howdy, in a small village to `to`, unless this nara has sent any howdy since the plaza opened. */
   introduceMyself(to: string): void;
 }
 
@@ -56,11 +56,14 @@ export function createHowdySender(state: PresenceState): HowdySender {
   const mayAnswer = createRateLimit(clock, 2);
   let online = { count: 1, recountAtMs: 0 };
   let hasSent = false;
-  let firstHeyThereMs: number | undefined;
+  let firstHeyThereMs = Number.POSITIVE_INFINITY;
   /** Hey_theres of others that were sent after the first one of this nara. */
   let laterHeyTheres = 0;
-  /** The last hey_theres that were sent before the first one of this nara. */
-  let earlierGreetings: Greeting[] = [];
+  /**
+   * The last hey_theres that were sent before the first one of this nara. It is undefined once they
+   * are answered. A hey_there that seems to be that old then comes from a slow clock.
+   */
+  let earlierGreetings: Greeting[] | undefined = [];
   /** How late the last hey_there has arrived. */
   let lastAgeMs = 0;
 
@@ -159,7 +162,18 @@ export function createHowdySender(state: PresenceState): HowdySender {
   };
 
   const answerEarlierOnes = (): void => {
-    for (const greeting of earlierGreetings.splice(0)) answerUnlessEnough(greeting, tooFewHowdys);
+    for (const greeting of earlierGreetings ?? []) answerUnlessEnough(greeting, tooFewHowdys);
+    earlierGreetings = undefined;
+  };
+
+  const introduceTo = (name: string): void => {
+    if (!hasSent) sendHowdy(name, coordinator.introduce(name, clock.monotonicMs()), []);
+  };
+
+  /** In a crowd, many are greeted first by the same nara. It would get all their introductions. */
+  const anyNeighbour = (): string | undefined => {
+    const present = neighbourhood.all().filter(({ life }) => life.online === "ONLINE");
+    return present[Math.floor(random.fraction() * present.length)]?.name;
   };
 
   return {
@@ -167,19 +181,20 @@ export function createHowdySender(state: PresenceState): HowdySender {
       hasSent = false;
     },
     heyThereSent() {
-      firstHeyThereMs ??= clock.monotonicMs();
+      firstHeyThereMs = Math.min(firstHeyThereMs, clock.monotonicMs());
       // Volunteers answer first. If messages are late, their howdys take longer, too.
       nara.after(maxAnswerDelayMs, () => nara.after(2 * lastAgeMs, answerEarlierOnes));
     },
     answer(target, ageMs) {
       const nowMs = clock.monotonicMs();
       lastAgeMs = ageMs;
-      const isNewHere = own.uptimeS() < newHereS;
-      if (firstHeyThereMs === undefined || (isNewHere && nowMs - ageMs < firstHeyThereMs)) {
+      if (earlierGreetings !== undefined && nowMs - ageMs < firstHeyThereMs) {
         const greeting = coordinator.startGreeting(target, nowMs, tooFewHowdys);
         earlierGreetings = [...earlierGreetings, greeting].slice(-maxEarlierAnswers);
         return;
       }
+      // It counts whether this nara was new when the hey_there was sent.
+      const isNewHere = own.uptimeS() - Math.min(ageMs / 1000, newHereS) < newHereS;
       const heyTheresBetween = isNewHere ? laterHeyTheres : undefined;
       laterHeyTheres += 1;
       const { delayMs, enough } = drawTurn(
@@ -192,13 +207,10 @@ export function createHowdySender(state: PresenceState): HowdySender {
     introduceMyself(to) {
       // Go naras learn an id from the sender of a howdy, never from a hey_there (presence-and-life
       // §2).
-      const introduceNow = (): void => {
-        if (!hasSent) sendHowdy(to, coordinator.introduce(to, clock.monotonicMs()), []);
-      };
-      if (laterHeyTheres === 0 && onlineCount() <= volunteerCount) introduceNow();
+      if (laterHeyTheres === 0 && onlineCount() <= volunteerCount) introduceTo(to);
       // If many are online or others are arriving, this nara will soon answer a hey_there. That howdy
       // contains its id, too.
-      else nara.after(introductionDelayMs, introduceNow);
+      else nara.after(introductionDelayMs, () => introduceTo(anyNeighbour() ?? to));
     },
   };
 }
