@@ -26,6 +26,22 @@ const terse: Plugin = {
   },
 };
 
+/** Chromium then compiles the page's script while it downloads, instead of later on the main thread. */
+const compileEarly: Plugin = {
+  name: "compile-early",
+  generateBundle: {
+    // The comment must be the first line, and Vite adds a first line of its own.
+    order: "post",
+    handler(_, files) {
+      for (const file of Object.values(files)) {
+        if (file.type === "chunk" && file.isEntry) {
+          file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
+        }
+      }
+    },
+  },
+};
+
 /** Writes the names of all files of the app into the service worker, which stores them. */
 const serviceWorker = VitePWA({
   strategies: "injectManifest",
@@ -48,7 +64,7 @@ const serviceWorker = VitePWA({
 });
 
 export default defineConfig({
-  plugins: [solid(), serviceWorker],
+  plugins: [solid(), compileEarly, serviceWorker],
   server: {
     fs: {
       // Vite's own list, and the souls of the residents.

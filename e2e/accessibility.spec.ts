@@ -58,7 +58,7 @@ for (const colorScheme of ["light", "dark"] as const) {
     test("axe finds no violation in any step of the birth animation", async ({ page }) => {
       await page.clock.install({ time: 0 });
       await page.clock.pauseAt(1000);
-      await visit(page, server.url);
+      await inPausedTime(page, visit(page, server.url));
       const steps = new Set<string>();
       for (let step = await stepOf(page); step !== "home"; step = await stepOf(page)) {
         if (!steps.has(step)) {

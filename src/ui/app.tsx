@@ -1,8 +1,10 @@
 /** The whole page: shows home or why there is none, and creates what all components share. */
 import { createEffect, Match, Switch } from "solid-js";
+import { Birth } from "./home/hero.tsx";
+import { InTurn } from "./in-turn.tsx";
 import { lazyComponent } from "./lazy-component.ts";
 import type { Connection, createNaraClient } from "./nara-client.ts";
-import { createPageContext, PageContextProvider, useTexts } from "./page-context.ts";
+import { createPageContext, PageContextProvider, usePage, useTexts } from "./page-context.ts";
 import { firstScreenTexts } from "./texts/en/first-screen.ts";
 import type { Translation } from "./texts/languages.ts";
 import { applyAura, tintBrowserFrame } from "./theme/apply-aura.ts";
@@ -27,40 +29,52 @@ const AmongReaders = lazyComponent(
 
 export const App = (props: { readonly host: Connection; readonly translation: Translation }) => {
   const context = createPageContext(props.host, props.translation);
-  const { client } = context;
+  return (
+    <PageContextProvider.Provider value={context}>
+      <Screen />
+    </PageContextProvider.Provider>
+  );
+};
+
+const Screen = () => {
+  const { client, startQueue } = usePage();
   const lastLooks = readLastLooks(window);
+  // It is loaded while the nara starts. If that fails, it is loaded when it is shown.
+  if (lastLooks === undefined) Birth.preload().catch(() => {});
   createEffect(() => {
     const isRunning = client.host().status === "running";
     const { name, aura } = isRunning ? client.view.me : (lastLooks ?? {});
     if (!name || !aura?.primary) return;
     const { primary, secondary } = aura;
-    applyAura(document.documentElement.style, { primary, secondary });
-    tintBrowserFrame(document, { primary, secondary });
+    startQueue.add("first", () =>
+      tintBrowserFrame(document, applyAura(document.documentElement.style, { primary, secondary })),
+    );
     if (isRunning) writeLastLooks(window, { name, aura: { primary, secondary } });
   });
+  const waking = <Waking name={lastLooks?.name} trouble={client.trouble()} />;
   return (
-    <PageContextProvider.Provider value={context}>
-      <Switch fallback={<Views />}>
-        <Match when={client.host().status === "starting"}>
-          <Waking name={lastLooks?.name} trouble={client.trouble()} />
-        </Match>
-        <Match when={client.host().status === "no-nara"}>
-          <NoNara />
-        </Match>
-        <Match when={unreadable(client.host())}>
-          {(found) => <SoulUnreadable stored={found().stored} why={found().why} />}
-        </Match>
-        <Match when={elsewhere(client.host())}>
-          {(found) => <Elsewhere name={found().name} />}
-        </Match>
-        <Match when={onOtherDevice(client.host())}>
-          {(found) => <OnOtherDevice name={found().name} />}
-        </Match>
-        <Match when={websiteOf(client.host())}>
-          {(website) => <AmongReaders website={website()} />}
-        </Match>
-      </Switch>
-    </PageContextProvider.Provider>
+    <Switch
+      fallback={
+        <InTurn isFirst fallback={waking}>
+          <Views fallback={waking} />
+        </InTurn>
+      }
+    >
+      <Match when={client.host().status === "starting"}>{waking}</Match>
+      <Match when={client.host().status === "no-nara"}>
+        <NoNara />
+      </Match>
+      <Match when={unreadable(client.host())}>
+        {(found) => <SoulUnreadable stored={found().stored} why={found().why} />}
+      </Match>
+      <Match when={elsewhere(client.host())}>{(found) => <Elsewhere name={found().name} />}</Match>
+      <Match when={onOtherDevice(client.host())}>
+        {(found) => <OnOtherDevice name={found().name} />}
+      </Match>
+      <Match when={websiteOf(client.host())}>
+        {(website) => <AmongReaders website={website()} />}
+      </Match>
+    </Switch>
   );
 };
 

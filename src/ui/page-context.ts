@@ -12,6 +12,7 @@ import { createInstaller, type Installer } from "./install/installer.ts";
 import { createLandscapeMotion } from "./landscape-motion.ts";
 import type { Absence } from "./last-visit/absence.ts";
 import { type Connection, createNaraClient, type NaraClient } from "./nara-client.ts";
+import { afterNextFrame, createStartQueue, type StartQueue } from "./start-queue.ts";
 import { clientTexts } from "./texts/en/client.ts";
 import type { Translation } from "./texts/languages.ts";
 import type { Topic } from "./texts/topic.ts";
@@ -20,6 +21,7 @@ export interface PageContext {
   readonly client: NaraClient;
   readonly translation: Translation;
   readonly avatars: AvatarRenderer;
+  readonly startQueue: StartQueue;
   /** Wall clock in ms, updated each second while the page is visible. */
   readonly now: Accessor<number>;
   /** The person wants no animations. */
@@ -57,6 +59,7 @@ export const createPageContext = (host: Connection, translation: Translation): P
   client: createNaraClient(host, translation.of(clientTexts)),
   translation,
   avatars: createAvatarRenderer(window, createLandscapeMotion(document)),
+  startQueue: createStartQueue((run) => afterNextFrame(window, run)),
   now: createClock(window),
   reducedMotion: window.matchMedia("(prefers-reduced-motion: reduce)").matches,
   flags: createPageFlags(window),

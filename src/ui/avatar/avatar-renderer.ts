@@ -3,7 +3,8 @@
  *
  * - Only visible avatars are drawn. If the person wants no animations, each is drawn once.
  * - The layers of small avatars are painted once, and each frame only moves them.
- * - Large avatars (`live`) are painted anew in each frame, on a small canvas that CSS scales up.
+ * - Large avatars (`live`) have a small canvas that CSS scales up. They are painted anew in each frame
+ *   while the person is active, so that their outline ripples.
  * - While nobody touches the page, only a few frames a second are drawn (frame-loop.ts). They move
  *   large avatars without painting them anew, and about one a second moves all others.
  */
@@ -36,7 +37,6 @@ export interface AvatarRenderer {
 
 interface DrawnAvatar {
   readonly canvas: HTMLCanvasElement;
-  readonly context: Context;
   readonly options: AvatarOptions;
   portrait: Portrait | undefined;
   /** The looks with which halo and body were painted, as text. */
@@ -45,7 +45,8 @@ interface DrawnAvatar {
   motion: Motion;
   halo: Context | undefined;
   body: Context | undefined;
-  readonly grain: Context;
+  /** Undefined until it is painted for this nara. */
+  grain: Context | undefined;
   asleep: boolean;
   visible: boolean;
   /** False until it was painted with its present looks. */
@@ -67,7 +68,7 @@ const slowFramePauseMs = 900;
 const largeStepMs = 125;
 /** All frames are drawn for this long after the pointer moved over an avatar, or patted it. */
 const activeMs = 1500;
-/** All frames are drawn for this long after a large avatar appeared: its birth takes some seconds. */
+/** All frames are drawn for this long after a large avatar appeared. */
 const arrivalMs = 10_000;
 /** All frames are drawn for this long after a frame that had no time to paint all layers. */
 const paintingMs = 100;
@@ -91,6 +92,7 @@ export const createAvatarRenderer = (
   /** 0 if the last frame was followed by a pause. */
   let lastFrameMs = 0;
   let slowFrameMs = 0;
+  let ripplesUntilMs = 0;
   let cursor = 0;
   let watched: DrawnAvatar | undefined;
   let pointer: Pointer = noPointer;
@@ -125,6 +127,7 @@ export const createAvatarRenderer = (
         painting = true;
         break;
       }
+      if (avatar.options.live && avatar.body === undefined) void showArrival(avatar);
       paintSprites(avatar);
       draw(avatar, nowMs, isAnimated(avatar) ? pointerOf(avatar) : noPointer);
     }
@@ -133,7 +136,8 @@ export const createAvatarRenderer = (
     const small: DrawnAvatar[] = [];
     for (const avatar of animated) {
       if (avatar.options.live || avatar === watched) {
-        draw(avatar, nowMs, pointerOf(avatar), avatar.options.live && loop.isAtFullRate());
+        const isRippling = avatar.options.live && nowMs < ripplesUntilMs;
+        draw(avatar, nowMs, pointerOf(avatar), isRippling);
       } else small.push(avatar);
     }
     const isSlowFrame = nowMs - slowFrameMs >= slowFramePauseMs;
@@ -154,6 +158,17 @@ export const createAvatarRenderer = (
   };
   const loop = createFrameLoop(page, drawFrame, restMs);
 
+  /** While CSS animates the canvas, as at a birth, few frames are enough. */
+  const showArrival = async ({ canvas }: DrawnAvatar): Promise<void> => {
+    await Promise.allSettled(canvas.getAnimations().map(({ finished }) => finished));
+    loop.drawAllFramesFor(arrivalMs);
+  };
+
+  const followPerson = (): void => {
+    ripplesUntilMs = page.performance.now() + activeMs;
+    loop.drawAllFramesFor(activeMs);
+  };
+
   const pointerOf = (avatar: DrawnAvatar): Pointer => (avatar === watched ? pointer : noPointer);
 
   const onPointerMove = (event: PointerEvent): void => {
@@ -166,7 +181,7 @@ export const createAvatarRenderer = (
       pointer = noPointer;
       return;
     }
-    loop.drawAllFramesFor(activeMs);
+    followPerson();
     const box = avatar.canvas.getBoundingClientRect();
     const reach = Math.max(box.width, 120);
     const clamp = (part: number): number => Math.min(1, Math.max(-1, part));
@@ -199,7 +214,6 @@ export const createAvatarRenderer = (
       canvas.height = side;
       const avatar: DrawnAvatar = {
         canvas,
-        context: canvas.getContext("2d") as Context,
         options,
         portrait: undefined,
         paintedFrom: "",
@@ -207,7 +221,7 @@ export const createAvatarRenderer = (
         motion: createMotion(temperOf(averageMood), 0),
         halo: undefined,
         body: undefined,
-        grain: createContext(document, grainSide),
+        grain: undefined,
         asleep: false,
         visible: false,
         isPainted: false,
@@ -218,7 +232,6 @@ export const createAvatarRenderer = (
       avatarsByArea.set(options.pointerArea, avatar);
       options.pointerArea.setAttribute("data-avatar-area", "");
       visibility.observe(canvas);
-      if (options.live) loop.drawAllFramesFor(arrivalMs);
       return {
         setLooks(looks, asleep) {
           const isOther = applyLooks(avatar, looks, asleep);
@@ -228,7 +241,7 @@ export const createAvatarRenderer = (
         },
         pat() {
           avatar.motion.pat();
-          loop.drawAllFramesFor(activeMs);
+          followPerson();
         },
         remove() {
           visibility.unobserve(canvas);
@@ -257,9 +270,7 @@ const applyLooks = (avatar: DrawnAvatar, looks: AvatarLooks, asleep: boolean): b
   const isFirst = avatar.paintedFrom === "";
   const isOther = !isFirst && seed !== avatar.seed;
   if (isFirst) avatar.motion = createMotion(temper, silhouette.phase);
-  if (isFirst || isOther) {
-    paintGrain(avatar.grain, grainSide, silhouette.noise);
-  }
+  if (isOther) avatar.grain = undefined;
   avatar.motion.setTemper(temper);
   avatar.seed = seed;
   avatar.asleep = asleep;
@@ -281,6 +292,10 @@ const paintSprites = (avatar: DrawnAvatar, glint = 1): void => {
   const side = avatar.canvas.width;
   avatar.halo ??= createContext(avatar.canvas.ownerDocument, side);
   avatar.body ??= createContext(avatar.canvas.ownerDocument, side);
+  if (avatar.grain === undefined) {
+    avatar.grain = createContext(avatar.canvas.ownerDocument, grainSide);
+    paintGrain(avatar.grain, grainSide, portrait.silhouette.noise);
+  }
   const drift = portrait.silhouette.phase + avatar.drift;
   paintHalo(avatar.halo, side, portrait, drift);
   paintBody(avatar.body, side, portrait, drift, avatar.grain.canvas, glint);
@@ -289,7 +304,7 @@ const paintSprites = (avatar: DrawnAvatar, glint = 1): void => {
 
 /** Draws one frame of one avatar. `isRepainted` moves its ripples too, which takes much longer. */
 const draw = (avatar: DrawnAvatar, nowMs: number, pointer: Pointer, isRepainted = false): void => {
-  const { context, halo, body, portrait } = avatar;
+  const { halo, body, portrait } = avatar;
   if (halo === undefined || body === undefined || portrait === undefined) return;
   const passedMs = nowMs - avatar.lastAtMs;
   const stepMs = avatar.options.live ? Math.min(passedMs, largeStepMs) : passedMs;
@@ -300,6 +315,7 @@ const draw = (avatar: DrawnAvatar, nowMs: number, pointer: Pointer, isRepainted 
     avatar.drift += pose.drift;
     paintSprites(avatar, pose.glint);
   }
+  const context = avatar.canvas.getContext("2d") as Context;
   context.setTransform(1, 0, 0, 1, 0, 0);
   context.clearRect(0, 0, side, side);
   const middle = side / 2;

@@ -28,7 +28,7 @@ export const Birth = (props: { readonly birth: BirthSteps }) => {
         </For>
       </div>
       <p class="story" role="status">
-        {line()}
+        <span>{line()}</span>
       </p>
       <button type="button" class="quiet skip" onClick={() => props.birth.skip()}>
         {texts.skip}
@@ -43,5 +43,6 @@ const placeMote = (mote: HTMLElement, at: number): void => {
   const reach = 9 + (at % 5) * 2.5;
   mote.style.setProperty("--from-x", `${(Math.cos(angle) * reach).toFixed(1)}rem`);
   mote.style.setProperty("--from-y", `${(Math.sin(angle) * reach).toFixed(1)}rem`);
-  mote.style.setProperty("animation-delay", `${at * 130}ms`);
+  // Negative, because the main thread would have to start each mote that waits.
+  mote.style.setProperty("animation-delay", `${at * -130}ms`);
 };

@@ -1,8 +1,9 @@
 /** The large picture of my nara in its landscape, with its name. Around it, events are played. */
-import { For, Show } from "solid-js";
+import { createSignal, For, Show } from "solid-js";
 import { Avatar } from "../avatar/Avatar.tsx";
 import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
 import type { BirthSteps } from "../birth/birth-steps.ts";
+import { InTurn } from "../in-turn.tsx";
 import { lazyComponent } from "../lazy-component.ts";
 import { Traits } from "../me/traits.tsx";
 import { usePage, useTexts } from "../page-context.ts";
@@ -14,7 +15,7 @@ import { firstScreenTexts } from "../texts/en/first-screen.ts";
 const Scene = lazyComponent(async () => (await import("../scene/scene.tsx")).Scene);
 
 /** Later visits do not need its code. */
-const Birth = lazyComponent(async () => (await import("../birth/birth.tsx")).Birth);
+export const Birth = lazyComponent(async () => (await import("../birth/birth.tsx")).Birth);
 
 export const Hero = (props: { readonly birth: BirthSteps }) => {
   const { client } = usePage();
@@ -22,19 +23,15 @@ export const Hero = (props: { readonly birth: BirthSteps }) => {
   const common = useTexts(commonTexts);
   const me = client.view.me;
   let hero!: HTMLElement;
-  let avatar: AvatarHandle | undefined;
+  const [avatar, setAvatar] = createSignal<AvatarHandle>();
   const isBeingBorn = (): boolean => props.birth.step() !== "home";
 
   return (
     <section class="hero" aria-label={texts.yourNara} ref={hero}>
       <button type="button" class="pat" aria-label={texts.pat(me.name)}>
-        <Avatar
-          looks={me}
-          size={340}
-          live
-          pointerArea={() => hero}
-          onHandle={(taken) => (avatar = taken)}
-        />
+        <InTurn isFirst>
+          <Avatar looks={me} size={340} live pointerArea={() => hero} onHandle={setAvatar} />
+        </InTurn>
         <span class="worn" aria-hidden="true">
           {me.trendEmoji}
         </span>
@@ -50,13 +47,18 @@ export const Hero = (props: { readonly birth: BirthSteps }) => {
           </Show>
         </h1>
         <ShownNickname nickname={client.settings().manners.nickname} />
-        <Show when={isBeingBorn()} fallback={<Scene area={hero} avatar={avatar} />}>
-          <p class="character">{common.character(me.personality).join(", ")}</p>
-          <Traits />
-        </Show>
+        {/* After the avatar, which the scene needs. */}
+        <InTurn isFirst>
+          <Show when={isBeingBorn()} fallback={<Scene area={hero} avatar={avatar()} />}>
+            <p class="character">{common.character(me.personality).join(", ")}</p>
+            <Traits />
+          </Show>
+        </InTurn>
       </div>
       <Show when={isBeingBorn()}>
-        <Birth birth={props.birth} />
+        <InTurn isFirst>
+          <Birth birth={props.birth} />
+        </InTurn>
       </Show>
     </section>
   );

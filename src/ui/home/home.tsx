@@ -1,6 +1,7 @@
 /** The home page: my nara in its landscape, and the news below. Wide screens also show neighbours. */
 import { createEffect, onCleanup } from "solid-js";
 import { createBirthSteps } from "../birth/birth-steps.ts";
+import { InTurn } from "../in-turn.tsx";
 import { lazyComponent } from "../lazy-component.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { Roster } from "../roster/roster.tsx";
@@ -13,7 +14,7 @@ import { Hero } from "./hero.tsx";
 const HomeNotices = lazyComponent(async () => (await import("./home-notices.tsx")).HomeNotices);
 
 export const Home = () => {
-  const { flags, reducedMotion } = usePage();
+  const { flags, reducedMotion, startQueue } = usePage();
   const texts = useTexts(firstScreenTexts);
   const { isSheetOpen } = useViews();
   const isBirthShown = !flags.has("birth-shown") && !reducedMotion;
@@ -21,22 +22,33 @@ export const Home = () => {
   createEffect(() => {
     document.documentElement.dataset.step = birth.step();
     if (birth.step() === "home" && !isSheetOpen()) flags.set("birth-shown", true);
+    // The birth hides the rest of the page, so that is built during its last step.
+    startQueue.setPaused(!["in-character", "home"].includes(birth.step()) && !isSheetOpen());
   });
-  onCleanup(() => delete document.documentElement.dataset.step);
+  onCleanup(() => {
+    delete document.documentElement.dataset.step;
+    startQueue.setPaused(false);
+  });
 
   return (
     <>
       <Hero birth={birth} />
       <div class="below">
-        <HomeNotices />
+        <InTurn>
+          <HomeNotices />
+        </InTurn>
         <div class="sections">
-          <Timeline />
-          <section class="roster" aria-labelledby="neighbours-title">
-            <header class="section-head">
-              <h2 id="neighbours-title">{texts.pages.neighbours}</h2>
-            </header>
-            <Roster />
-          </section>
+          <InTurn>
+            <Timeline />
+          </InTurn>
+          <InTurn>
+            <section class="roster" aria-labelledby="neighbours-title">
+              <header class="section-head">
+                <h2 id="neighbours-title">{texts.pages.neighbours}</h2>
+              </header>
+              <Roster />
+            </section>
+          </InTurn>
         </div>
       </div>
     </>

@@ -11,8 +11,11 @@ export const preferredLanguage = (page: Window): Language =>
 /** Loads the texts, and tells the browser the language and the direction of the document. */
 export async function translateDocument(page: Window, language: Language): Promise<Translation> {
   const translation = await loadTranslation(language);
-  page.document.documentElement.lang = translation.language;
-  page.document.documentElement.dir = languages[translation.language].direction;
+  const root = page.document.documentElement;
+  const { direction } = languages[translation.language];
+  // The browser computes all styles anew even if it gets the same values.
+  if (root.lang !== translation.language) root.lang = translation.language;
+  if (root.dir !== direction) root.dir = direction;
   return translation;
 }
 

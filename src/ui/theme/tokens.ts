@@ -32,13 +32,18 @@ export type TokenName = (typeof tokenNames)[number];
 /** `#rrggbb` for each token. */
 export type Tokens = Readonly<Record<TokenName, string>>;
 
+export interface SchemeTokens {
+  readonly light: Tokens;
+  readonly dark: Tokens;
+}
+
 /** Used until the aura of the nara is known. */
 export const defaultAura: Aura = { primary: "#E8935A", secondary: "#8E6BB5" };
 
 const textContrast = 4.6;
 const shapeContrast = 3.1;
 
-export const tokensFromAura = (aura: Aura): { readonly light: Tokens; readonly dark: Tokens } => {
+export const tokensFromAura = (aura: Aura): SchemeTokens => {
   const primary = hexToOklch(aura.primary) ?? (hexToOklch(defaultAura.primary) as Oklch);
   const secondary = hexToOklch(aura.secondary) ?? primary;
   return { light: lightTokens(primary, secondary), dark: darkTokens(primary, secondary) };

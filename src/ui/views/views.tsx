@@ -1,9 +1,10 @@
 /** Shows the view at the present address: a page, and perhaps a sheet over it. */
 import { HashRouter, type RouteDefinition, Router, type RouteSectionProps } from "@solidjs/router";
-import { type Component, createEffect, createMemo, onMount, Show } from "solid-js";
+import { type Component, createEffect, createMemo, type JSX, onMount, Show } from "solid-js";
 import { Dynamic } from "solid-js/web";
 import { addresses, decodeSubject, isPage, type PageName, type ViewName } from "../../addresses.ts";
 import { Home } from "../home/home.tsx";
+import { InTurn } from "../in-turn.tsx";
 import { lazyComponent } from "../lazy-component.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { firstScreenTexts } from "../texts/en/first-screen.ts";
@@ -109,7 +110,7 @@ const routes: RouteDefinition[] = Object.entries(sheets).map(([name, Sheet]) => 
 
 /** The page stays as it is while a sheet lies over it. */
 const PageWithSheet = (props: RouteSectionProps) => {
-  const { client } = usePage();
+  const { client, startQueue } = usePage();
   const texts = useTexts(firstScreenTexts);
   const titles = useTexts(titlesTexts);
   const view = useView();
@@ -122,24 +123,30 @@ const PageWithSheet = (props: RouteSectionProps) => {
     const { name, subject } = view();
     document.title = `${name === "home" ? client.view.me.name : titles.views[name](subject)} · nara`;
   });
-  onMount(() => window.setTimeout(preloadViews, preloadDelayMs));
+  onMount(() => window.setTimeout(() => startQueue.add("rest", preloadViews), preloadDelayMs));
   let content!: HTMLElement;
   return (
     <>
-      <button type="button" class="skip-link" onClick={() => content.focus()}>
-        {texts.skipToContent}
-      </button>
-      <header class="bar">
-        <Brand />
-        <Link view="about" class="button quiet round" label={titles.views.about()}>
-          ?
-        </Link>
-      </header>
+      <InTurn>
+        <button type="button" class="skip-link" onClick={() => content.focus()}>
+          {texts.skipToContent}
+        </button>
+        <header class="bar">
+          <Brand />
+          <Link view="about" class="button quiet round" label={titles.views.about()}>
+            ?
+          </Link>
+        </header>
+      </InTurn>
       <div class="dock">
         <div class="announcements">
-          <Announcements page={page()} />
+          <InTurn>
+            <Announcements page={page()} />
+          </InTurn>
         </div>
-        <NavigationBar page={page()} />
+        <InTurn>
+          <NavigationBar page={page()} />
+        </InTurn>
       </div>
       <main tabindex="-1" ref={content}>
         {/* A nara that replaces another one gets a new page. */}
@@ -162,11 +169,17 @@ const Brand = () => (
   </p>
 );
 
-export const Views = () => {
+/** @param props.fallback is shown until the page is built. */
+export const Views = (props: { readonly fallback: JSX.Element }) => {
   const AnyRouter = isBehindHash ? HashRouter : Router;
   putPageBelowSheet();
+  const Root = (section: RouteSectionProps) => (
+    <InTurn isFirst fallback={props.fallback}>
+      <PageWithSheet {...section} />
+    </InTurn>
+  );
   return (
-    <AnyRouter base={basePath} root={PageWithSheet} explicitLinks>
+    <AnyRouter base={basePath} root={Root} explicitLinks>
       {routes}
     </AnyRouter>
   );

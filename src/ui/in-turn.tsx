@@ -1,0 +1,20 @@
+import { createSignal, type JSX, Show } from "solid-js";
+import { usePage } from "./page-context.ts";
+
+interface InTurnProps {
+  /** It belongs to what a person sees first. */
+  readonly isFirst?: boolean;
+  readonly fallback?: JSX.Element;
+  readonly children: JSX.Element;
+}
+
+/** While the page starts, its children are built in a task of their own (start-queue.ts). */
+export const InTurn = (props: InTurnProps) => {
+  const [isBuilt, setBuilt] = createSignal(false);
+  usePage().startQueue.add(props.isFirst ? "first" : "rest", () => setBuilt(true));
+  return (
+    <Show when={isBuilt()} fallback={props.fallback}>
+      {props.children}
+    </Show>
+  );
+};

@@ -1,0 +1,66 @@
+/**
+ * Builds the page part by part when it starts, each part in a task of its own. So the browser can draw
+ * and answer in between (docs/decisions/first-seconds.md).
+ */
+
+/** `first` is what a person sees first. It is built before the rest, and also during a pause. */
+export type Turn = "first" | "rest";
+
+export interface StartQueue {
+  /** Runs the task after the earlier ones of its turn. Once the page is complete, it runs immediately. */
+  add(turn: Turn, task: () => void): void;
+  setPaused(isPaused: boolean): void;
+}
+
+/** @param later calls its argument in a new task of the event loop. */
+export const createStartQueue = (later: (run: () => void) => void): StartQueue => {
+  const waiting: Record<Turn, (() => void)[]> = { first: [], rest: [] };
+  let isPaused = false;
+  let isScheduled = false;
+  let isComplete = false;
+
+  const runNext = (): void => {
+    isScheduled = false;
+    const turn = waiting.first.length > 0 || isPaused ? "first" : "rest";
+    const task = waiting[turn].shift();
+    if (task === undefined) return;
+    // Before the task, so that an error in one part does not stop the others.
+    schedule();
+    task();
+    isComplete = turn === "rest" && waiting.first.length + waiting.rest.length === 0;
+  };
+  const schedule = (): void => {
+    if (!isScheduled) later(runNext);
+    isScheduled = true;
+  };
+
+  return {
+    add(turn, task) {
+      if (isComplete) {
+        task();
+        return;
+      }
+      waiting[turn].push(task);
+      schedule();
+    },
+    setPaused(isPausedNow) {
+      isPaused = isPausedNow;
+      schedule();
+    },
+  };
+};
+
+/** A hidden page draws no frames. */
+const longestWaitMs = 100;
+
+/** Calls `run` when the browser has drawn what was built so far. */
+export const afterNextFrame = (page: Window, run: () => void): void => {
+  const frame = page.requestAnimationFrame(() => {
+    page.clearTimeout(timer);
+    page.setTimeout(run);
+  });
+  const timer = page.setTimeout(() => {
+    page.cancelAnimationFrame(frame);
+    run();
+  }, longestWaitMs);
+};
