@@ -14,6 +14,7 @@ export function buildIfNeeded(): void {
 /** Starts the server on free ports. */
 export async function startBuiltServer(
   residents: number,
+  moreOptions: readonly string[] = [],
 ): Promise<Program & { readonly url: string }> {
   const port = String(await freePort());
   const server = await startProgram(
@@ -22,6 +23,7 @@ export async function startBuiltServer(
       "dist/server/main.js",
       ...["--port", port, "--plaza-tcp", "0", "--mesh-ports", "off"],
       ...["--residents", String(residents), "--souls", "off"],
+      ...moreOptions,
     ],
     /http:\/\/[^\s/]+:\d+/,
   );

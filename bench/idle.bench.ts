@@ -2,6 +2,9 @@
  * Measures the processor time of a page that nobody touches, with three residents on the plaza. The
  * time of all processes of the browser counts. Chromium renders in software (`--disable-gpu`).
  *
+ * The budgets are for a plaza on which nothing happens (`--calm-residents`). The habits of the nara and the
+ * residents' signs of life count as idle. One more page shows the cost with the residents' daily life.
+ *
  *     npm run bench -- idle
  *
  * The pages are open at the same time, each with its own browser and server.
@@ -20,6 +23,8 @@ const measureMs = 60_000;
 const maxVisiblePercent = 5;
 const maxHiddenPercent = 0.5;
 
+const calm = ["--calm-residents"];
+
 const desktop: BrowserContextOptions = { viewport: { width: 1280, height: 900 } };
 const phone: BrowserContextOptions = {
   viewport: { width: 390, height: 844 },
@@ -29,17 +34,22 @@ const phone: BrowserContextOptions = {
 };
 
 buildIfNeeded();
-const [still, visible, phoneSize, hidden] = await Promise.all([
-  percentOfCore((browser, url) =>
+const [still, visible, phoneSize, hidden, lively] = await Promise.all([
+  percentOfCore(calm, (browser, url) =>
     openVisible(browser, url, { ...desktop, reducedMotion: "reduce" }),
   ),
-  percentOfCore((browser, url) => openVisible(browser, url, desktop)),
-  percentOfCore((browser, url) => openVisible(browser, url, phone)),
-  percentOfCore(openHidden),
+  percentOfCore(calm, (browser, url) => openVisible(browser, url, desktop)),
+  percentOfCore(calm, (browser, url) => openVisible(browser, url, phone)),
+  percentOfCore(calm, openHidden),
+  percentOfCore([], (browser, url) => openVisible(browser, url, desktop)),
 ]);
+console.log("  Nothing happens on the plaza. The baseline is a visible page without animations.");
 report("a visible page", visible, maxVisiblePercent, still);
 report("a visible page of phone size", phoneSize, maxVisiblePercent, still);
 report("a hidden page", hidden, maxHiddenPercent, still);
+console.log(
+  `  With the residents' daily life, a visible page uses ${lively.toFixed(1)} % of a core.`,
+);
 
 /** @param still the figure of a visible page without animations. */
 function report(name: string, percent: number, maxPercent: number, still: number): void {
@@ -56,10 +66,11 @@ function report(name: string, percent: number, maxPercent: number, still: number
 
 /** @param open opens the page of a new server in a new browser. */
 async function percentOfCore(
+  serverOptions: readonly string[],
   open: (browser: Browser, url: string) => Promise<void>,
 ): Promise<number> {
   const browser = await launchChromium();
-  const server = await startBuiltServer(residents);
+  const server = await startBuiltServer(residents, serverOptions);
   try {
     await open(browser, server.url);
     await pause(settleMs);

@@ -28,7 +28,11 @@ export function printSceneFrames(openPage: OpenPage): Promise<void> {
     const baseline = await workPerFrameMs(async () => {});
     for (const name of scenes) {
       const button = page.locator("#choice").getByRole("button", { name, exact: true });
-      const figure = await workPerFrameMs(() => button.click());
+      const figure = await workPerFrameMs(async () => {
+        await button.click();
+        // It fails if the scene is not played.
+        await page.locator(".thing").first().waitFor({ state: "attached" });
+      });
       printMeasurement({
         name: `${name}: scripts, style and layout of an average frame`,
         figure,

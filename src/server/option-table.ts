@@ -250,6 +250,10 @@ export const optionTable = {
     schema: v.picklist(transportChoices, `must be ${transportChoices.join(", ")}`),
   },
   "read-only": { help: "residents receive messages, but send none", schema: onOrOff },
+  "calm-residents": {
+    help: "residents welcome a visitor, but do not go on to wave, tease, play and write",
+    schema: onOrOff,
+  },
   "quiet-hours": {
     value: "FROM-TO",
     help: "time in which residents only show that they are online: 22:00-07:00",

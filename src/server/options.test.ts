@@ -37,6 +37,7 @@ test("without options, the server has its own plaza and seven residents, and onl
       transport: "auto",
       manners: openManners,
     },
+    calmResidents: false,
     memories: undefined,
     dump: undefined,
     mesh: { mode: "ports", range: { first: 7500, last: 7999 } },

@@ -50,6 +50,8 @@ export interface Options {
    */
   readonly souls: string | false | undefined;
   readonly residentSettings: Required<Pick<NaraParts, "memory" | "transport" | "manners">>;
+  /** The residents have no daily life (residents/daily-life.ts). */
+  readonly calmResidents: boolean;
   /** A file with the memories that residents start with. */
   readonly memories: string | undefined;
   /** The file into which the residents' memories are written. */
@@ -191,6 +193,7 @@ function optionsFrom(given: GivenOptions, values: Values): Options {
         quietHours: values["quiet-hours"] ?? null,
       },
     },
+    calmResidents: values["calm-residents"] ?? false,
     memories: values.memories,
     dump: values.dump,
     mesh: addressingFrom(values),

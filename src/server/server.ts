@@ -286,7 +286,7 @@ async function startWith(
     },
   });
   const stopDailyLife =
-    options.plaza === undefined
+    options.plaza === undefined && !options.calmResidents
       ? startDailyLife({ clock, random, residents: residents.joined })
       : undefined;
   const writeVisitors = async (): Promise<void> => visitors?.write(residents.joined());

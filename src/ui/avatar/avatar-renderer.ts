@@ -65,12 +65,12 @@ const spriteBudgetMs = 5;
 /** Pause between two frames that move small avatars while nobody touches the page. */
 const slowFramePauseMs = 900;
 /** A large avatar moves on by at most this much in a frame. So it moves slower in rare frames. */
-const largeStepMs = 125;
+const largeStepMs = 170;
 /** All frames are drawn for this long after the pointer moved over an avatar, or patted it. */
 const activeMs = 1500;
 /** All frames are drawn for this long after a large avatar appeared. */
 const arrivalMs = 10_000;
-/** All frames are drawn for this long after a frame that had no time to paint all layers. */
+/** All frames are drawn for this long after a frame that had no time to paint all new avatars. */
 const paintingMs = 100;
 /** An avatar reacts to a finger for this long after it was lifted. */
 const touchEndMs = 900;
@@ -125,14 +125,16 @@ export const createAvatarRenderer = (
       if (avatar.body !== undefined && avatar.isPainted) continue;
       if (page.performance.now() - startedMs > spriteBudgetMs) {
         painting = true;
-        break;
+        // New looks can wait for the next frame at rest, but an empty canvas cannot.
+        if (avatar.body === undefined) loop.drawAllFramesFor(paintingMs);
+        continue;
       }
       if (avatar.options.live && avatar.body === undefined) void showArrival(avatar);
       paintSprites(avatar);
       draw(avatar, nowMs, isAnimated(avatar) ? pointerOf(avatar) : noPointer);
     }
 
-    const animated = visibleAvatars.filter((avatar) => isAnimated(avatar) && avatar.isPainted);
+    const animated = visibleAvatars.filter((avatar) => isAnimated(avatar) && avatar.body);
     const small: DrawnAvatar[] = [];
     for (const avatar of animated) {
       if (avatar.options.live || avatar === watched) {
@@ -149,7 +151,6 @@ export const createAvatarRenderer = (
       if (avatar !== undefined) draw(avatar, nowMs, noPointer);
     }
 
-    if (painting) loop.drawAllFramesFor(paintingMs);
     if (isSlowFrame && animated.length > 0) {
       slowFrameMs = nowMs;
       onSlowFrame(nowMs);

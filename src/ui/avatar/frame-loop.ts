@@ -19,8 +19,8 @@ export interface FramePage {
   clearTimeout(timer: number): void;
 }
 
-/** About three frames a second. */
-const usualRestMs = 320;
+/** About two frames a second. */
+const usualRestMs = 460;
 
 /**
  * @param draw draws a frame, and returns false to stop the loop.

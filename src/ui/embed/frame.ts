@@ -30,7 +30,7 @@ const moods = commonTextsIn[language].buzz;
 const name = decodeSubject(location.pathname.split("/").at(-1) ?? "");
 const link = find<HTMLAnchorElement>("a");
 const canvas = find<HTMLCanvasElement>("canvas");
-/** On the website of somebody else, a nara at rest gets half as many frames as at home. */
+/** On the website of somebody else, a nara at rest gets fewer frames than at home. */
 const restMs = 650;
 const avatar = createAvatarRenderer(window, undefined, restMs).add(canvas, {
   size: canvas.clientWidth,
