@@ -3,7 +3,7 @@
 /** After a longer pause, the landscape continues where it stood. */
 const longestStepMs = 2000;
 
-/** Returns a function that the page calls about once a second. */
+/** Returns a function that the page calls every second or two. */
 export const createLandscapeMotion = (page: Document): ((nowMs: number) => void) => {
   // Setting --time on the whole landscape would compute the styles of everything inside anew.
   const moving = page.querySelectorAll<SVGElement>(".landscape :is(.stars, .clouds, .smoke)");

@@ -79,13 +79,17 @@ export const useTexts = <Texts extends Topic>(english: Texts): Texts =>
 
 const createClock = (page: Window): Accessor<number> => {
   const [now, setNow] = createSignal(Date.now());
+  let timer: number | undefined;
   const tick = (): void => {
-    if (page.document.visibilityState === "visible") setNow(Date.now());
+    page.clearTimeout(timer);
+    if (page.document.visibilityState !== "visible") return;
+    timer = page.setTimeout(tick, 1000);
+    setNow(Date.now());
   };
-  const timer = page.setInterval(tick, 1000);
+  tick();
   page.document.addEventListener("visibilitychange", tick);
   onCleanup(() => {
-    page.clearInterval(timer);
+    page.clearTimeout(timer);
     page.document.removeEventListener("visibilitychange", tick);
   });
   return now;

@@ -6,7 +6,7 @@
  * - Large avatars (`live`) have a small canvas that CSS scales up. They are painted anew in each frame
  *   while the person is active, so that their outline ripples.
  * - While nobody touches the page, only a few frames a second are drawn (frame-loop.ts). They move
- *   large avatars without painting them anew, and about one a second moves all others.
+ *   large avatars without painting them anew, and every third one moves all others.
  */
 import { createFrameLoop } from "./frame-loop.ts";
 import { temperOf } from "./geometry.ts";
@@ -63,20 +63,20 @@ const grainSide = 32;
 /** Time for painting layers in one frame. */
 const spriteBudgetMs = 5;
 /** Pause between two frames that move small avatars while nobody touches the page. */
-const slowFramePauseMs = 900;
+const slowFramePauseMs = 1300;
 /** A large avatar moves on by at most this much in a frame. So it moves slower in rare frames. */
 const largeStepMs = 170;
 /** All frames are drawn for this long after the pointer moved over an avatar, or patted it. */
 const activeMs = 1500;
 /** All frames are drawn for this long after a large avatar appeared. */
 const arrivalMs = 10_000;
-/** All frames are drawn for this long after a frame that had no time to paint all new avatars. */
+/** All frames are drawn for this long while a visible avatar has no picture yet. */
 const paintingMs = 100;
 /** An avatar reacts to a finger for this long after it was lifted. */
 const touchEndMs = 900;
 
 /**
- * @param onSlowFrame called about once a second, so that slow things move in the same frames.
+ * @param onSlowFrame called every second or two, so that slow things move in the same frames.
  * @param restMs see `createFrameLoop`.
  */
 export const createAvatarRenderer = (
@@ -102,11 +102,12 @@ export const createAvatarRenderer = (
     (entries) => {
       for (const entry of entries) {
         const avatar = avatars.get(entry.target);
-        if (avatar !== undefined) avatar.visible = entry.isIntersecting;
+        if (avatar === undefined) continue;
+        avatar.visible = entry.isIntersecting;
+        if (avatar.visible && avatar.body === undefined) loop.drawAllFramesFor(paintingMs);
       }
       loop.start();
     },
-    { rootMargin: "80px" },
   );
 
   const isAnimated = (avatar: DrawnAvatar): boolean => !avatar.asleep && !reducedMotion.matches;

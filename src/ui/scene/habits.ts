@@ -12,6 +12,8 @@ export type Habit = "notice-person" | keyof Spoken["habits"];
 export const habitPauseMs = 25_000;
 export const habitLastsMs = 2400;
 const movesMs = 1100;
+/** Ten pictures a second while the body moves, and two while the word disappears. */
+const picturesAtMs = [...Array.from({ length: movesMs / 100 }, (_, at) => 100 * (at + 1)), 2100, 2200];
 
 /** @param hour of the person's clock  @param count how many habits came before */
 export const habitAt = (mood: MoodName, hour: number, count: number): Habit => {
@@ -35,6 +37,7 @@ export const playHabit = (
   const words = habit === "notice-person" ? spoken.return[temper] : spoken.habits[habit];
   stage.move(body, movements[habit], { atMs: 0, lastsMs: movesMs });
   stage.say(body, words, { atMs: 0, lastsMs: habitLastsMs });
+  stage.showOnlyAt(picturesAtMs);
 };
 
 const closer: Keyframe[] = [

@@ -42,6 +42,8 @@ export interface Stage {
   add(kind: ThingKind, text: string, frames: Keyframe[], timing: Timing): void;
   /** Shows words above a body, in a bubble that points at it. @param at where the body is at that time; its place by default */
   say(body: HTMLElement, words: string, timing: Timing, at?: Point): void;
+  /** Shows the movements so far only at these times, which costs much less than 60 frames a second. */
+  showOnlyAt(timesMs: readonly number[]): void;
   /** Removes everything that belongs to this scene. */
   end(): void;
   /** Turns the light of the nearest house on or off. */
@@ -72,6 +74,7 @@ export const createStage = ({
 }: StageParts): Stage => {
   const scaled = (pixels: number): number => pixels * Math.min(1, area.clientHeight / fullHeight);
   const animations: Animation[] = [];
+  const timers: number[] = [];
   /** Where something is said in this scene. */
   const bubbles: { left: number; top: number; width: number; height: number }[] = [];
 
@@ -161,7 +164,18 @@ export const createStage = ({
       ];
       animate(bubble, frames, timing);
     },
+    showOnlyAt(timesMs) {
+      if (isReducedMotion) return;
+      for (const animation of animations) animation.pause();
+      for (const atMs of timesMs) {
+        const show = (): void => {
+          for (const animation of animations) animation.currentTime = atMs;
+        };
+        timers.push(window.setTimeout(show, atMs));
+      }
+    },
     end() {
+      for (const timer of timers) window.clearTimeout(timer);
       for (const animation of animations) animation.cancel();
       things.replaceChildren();
     },
