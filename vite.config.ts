@@ -95,7 +95,11 @@ export default defineConfig({
     rolldownOptions: {
       checks: { pluginTimings: false },
       // Annotations are for bundlers, and none reads the built worker.
-      output: { entryFileNames: namesOfWorkers, topLevelVar: true, comments: { annotation: false } },
+      output: {
+        entryFileNames: namesOfWorkers,
+        topLevelVar: true,
+        comments: { annotation: false },
+      },
     },
   },
 });

@@ -98,17 +98,15 @@ export const createAvatarRenderer = (
   let pointer: Pointer = noPointer;
   let pointerEndsAtMs = Number.POSITIVE_INFINITY;
 
-  const visibility = new page.IntersectionObserver(
-    (entries) => {
-      for (const entry of entries) {
-        const avatar = avatars.get(entry.target);
-        if (avatar === undefined) continue;
-        avatar.visible = entry.isIntersecting;
-        if (avatar.visible && avatar.body === undefined) loop.drawAllFramesFor(paintingMs);
-      }
-      loop.start();
-    },
-  );
+  const visibility = new page.IntersectionObserver((entries) => {
+    for (const entry of entries) {
+      const avatar = avatars.get(entry.target);
+      if (avatar === undefined) continue;
+      avatar.visible = entry.isIntersecting;
+      if (avatar.visible && avatar.body === undefined) loop.drawAllFramesFor(paintingMs);
+    }
+    loop.start();
+  });
 
   const isAnimated = (avatar: DrawnAvatar): boolean => !avatar.asleep && !reducedMotion.matches;
 

@@ -13,7 +13,11 @@ export const habitPauseMs = 25_000;
 export const habitLastsMs = 2400;
 const movesMs = 1100;
 /** Ten pictures a second while the body moves, and two while the word disappears. */
-const picturesAtMs = [...Array.from({ length: movesMs / 100 }, (_, at) => 100 * (at + 1)), 2100, 2200];
+const picturesAtMs = [
+  ...Array.from({ length: movesMs / 100 }, (_, at) => 100 * (at + 1)),
+  2100,
+  2200,
+];
 
 /** @param hour of the person's clock  @param count how many habits came before */
 export const habitAt = (mood: MoodName, hour: number, count: number): Habit => {
