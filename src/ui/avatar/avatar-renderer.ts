@@ -37,6 +37,7 @@ export interface AvatarRenderer {
 
 interface DrawnAvatar {
   readonly canvas: HTMLCanvasElement;
+  readonly context: Context;
   readonly options: AvatarOptions;
   portrait: Portrait | undefined;
   /** The looks with which halo and body were painted, as text. */
@@ -214,6 +215,7 @@ export const createAvatarRenderer = (
       canvas.height = side;
       const avatar: DrawnAvatar = {
         canvas,
+        context: canvas.getContext("2d") as Context,
         options,
         portrait: undefined,
         paintedFrom: "",
@@ -304,7 +306,7 @@ const paintSprites = (avatar: DrawnAvatar, glint = 1): void => {
 
 /** Draws one frame of one avatar. `isRepainted` moves its ripples too, which takes much longer. */
 const draw = (avatar: DrawnAvatar, nowMs: number, pointer: Pointer, isRepainted = false): void => {
-  const { halo, body, portrait } = avatar;
+  const { context, halo, body, portrait } = avatar;
   if (halo === undefined || body === undefined || portrait === undefined) return;
   const passedMs = nowMs - avatar.lastAtMs;
   const stepMs = avatar.options.live ? Math.min(passedMs, largeStepMs) : passedMs;
@@ -315,7 +317,6 @@ const draw = (avatar: DrawnAvatar, nowMs: number, pointer: Pointer, isRepainted 
     avatar.drift += pose.drift;
     paintSprites(avatar, pose.glint);
   }
-  const context = avatar.canvas.getContext("2d") as Context;
   context.setTransform(1, 0, 0, 1, 0, 0);
   context.clearRect(0, 0, side, side);
   const middle = side / 2;
