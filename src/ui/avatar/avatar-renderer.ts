@@ -3,9 +3,10 @@
  *
  * - Only visible avatars are drawn. If the person wants no animations, each is drawn once.
  * - The layers of small avatars are painted once, and each frame only moves them.
- * - Large avatars (`live`) are painted anew in each frame, on a small canvas that CSS scales up.
+ * - Large avatars (`live`) have a small canvas that CSS scales up. They are painted anew in each frame
+ *   while the person is active, so that their outline ripples.
  * - While nobody touches the page, only a few frames a second are drawn (frame-loop.ts). They move
- *   large avatars without painting them anew, and about one a second moves all others.
+ *   large avatars without painting them anew, and every third one moves all others.
  */
 import { createFrameLoop } from "./frame-loop.ts";
 import { temperOf } from "./geometry.ts";
@@ -45,7 +46,8 @@ interface DrawnAvatar {
   motion: Motion;
   halo: Context | undefined;
   body: Context | undefined;
-  readonly grain: Context;
+  /** Undefined until it is painted for this nara. */
+  grain: Context | undefined;
   asleep: boolean;
   visible: boolean;
   /** False until it was painted with its present looks. */
@@ -62,20 +64,20 @@ const grainSide = 32;
 /** Time for painting layers in one frame. */
 const spriteBudgetMs = 5;
 /** Pause between two frames that move small avatars while nobody touches the page. */
-const slowFramePauseMs = 900;
+const slowFramePauseMs = 1300;
 /** A large avatar moves on by at most this much in a frame. So it moves slower in rare frames. */
-const largeStepMs = 125;
+const largeStepMs = 170;
 /** All frames are drawn for this long after the pointer moved over an avatar, or patted it. */
 const activeMs = 1500;
-/** All frames are drawn for this long after a large avatar appeared: its birth takes some seconds. */
+/** All frames are drawn for this long after a large avatar appeared. */
 const arrivalMs = 10_000;
-/** All frames are drawn for this long after a frame that had no time to paint all layers. */
+/** All frames are drawn for this long while a visible avatar has no picture yet. */
 const paintingMs = 100;
 /** An avatar reacts to a finger for this long after it was lifted. */
 const touchEndMs = 900;
 
 /**
- * @param onSlowFrame called about once a second, so that slow things move in the same frames.
+ * @param onSlowFrame called every second or two, so that slow things move in the same frames.
  * @param restMs see `createFrameLoop`.
  */
 export const createAvatarRenderer = (
@@ -91,21 +93,21 @@ export const createAvatarRenderer = (
   /** 0 if the last frame was followed by a pause. */
   let lastFrameMs = 0;
   let slowFrameMs = 0;
+  let ripplesUntilMs = 0;
   let cursor = 0;
   let watched: DrawnAvatar | undefined;
   let pointer: Pointer = noPointer;
   let pointerEndsAtMs = Number.POSITIVE_INFINITY;
 
-  const visibility = new page.IntersectionObserver(
-    (entries) => {
-      for (const entry of entries) {
-        const avatar = avatars.get(entry.target);
-        if (avatar !== undefined) avatar.visible = entry.isIntersecting;
-      }
-      loop.start();
-    },
-    { rootMargin: "80px" },
-  );
+  const visibility = new page.IntersectionObserver((entries) => {
+    for (const entry of entries) {
+      const avatar = avatars.get(entry.target);
+      if (avatar === undefined) continue;
+      avatar.visible = entry.isIntersecting;
+      if (avatar.visible && avatar.body === undefined) loop.drawAllFramesFor(paintingMs);
+    }
+    loop.start();
+  });
 
   const isAnimated = (avatar: DrawnAvatar): boolean => !avatar.asleep && !reducedMotion.matches;
 
@@ -123,17 +125,21 @@ export const createAvatarRenderer = (
       if (avatar.body !== undefined && avatar.isPainted) continue;
       if (page.performance.now() - startedMs > spriteBudgetMs) {
         painting = true;
-        break;
+        // New looks can wait for the next frame at rest, but an empty canvas cannot.
+        if (avatar.body === undefined) loop.drawAllFramesFor(paintingMs);
+        continue;
       }
+      if (avatar.options.live && avatar.body === undefined) void showArrival(avatar);
       paintSprites(avatar);
       draw(avatar, nowMs, isAnimated(avatar) ? pointerOf(avatar) : noPointer);
     }
 
-    const animated = visibleAvatars.filter((avatar) => isAnimated(avatar) && avatar.isPainted);
+    const animated = visibleAvatars.filter((avatar) => isAnimated(avatar) && avatar.body);
     const small: DrawnAvatar[] = [];
     for (const avatar of animated) {
       if (avatar.options.live || avatar === watched) {
-        draw(avatar, nowMs, pointerOf(avatar), avatar.options.live && loop.isAtFullRate());
+        const isRippling = avatar.options.live && nowMs < ripplesUntilMs;
+        draw(avatar, nowMs, pointerOf(avatar), isRippling);
       } else small.push(avatar);
     }
     const isSlowFrame = nowMs - slowFrameMs >= slowFramePauseMs;
@@ -145,7 +151,6 @@ export const createAvatarRenderer = (
       if (avatar !== undefined) draw(avatar, nowMs, noPointer);
     }
 
-    if (painting) loop.drawAllFramesFor(paintingMs);
     if (isSlowFrame && animated.length > 0) {
       slowFrameMs = nowMs;
       onSlowFrame(nowMs);
@@ -153,6 +158,17 @@ export const createAvatarRenderer = (
     return painting || animated.length > 0;
   };
   const loop = createFrameLoop(page, drawFrame, restMs);
+
+  /** While CSS animates the canvas, as at a birth, few frames are enough. */
+  const showArrival = async ({ canvas }: DrawnAvatar): Promise<void> => {
+    await Promise.allSettled(canvas.getAnimations().map(({ finished }) => finished));
+    loop.drawAllFramesFor(arrivalMs);
+  };
+
+  const followPerson = (): void => {
+    ripplesUntilMs = page.performance.now() + activeMs;
+    loop.drawAllFramesFor(activeMs);
+  };
 
   const pointerOf = (avatar: DrawnAvatar): Pointer => (avatar === watched ? pointer : noPointer);
 
@@ -166,7 +182,7 @@ export const createAvatarRenderer = (
       pointer = noPointer;
       return;
     }
-    loop.drawAllFramesFor(activeMs);
+    followPerson();
     const box = avatar.canvas.getBoundingClientRect();
     const reach = Math.max(box.width, 120);
     const clamp = (part: number): number => Math.min(1, Math.max(-1, part));
@@ -207,7 +223,7 @@ export const createAvatarRenderer = (
         motion: createMotion(temperOf(averageMood), 0),
         halo: undefined,
         body: undefined,
-        grain: createContext(document, grainSide),
+        grain: undefined,
         asleep: false,
         visible: false,
         isPainted: false,
@@ -218,7 +234,6 @@ export const createAvatarRenderer = (
       avatarsByArea.set(options.pointerArea, avatar);
       options.pointerArea.setAttribute("data-avatar-area", "");
       visibility.observe(canvas);
-      if (options.live) loop.drawAllFramesFor(arrivalMs);
       return {
         setLooks(looks, asleep) {
           const isOther = applyLooks(avatar, looks, asleep);
@@ -228,7 +243,7 @@ export const createAvatarRenderer = (
         },
         pat() {
           avatar.motion.pat();
-          loop.drawAllFramesFor(activeMs);
+          followPerson();
         },
         remove() {
           visibility.unobserve(canvas);
@@ -257,9 +272,7 @@ const applyLooks = (avatar: DrawnAvatar, looks: AvatarLooks, asleep: boolean): b
   const isFirst = avatar.paintedFrom === "";
   const isOther = !isFirst && seed !== avatar.seed;
   if (isFirst) avatar.motion = createMotion(temper, silhouette.phase);
-  if (isFirst || isOther) {
-    paintGrain(avatar.grain, grainSide, silhouette.noise);
-  }
+  if (isOther) avatar.grain = undefined;
   avatar.motion.setTemper(temper);
   avatar.seed = seed;
   avatar.asleep = asleep;
@@ -281,6 +294,10 @@ const paintSprites = (avatar: DrawnAvatar, glint = 1): void => {
   const side = avatar.canvas.width;
   avatar.halo ??= createContext(avatar.canvas.ownerDocument, side);
   avatar.body ??= createContext(avatar.canvas.ownerDocument, side);
+  if (avatar.grain === undefined) {
+    avatar.grain = createContext(avatar.canvas.ownerDocument, grainSide);
+    paintGrain(avatar.grain, grainSide, portrait.silhouette.noise);
+  }
   const drift = portrait.silhouette.phase + avatar.drift;
   paintHalo(avatar.halo, side, portrait, drift);
   paintBody(avatar.body, side, portrait, drift, avatar.grain.canvas, glint);
