@@ -6,7 +6,7 @@
  * - Large avatars (`live`) have a small canvas that CSS scales up. They are painted anew in each frame
  *   while the person is active, so that their outline ripples.
  * - While nobody touches the page, only a few frames a second are drawn (frame-loop.ts). They move
- *   large avatars without painting them anew, and every third one moves all others.
+ *   large avatars without painting them anew, and every fourth one moves all others.
  */
 import { createFrameLoop } from "./frame-loop.ts";
 import { temperOf } from "./geometry.ts";
@@ -64,7 +64,7 @@ const grainSide = 32;
 /** Time for painting layers in one frame. */
 const spriteBudgetMs = 5;
 /** Pause between two frames that move small avatars while nobody touches the page. */
-const slowFramePauseMs = 1300;
+const slowFramePauseMs = 1800;
 /** A large avatar moves on by at most this much in a frame. So it moves slower in rare frames. */
 const largeStepMs = 170;
 /** All frames are drawn for this long after the pointer moved over an avatar, or patted it. */

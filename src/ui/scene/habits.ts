@@ -9,7 +9,7 @@ import type { Stage } from "./stage.ts";
 export type Habit = "notice-person" | keyof Spoken["habits"];
 
 /** Time between two habits. */
-export const habitPauseMs = 25_000;
+export const habitPauseMs = 40_000;
 export const habitLastsMs = 2400;
 const movesMs = 1100;
 /** Ten pictures a second while the body moves, and two while the word disappears. */

@@ -14,12 +14,11 @@ export const largestUnit = (ms: number): readonly [number, TimeUnit] => {
   return days < 730 ? [days, "days"] : [Math.floor(days / 365), "years"];
 };
 
-/** 0 for the last ten seconds, and negative for a time that is clearly in the future. */
+/** 0 for the last minute, and negative for a time that is clearly in the future. */
 export const roundedAgeMs = (nowMs: number, atMs: number): number => {
   const seconds = Math.floor((nowMs - atMs) / 1000);
-  if (seconds < -5) return seconds * 1000;
-  // Not each second, because each change costs a frame (docs/decisions/battery.md).
-  return 1000 * (seconds < 60 ? Math.max(0, Math.floor(seconds / 10) * 10) : seconds);
+  // Seconds are not shown, because each change costs a frame (docs/decisions/battery.md).
+  return seconds >= -5 && seconds < 60 ? 0 : seconds * 1000;
 };
 
 /** "20 000". */

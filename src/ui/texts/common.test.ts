@@ -22,7 +22,7 @@ test("a character has three words, also at the ends of the scale", () => {
 });
 
 test("times are shown in their largest unit", () => {
-  expect(timeAgo(10_000, 9_000)).toBe("just now");
+  expect(timeAgo(60_000, 1_000)).toBe("just now");
   expect(timeAgo(200_000, 20_000)).toBe("3 min ago");
   expect(timeAgo(0, 60_000)).toBe("in a moment");
   expect(duration(59_999)).toBe("59 s");
