@@ -10,9 +10,10 @@ import type { Nara } from "../../src/nara/nara.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { startDailyLife } from "../../src/server/residents/daily-life.ts";
+import { createWelcome, welcomeMs } from "../../src/server/residents/welcome.ts";
 import { createNewsReader } from "../../src/ui/scene/read-news.ts";
 import { createSceneQueue } from "../../src/ui/scene/scene-queue.ts";
-import type { News } from "../../src/ui/scene/scenes.ts";
+import { type News, sceneOf } from "../../src/ui/scene/scenes.ts";
 import { jokeTexts } from "../../src/ui/texts/en/jokes.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 
@@ -49,17 +50,18 @@ test("residents do nothing without a visitor, during its welcome, and after it h
   const { clock, join, done } = openServer();
   await clock.pass({ minutes: 5 });
   const visitor = join("vera");
-  await clock.advance(59_000);
+  await clock.advance(welcomeMs - 1000);
   void visitor.stop();
   await clock.pass({ minutes: 5 });
   expect(done).toEqual([]);
 });
 
-test("residents wave, tease, play, write and stamp, about every third time with the visitor", async () => {
+test("residents wave, tease, play, write and stamp, three times of seven with the visitor", async () => {
   const { clock, join, done, errors } = openServer();
   join("vera");
   await clock.advance(60_000 + 115_000);
-  const round = done.slice(0, 10);
+  // Without a welcome, the first round has no postcard to answer.
+  const round = done.slice(7, 14);
   const deeds = new Set(round.map((line) => line.split(" ")[0]));
   expect(deeds).toEqual(new Set(["wave", "tease", "play", "postcard", "stamp"]));
   expect(round.filter((line) => line.endsWith(" vera"))).toHaveLength(3);
@@ -74,12 +76,13 @@ test("a visitor learns at once that a resident has teased another one, which lat
       .ofKind("social")
       .map(({ payload }) => payload)
       .filter((payload) => socialAction(payload) === "tease" && payload.reason in jokeTexts.about);
-  await clock.advance(59_000);
-  for (let second = 0; second < 45 && done.length === 0; second++) await clock.advance(1000);
+  const doneTeases = () => done.filter((line) => line.startsWith("tease"));
+  for (let second = 0; second < 120 && doneTeases().length === 0; second++)
+    await clock.advance(1000);
   await clock.advance(100);
-  expect(teases().map(({ target }) => `tease ${target}`)).toEqual(done);
+  expect(teases().map(({ target }) => `tease ${target}`)).toEqual(doneTeases());
   await clock.advance(60_000);
-  const [first, second] = teases();
+  const [first, second] = teases().filter(({ target }) => target !== "vera");
   expect(second).toMatchObject({ actor: first?.target, target: first?.actor });
 });
 
@@ -110,39 +113,54 @@ test.each([
   ["reserved", nameOf(({ sociability, chill }) => sociability < 20 && chill < 85)],
   ["very calm", veryCalm],
 ])(
-  "the first screen of a %s nara plays five different things in minute five, and no joke twice",
+  "the first screen of a %s nara plays six different things in each minute, and no joke twice in twelve minutes",
   async (_, name) => {
-    const { clock, join } = openServer(["ana", "bob", "cleo", "dan", "eve", "finn", "gus"]);
+    const { clock, join, residents } = openServer([
+      "ana",
+      "bob",
+      "cleo",
+      "dan",
+      "eve",
+      "finn",
+      "gus",
+    ]);
+    const welcome = createWelcome({ clock, random: createSeededRandom(2) });
+    for (const resident of residents) welcome.add(resident);
     await clock.advance(30_000);
     const visitor = join(name);
     const readNews = createNewsReader(jokeTexts);
     const queue = createSceneQueue(name, () => 4);
     const played: (News & { readonly minute: number })[] = [];
-    for (let second = 0; second < 480; second++) {
+    for (let second = 0; second < 900; second++) {
       await clock.advance(1000);
       const nowMs = msOf(clock.nowNs());
       for (const news of readNews(visitor.view(), nowMs)) queue.add(news);
       const [news] = queue.next(nowMs) ?? [];
       if (news !== undefined) played.push({ ...news, minute: 1 + Math.floor(second / 60) });
     }
-    const fifth = played.filter(({ minute }) => minute === 5);
-    const things = new Set(fifth.map((news) => `${news.name} ${news.isMine}`));
-    expect(things.size).toBeGreaterThanOrEqual(5);
+    const playedIn = (minute: number) => played.filter((news) => news.minute === minute);
+    for (let minute = 1; minute <= 15; minute++) {
+      const things = new Set(
+        playedIn(minute).map((news) => `${sceneOf(news).play} ${news.isMine}`),
+      );
+      expect(things.size, `minute ${minute}: ${[...things]}`).toBeGreaterThanOrEqual(6);
+    }
     const jokesIn = (all: readonly News[]) =>
       all.flatMap(({ words, name }) =>
         name === "postcard-passes" || Object.values(jokeTexts.about).includes(words) ? words : [],
       );
-    expect(jokesIn(fifth)).not.toEqual([]);
-    expect(jokesIn(played)).toEqual([...new Set(jokesIn(played))]);
+    expect(jokesIn(playedIn(5))).not.toEqual([]);
+    const early = jokesIn(played.filter(({ minute }) => minute <= 12));
+    expect(early).toEqual([...new Set(early)]);
   },
 );
 
 test("many visitors cause no more deeds than one", async () => {
   const { clock, join, done } = openServer();
   for (let visitor = 0; visitor < 4; visitor++) join(`visitor-${visitor}`);
-  await clock.advance(60_000 + 200_000);
+  await clock.advance(welcomeMs + 200_000);
   expect(done.length).toBeGreaterThan(0);
-  expect(done.length).toBeLessThanOrEqual(1 + 200 / 10);
+  expect(done.length).toBeLessThanOrEqual(1 + 200 / 7.5);
 });
 
 test("residents slow down when the visitor has been there for a quarter of an hour", async () => {
@@ -163,7 +181,7 @@ test("in a large network, residents are slow and write no postcards", async () =
     const { neighbours } = resident;
     resident.neighbours = () => Array.from({ length: 7 }, neighbours).flat();
   }
-  await clock.advance(60_000 + 135_000);
+  await clock.advance(welcomeMs + 135_000);
   expect(done.length).toBeGreaterThanOrEqual(3);
   expect(done.length).toBeLessThanOrEqual(1 + 135 / 30);
   expect(done.filter((line) => line.startsWith("postcard"))).toEqual([]);

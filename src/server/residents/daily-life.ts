@@ -13,6 +13,7 @@ import { isOnline } from "../../nara/neighbours/neighbourhood.ts";
 import { hands } from "../../nara/services/rock-paper-scissors/hands.ts";
 import { pick } from "./pick.ts";
 import { postcardMessages } from "./postcard-messages.ts";
+import { welcomeMs } from "./welcome.ts";
 
 export type LivingResident = Pick<
   Nara,
@@ -33,13 +34,11 @@ export interface DailyLifeParts {
   residents(): readonly LivingResident[];
 }
 
-/** Time between two turns. With the short one, every minute has five turns. */
+/** Time between two turns. With the short one, every minute has seven turns. */
 const pausesMs = {
-  short: { least: 10_000, most: 11_500 },
+  short: { least: 7500, most: 8000 },
   long: { least: 30_000, most: 45_000 },
 } as const;
-/** This time after its hey_there belongs to the welcome of a visitor (welcome.ts). */
-const welcomeMs = 60_000;
 /** A person probably watches for this long after the hey_there. Then the residents slow down. */
 const watchedMs = 900_000;
 /** With more naras online, the residents are slow and write no postcards, which visit all of them. */
@@ -50,12 +49,13 @@ const maxWitnesses = 10;
 const answeredWithinMs = 90_000;
 
 /**
- * Any five turns in a row are five different things. Nobody else learns of a game, so residents only
- * play with visitors.
+ * Any seven turns in a row are seven different things. A very calm nara ignores one of them, the tease
+ * between residents. The first three are not part of a welcome. Nobody else learns of a game, so residents
+ * only play with visitors.
  */
 const turns = [
-  ...["teaseResident", "waveAtVisitor", "writePostcard", "answerPostcard", "playWithVisitor"],
-  ...["teaseBack", "waveAtResident", "writePostcard", "answerPostcard", "teaseVisitor"],
+  ...["answerPostcard", "waveAtResident", "teaseResident"],
+  ...["playWithVisitor", "teaseVisitor", "writePostcard", "waveAtVisitor"],
 ] as const;
 
 /** Who takes part in a turn. */
@@ -99,8 +99,8 @@ export function startDailyLife({ clock, random, residents }: DailyLifeParts): Ca
       .map(({ name }) => name);
     const [visitor] = witnesses;
     const turn = turns[turnCount % turns.length];
+    turnCount = visitor === undefined ? 0 : turnCount + 1;
     if (visitor === undefined || turn === undefined) return;
-    turnCount += 1;
     const roles = { actor, others, visitor, witnesses };
     if (!(await deeds[turn](roles))) await deeds.waveAtResident(roles);
   };
@@ -144,25 +144,22 @@ function createDeeds(
   };
 
   return {
+    /** Every second time, the teased resident teases back. */
     async teaseResident({ actor, others, witnesses }) {
-      const done = await tease(others.map(({ name }) => ({ actor, target: name })));
-      const teased = others.find(({ name }) => name === done?.target);
+      const pairs = others.map(({ name }) => ({ actor, target: name }));
+      const done = await tease(rivals ? [rivals, ...pairs] : pairs);
+      const teased = done === rivals ? undefined : others.find(({ name }) => name === done?.target);
       rivals = teased && { actor: teased, target: actor.name };
       return done !== undefined && tellLatestDeed(done, witnesses);
     },
-    async teaseBack({ witnesses }) {
-      const done = rivals && (await tease([rivals]));
+    async teaseVisitor({ actor, others, visitor, witnesses }) {
+      const pairs = [actor, ...others].map((one) => ({ actor: one, target: visitor }));
+      const done = await tease(pairs);
       return done !== undefined && tellLatestDeed(done, witnesses);
     },
-    async teaseVisitor({ actor, others, visitor }) {
-      const pairs = [actor, ...others].map((one) => ({ actor: one, target: visitor }));
-      return (await tease(pairs)) !== undefined;
-    },
-    async waveAtResident({ actor, others: [other], witnesses }) {
-      if (other === undefined || !(await actor.wave(other.name)).ok) return false;
-      return tellLatestDeed({ actor, target: other.name }, witnesses);
-    },
-    waveAtVisitor: async ({ actor, visitor }) => (await actor.wave(visitor)).ok,
+    waveAtResident: async ({ actor, others: [other], witnesses }) =>
+      other !== undefined && wave({ actor, target: other.name }, witnesses),
+    waveAtVisitor: ({ actor, visitor, witnesses }) => wave({ actor, target: visitor }, witnesses),
     playWithVisitor: async ({ actor, visitor }) =>
       (await actor.play(visitor, pick(hands, random) ?? "rock")).ok,
     async writePostcard({ actor }) {
@@ -194,6 +191,9 @@ interface Pair {
   readonly actor: LivingResident;
   readonly target: string;
 }
+
+const wave = async (pair: Pair, witnesses: readonly string[]): Promise<boolean> =>
+  (await pair.actor.wave(pair.target)).ok && tellLatestDeed(pair, witnesses);
 
 const isInSmallNetwork = (resident: LivingResident): boolean =>
   resident.neighbours().filter(isOnline).length < maxSmallNetwork;

@@ -57,14 +57,19 @@ function openServer() {
   return { clock, done, arrive, left, stop: welcome.stop };
 }
 
-test("a newcomer is teased once, gets one postcard, and plays once", async () => {
+test("a newcomer is teased once, gets one postcard and one wave, and plays once", async () => {
   const { clock, done, arrive } = openServer();
   arrive("carol");
   await clock.advance(5_000);
   arrive("carol");
   expect(done).toEqual([]);
   await clock.advance(60_000);
-  expect(done).toEqual(["newcomer tease of carol", "postcard for carol", "game with carol"]);
+  expect(done).toEqual([
+    "newcomer tease of carol",
+    "postcard for carol",
+    "wave at carol",
+    "game with carol",
+  ]);
 });
 
 test("residents do not welcome each other, nor somebody who was here a moment ago", async () => {

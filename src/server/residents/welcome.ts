@@ -1,6 +1,6 @@
 /**
  * Residents welcome a nara that they have never met: one teases it, one sends a postcard, which it
- * stamps, too, and one plays with it. So something happens in its first minute. A nara that
+ * stamps, too, one waves at it, and one plays with it. So something happens in its first minute. A nara that
  * returns gets a wave and a postcard. All of this is what every nara can do.
  */
 import { setNewest } from "../../nara/base/bounded-map.ts";
@@ -34,8 +34,11 @@ export interface Welcome {
 
 /** Time after the hey_there. By then, a newcomer has been greeted and its page shows it. */
 const firstDeedAfterMs = 11_000;
-const postcardAfterMs = 24_000;
-const gameAfterMs = 38_000;
+const postcardAfterMs = 18_000;
+const waveAfterMs = 27_000;
+const gameAfterMs = 33_000;
+/** The daily life of the residents includes a visitor from then on (daily-life.ts). */
+export const welcomeMs = 38_000;
 /** A hey_there that is older than this was fetched later. */
 const maxAgeNs = 10_000_000_000n;
 /** Every postcard travels to all naras, so a crowd of newcomers does not get one each. */
@@ -75,7 +78,7 @@ export function createWelcome({ clock, random }: WelcomeParts): Welcome {
 
   /** Each part is done by another resident, if the visitor is still here. */
   const welcome = (name: string, isNew: boolean): void => {
-    const [first, writer, player] = shuffled(residents, random);
+    const [first, writer, player, waver = first] = shuffled(residents, random);
     const plan = (
       afterMs: number,
       resident: WelcomingResident | undefined,
@@ -94,6 +97,7 @@ export function createWelcome({ clock, random }: WelcomeParts): Welcome {
       return;
     }
     plan(firstDeedAfterMs, first, "teases", (one) => one.tease(name, "newcomer"));
+    plan(waveAfterMs, waver, "waves", (one) => one.wave(name));
     plan(gameAfterMs, player, "games", (one) => one.play(name, pick(hands, random) ?? "rock"));
   };
 

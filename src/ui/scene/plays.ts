@@ -18,7 +18,7 @@ import {
   windUp,
 } from "./movements.ts";
 import { type News, type PlayName, type Spoken, sceneOf, type Temper, temperOf } from "./scenes.ts";
-import type { Point, Stage, Timing } from "./stage.ts";
+import { bodyRadius, type Point, type Stage, type Timing } from "./stage.ts";
 
 export interface Players {
   /** The name of my nara. */
@@ -65,7 +65,9 @@ const plays: Readonly<Record<PlayName, Play>> = {
       const temper = temperIn(players, actor);
       const atMs = comingMs + at * 260;
       const near = { shy: 0.2, calm: 0.32, proud: 0.36, lively: 0.44 }[temper];
-      const spot = visit(stage, greeter, mine, near, { atMs, lastsMs: endMs - atMs });
+      // In a crowd, they would end up on top of each other.
+      const part = news.length > 1 ? near / 2 : near;
+      const spot = visit(stage, greeter, mine, part, { atMs, lastsMs: endMs - atMs });
       bow(stage, greeter, temper, atMs + 900);
       const words = { atMs: atMs + 700, lastsMs: 2100 };
       if (at < 3) stage.say(greeter, players.spoken.greeting[temper], words, spot);
@@ -119,15 +121,17 @@ const plays: Readonly<Record<PlayName, Play>> = {
     if (teaser === undefined || teased === undefined) return;
     const isMine = players.me === target;
     const [from, to] = [stage.centreOf(teaser), stage.centreOf(teased)];
-    stage.say(teaser, words, { atMs: 400, lastsMs: 5300 });
+    const joke = { atMs: 300, lastsMs: 4000 };
+    stage.say(teaser, words, joke);
     stage.move(teaser, windUp, { atMs: 300, lastsMs: 900 });
     const flight = { atMs: 900, lastsMs: 800, easing: "linear" };
     stage.add("pebble", "", arc(from, to, stage.scaled(isMine ? 150 : 90)), flight);
     const hitMs = flight.atMs + flight.lastsMs;
     const temper = temperIn(players, target);
     stage.move(teased, flinch[temper](from.x < to.x ? 1 : -1), { atMs: hitMs, lastsMs: 2600 });
-    // It answers when the person has read the joke.
-    react(stage, players, target, "teased", { atMs: hitMs + 1300, lastsMs: 2800 });
+    // It answers after the joke, because a phone has no room for both bubbles.
+    const answerMs = words === "" ? hitMs + 1300 : joke.atMs + joke.lastsMs;
+    react(stage, players, target, "teased", { atMs: answerMs, lastsMs: 2200 });
     watchOthers(stage, players, [actor, target]);
   },
 
@@ -169,7 +173,8 @@ const plays: Readonly<Record<PlayName, Play>> = {
     if (mine === undefined) return;
     const names = [me, ...route.map(({ nara }) => nara).filter((name) => name !== me), me];
     const homeMs = travel(stage, names, route, 6000);
-    stage.say(mine, words, { atMs: homeMs + 200, lastsMs: 2200 });
+    const card = { words, writer: me, stamp: route.at(-1)?.stamp ?? "" };
+    stage.openPostcard(mine, card, { atMs: homeMs, lastsMs: 2300 });
   },
 
   /** It comes from its writer, and lands at my nara, which reads it and puts its stamp on it. */
@@ -178,12 +183,8 @@ const plays: Readonly<Record<PlayName, Play>> = {
     if (mine === undefined) return;
     const others = route.map(({ nara }) => nara).filter((name) => name !== me);
     const hereMs = travel(stage, [actor, ...others, me], route, 3000);
-    const { x, y } = stage.centreOf(mine);
-    stage.add("postcard", route.at(-1)?.stamp ?? "", pop({ x, y: y + mine.offsetHeight * 0.12 }), {
-      atMs: hereMs,
-      lastsMs: 4200,
-    });
-    stage.say(mine, words, { atMs: hereMs + 100, lastsMs: 4200 });
+    const card = { words, writer: actor, stamp: route.at(-1)?.stamp ?? "" };
+    stage.openPostcard(mine, card, { atMs: hereMs, lastsMs: 4300 });
   },
 
   wave(stage, [{ actor, target }], players) {
@@ -366,23 +367,33 @@ const waveHand = (stage: Stage, body: HTMLElement, { x, y }: Point, timing: Timi
   stage.add("sign", "👋", wavingHand({ x: x + side * reach, y }), timing);
 };
 
-/** A neighbour comes closer to my nara and goes back. @returns where it stands in the meantime */
+/**
+ * A neighbour comes closer to my nara, at most until they touch, and goes back.
+ *
+ * @param wantedPart of the way to my nara
+ * @returns where it stands in the meantime
+ */
 const visit = (
   stage: Stage,
-  visitor: Element,
-  host: Element,
-  part: number,
+  visitor: HTMLElement,
+  host: HTMLElement,
+  wantedPart: number,
   timing: { readonly atMs: number; readonly lastsMs: number },
 ): Point => {
   const [from, to] = [stage.centreOf(visitor), stage.centreOf(host)];
+  const touching = (visitor.offsetWidth + host.offsetWidth) * bodyRadius;
+  const freePart = 1 - touching / Math.hypot(to.x - from.x, to.y - from.y);
+  const part = Math.max(0, Math.min(wantedPart, freePart));
+  // It also steps forward, unless it stands in front already. The name of my nara is there.
+  const forward = from.y > to.y + visitor.offsetHeight / 2 ? 0 : stage.scaled(20);
   const spot = {
     x: from.x + (to.x - from.x) * part,
-    y: from.y + (to.y - from.y) * part + stage.scaled(30),
+    y: from.y + (to.y - from.y) * part + forward,
   };
   const home = { translate: "0 0", scale: 1 };
   const near = {
     ...moveTo({ x: spot.x - from.x, y: spot.y - from.y }),
-    scale: 1 + stage.scaled(0.6),
+    scale: 1 + stage.scaled(0.3),
   };
   stage.move(visitor, [home, { ...near, offset: 0.2 }, { ...near, offset: 0.78 }, home], timing);
   return spot;

@@ -18,7 +18,7 @@ export interface SceneQueue {
 /** Older news is only told in the timeline. */
 export const outdatedAfterMs = 60_000;
 /** Pause after a scene. What others do is played less often, which saves the battery. */
-const pauseMs = { mine: 1800, others: 3500 } as const;
+const pauseMs = { mine: 1200, others: 2000 } as const;
 /** Neighbours answer a hey_there one after the other. The later ones come to the hill without a scene. */
 const greetingPauseMs = 60_000;
 const maxWaiting = 50;

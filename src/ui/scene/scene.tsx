@@ -59,7 +59,7 @@ export const Scene = (props: SceneProps) => {
   const bodyOf = (name: string): HTMLElement | undefined =>
     (name === me
       ? props.area.querySelector<HTMLElement>(".pat .avatar")
-      : hill.querySelector<HTMLElement>(`[data-nara="${CSS.escape(name)}"] > a`)) ?? undefined;
+      : hill.querySelector<HTMLElement>(`[data-nara="${CSS.escape(name)}"] .figure`)) ?? undefined;
 
   const onTouch = (cue: Cue): void => {
     voice(cue, temperOf(view.me.personality));
@@ -98,7 +98,13 @@ export const Scene = (props: SceneProps) => {
   });
 
   const { cast, neighbour, isActing } = createScenePlayer({
-    stage: () => ({ area: props.area, things, body: bodyOf }),
+    stage: () => ({
+      area: props.area,
+      things,
+      body: bodyOf,
+      labelOf: (body) => body.closest("li")?.querySelector(".name-tag") ?? null,
+      neverCovered: bodyOf(me),
+    }),
     places,
     regulars: () => view.neighbours.filter(({ greetedMe }) => greetedMe),
     waitsForOwnScene: true,
@@ -126,8 +132,10 @@ export const Scene = (props: SceneProps) => {
               {(looks) => (
                 <li data-nara={name} data-place={place} classList={{ acting: isActing(name) }}>
                   <Link view="nara" subject={name} label={texts.onHill(name)}>
-                    <Avatar looks={looks()} size={110} />
-                    <span class="worn">{looks().trendEmoji}</span>
+                    <span class="figure">
+                      <Avatar looks={looks()} size={110} />
+                      <span class="worn">{looks().trendEmoji}</span>
+                    </span>
                     <span class="name-tag" aria-hidden="true">
                       {name}
                     </span>

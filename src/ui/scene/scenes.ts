@@ -57,7 +57,7 @@ export interface Scene {
 
 const tease: Scene = {
   play: "tease",
-  lastsMs: 6000,
+  lastsMs: 6500,
   sentence: "teases",
 };
 const wear: Scene = {

@@ -28,6 +28,12 @@ export type ThingKind =
   | "flash"
   | "sign";
 
+export interface OpenPostcard {
+  readonly words: string;
+  readonly writer: string;
+  readonly stamp: string;
+}
+
 export interface Stage {
   /** Pixels. */
   readonly width: number;
@@ -42,6 +48,8 @@ export interface Stage {
   add(kind: ThingKind, text: string, frames: Keyframe[], timing: Timing): void;
   /** Shows words above a body, in a bubble that points at it. @param at where the body is at that time; its place by default */
   say(body: HTMLElement, words: string, timing: Timing, at?: Point): void;
+  /** A postcard rises from the body of its reader, and is large enough to read. */
+  openPostcard(reader: HTMLElement, card: OpenPostcard, timing: Timing): void;
   /** Shows the movements so far only at these times, which costs much less than 60 frames a second. */
   showOnlyAt(timesMs: readonly number[]): void;
   /** Removes everything that belongs to this scene. */
@@ -59,8 +67,12 @@ export interface StageParts {
   body(name: string): HTMLElement | undefined;
   /** It goes wherever this body goes, but does not turn or grow with it. */
   labelOf?(body: Element): Element | null;
+  /** The bubbles of others stay above this body. */
+  readonly neverCovered?: HTMLElement | undefined;
 }
 
+/** A picture has an empty margin. The creature reaches this part of its size from the centre. */
+export const bodyRadius = 0.33;
 const popMs = 260;
 /** The least height of the first screen. On a lower stage, all distances are shorter. */
 const fullHeight = 384;
@@ -71,12 +83,13 @@ export const createStage = ({
   isReducedMotion,
   body,
   labelOf,
+  neverCovered,
 }: StageParts): Stage => {
   const scaled = (pixels: number): number => pixels * Math.min(1, area.clientHeight / fullHeight);
   const animations: Animation[] = [];
   const timers: number[] = [];
-  /** Where something is said in this scene. */
-  const bubbles: { left: number; top: number; width: number; height: number }[] = [];
+  /** Where something is said in this scene, and until when. */
+  const bubbles: { left: number; top: number; width: number; height: number; endMs: number }[] = [];
 
   const animate = (
     element: Element,
@@ -102,13 +115,34 @@ export const createStage = ({
     return { x, y };
   };
 
-  const put = (kind: ThingKind | "words", text: string): HTMLElement => {
+  const put = (kind: ThingKind | "words" | "open-postcard", text: string): HTMLElement => {
     const thing = document.createElement("span");
     thing.className = "thing";
     thing.dataset.kind = kind;
     thing.textContent = text;
     things.append(thing);
     return thing;
+  };
+
+  /** Shows a thing with its upper left corner at a point. It grows out of `from`. */
+  const popUp = (thing: HTMLElement, corner: Point, timing: Timing, from = corner): void => {
+    const pop = Math.min(0.3, popMs / timing.lastsMs);
+    const at = ({ x, y }: Point) => ({ translate: `${x}px ${y}px`, visibility: "visible" });
+    const frames = [
+      { ...at(from), scale: 0 },
+      { ...at(corner), scale: 1, offset: pop },
+      { ...at(corner), scale: 1, offset: 1 - pop },
+      { ...at(corner), scale: 0 },
+    ];
+    animate(thing, frames, timing);
+  };
+
+  /** How far down a bubble between these edges may reach. */
+  const lowestBottom = (left: number, right: number): number => {
+    if (neverCovered === undefined) return area.clientHeight;
+    const { x, y } = centreOf(neverCovered);
+    const radius = neverCovered.offsetHeight * bodyRadius;
+    return left < x + radius && x - radius < right ? y - radius : area.clientHeight;
   };
 
   return {
@@ -142,27 +176,32 @@ export const createStage = ({
       const isCovered = (top: number): boolean =>
         bubbles.some(
           (other) =>
+            // A still picture shows all bubbles at once.
+            (isReducedMotion || timing.atMs < other.endMs) &&
             top < other.top + other.height + gap &&
             other.top < top + height + gap &&
             left < other.left + other.width &&
             other.left < left + width,
         );
-      let top = Math.max(y - speaker.offsetHeight * 0.45 - height - gap, scaled(70));
+      const bottom = y - speaker.offsetHeight * 0.45 - gap;
+      const lift = Math.max(0, bottom - lowestBottom(left, left + width));
+      bubble.style.setProperty("--lift", `${lift}px`);
+      let top = Math.max(bottom - lift - height, scaled(70));
       // A bubble that is a little lower stays closer to its speaker than one above the others.
       if (isCovered(top) && !isCovered(top + height)) top += height;
       while (isCovered(top) && top >= gap) top -= gap;
       // There is no room above the others.
       while (isCovered(top)) top += gap;
-      bubbles.push({ left, top, width, height });
-      const pop = Math.min(0.3, popMs / timing.lastsMs);
-      const at = { translate: `${left}px ${top}px`, visibility: "visible" };
-      const frames = [
-        { ...at, scale: 0 },
-        { ...at, scale: 1, offset: pop },
-        { ...at, scale: 1, offset: 1 - pop },
-        { ...at, scale: 0 },
-      ];
-      animate(bubble, frames, timing);
+      bubbles.push({ left, top, width, height, endMs: timing.atMs + timing.lastsMs });
+      popUp(bubble, { x: left, y: top }, timing);
+    },
+    openPostcard(reader, { words, writer, stamp }, timing) {
+      const card = put("open-postcard", words);
+      Object.assign(card.dataset, { writer, stamp });
+      const { x, y } = centreOf(reader);
+      const left = x - card.offsetWidth / 2;
+      const top = Math.max(y - reader.offsetHeight * bodyRadius - card.offsetHeight, scaled(70));
+      popUp(card, { x: left, y: top }, timing, { x: left, y: y - card.offsetHeight / 2 });
     },
     showOnlyAt(timesMs) {
       if (isReducedMotion) return;

@@ -84,16 +84,23 @@ test("postcards that returned or that my nara stamped are told once, with or wit
     ...entry(hoursAgo, "social", about, `${action} of ${target}`, about === "me"),
     ...{ action, actor: "me", target },
   });
-  const postcards = ["you stamped a postcard of owl", "your postcard has returned"];
+  const postcards = ["a postcard from owl", "your postcard has returned"];
   expect(told(...withPostcards([], cards))).toEqual([["Today", ...postcards]]);
   const events = [
     step(3, "journey-complete", "me", "me"),
     step(1, "journey-pass", "me", "owl"),
     step(0.99, "journey-complete", "owl", "owl"),
   ];
-  expect(told(...withPostcards(events, cards))).toEqual([
-    ["Today", "journey-complete of owl", ...postcards],
-  ]);
+  expect(told(...withPostcards(events, cards))).toEqual([["Today", ...postcards]]);
+});
+
+test("the diary does not name my nara as the one that noticed something", () => {
+  const left = {
+    ...entry(1, "social", "owl", "owl has left"),
+    ...{ action: "offline", actor: "me", target: "owl", detail: "me noticed it" },
+  };
+  const story = { latest: left, naras: ["owl"], times: 1 };
+  expect(entryOf(diaryTexts, story, "me").detail).toBe("you noticed it");
 });
 
 test("later stories do not displace a postcard of my nara", () => {

@@ -31,6 +31,8 @@ export const diaryOf = (
   return [...days].reverse().map(([title, ofDay]) => {
     // Sorting keeps the order of stories with the same rank, so the latest of them are chosen.
     const chosen = [...storiesOf(ofDay, myName, dayMs)]
+      // It is no story that the postcard of somebody else has returned.
+      .filter(([{ action, target }]) => action !== "journey-complete" || target === myName)
       .sort(([one], [other]) => rank(one) - rank(other))
       .slice(0, storiesPerDay);
     // Some events arrive late, so the order of arrival is not the order of time.

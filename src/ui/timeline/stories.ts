@@ -97,7 +97,13 @@ export const entryOf = (
   { latest, naras }: Story,
   myName: string,
 ): TimelineEntry => {
-  if (naras.length === 1) return { ...latest, text: withYou(texts, latest, myName) };
+  if (naras.length === 1) {
+    // An event that is about another nara than its actor is something that the actor has noticed.
+    const { kind, actor, about } = latest;
+    const isMyNotice = kind === "social" && actor === myName && about !== myName;
+    const detail = isMyNotice ? texts.youNoticed : latest.detail;
+    return { ...latest, text: withYou(texts, latest, myName), detail };
+  }
   const deed = deedOf(latest);
   const { target = "" } = latest;
   const text = deed

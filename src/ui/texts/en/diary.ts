@@ -36,7 +36,7 @@ export const diaryTexts = {
     "social tease": (name: string) => `you tease ${name}`,
     "social wave": (name: string) => `you wave at ${name}`,
     "social stamp": (name: string) => `you answer the postcard of ${name}`,
-    "social journey-pass": (name: string) => `you stamped a postcard of ${name}`,
+    "social journey-pass": (name: string) => `a postcard from ${name}`,
     "social stash-stored": (name: string) => `you keep a note of ${name}`,
   },
   /** Events of which my nara is the target. */
@@ -50,6 +50,7 @@ export const diaryTexts = {
     "social stash-stored": (name: string) => `${name} keeps your note`,
     seen: (name: string) => `${name} came across you`,
   },
+  youNoticed: "you noticed it",
   notSigned: "not signed",
   notSignedMeaning: "Another nara told it. Its author did not sign it.",
   times: (count: number) => `${count} times`,

@@ -21,7 +21,7 @@ export const sceneTexts = {
   topic: "scene" as const,
   introduction: "This is your nara. Touch it.",
   whatIsNara: "What is a nara?",
-  offline: "Your nara stays at home.",
+  offline: "You stay at home.",
   noNews: "Looking for neighbours…",
   teaseBack: "Tease back",
   hill: "On the hill",
@@ -38,18 +38,18 @@ export const sceneTexts = {
     postcardReturns: ({ target }) => `${owned(target)} postcard is home again`,
     myPostcardReturns: ({ stamps }) =>
       `your postcard is home, with ${countInWords(stamps)} ${stamps === 1 ? "stamp" : "stamps"}`,
-    postcardPassesMe: ({ actor }) => `you stamp ${owned(actor)} postcard`,
+    postcardPassesMe: ({ actor }) => `a postcard from ${named(actor)}`,
     keepsNote: ({ actor, target }) => `${says(actor, "keep")} ${owned(target)} note safe`,
     wakes: ({ target }) => `${says(target, "wake")} up from a nap`,
     isMissing: ({ target }) => `nobody has heard of ${named(target)} for a while`,
     checkpoint: ({ target }) =>
       `the neighbours agree how old ${target === null ? "you are" : `${target} is`}`,
-    gameWon: ({ actor }) => `your nara wins rock-paper-scissors against ${named(actor)}`,
-    gameLost: ({ actor }) => `${says(actor, "win")} rock-paper-scissors against your nara`,
-    gameDrawn: ({ actor }) => `your nara and ${named(actor)} draw at rock-paper-scissors`,
+    gameWon: ({ actor }) => `you win rock-paper-scissors against ${named(actor)}`,
+    gameLost: ({ actor }) => `${says(actor, "win")} rock-paper-scissors against you`,
+    gameDrawn: ({ actor }) => `you and ${named(actor)} draw at rock-paper-scissors`,
     joinsTrend: ({ actor }) => `${says(actor, "follow")} a new fashion`,
     leavesTrend: ({ actor }) => `${says(actor, "leave")} the fashion to others`,
-    bringsZine: ({ actor }) => `${named(actor)} tells you what it has heard`,
+    bringsZine: ({ actor }) => `${named(actor)} hands you its little newspaper`,
   } satisfies Readonly<Record<string, (roles: Roles) => string>>,
   /** Two or more neighbours do the same. */
   crowds: {

@@ -33,7 +33,7 @@ export const diary: typeof diaryTexts = {
     "social tease": (name) => `le haces una broma a ${name}`,
     "social wave": (name) => `saludas a ${name}`,
     "social stamp": (name) => `respondes a la postal de ${name}`,
-    "social journey-pass": (name) => `sellaste una postal de ${name}`,
+    "social journey-pass": (name) => `una postal de ${name}`,
     "social stash-stored": (name) => `guardas una nota de ${name}`,
   },
   toYou: {
@@ -46,6 +46,7 @@ export const diary: typeof diaryTexts = {
     "social stash-stored": (name) => `${name} guarda tu nota`,
     seen: (name) => `${name} se cruzó contigo`,
   },
+  youNoticed: "tú lo notaste",
   notSigned: "sin firma",
   notSignedMeaning: "Lo contó otro nara. Su autor no lo firmó.",
   times: (count) => `${count} veces`,

@@ -11,7 +11,7 @@ export const scene: typeof sceneTexts = {
   topic: "scene",
   introduction: "Este es tu nara. Tócalo.",
   whatIsNara: "¿Qué es un nara?",
-  offline: "Tu nara se queda en casa.",
+  offline: "Te quedas en casa.",
   noNews: "Buscando vecinos…",
   teaseBack: "Devolver la broma",
   hill: "En la colina",
@@ -31,7 +31,7 @@ export const scene: typeof sceneTexts = {
     postcardReturns: ({ target }) => `${postcardOf(target)} ya está en casa`,
     myPostcardReturns: ({ stamps }) =>
       `tu postal ya está en casa, con ${stamps === 1 ? "un sello" : `${countInWords(stamps)} sellos`}`,
-    postcardPassesMe: ({ actor }) => `sellas ${postcardOf(actor)}`,
+    postcardPassesMe: ({ actor }) => `una postal de ${actor ?? "ti"}`,
     keepsNote: ({ actor, target }) =>
       target === null
         ? `${says(actor, "guarda")} bien tu nota`
@@ -40,12 +40,12 @@ export const scene: typeof sceneTexts = {
     isMissing: ({ target }) => `hace rato que nadie sabe de ${target ?? "ti"}`,
     checkpoint: ({ target }) =>
       `los vecinos acuerdan qué edad ${target === null ? "tienes" : `tiene ${target}`}`,
-    gameWon: ({ actor }) => `tu nara vence a ${actor ?? "otro"} en piedra, papel o tijera`,
-    gameLost: ({ actor }) => `${says(actor, "vence")} a tu nara en piedra, papel o tijera`,
-    gameDrawn: ({ actor }) => `${says(actor, "empata")} con tu nara en piedra, papel o tijera`,
+    gameWon: ({ actor }) => `vences a ${actor ?? "otro"} en piedra, papel o tijera`,
+    gameLost: ({ actor }) => `${says(actor, "te vence")} en piedra, papel o tijera`,
+    gameDrawn: ({ actor }) => `${says(actor, "empata")} contigo en piedra, papel o tijera`,
     joinsTrend: ({ actor }) => `${says(actor, "sigue")} una moda nueva`,
     leavesTrend: ({ actor }) => `${says(actor, "deja")} la moda para otros`,
-    bringsZine: ({ actor }) => `${says(actor, "te cuenta")} lo que ha oído`,
+    bringsZine: ({ actor }) => `${says(actor, "te trae")} su pequeño periódico`,
   },
   crowds: {
     greet: (count) => `${neighbours(count)} vienen a verte`,
