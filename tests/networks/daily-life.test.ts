@@ -135,7 +135,9 @@ test.each([
       await clock.advance(1000);
       const nowMs = msOf(clock.nowNs());
       for (const news of readNews(visitor.view(), nowMs)) queue.add(news);
-      const [news] = queue.next(nowMs) ?? [];
+      // The page begins a scene as soon as it may, not at full seconds.
+      const startMs = Math.max(nowMs, queue.nextAtMs() ?? 0);
+      const [news] = (startMs < nowMs + 1000 ? queue.next(startMs) : undefined) ?? [];
       if (news !== undefined) played.push({ ...news, minute: 1 + Math.floor(second / 60) });
     }
     const playedIn = (minute: number) => played.filter((news) => news.minute === minute);
@@ -160,7 +162,7 @@ test("many visitors cause no more deeds than one", async () => {
   for (let visitor = 0; visitor < 4; visitor++) join(`visitor-${visitor}`);
   await clock.advance(welcomeMs + 200_000);
   expect(done.length).toBeGreaterThan(0);
-  expect(done.length).toBeLessThanOrEqual(1 + 200 / 7.5);
+  expect(done.length).toBeLessThanOrEqual(1 + 200 / 7.8);
 });
 
 test("residents slow down when the visitor has been there for a quarter of an hour", async () => {

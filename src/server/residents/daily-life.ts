@@ -36,7 +36,7 @@ export interface DailyLifeParts {
 
 /** Time between two turns. With the short one, every minute has seven turns. */
 const pausesMs = {
-  short: { least: 7500, most: 8000 },
+  short: { least: 7800, most: 8200 },
   long: { least: 30_000, most: 45_000 },
 } as const;
 /** A person probably watches for this long after the hey_there. Then the residents slow down. */

@@ -182,7 +182,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
     const mine = stage.body(me);
     if (mine === undefined) return;
     const others = route.map(({ nara }) => nara).filter((name) => name !== me);
-    const hereMs = travel(stage, [actor, ...others, me], route, 3000);
+    const hereMs = travel(stage, [actor, ...others, me], route, 2000);
     const card = { words, writer: actor, stamp: route.at(-1)?.stamp ?? "" };
     stage.openPostcard(mine, card, { atMs: hereMs, lastsMs: 4300 });
   },

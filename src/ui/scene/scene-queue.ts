@@ -17,8 +17,8 @@ export interface SceneQueue {
 
 /** Older news is only told in the timeline. */
 export const outdatedAfterMs = 60_000;
-/** Pause after a scene. What others do is played less often, which saves the battery. */
-const pauseMs = { mine: 1200, others: 2000 } as const;
+/** Pause after a scene. With longer pauses, the page falls behind the residents (daily-life.ts). */
+const pauseMs = { mine: 1000, others: 1500 } as const;
 /** Neighbours answer a hey_there one after the other. The later ones come to the hill without a scene. */
 const greetingPauseMs = 60_000;
 const maxWaiting = 50;

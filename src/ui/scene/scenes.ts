@@ -163,7 +163,7 @@ export const scenes = {
   },
   "postcard-passes": {
     play: "postcard-passes",
-    lastsMs: 8000,
+    lastsMs: 7000,
     sentence: "postcardPassesMe",
   },
   zine: {
