@@ -266,7 +266,9 @@ const plays: Readonly<Record<PlayName, Play>> = {
     const high = mine.offsetHeight;
     stage.add("sign", icon, pop({ x, y: y - high * 0.25 }), shown);
     const theirs = iconAgainst(icon, name);
-    stage.add("sign", theirs, pop({ x: x + side * high * 0.7, y: y - high * 0.2 }), shown);
+    const margin = stage.scaled(30);
+    const beside = Math.min(Math.max(x + side * high * 0.7, margin), stage.width - margin);
+    stage.add("sign", theirs, pop({ x: beside, y: y - high * 0.2 }), shown);
     const comment = { atMs: comingMs + 2500, lastsMs: 2300 };
     if (name === "game drawn") stage.say(mine, nextOf(spoken.drawn), comment);
     else react(stage, players, me, name === "game won" ? "won" : "lost", comment);

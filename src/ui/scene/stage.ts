@@ -142,7 +142,8 @@ export const createStage = ({
     if (neverCovered === undefined) return area.clientHeight;
     const { x, y } = centreOf(neverCovered);
     const radius = neverCovered.offsetHeight * bodyRadius;
-    return left < x + radius && x - radius < right ? y - radius : area.clientHeight;
+    const aside = Math.max(0, left - x, x - right);
+    return aside < radius ? y - Math.sqrt(radius ** 2 - aside ** 2) : area.clientHeight;
   };
 
   return {
@@ -185,13 +186,14 @@ export const createStage = ({
         );
       const bottom = y - speaker.offsetHeight * 0.45 - gap;
       const lift = Math.max(0, bottom - lowestBottom(left, left + width));
-      bubble.style.setProperty("--lift", `${lift}px`);
       let top = Math.max(bottom - lift - height, scaled(70));
       // A bubble that is a little lower stays closer to its speaker than one above the others.
       if (isCovered(top) && !isCovered(top + height)) top += height;
       while (isCovered(top) && top >= gap) top -= gap;
       // There is no room above the others.
       while (isCovered(top)) top += gap;
+      // The tip of a lifted bubble is longer, so that it still reaches its speaker.
+      bubble.style.setProperty("--lift", `${Math.max(0, Math.min(lift, bottom - top - height))}px`);
       bubbles.push({ left, top, width, height, endMs: timing.atMs + timing.lastsMs });
       popUp(bubble, { x: left, y: top }, timing);
     },
