@@ -8,7 +8,14 @@ let server: TestServer;
 
 test.beforeEach(async () => {
   const first = Math.min(await freePort(), 65_000);
-  server = await startServer("--residents", "1", "--mesh-ports", `${first}-${first + 40}`);
+  // The test counts games, so the resident must not begin one.
+  server = await startServer(
+    "--residents",
+    "1",
+    "--calm-residents",
+    "--mesh-ports",
+    `${first}-${first + 40}`,
+  );
 });
 test.afterEach(async () => {
   await server.stop();
