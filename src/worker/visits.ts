@@ -50,6 +50,8 @@ const neighbour = v.object({
   aura: v.object({ primary: text, secondary: text }),
   personality: v.object({ agreeableness: v.number(), sociability: v.number(), chill: v.number() }),
   isOnline: v.boolean(),
+  /** Earlier versions did not store it. */
+  trend: v.optional(text),
 });
 const lastVisit = v.object({
   /** Id of the nara that the person visited. */
@@ -88,12 +90,13 @@ export function createVisits({ nara, identity, values, clock }: VisitsParts): Vi
   const save = (): void => {
     const { neighbours, timeline } = nara.view();
     if (!isConnected(nara) || neighbours.length === 0) return;
-    const known = neighbours.map(({ name, id, aura, personality, online }) => ({
+    const known = neighbours.map(({ name, id, aura, personality, online, trend }) => ({
       name,
       id,
       aura,
       personality,
       isOnline: online === "ONLINE",
+      trend,
     }));
     const visit: LastVisit = {
       naraId: identity.id,

@@ -251,9 +251,10 @@ export interface NaraBefore {
 
 /** One line about the time in which a person was away. */
 export interface AwayLine {
+  /** `village`: its jokes and stories. `neighbours`: who came or left. `passing`: it changed nothing. */
+  readonly topic: "me" | "village" | "neighbours" | "passing";
   /** The latest event that it is about. */
   readonly eventId: string;
-  readonly atMs: number;
   /** How many naras it is about. */
   readonly naraCount: number;
   readonly icon: string;

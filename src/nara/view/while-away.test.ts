@@ -82,14 +82,24 @@ test("a neighbour that was absent before and is here now is back", () => {
   expect(told([heyThere(5, "zoe")], ["zoe"])).toEqual(["zoe is back"]);
 });
 
-test("teases between neighbours fill a short list", () => {
-  const events = Array.from({ length: 9 }, (_, minute) => tease(20 - minute, "ann", "bob"));
-  expect(told(events)).toHaveLength(3);
+test("my nara comes first, then one tease between neighbours, and passing strangers last", () => {
+  const gossip = Array.from({ length: 9 }, (_, minute) => tease(20 - minute, "ann", "bob"));
+  expect(told([chau(22, "guest"), heyThere(21, "guest"), ...gossip])).toEqual([
+    "ann teased bob",
+    "guest came and left again",
+  ]);
   const news = [tease(2, "ann", "me"), heyThere(1, "new"), chau(1, "bob")];
-  expect(told([...events, ...news], ["new"])).toEqual([
+  expect(told([...gossip, ...news], ["new"])).toEqual([
     "ann teased you",
+    "ann teased bob",
     "new is new here",
     "bob left",
+  ]);
+});
+
+test("neighbours that saw this nara leave are told", () => {
+  expect(told([greeting(2, "ann", "offline"), greeting(1, "bob", "offline")])).toEqual([
+    "ann and bob noticed you were gone",
   ]);
 });
 
@@ -102,5 +112,5 @@ test("each line names its latest event", () => {
     },
     english,
   );
-  expect(line).toMatchObject({ eventId: latest.id, atMs: 480_000, naraCount: 1 });
+  expect(line).toMatchObject({ eventId: latest.id, topic: "me", naraCount: 1 });
 });

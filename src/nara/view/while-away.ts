@@ -1,5 +1,4 @@
 /** Sums up what happened while a person was away: at most seven lines, the most personal first. */
-import { msOf } from "../base/nanoseconds.ts";
 import { socialAction } from "../events/social.ts";
 import { actorOf, describeEvent, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { Texts } from "../texts/texts.ts";
@@ -12,12 +11,14 @@ export interface AwayParts extends Pick<AwayQuery, "myName" | "before"> {
   isOnline(name: string): boolean;
 }
 
+type Line = Omit<AwayLine, "topic">;
+
 const maxLines = 7;
 /** Naras that teased this one have a line each, up to this number. */
 const maxTeasers = 3;
 /** Names in one line. The others are counted. */
 const maxNames = 3;
-/** What happened among the others is only told if there are fewer lines without it. */
+/** What has changed nothing is only told if there are fewer lines without it. */
 const enoughLines = 3;
 
 export function whileAway(
@@ -25,14 +26,8 @@ export function whileAway(
   texts: Texts,
 ): readonly AwayLine[] {
   const { timeline } = texts;
-  const lineAbout = (
-    naraCount: number,
-    event: SyncEvent,
-    icon: string,
-    text: string,
-  ): AwayLine => ({
+  const lineAbout = (naraCount: number, event: SyncEvent, icon: string, text: string): Line => ({
     eventId: event.id,
-    atMs: msOf(event.tsNs),
     naraCount,
     icon,
     text,
@@ -43,7 +38,7 @@ export function whileAway(
     found: ReadonlyMap<string, Events>,
     icon: string,
     say: (names: string, isOne: boolean) => string,
-  ): readonly AwayLine[] => {
+  ): readonly Line[] => {
     const [latest] = [...found.values()][0] ?? [];
     if (latest === undefined) return [];
     const names = timeline.list([...found.keys()].slice(0, maxNames), found.size - maxNames);
@@ -84,27 +79,36 @@ export function whileAway(
   const newcomers = only(here, (name) => !known.has(name));
   const returned = only(here, (name) => known.has(name) && !wereOnline.has(name));
   const leavers = only(gone, (name) => wereOnline.has(name));
-  const lines = [
-    ...teasesOfMe,
-    ...together(didToMe("wave"), "👋", timeline.waved),
-    ...together(didToMe("stamp"), "💌", timeline.stamped),
-    ...checkpoints,
-    ...together(newcomers, "🌱", timeline.areNew),
-    ...together(returned, "🌤️", timeline.areBack),
-    ...together(leavers, "🌙", timeline.left),
-  ];
   const visitors = only(arrivals, (name) => gone.has(name) && !wereOnline.has(name));
   const restarted = only(here, (name) => wereOnline.has(name));
   const gossip = teases
     .filter((event) => known.has(actorOf(event)) && known.has(targetOf(event)))
+    .slice(0, 1)
     .map((event) => lineAbout(1, event, "😈", timeline.teased(actorOf(event), targetOf(event))));
-  const amongOthers = [
+  const lines = [
+    ...withTopic("me", [
+      ...teasesOfMe,
+      ...together(didToMe("wave"), "👋", timeline.waved),
+      ...together(didToMe("stamp"), "💌", timeline.stamped),
+      ...checkpoints,
+      ...together(didToMe("offline"), "👀", timeline.noticed),
+    ]),
+    ...withTopic("village", gossip),
+    ...withTopic("neighbours", [
+      ...together(newcomers, "🌱", timeline.areNew),
+      ...together(returned, "🌤️", timeline.areBack),
+      ...together(leavers, "🌙", timeline.left),
+    ]),
+  ];
+  const passing = withTopic("passing", [
     ...together(visitors, "🐾", timeline.visited),
-    ...gossip,
     ...together(restarted, "🌅", timeline.wokeUp),
-  ].slice(0, Math.max(0, enoughLines - lines.length));
-  return [...lines, ...amongOthers].slice(0, maxLines);
+  ]).slice(0, Math.max(0, enoughLines - lines.length));
+  return [...lines, ...passing].slice(0, maxLines);
 }
+
+const withTopic = (topic: AwayLine["topic"], lines: readonly Line[]): readonly AwayLine[] =>
+  lines.map((line) => ({ ...line, topic }));
 
 const isTease = (event: SyncEvent): boolean =>
   event.kind === "social" && event.payload.type === "tease";

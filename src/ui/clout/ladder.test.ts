@@ -22,6 +22,13 @@ test("without clout there are no places", () => {
   expect(ownPlaceText(cloutTexts, clout, "ann", "neighbours")).toMatch(/2nd of 2/);
 });
 
+test("a nara without clout is not first because another one has lost some", () => {
+  const clout = { steps: [step("ann", 0, 0), step("bob", -0.4, 0)], opinionsOfMe: [] };
+  expect(ownPlaceText(cloutTexts, clout, "ann", "mine")).toBe(
+    "Your nara has no opinion of itself yet.",
+  );
+});
+
 test("places and points are written as people write them", () => {
   expect([1, 2, 3, 4, 11, 12, 21, 111].map(ordinal)).toEqual([
     ...["1st", "2nd", "3rd", "4th", "11th", "12th", "21st", "111th"],

@@ -66,5 +66,8 @@ export const ownPlaceText = (
   if (judge === "neighbours" && opinionsOfMe.length === 0) return texts.nobodyToAsk;
   if (!hasClout(steps.map(pointsFor(judge)))) return texts.nobodyHasClout;
   const place = placesFor(steps, pointsFor(judge)).get(myName) ?? steps.length;
+  const own = steps.filter(({ name }) => name === myName).map(pointsFor(judge));
+  // A first place without clout only means that nobody has won any.
+  if (place === 1 && !hasClout(own)) return texts.noOpinion[judge];
   return texts.ownPlace[judge](place, steps.length);
 };

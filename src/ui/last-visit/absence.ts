@@ -11,6 +11,8 @@ type HiddenTime = NonNullable<CommandInputs["while-away"]["hidden"]>;
 export interface Absence {
   /** Null for the time since the last visit. */
   readonly hidden: HiddenTime | null;
+  /** What the neighbours wore when the page was hidden. */
+  readonly trendsBefore?: readonly string[];
   readonly returnedAtMs: number;
 }
 
@@ -22,6 +24,7 @@ export const watchHiddenTime = (
   nowMs: () => number = Date.now,
 ): void => {
   let left: Omit<HiddenTime, "toMs"> | undefined;
+  let trendsBefore: readonly string[] = [];
   const check = (): void => {
     if (page.visibilityState === "hidden") {
       if (client.host().status !== "running") return;
@@ -30,11 +33,12 @@ export const watchHiddenTime = (
         isOnline: online === "ONLINE",
       }));
       left = { fromMs: nowMs(), before };
+      trendsBefore = client.view.neighbours.map(({ trend }) => trend);
       return;
     }
     const toMs = nowMs();
     if (left !== undefined && toMs - left.fromMs >= minAbsenceMs)
-      onReturn({ hidden: { ...left, toMs }, returnedAtMs: toMs });
+      onReturn({ hidden: { ...left, toMs }, trendsBefore, returnedAtMs: toMs });
     left = undefined;
   };
   page.addEventListener("visibilitychange", check);

@@ -1,11 +1,12 @@
 /** The form to write a postcard. It looks like the front of a postcard. */
 
 import { useLocation } from "@solidjs/router";
-import { createSignal, For, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, For, on, Show } from "solid-js";
 import { longestPostcard } from "../../worker/protocol.ts";
 import { Answer, createAnswer } from "../answer.tsx";
 import { Avatar } from "../avatar/Avatar.tsx";
 import { usePage, useTexts } from "../page-context.ts";
+import { shownOnline } from "../shown-online.ts";
 import { postcardTexts } from "../texts/en/postcards.ts";
 import { useViews } from "../views/navigation.tsx";
 import { lengthOf, messageError } from "./check-message.ts";
@@ -21,16 +22,35 @@ export const PostcardForm = (props: { readonly onSent: () => void }) => {
   const [message, setMessage] = createSignal(shared);
   // Any website can fill in the form, so a person must have seen it before it is sent.
   const isTooEarly = shared === "" ? () => false : createJustFocused(window);
+  /** The neighbour from whose page the person came. A postcard has no addressee, so it only greets it. */
+  const reader = () =>
+    client.view.neighbours.find(
+      ({ name }) => name === new URLSearchParams(address.search).get("to"),
+    );
+  const greeting = createMemo(() => {
+    const name = reader()?.name;
+    return name === undefined ? "" : texts.dear(name);
+  });
+  createEffect(
+    on(greeting, (latest, before = "") => {
+      if (["", before].includes(message())) setMessage(latest);
+    }),
+  );
   const [wasSent, setWasSent] = createSignal(false);
   const answer = createAnswer();
   const isTooLong = (): boolean => lengthOf(message()) > longestPostcard;
   const trouble = (): string | undefined =>
     wasSent() || isTooLong() ? messageError(texts, message()) : undefined;
 
-  const hint = (): string =>
-    client.view.mesh.address === "" && client.view.plaza.state === "open"
-      ? texts.cannotReturn
-      : texts.everybodyReads;
+  const hint = (): string => {
+    const { view } = client;
+    if (view.mesh.address === "" && view.plaza.state === "open") return texts.cannotReturn;
+    const neighbour = reader();
+    if (neighbour === undefined) return texts.everybodyReads;
+    return shownOnline(neighbour, view) === "ONLINE"
+      ? texts.notOnlyFor(neighbour.name)
+      : texts.readerIsAway(neighbour.name);
+  };
 
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();

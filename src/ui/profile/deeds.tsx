@@ -54,7 +54,7 @@ export const Deeds = (props: DeedsProps) => {
           <span>{texts.play}</span>
         </Link>
       </Show>
-      <Link view="post" class="button">
+      <Link view="post" search={`?to=${encodeURIComponent(props.name)}`} class="button">
         <Icon>✉️</Icon>
         <span>{texts.writePostcard}</span>
       </Link>

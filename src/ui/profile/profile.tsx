@@ -25,7 +25,8 @@ import { findElsewhere } from "./find-elsewhere.ts";
 import { ItsLife } from "./its-life.tsx";
 import { isCharacterKnown } from "./known-character.ts";
 import "./profile.css";
-import { sharedMemories } from "./shared-memories.ts";
+import { openAlbum } from "../souvenirs/album.ts";
+import { scoreAgainst, sharedMemories } from "./shared-memories.ts";
 import { UnknownNara } from "./unknown-nara.tsx";
 
 /** @param props.name any text, because it comes from the address. */
@@ -159,7 +160,14 @@ const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean
   const { client, now } = usePage();
   const texts = useTexts(profileTexts);
   const acquaintance = askNara("acquaintance", () => ({ name: props.name }), { everyMs: 15_000 });
-  const games = () => client.view.games.opponents.find(({ name }) => name === props.name);
+  const album = openAlbum();
+  const [souvenirs] = createResource(() => album.read().catch(() => []));
+  const games = () =>
+    scoreAgainst(
+      props.name,
+      souvenirs.latest?.filter(({ nara }) => nara.id === client.view.me.id) ?? [],
+      client.view.games.opponents.find(({ name }) => name === props.name),
+    );
   return (
     <section class="you-two" aria-labelledby="you-two-title">
       <h3 id="you-two-title">{texts.youTwo}</h3>

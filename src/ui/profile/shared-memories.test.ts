@@ -1,8 +1,11 @@
 import { expect, test } from "vitest";
 import type { AcquaintanceView } from "../../nara/view/view.ts";
+import { handIcons } from "../../worker/protocol.ts";
+import { gameSouvenir } from "../souvenirs/souvenir.ts";
+import { sampleView } from "../testing/sample-view.ts";
 import { profileTexts } from "../texts/en/profile.ts";
 import { profile } from "../texts/es/profile.ts";
-import { sharedMemories } from "./shared-memories.ts";
+import { scoreAgainst, sharedMemories } from "./shared-memories.ts";
 
 const stranger: AcquaintanceView = {
   sinceMs: 0,
@@ -39,4 +42,20 @@ test("two naras remember only what they did together", () => {
     "It has passed on one of your postcards.",
     "It probably likes you a lot.",
   ]);
+});
+
+test("games in the album count, although the nara has forgotten them", () => {
+  const game = (about: string, action: string) =>
+    gameSouvenir(
+      {
+        ...{ id: "", kind: "game", atMs: 0, icon: handIcons.rock, text: "", detail: "" },
+        ...{ about, action, signed: true, isEvent: false, isMine: true },
+      },
+      sampleView(1, 1e12),
+    );
+  const album = [game("ann", "lost"), game("ann", "forfeited"), game("bob", "drawn")];
+  expect(scoreAgainst("ann", album, undefined)).toEqual({ won: 1, lost: 1, drawn: 0 });
+  expect(scoreAgainst("cy", album, undefined)).toBeUndefined();
+  const sinceStart = { won: 3, lost: 0, drawn: 0 };
+  expect(scoreAgainst("ann", album, sinceStart)).toEqual(sinceStart);
 });

@@ -1,5 +1,6 @@
 /** What my nara and a neighbour have done together. */
 import type { AcquaintanceView, Score } from "../../nara/view/view.ts";
+import { playedGameOf, type Souvenir } from "../souvenirs/souvenir.ts";
 import type { profileTexts } from "../texts/en/profile.ts";
 
 export interface SharedMemory {
@@ -24,6 +25,27 @@ export const sharedMemories = (
   const liking = likingText(texts, opinionOfMe);
   if (liking !== "") lines.push({ icon: "💭", text: liking });
   return lines;
+};
+
+/**
+ * The score against one neighbour; undefined if the two have not played. The nara forgets its games when
+ * it stops, and the album may lack the latest ones. So the one that knows more games counts.
+ *
+ * @param souvenirs those of my nara.
+ */
+export const scoreAgainst = (
+  name: string,
+  souvenirs: readonly Souvenir[],
+  sinceStart: Score | undefined,
+): Score | undefined => {
+  const games = souvenirs
+    .flatMap((one) => playedGameOf(one) ?? [])
+    .filter((game) => game.name === name);
+  const { won = 0, lost = 0, drawn = 0 } = sinceStart ?? {};
+  if (games.length <= won + lost + drawn) return sinceStart;
+  const count = (wanted: string): number =>
+    games.filter(({ outcome }) => outcome === wanted).length;
+  return { won: count("won") + count("forfeited"), lost: count("lost"), drawn: count("drawn") };
 };
 
 const teasesText = (

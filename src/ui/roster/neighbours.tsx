@@ -26,6 +26,13 @@ export const Neighbours = () => {
   const [text, setText] = createSignal("");
   const [barrio, setBarrio] = createSignal("");
   const [order, setOrder] = createSignal<Order>("online");
+  /** Only narrow screens hide the search. */
+  const [isSearchOpen, setSearchOpen] = createSignal(false);
+  const toggleSearch = (): void => {
+    if (setSearchOpen((isOpen) => !isOpen)) return;
+    setText("");
+    setBarrio("");
+  };
   const barrios = createMemo(() => barriosOf(client.view.neighbours));
   const found = createMemo(() =>
     findNeighbours(client.view.neighbours, { text: text(), barrio: barrio(), order: order() }),
@@ -44,12 +51,24 @@ export const Neighbours = () => {
           chosen={layout()}
           onChoose={setLayout}
         />
+        <Show when={client.view.neighbours.length > 0 && layout() !== "map"}>
+          <button
+            type="button"
+            class="round search-toggle"
+            aria-label={texts.searchAndSort}
+            aria-expanded={isSearchOpen()}
+            onClick={toggleSearch}
+          >
+            <span aria-hidden="true">🔍</span>
+          </button>
+        </Show>
       </div>
       <Show when={client.view.neighbours.length > 0} fallback={<Roster />}>
         <Show when={layout() !== "map"} fallback={<NeighbourMap />}>
-          <search class="neighbour-search">
+          <search class="neighbour-search" classList={{ open: isSearchOpen() }}>
             <input
               type="search"
+              value={text()}
               aria-label={texts.search}
               placeholder={texts.search}
               autocomplete="off"

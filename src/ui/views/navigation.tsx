@@ -16,6 +16,8 @@ interface LinkProps {
   readonly view: ViewName;
   /** What the view is about: a name, an id or a tab. */
   readonly subject?: string | undefined;
+  /** The query of the address, with its "?". */
+  readonly search?: string;
   readonly class?: string;
   /** The name for screen readers, if it differs from the text. */
   readonly label?: string;
@@ -26,12 +28,14 @@ interface LinkProps {
 
 export const Link = (props: LinkProps) => {
   const { open } = useViews();
-  const href = useHref(() => basePath + addressOf(props.view, props.subject));
+  const href = useHref(
+    () => basePath + addressOf(props.view, props.subject) + (props.search ?? ""),
+  );
   const onClick = (event: MouseEvent): void => {
     // Browsers open a new tab if one of these keys is pressed.
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
     event.preventDefault();
-    open(props.view, props.subject);
+    open(props.view, props.subject, props.search);
   };
   return (
     <a
@@ -53,7 +57,7 @@ export const useView = (): Accessor<View> => {
 };
 
 export interface Views {
-  open(view: ViewName, subject?: string): void;
+  open(view: ViewName, subject?: string, search?: string): void;
   /** Shows another tab of the present sheet. */
   replace(view: ViewName, subject?: string): void;
   /** Closes all sheets. */
@@ -65,8 +69,8 @@ export const useViews = (): Views => {
   const navigate = useNavigate();
   const view = useView();
   return {
-    open: (view, subject) =>
-      navigate(addressOf(view, subject), {
+    open: (view, subject, search = "") =>
+      navigate(addressOf(view, subject) + search, {
         scroll: isPage(view),
         state: { sheets: isPage(view) ? 0 : sheetsOpen() + 1 },
       }),

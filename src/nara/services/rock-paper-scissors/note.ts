@@ -3,15 +3,10 @@ import type { TimelineNote } from "../../runtime/timeline-note.ts";
 import { handIcons } from "./hands.ts";
 import type { GameResult } from "./rock-paper-scissors.ts";
 
-export const gameNote = ({ name, mine, theirs, outcome }: GameResult): TimelineNote => {
-  const shown = [mine, theirs];
-  // The hand that won is first.
-  if (outcome === "lost") shown.reverse();
-  return {
-    kind: "game",
-    action: outcome,
-    about: name,
-    icon: handIcons[mine],
-    words: ({ timeline }) => timeline.game(name, shown, outcome),
-  };
-};
+export const gameNote = ({ name, mine, theirs, outcome }: GameResult): TimelineNote => ({
+  kind: "game",
+  action: outcome,
+  about: name,
+  icon: handIcons[mine],
+  words: ({ timeline }) => timeline.game(name, mine, theirs, outcome),
+});

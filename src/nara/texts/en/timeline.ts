@@ -29,10 +29,10 @@ export const timelineTexts = {
       detail: "it was nice while it lasted",
     }),
   },
-  /** @param hands undefined for one that was not shown */
-  game: (name: string, hands: readonly (Hand | undefined)[], outcome: keyof typeof ends) => ({
+  /** @param theirs undefined if it was not shown */
+  game: (name: string, mine: Hand, theirs: Hand | undefined, outcome: keyof typeof ends) => ({
     text: `you and ${name} played rock-paper-scissors`,
-    detail: `${hands.map((hand) => hand ?? "no hand").join(" against ")}: ${ends[outcome]}`,
+    detail: `you showed ${mine}, it showed ${theirs ?? "nothing"}: ${ends[outcome]}`,
   }),
 
   /** "a", "a and b", "a, b and c", "a, b, c and 2 others". */
@@ -48,6 +48,7 @@ export const timelineTexts = {
   // These get a list of names, and whether it has only one.
   waved: (names: string, _isOne: boolean) => `${names} waved at you`,
   stamped: (names: string, _isOne: boolean) => `${names} answered your postcard`,
+  noticed: (names: string, _isOne: boolean) => `${names} noticed you were gone`,
   areNew: (names: string, isOne: boolean) => `${names} ${isOne ? "is" : "are"} new here`,
   areBack: (names: string, isOne: boolean) => `${names} ${isOne ? "is" : "are"} back`,
   left: (names: string, _isOne: boolean) => `${names} left`,

@@ -28,9 +28,9 @@ export const timeline: typeof timelineTexts = {
       detail: "fue bonito mientras duró",
     }),
   },
-  game: (name, hands, outcome) => ({
+  game: (name, mine, theirs, outcome) => ({
     text: `jugaste a piedra, papel o tijera con ${name}`,
-    detail: `${hands.map((hand) => (hand ? handNames[hand] : "nada")).join(" contra ")}: ${ends[outcome]}`,
+    detail: `tú ${handNames[mine]}, él ${theirs ? handNames[theirs] : "nada"}: ${ends[outcome]}`,
   }),
 
   list: (names, others) =>
@@ -40,6 +40,7 @@ export const timeline: typeof timelineTexts = {
   agreed: "tus vecinos acordaron cuánto ha vivido tu nara",
   waved: (names, isOne) => `${names} te ${isOne ? "saludó" : "saludaron"}`,
   stamped: (names, isOne) => `${names} ${isOne ? "respondió" : "respondieron"} a tu postal`,
+  noticed: (names, isOne) => `${names} ${isOne ? "notó" : "notaron"} tu ausencia`,
   areNew: (names, isOne) => `${names} ${isOne ? "es nuevo" : "son nuevos"} aquí`,
   areBack: (names, isOne) => `${names} ${isOne ? "volvió" : "volvieron"}`,
   left: (names, isOne) => `${names} se ${isOne ? "fue" : "fueron"}`,

@@ -16,6 +16,10 @@ export const cloutTexts = {
   judges: { mine: "Your nara", neighbours: "Its neighbours" },
   nobodyToAsk: "No neighbour is online to ask.",
   nobodyHasClout: "Nobody has clout yet.",
+  noOpinion: {
+    mine: "Your nara has no opinion of itself yet.",
+    neighbours: "Its neighbours probably have no opinion of it yet.",
+  },
   ownPlace: {
     mine: (place: number, all: number) => `Your nara puts itself ${ordinal(place)} of ${all}.`,
     neighbours: (place: number, all: number) =>

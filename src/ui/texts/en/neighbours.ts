@@ -9,6 +9,7 @@ export const neighbourTexts = {
   clout: "Clout",
   layout: "Show as",
   layouts: { windows: "Windows", table: "Table", map: "Map" },
+  searchAndSort: "Search and sort",
   search: "Search by name",
   barrio: "Neighbourhood",
   allBarrios: "All neighbourhoods",

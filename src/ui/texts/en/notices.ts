@@ -32,5 +32,10 @@ export const noticesTexts = {
   onlineAtLastVisit: "These neighbours were online then:",
   newsOfLastVisit: "The latest news was:",
   whileAway: "While you were away",
+  newFashion: (wearer: string, founder: string) =>
+    wearer === founder
+      ? `${founder} has started a new fashion`
+      : `a new fashion: ${wearer} wears ${founder}'s style`,
+  newPostcard: (writer: string) => `new post from ${writer}`,
   closeWhileAway: "OK",
 };

@@ -16,6 +16,10 @@ export const postcardTexts = {
   messagePlaceholder: "Greetings from…",
   /** Two lines. The name of my nara is the third one. */
   address: ["Once round the village", "and back to"],
+  dear: (name: string) => `Dear ${name}, `,
+  notOnlyFor: (name: string) => `Every nara on the way can read it, not only ${name}.`,
+  readerIsAway: (name: string) =>
+    `${name} is away, and postcards only visit naras that are online.`,
   everybodyReads: "Every nara on the way can read it.",
   cannotReturn:
     "Other naras cannot call yours at the moment, so a postcard could not return. Try again later.",

@@ -11,6 +11,10 @@ export const clout: typeof cloutTexts = {
   judges: { mine: "Tu nara", neighbours: "Sus vecinos" },
   nobodyToAsk: "No hay ningún vecino en línea a quien preguntar.",
   nobodyHasClout: "Nadie tiene fama todavía.",
+  noOpinion: {
+    mine: "Tu nara aún no tiene una opinión de sí mismo.",
+    neighbours: "Sus vecinos probablemente aún no tienen una opinión de él.",
+  },
   ownPlace: {
     mine: (place, all) => `Tu nara se pone en el puesto ${place} de ${all}.`,
     neighbours: (place, all) =>

@@ -10,6 +10,7 @@ export const neighbours: typeof neighbourTexts = {
   clout: "Fama",
   layout: "Mostrar como",
   layouts: { windows: "Ventanas", table: "Tabla", map: "Mapa" },
+  searchAndSort: "Buscar y ordenar",
   search: "Buscar por nombre",
   barrio: "Barrio",
   allBarrios: "Todos los barrios",

@@ -26,5 +26,10 @@ export const notices: typeof noticesTexts = {
   onlineAtLastVisit: "Estos vecinos estaban en línea entonces:",
   newsOfLastVisit: "Las últimas noticias fueron:",
   whileAway: "Mientras no estabas",
+  newFashion: (wearer, founder) =>
+    wearer === founder
+      ? `${founder} ha lanzado una moda nueva`
+      : `una moda nueva: ${wearer} lleva el estilo de ${founder}`,
+  newPostcard: (writer) => `correo nuevo de ${writer}`,
   closeWhileAway: "Entendido",
 };

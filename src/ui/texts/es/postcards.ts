@@ -16,6 +16,9 @@ export const postcards: typeof postcardTexts = {
   message: "Mensaje",
   messagePlaceholder: "Saludos desde…",
   address: ["Una vuelta por la aldea", "y de regreso a"],
+  dear: (name) => `Hola, ${name}: `,
+  notOnlyFor: (name) => `Todos los naras del camino pueden leerla, no solo ${name}.`,
+  readerIsAway: (name) => `${name} no está, y las postales solo visitan a los naras en línea.`,
   everybodyReads: "Todos los naras del camino pueden leerla.",
   cannotReturn:
     "Ahora otros naras no pueden llamar al tuyo, así que una postal no podría volver. Inténtalo más tarde.",

@@ -1,0 +1,62 @@
+/** What a person sees after a time away, and on the way from a neighbour to a postcard. */
+import { expect, type Page, test } from "@playwright/test";
+import { complaintsOf } from "./support/axe.ts";
+import { neighbours, visit } from "./support/nara-page.ts";
+import { startServer, type TestServer } from "./support/server.ts";
+
+let server: TestServer;
+
+test.beforeAll(async () => {
+  server = await startServer("--residents", "3");
+});
+
+test.afterAll(async () => {
+  await server.stop();
+});
+
+test.use({ contextOptions: { reducedMotion: "reduce" } });
+
+/** The page believes that it was hidden for the last six minutes. */
+const returnAfterHiding = (page: Page): Promise<void> =>
+  page.evaluate(() => {
+    const show = (value: DocumentVisibilityState): void => {
+      Object.defineProperty(document, "visibilityState", { value, configurable: true });
+      document.dispatchEvent(new Event("visibilitychange"));
+    };
+    const { now } = Date;
+    Date.now = () => now() - 360_000;
+    show("hidden");
+    Date.now = now;
+    show("visible");
+  });
+
+test("the note about the time away begins on the first screen, and does not scroll the page", async ({
+  page,
+}) => {
+  await visit(page, server.url);
+  // A resident teases every newcomer.
+  await expect(page.getByRole("region", { name: "Diary" })).toContainText(/teas/, {
+    timeout: 40_000,
+  });
+  await returnAfterHiding(page);
+  const note = page.getByRole("complementary", { name: "While you were away" });
+  await expect(note.getByRole("listitem").first()).toContainText("you");
+  for (const size of [
+    { width: 1280, height: 800 },
+    { width: 390, height: 844 },
+  ]) {
+    await page.setViewportSize(size);
+    await expect(note.getByRole("listitem").first()).toBeInViewport({ ratio: 0.8 });
+    expect(await page.evaluate(() => window.scrollY)).toBe(0);
+  }
+  expect(await complaintsOf(page)).toEqual([]);
+});
+
+test("a postcard that is begun on the page of a neighbour greets it", async ({ page }) => {
+  await visit(page, server.url);
+  const neighbour = neighbours(page).first().getByRole("link");
+  const name = ((await neighbour.textContent()) ?? "").trim();
+  await neighbour.click();
+  await page.getByRole("dialog").getByRole("link", { name: "Write a postcard" }).click();
+  await expect(page.getByLabel("Message")).toHaveValue(`Dear ${name}, `);
+});

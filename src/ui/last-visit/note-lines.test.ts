@@ -1,0 +1,22 @@
+import { expect, test } from "vitest";
+import { noticesTexts } from "../texts/en/notices.ts";
+import { fashionLines, postcardLines } from "./note-lines.ts";
+
+test("a fashion is only new if it is certain that nobody wore it before", () => {
+  const ann = { name: "ann", online: "ONLINE", trend: "bob-style", trendEmoji: "🎸" } as const;
+  const told = (before: readonly (string | undefined)[]) =>
+    fashionLines(noticesTexts, [ann], before).map(({ text }) => text);
+  expect(told(["", "cy-style"])).toEqual(["a new fashion: ann wears bob's style"]);
+  expect([["bob-style"], [undefined], []].flatMap(told)).toEqual([]);
+});
+
+test("a postcard that names my nara is about it, and one other is a story of the village", () => {
+  const cards = ["snail news", "welcome back, fox", "stone news"].map((message) => ({
+    from: "ann",
+    message,
+  }));
+  expect(postcardLines(noticesTexts, cards, "fox")).toMatchObject([
+    { topic: "me", quote: "welcome back, fox" },
+    { topic: "village", quote: "snail news" },
+  ]);
+});

@@ -1,0 +1,72 @@
+/** The lines of the note "While you were away": those from the nara's memory, and those that the page adds. */
+import type { ViewName } from "../../addresses.ts";
+import type { AwayLine, CarriedPostcard, NeighbourView } from "../../nara/view/view.ts";
+import type { jokeTexts } from "../texts/en/jokes.ts";
+import type { noticesTexts } from "../texts/en/notices.ts";
+import { withJoke } from "../with-joke.ts";
+
+export interface NoteLine extends Pick<AwayLine, "topic" | "icon" | "text"> {
+  /** Lines with the same key tell the same thing. */
+  readonly key: string;
+  /** What somebody said or wrote; "" for nothing. */
+  readonly quote: string;
+  readonly link: { readonly view: ViewName; readonly subject?: string };
+}
+
+export const rememberedLine = (
+  jokes: typeof jokeTexts,
+  { topic, icon, text, eventId, naraCount, detail }: AwayLine,
+): NoteLine => ({
+  ...{ topic, icon, text },
+  key: eventId,
+  quote: withJoke(jokes, { action: "tease", detail }),
+  // A line about several naras has no event of its own.
+  link: naraCount > 1 ? { view: "neighbours" } : { view: "event", subject: eventId },
+});
+
+/**
+ * A line about a trend that no neighbour wore before, or none.
+ *
+ * @param trendsBefore one for each neighbour; undefined if it is unknown.
+ */
+export const fashionLines = (
+  texts: typeof noticesTexts,
+  neighbours: readonly Pick<NeighbourView, "name" | "online" | "trend" | "trendEmoji">[],
+  trendsBefore: readonly (string | undefined)[],
+): readonly NoteLine[] => {
+  if (trendsBefore.length === 0 || trendsBefore.includes(undefined)) return [];
+  return neighbours
+    .filter(({ online, trend }) => online === "ONLINE" && !["", ...trendsBefore].includes(trend))
+    .slice(0, 1)
+    .map(({ name, trend, trendEmoji }) => ({
+      key: "fashion",
+      topic: "village",
+      icon: trendEmoji,
+      text: texts.newFashion(name, trend.replace(/-style$/, "")),
+      quote: "",
+      link: { view: "nara", subject: name },
+    }));
+};
+
+/**
+ * One postcard that names my nara, and one other. No event holds the message of a postcard, so these are
+ * postcards that my nara has carried itself.
+ */
+export const postcardLines = (
+  texts: typeof noticesTexts,
+  cards: readonly Pick<CarriedPostcard, "from" | "message">[],
+  myName: string,
+): readonly NoteLine[] =>
+  (["me", "village"] as const).flatMap((topic) =>
+    cards
+      .filter(({ message }) => message.includes(myName) === (topic === "me"))
+      .slice(0, 1)
+      .map(({ from, message }) => ({
+        key: `postcard ${topic}`,
+        topic,
+        icon: "✉️",
+        text: texts.newPostcard(from),
+        quote: message,
+        link: { view: "post" },
+      })),
+  );
