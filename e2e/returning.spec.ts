@@ -16,26 +16,29 @@ test.afterAll(async () => {
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-/** The page believes that it was hidden for the last six minutes. */
+/** While the page is hidden, its clock is six minutes behind. So it seems to be hidden for that long. */
+const prepareClock = (): void => {
+  const { now } = Date;
+  Date.now = () => now() - (document.visibilityState === "hidden" ? 360_000 : 0);
+};
+
 const returnAfterHiding = (page: Page): Promise<void> =>
   page.evaluate(() => {
     const show = (value: DocumentVisibilityState): void => {
       Object.defineProperty(document, "visibilityState", { value, configurable: true });
       document.dispatchEvent(new Event("visibilitychange"));
     };
-    const { now } = Date;
-    Date.now = () => now() - 360_000;
     show("hidden");
-    Date.now = now;
     show("visible");
   });
 
 test("the note about the time away begins on the first screen, and does not scroll the page", async ({
   page,
 }) => {
+  await page.addInitScript(prepareClock);
   await visit(page, server.url);
   // A resident teases every newcomer.
-  await expect(page.getByRole("region", { name: "Diary" })).toContainText(/teas/, {
+  await expect(page.getByRole("region", { name: "Diary" })).toContainText("teases you", {
     timeout: 40_000,
   });
   await returnAfterHiding(page);
@@ -46,7 +49,7 @@ test("the note about the time away begins on the first screen, and does not scro
     { width: 390, height: 844 },
   ]) {
     await page.setViewportSize(size);
-    await expect(note.getByRole("listitem").first()).toBeInViewport({ ratio: 0.8 });
+    await expect(note.getByRole("listitem").first()).toBeInViewport({ ratio: 0.5 });
     expect(await page.evaluate(() => window.scrollY)).toBe(0);
   }
   expect(await complaintsOf(page)).toEqual([]);

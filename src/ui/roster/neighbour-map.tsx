@@ -107,6 +107,7 @@ interface MapNaraProps {
 const MapNara = (props: MapNaraProps) => (
   <span
     class="map-nara"
+    classList={{ upper: props.place.y < middle.y }}
     style={{
       "--x": `${props.place.x}`,
       "--y": `${props.place.y}`,
