@@ -86,9 +86,11 @@ test("a reader waves at another one", async () => {
 });
 
 test("the line to copy keeps the place of the readers until they appear", async () => {
-  const line = `${villageLine(server.url)}<hr>`;
+  const line = `${villageLine(server.url, "Meet the naras")}<hr>`;
   website.html = line.replace("embed.js", "missing.js");
-  const before = await (await visit()).locator("hr").boundingBox();
+  const withoutScript = await visit();
+  await expect(withoutScript.getByRole("link", { name: "Meet the naras" })).toBeVisible();
+  const before = await withoutScript.locator("hr").boundingBox();
   website.html = line;
   const page = await visit();
   await ownName(page);
@@ -106,6 +108,45 @@ test("readers play with each other", async () => {
   }).toPass();
   await frameOn(other).getByRole("button", { name: "Back" }).click();
   await expect(frameOn(other).getByRole("button", { name })).toBeFocused();
+});
+
+test("a choice ends with Escape, or when the chosen reader leaves, and the focus stays in the frame", async () => {
+  const [one, other] = [await visit(), await visit()];
+  const frame = frameOn(other);
+  await expect(frame.getByRole("status")).toContainText("Choose a nara");
+  const name = await choose(one, other);
+  await frame.getByRole("button", { name: "Wave" }).press("Escape");
+  await expect(frame.getByRole("button", { name, pressed: false })).toBeFocused();
+  await choose(one, other);
+  await frame.getByRole("button", { name: "Wave" }).focus();
+  await one.goto("about:blank");
+  await expect(frame.getByRole("button", { name: "your nara" })).toBeFocused();
+});
+
+test("a reader whose browser dies is not counted for long", async () => {
+  test.slow();
+  const [one, other] = [await visit(), await visit()];
+  await choose(one, other);
+  await one.context().close();
+  await expect(frameOn(other).getByText("1 reader is here")).toBeVisible({ timeout: 60_000 });
+});
+
+test("with a large font, the frame becomes high enough for the naras and all buttons", async () => {
+  const page = await visit();
+  await ownName(page);
+  const setFont = (size: string) =>
+    frameOn(page)
+      .locator("html")
+      .evaluate(({ style }, size) => style.setProperty("font-size", size), size);
+  await expect(page.locator("iframe")).toHaveCSS("height", "240px");
+  await setFont("32px");
+  await expect(frameOn(page).locator(".how-many")).toBeInViewport({ ratio: 1 });
+  await expect(frameOn(page).getByRole("button", { name: "What is this?" })).toBeInViewport({
+    ratio: 1,
+  });
+  await expect(frameOn(page).locator(".stage")).toHaveCSS("height", /^1[6-9]\d|^[2-9]\d\d/);
+  await setFont("");
+  await expect(page.locator("iframe")).toHaveCSS("height", "240px");
 });
 
 /** Opens the website with a frame of this size, and chooses a resident. */

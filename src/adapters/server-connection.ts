@@ -6,6 +6,7 @@ import { createTunnelClient, type TunnelClient } from "./mesh/tunnel-client.ts";
 import { noMesh } from "./no-mesh.ts";
 import { withNewClientIds } from "./plaza/client-ids.ts";
 import { createWebSocketPlaza } from "./plaza/mqtt-web-socket.ts";
+import { connectToVillage } from "./plaza/village-connection.ts";
 
 export interface ServerConnectionParts extends Pick<Ports, "clock" | "random"> {
   readonly identity: Identity;
@@ -16,6 +17,8 @@ export interface ServerConnectionParts extends Pick<Ports, "clock" | "random"> {
   readonly plazaUrl: string;
   /** `ws://…/tunnel` or `wss://…/tunnel`; "" for none. */
   readonly relayUrl: string;
+  /** The plaza is the village of a website. */
+  readonly isInVillage?: boolean;
 }
 
 export interface ServerConnection {
@@ -34,6 +37,7 @@ export function connectToServer(parts: ServerConnectionParts): ServerConnection 
   const { identity, keyPair, plazaUrl, relayUrl, clock, random } = parts;
   const { name, id } = identity;
   const plazaAlone = createWebSocketPlaza({ url: plazaUrl, texts: parts.texts });
+  if (parts.isInVillage) return connectToVillage(plazaAlone, noRelay);
   if (relayUrl === "") return { plaza: withNewClientIds(plazaAlone), mesh: noRelay };
   const mesh = createTunnelClient({
     clock,

@@ -70,15 +70,16 @@ async function createNaraMaker(
       const keyPair = crypto.keyPair(identity.soul.seed);
       const { relayUrl } = settings;
       const plazaUrl = settings.plazaUrl || configuredPlaza;
+      const isInVillage = settings.village !== "";
       const connection = connectToServer({
         identity,
         keyPair,
         plazaUrl,
         relayUrl,
+        isInVillage,
         texts,
         ...shared,
       });
-      const isInVillage = settings.village !== "";
       const nara = createNara({
         identity,
         texts,

@@ -268,7 +268,7 @@ test("a wave arrives with everybody, and changes nobody's clout", async () => {
   await waitFor(clock, ana.wave("bob"));
   expect(await waitFor(clock, ana.wave("bob"))).toEqual({
     ok: false,
-    refusal: expect.stringContaining("too many waves and stamps"),
+    refusal: expect.stringContaining("too many greetings"),
   });
 });
 

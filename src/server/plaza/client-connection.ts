@@ -30,6 +30,8 @@ export interface ClientConnection {
    * because the relay publishes the chaus of other naras.
    */
   readonly mayUseAnyName?: boolean;
+  /** Only in a village: the client leaves a chau for the case that it disappears (village-chaus.ts). */
+  readonly keepChau?: (name: string, chau: Buffer) => void;
   /** Closes the connection. If the client does not answer in time, it is ended anyway. */
   close(closeReason: CloseReason): void;
   /** Closes the connection of a client that does not read. */

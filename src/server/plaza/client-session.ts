@@ -70,7 +70,11 @@ const brokerCloseTimeoutMs = 5_000;
 
 export function startClientSession(parts: ClientSessionParts): ClientSession {
   const { client, limits, slowReaders } = parts;
-  const filter = createPacketFilter({ ...parts, mayUseAnyName: client.mayUseAnyName ?? false });
+  const filter = createPacketFilter({
+    ...parts,
+    mayUseAnyName: client.mayUseAnyName ?? false,
+    mayLeaveChau: client.keepChau !== undefined,
+  });
   const splitter = createPacketSplitter();
   let broker: BrokerConnection | undefined;
   let hasEnded = false;
@@ -220,6 +224,10 @@ export function startClientSession(parts: ClientSessionParts): ClientSession {
       }
       if (verdict.action === "forward") {
         if (mayForward(verdict.packet)) allowed.push(verdict.packet);
+        continue;
+      }
+      if (verdict.action === "keep-chau") {
+        client.keepChau?.(verdict.name, verdict.chau);
         continue;
       }
       if (verdict.action === "drop") {

@@ -25,6 +25,8 @@ export interface EmbeddedPlaza extends Pick<PlazaClients, "admit" | "count"> {
    * source of its own.
    */
   openStream(): Duplex;
+  /** Publishes a message of the server. No rules apply to it. */
+  publish(topic: string, payload: string): void;
   /**
    * Replaces a broken broker. All clients are disconnected and may reconnect immediately. Returns
    * false without doing anything when the broker has broken too often.
@@ -127,6 +129,13 @@ export function startEmbeddedPlaza(parts: EmbeddedPlazaParts): EmbeddedPlaza {
     admit: clients.admit,
     count: clients.count,
     openStream,
+    publish: (topic, payload) =>
+      void broker.then((aedes) =>
+        aedes.publish(
+          { cmd: "publish", topic, payload, qos: 0, dup: false, retain: false },
+          () => {},
+        ),
+      ),
     restart,
     stop: async () => {
       clients.closeAll({ code: closeCode.goingAway, reason: "the plaza's server is going away" });

@@ -6,6 +6,7 @@
  * |---|---|
  * | CONNECT | must come first, with MQTT 3.1 or 3.1.1 and an acceptable name. It is replaced by one with a clean session, without a will, and with a client id that nobody can guess |
  * | PUBLISH | to topics of nara, with QoS 0 or 1, never retained, and in the names of few naras. Messages that stop Go naras are dropped (harmful-messages.ts) |
+ * | PUBLISH to `chau` | only in a village, with QoS 0. The server keeps it (village-chaus.ts) |
  * | SUBSCRIBE | inside `nara/#`, with at most QoS 1, and only a limited number. Two filters must not match the same topic, because the broker would handle each message twice |
  * | UNSUBSCRIBE | its filters count like those of SUBSCRIBE, and must not be subscribed to again |
  * | PUBACK, PINGREQ, DISCONNECT | pass |
@@ -13,6 +14,7 @@
  */
 import mqttPacket, { type IConnectPacket, type Packet } from "mqtt-packet";
 import { newClientId } from "../../adapters/plaza/client-ids.ts";
+import { keptChauTopic } from "../../adapters/plaza/village-connection.ts";
 import { isNameWeAccept } from "../../nara/identity/names.ts";
 import { createTokenBucket } from "../entry/token-bucket.ts";
 import type { PlazaClientLimits } from "../limits.ts";
@@ -25,6 +27,8 @@ export type PacketVerdict =
   | { readonly action: "forward"; readonly packet: Buffer }
   /** The packet goes back to the client. The broker does not get anything. */
   | { readonly action: "answer"; readonly packet: Buffer }
+  /** The client with this name leaves a chau. The broker does not get anything. */
+  | { readonly action: "keep-chau"; readonly name: string; readonly chau: Buffer }
   /** A message that would harm others. The client stays connected, and gets `packet`, if there is one. */
   | { readonly action: "drop"; readonly why: string; readonly packet?: Buffer }
   /** The client is disconnected. It gets `packet` first, if there is one. */
@@ -58,6 +62,7 @@ export interface PacketFilterParts {
   readonly countBytesOfSource: (bytes: number) => boolean;
   /** Whether the names of the client are not limited. */
   readonly mayUseAnyName: boolean;
+  readonly mayLeaveChau?: boolean;
   /** Whether the client's source may use this name (sender-names.ts). */
   readonly mayUseName: (name: string) => boolean;
   /** Whether the client's source may request events from the nara with this name. */
@@ -118,10 +123,15 @@ export function createPacketFilter(parts: PacketFilterParts): PacketFilter {
     );
   };
 
-  const checkPublish = (packet: Buffer): PacketVerdict => {
+  const checkPublish = (packet: Buffer, sender: string): PacketVerdict => {
     const flags = packet[0] ?? 0;
     if (((flags >> 1) & 0x03) > 1) return disconnect("nothing is published at QoS 2 here");
     const topic = readText(packet, headerBytes(packet));
+    if (parts.mayLeaveChau && topic?.text === keptChauTopic && (flags & 0x06) === 0) {
+      if (!parts.mayUseName(sender)) return drop("a chau in too many names");
+      const chau = packet.subarray(headerBytes(packet) + 2 + topic.bytes);
+      return { action: "keep-chau", name: sender, chau };
+    }
     if (topic === undefined || topic.bytes > limits.maxTopicBytes || !mayPublish(topic.text)) {
       return disconnect("published to a topic that is not nara's");
     }
@@ -221,7 +231,7 @@ export function createPacketFilter(parts: PacketFilterParts): PacketFilter {
       if (clientId === undefined) return checkConnect(packet);
       switch (kind) {
         case type.publish:
-          return checkPublish(packet);
+          return checkPublish(packet, clientId);
         case type.subscribe:
           return checkSubscribe(packet);
         case type.unsubscribe:

@@ -1,11 +1,15 @@
 import { once } from "node:events";
-import { createServer, type Server, type Socket } from "node:net";
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { connect, createServer, type Server, type Socket } from "node:net";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
+import { noMesh } from "../../adapters/no-mesh.ts";
+import { createStreamPlaza } from "../../adapters/plaza/mqtt-node.ts";
 import { listen } from "../../adapters/plaza/test-broker.ts";
+import { connectToVillage } from "../../adapters/plaza/village-connection.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
 import type { LogLine } from "../../nara/base/ports.ts";
-import type { Identity } from "../../nara/identity/identity.ts";
+import { chauTopic } from "../../nara/events/chau.ts";
+import { type Identity, mintIdentity } from "../../nara/identity/identity.ts";
 import { isVillageResidentName } from "../../nara/identity/names.ts";
 import { createNara } from "../../nara/nara.ts";
 import { createVirtualClock, type VirtualClock } from "../../nara/testing/virtual-clock.ts";
@@ -227,6 +231,67 @@ test("new residents replace those that have heard much, so that invented naras c
   await passTimeUntil("nara/plaza/hey_there", 2 * villageLimits.residents);
   expect(new Set(residents.map(({ id }) => id)).size).toBe(2 * villageLimits.residents);
   expect(reader.socket.destroyed).toBe(false);
+});
+
+/** A nara in the village. Its browser can die, or only its connection. */
+const startGuest = (from: string) => {
+  next = { village: "blog.example", from };
+  const random = createSystemRandom();
+  const identity = mintIdentity(random.bytes(32));
+  let socket: Socket | undefined;
+  let hasDied = false;
+  const open = (): Socket => {
+    socket = connect(port, "127.0.0.1");
+    return hasDied ? socket.destroy() : socket;
+  };
+  const connection = connectToVillage(createStreamPlaza({ address: "", open }), noMesh);
+  const ports = { clock, random, crypto: createNobleCrypto(), log: () => {}, ...connection };
+  const nara = createNara({ identity, ports });
+  nara.start();
+  onTestFinished(() => void nara.stopWithoutChau());
+  return {
+    name: identity.name,
+    stateOf: (name: string) => nara.view().neighbours.find((one) => one.name === name)?.online,
+    loseConnection: () => socket?.destroy(),
+    die: () => {
+      hasDied = true;
+      socket?.destroy();
+    },
+  };
+};
+
+/** Each second, the sockets get time to deliver what was sent. */
+const passSecondsUntil = (maxSeconds: number, isDone: () => boolean): Promise<boolean> => {
+  const endMs = clock.monotonicMs() + maxSeconds * 1_000;
+  const passSecond = async (): Promise<boolean> => {
+    await clock.advance(1_000);
+    return isDone() || clock.monotonicMs() >= endMs;
+  };
+  return vi.waitUntil(passSecond, { interval: 10, timeout: 20_000 }).then(isDone);
+};
+
+const startGuestsThatHaveMet = async () => {
+  const watcher = startGuest("192.0.2.1");
+  await once(server, "connection");
+  const reader = startGuest("192.0.2.2");
+  expect(await passSecondsUntil(200, () => watcher.stateOf(reader.name) === "ONLINE")).toBe(true);
+  return { reader, hasLeft: () => watcher.stateOf(reader.name) !== "ONLINE" };
+};
+
+test("a reader whose browser dies has left within a minute", async () => {
+  const { reader, hasLeft } = await startGuestsThatHaveMet();
+  expect(await passSecondsUntil(20, hasLeft)).toBe(false);
+  reader.die();
+  expect(await passSecondsUntil(60, hasLeft)).toBe(true);
+});
+
+test("a reader who connects again has not left", async () => {
+  const { reader, hasLeft } = await startGuestsThatHaveMet();
+  const listener = await listenIn("blog.example");
+  expect(await passSecondsUntil(20, hasLeft)).toBe(false);
+  reader.loseConnection();
+  expect(await passSecondsUntil(60, hasLeft)).toBe(false);
+  expect(listener.received).not.toContainEqual(expect.objectContaining({ topic: chauTopic }));
 });
 
 test("one address has the same limit of packets in all villages together", async () => {

@@ -7,6 +7,7 @@
 import { createStreamPlaza } from "../../adapters/plaza/mqtt-node.ts";
 import { createBoundedSet } from "../../nara/base/bounded-set.ts";
 import type { Cancel, Clock, Crypto, Log, Random } from "../../nara/base/ports.ts";
+import { chauTopic } from "../../nara/events/chau.ts";
 import type { NetworkSource } from "../entry/sources.ts";
 import { villageLimits } from "../limits.ts";
 import { createSharedBudgets } from "../relay/budgets.ts";
@@ -14,6 +15,7 @@ import type { ResidentsParts } from "../residents/residents.ts";
 import { type ClientConnection, closeCode } from "./client-connection.ts";
 import { type EmbeddedPlaza, startEmbeddedPlaza } from "./embedded-plaza.ts";
 import type { SharedLimits } from "./shared-limits.ts";
+import { createVillageChaus, type VillageChaus } from "./village-chaus.ts";
 import { startVillageResidents } from "./village-residents.ts";
 
 export interface VillagesParts {
@@ -39,6 +41,7 @@ export interface Villages {
 
 interface Village {
   readonly plaza: EmbeddedPlaza;
+  readonly chaus: VillageChaus;
   readonly readers: Set<ClientConnection>;
   /** Stops the timer that closes the empty village. */
   keepOpen: Cancel;
@@ -79,10 +82,12 @@ export function createVillages(parts: VillagesParts): Villages {
     );
     const village: Village = {
       plaza,
+      chaus: createVillageChaus(clock, (chau) => plaza.publish(chauTopic, chau)),
       readers: new Set(),
       keepOpen: () => {},
       close: async () => {
         village.keepOpen();
+        village.chaus.stop();
         villages.delete(name);
         await residents.stop();
         await plaza.stop();
@@ -111,7 +116,7 @@ export function createVillages(parts: VillagesParts): Villages {
         if (village.readers.size > 0 || villages.get(name) !== village) return;
         village.keepOpen = clock.after(limits.keptEmptyMs, () => void village.close());
       });
-      village.plaza.admit(client);
+      village.plaza.admit(village.chaus.keepFor(client));
     },
     restart: (reason) =>
       [...villages.values()].map(({ plaza }) => plaza.restart(reason)).includes(true),

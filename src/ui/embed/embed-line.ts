@@ -19,8 +19,11 @@ export const embedLine = (name: string, origin: string): string => {
   ].join("");
 };
 
-/** Shows the readers of the website. The style keeps their place until the script has loaded. */
-export const villageLine = (origin: string): string =>
-  `<nara-embed style="display:grid;min-height:240px"></nara-embed>${scriptOf(origin)}`;
+/**
+ * Shows the readers of the website. The style keeps their place until the script has loaded, and the link stays
+ * if it cannot load.
+ */
+export const villageLine = (origin: string, linkText: string): string =>
+  `<nara-embed style="display:grid;min-height:240px"><a href="${origin}/">${escapeHtml(linkText)}</a></nara-embed>${scriptOf(origin)}`;
 
 const scriptOf = (origin: string): string => `<script src="${origin}/embed.js" async></script>`;

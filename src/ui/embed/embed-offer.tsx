@@ -13,6 +13,7 @@ import { withLanguage } from "./frame-language.ts";
 export const EmbedOffer = (props: { readonly name: string }) => {
   const { language } = usePage().translation;
   const texts = useTexts(sharingTexts);
+  const lineOfVillage = villageLine(location.origin, texts.villageLink);
   return (
     <Show when={hasServer}>
       <details class="embed-offer">
@@ -32,8 +33,7 @@ export const EmbedOffer = (props: { readonly name: string }) => {
         </label>
         <CopyButton text={embedLine(props.name, location.origin)} />
         <p>
-          {texts.villageLine(<code>{villageLine(location.origin)}</code>)}{" "}
-          <CopyButton text={villageLine(location.origin)} />
+          {texts.villageLine(<code>{lineOfVillage}</code>)} <CopyButton text={lineOfVillage} />
         </p>
       </details>
     </Show>

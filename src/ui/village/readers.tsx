@@ -16,7 +16,7 @@ import { handIcons, hands } from "../../worker/protocol.ts";
 import type { CommandAnswer } from "../answer.tsx";
 import { Avatar } from "../avatar/Avatar.tsx";
 import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
-import { teaseResult, waveResult } from "../deed-results.ts";
+import { teaseResult } from "../deed-results.ts";
 import { gameResult } from "../games/game-result.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { createScenePlayer } from "../scene/scene-player.ts";
@@ -64,6 +64,7 @@ export const Readers = (props: ReadersProps) => {
   const [areOthersHidden, setOthersHidden] = createSignal(flags.has("others-hidden"));
   const [chosenName, setChosenName] = createSignal("");
   const chosen = createMemo(() => neighbours().find(({ name }) => name === chosenName()));
+  const [knowsHowToChoose, setKnowsHowToChoose] = createSignal(flags.has("nara-chosen"));
   const [played, setPlayed] = createSignal<readonly News[]>([]);
   let area!: HTMLDivElement;
   let things!: HTMLDivElement;
@@ -108,14 +109,35 @@ export const Readers = (props: ReadersProps) => {
       : sentenceOf(scene, played(), me.name);
   };
   let chosenButton: HTMLElement | undefined;
-  const news = (): string => {
+  /** The focus would be lost with the buttons of the choice. */
+  const endChoice = (): void => {
+    const canBeFocused = chosen() !== undefined && chosenButton?.isConnected;
+    setChosenName("");
+    (canBeFocused ? chosenButton : myButton)?.focus({ preventScroll: true });
+  };
+  createEffect(() => {
+    if (chosenName() === "" || chosen() !== undefined) return;
+    // The reader may be typing on the website.
+    if (document.hasFocus()) endChoice();
+    else setChosenName("");
+  });
+  const endChoiceOnEscape = ({ key }: KeyboardEvent): void => {
+    if (key === "Escape" && chosen() !== undefined) endChoice();
+  };
+  addEventListener("keydown", endChoiceOnEscape);
+  onCleanup(() => removeEventListener("keydown", endChoiceOnEscape));
+  const told = (): string => {
     const name = chosen()?.name;
     if (name !== undefined && props.answer.busy()) return texts.waitingFor(name);
     if (props.answer.refused()) return props.answer.text();
-    const told = gameOnStage() ?? props.answer.text();
-    if (told !== "") return told;
+    const answer = gameOnStage() ?? props.answer.text();
+    if (answer !== "") return answer;
     if (name !== undefined) return offerTo(texts, name);
-    return areOthersHidden() ? me.name : newsIn(texts, scene, client.view, played(), now());
+    return areOthersHidden() ? texts.othersHidden(me.name) : "";
+  };
+  const news = (): string => {
+    const happenings = { played: played(), told: told(), knowsHowToChoose: knowsHowToChoose() };
+    return newsIn(texts, scene, client.view, happenings, now());
   };
   let pats = 0;
   let avatar: AvatarHandle | undefined;
@@ -124,6 +146,7 @@ export const Readers = (props: ReadersProps) => {
     props.answer.show(touch.withName(me.name, touchAnswer(touch, me.personality, "pat", pats)));
     pats += 1;
   };
+  createEffect(() => flags.set("nara-chosen", knowsHowToChoose()));
   createEffect(() => flags.set("others-hidden", areOthersHidden()));
   createEffect(() => {
     if (props.answer.text() === "") return;
@@ -166,6 +189,7 @@ export const Readers = (props: ReadersProps) => {
                 isActing={player()?.isActing(neighbour.name) === true}
                 onChoose={(button) => {
                   chosenButton = button;
+                  setKnowsHowToChoose(true);
                   props.answer.show("");
                   setChosenName(neighbour.name === chosenName() ? "" : neighbour.name);
                 }}
@@ -189,16 +213,7 @@ export const Readers = (props: ReadersProps) => {
           </footer>
         }
       >
-        {(name) => (
-          <Actions
-            name={name()}
-            answer={props.answer}
-            onClose={() => {
-              setChosenName("");
-              chosenButton?.focus();
-            }}
-          />
-        )}
+        {(name) => <Actions name={name()} answer={props.answer} onClose={endChoice} />}
       </Show>
     </div>
   );
@@ -215,6 +230,8 @@ const Neighbour = (props: NeighbourProps) => {
   let button: HTMLButtonElement | undefined;
   /** It is only drawn until its last scene is over. */
   const hasLeft = (): boolean => props.looks.online !== "ONLINE";
+  /** If there is little room, the second word is cut, and not the number. */
+  const parts = (): readonly string[] => props.looks.name.split(/(?=-\d)|(?<=-)(?=\D)/);
   return (
     <li classList={{ acting: props.isActing }} data-nara={props.looks.name} aria-hidden={hasLeft()}>
       <button
@@ -222,11 +239,18 @@ const Neighbour = (props: NeighbourProps) => {
         disabled={hasLeft()}
         type="button"
         class="link"
+        aria-label={props.looks.name}
         aria-pressed={props.isChosen}
         onClick={(event) => props.onChoose(event.currentTarget)}
       >
         <Avatar looks={props.looks} size={96} pointerArea={() => button} />
-        <span class="name">{props.looks.name}</span>
+        <span class="name">
+          <span class="word">{parts()[0]}</span>
+          <span class="rest">
+            <span class="word">{parts()[1]}</span>
+            {parts()[2]}
+          </span>
+        </span>
       </button>
     </li>
   );
@@ -249,7 +273,8 @@ const Actions = (props: ActionsProps) => {
     const { name } = props;
     await answer.send(
       () => client.ask("wave", { name }),
-      (sent) => waveResult(results, sent, name),
+      // All readers are on the plaza, so the wave arrives at once.
+      () => results.waved(name),
     );
   };
   const tease = async (): Promise<void> => {
@@ -266,7 +291,7 @@ const Actions = (props: ActionsProps) => {
     );
   };
   return (
-    <footer>
+    <footer class="actions-on-nara">
       <button type="button" aria-disabled={answer.busy()} onClick={() => void wave()}>
         {texts.wave}
       </button>

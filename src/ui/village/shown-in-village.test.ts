@@ -47,15 +47,27 @@ test("a village plays no trends, postcards or other scenes with what somebody wr
   ]);
 });
 
-test("without a connection, the village says so", () => {
+const afterHowdy = { played: [howdy], told: "", knowsHowToChoose: true };
+const fox = { ...sampleNeighbour(0, nowMs), name: "calm-fox-042", online: "ONLINE" } as const;
+
+test("a reader who has never chosen a nara gets the hint, unless somebody teases or waves", () => {
+  const textAfter = (news: News): string => {
+    const happenings = { played: [news], told: "", knowsHowToChoose: false };
+    return newsIn(villageTexts, sceneTexts, { ...view, neighbours: [fox] }, happenings, nowMs);
+  };
+  expect(textAfter(howdy)).toBe(villageTexts.chooseNara);
+  expect(textAfter({ ...howdy, name: "social wave", target: view.me.name })).toContain("waves");
+});
+
+test("without a connection, the village says so, also while a nara is chosen", () => {
   const offline = { ...view, plaza: offlinePlaza(nowMs) };
-  expect(newsIn(villageTexts, sceneTexts, offline, [howdy], nowMs)).toContain("No connection");
+  const chosen = { ...afterHowdy, told: "calm-owl lives here" };
+  expect(newsIn(villageTexts, sceneTexts, offline, chosen, nowMs)).toContain("No connection");
 });
 
 test("after a minute, the village shows no news, but what a reader can do", () => {
-  const fox = { ...sampleNeighbour(0, nowMs), name: "calm-fox-042", online: "ONLINE" } as const;
   const textAfter = (ms: number, neighbours = [fox]): string =>
-    newsIn(villageTexts, sceneTexts, { ...view, neighbours }, [howdy], nowMs + ms);
+    newsIn(villageTexts, sceneTexts, { ...view, neighbours }, afterHowdy, nowMs + ms);
   expect(textAfter(50_000)).toBe("calm-fox-042 says howdy");
   expect(textAfter(60_000)).toBe("Choose a nara to wave, tease or play");
   expect(textAfter(60_000, [])).toBe("Looking for neighbours…");

@@ -5,7 +5,14 @@ import type { NaraView } from "../../nara/view/view-parts.ts";
 import { isGeneratedName, isVillageResidentName } from "../../worker/generated-names.ts";
 import { gameOf } from "../games/game-result.ts";
 import { outdatedAfterMs } from "../scene/scene-queue.ts";
-import { type News, narasIn, type PlayName, sceneOf, sentenceOf } from "../scene/scenes.ts";
+import {
+  isUrgent,
+  type News,
+  narasIn,
+  type PlayName,
+  sceneOf,
+  sentenceOf,
+} from "../scene/scenes.ts";
 import type { sceneTexts } from "../texts/en/scene.ts";
 import type { villageTexts } from "../texts/en/village.ts";
 
@@ -41,16 +48,30 @@ export const gameIn = ({ name, actor, icon }: News): GameResult | undefined => {
   return kind === "game" ? gameOf({ about: actor, icon, action }) : undefined;
 };
 
-/** The sentence of the last scene, for a minute. Then what the reader can do. */
+interface Happenings {
+  /** The last scene. */
+  readonly played: readonly News[];
+  /** What follows from a click of the reader; "" for nothing. */
+  readonly told: string;
+  /** The reader has chosen a nara before. */
+  readonly knowsHowToChoose: boolean;
+}
+
+/**
+ * The sentence of the last scene, for a minute. Then what the reader can do. A reader who does not know
+ * that yet only gets the sentence if somebody teases or waves at this reader.
+ */
 export const newsIn = (
   texts: VillageTexts,
   scene: typeof sceneTexts,
   { me, neighbours, plaza }: Pick<NaraView, "me" | "neighbours" | "plaza">,
-  played: readonly News[],
+  { played, told, knowsHowToChoose }: Happenings,
   nowMs: number,
 ): string => {
   if (plaza.state === "offline") return texts.offline;
-  if (played.some(({ atMs }) => nowMs - atMs < outdatedAfterMs))
-    return sentenceOf(scene, played, me.name);
+  if (told !== "") return told;
+  const isTold = (news: News): boolean =>
+    nowMs - news.atMs < outdatedAfterMs && (knowsHowToChoose || isUrgent(news, me.name));
+  if (played.some(isTold)) return sentenceOf(scene, played, me.name);
   return neighboursIn({ neighbours }).length === 0 ? scene.noNews : texts.chooseNara;
 };

@@ -6,6 +6,7 @@ import { lazyComponent } from "../lazy-component.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { villageTexts } from "../texts/en/village.ts";
 import { applyAura } from "../theme/apply-aura.ts";
+import { createLeastHeight } from "./least-height.ts";
 import { Readers } from "./readers.tsx";
 import { hereText, neighboursIn } from "./shown-in-village.ts";
 
@@ -31,8 +32,10 @@ export const Village = (props: VillageProps) => {
   createEffect(() => {
     if (isHere()) applyAura(document.documentElement.style, client.view.me.aura);
   });
+  const [main, setMain] = createSignal<HTMLElement>();
+  const leastHeight = createLeastHeight(main, isHere);
   // The website learns nothing else, because it may know who its reader is.
-  createEffect(() => tellHostPage(howMany(), 0));
+  createEffect(() => tellHostPage(howMany(), leastHeight()));
   onMount(() => {
     followHostPage(() => {
       setWaving(true);
@@ -41,7 +44,7 @@ export const Village = (props: VillageProps) => {
   });
   return (
     <Show when={!props.isCount}>
-      <main>
+      <main ref={setMain}>
         <Show when={isHere()} fallback={<p role="status">{client.trouble() ?? texts.starting}</p>}>
           <Readers answer={answer} isWaving={isWaving()}>
             <WhatIsThis village={props.name} answer={answer} />

@@ -9,7 +9,7 @@ export const refusalTexts = {
   teasesItself: "Your nara cannot tease itself. Choose a neighbour.",
   justTeased: (name: string) => `Your nara has just teased ${name}. Try again in five minutes.`,
   tooManyTeases: "Your nara has teased too often. Try again in a minute.",
-  tooManyWaves: "Your nara has sent too many waves and stamps. Try again in a minute.",
+  tooManyWaves: "Your nara has sent too many greetings. Try again in a minute.",
   nobodyKeepsNote: "Nobody can keep your note right now. Try again in a minute.",
 
   emptyPostcard: "The postcard is empty. Write a message first.",

@@ -11,7 +11,7 @@ export const refusals: typeof refusalTexts = {
   justTeased: (name) =>
     `Tu nara acaba de hacerle una broma a ${name}. Inténtalo de nuevo en cinco minutos.`,
   tooManyTeases: "Tu nara ha hecho demasiadas bromas. Inténtalo de nuevo en un minuto.",
-  tooManyWaves: "Tu nara ha enviado demasiados saludos y sellos. Inténtalo de nuevo en un minuto.",
+  tooManyWaves: "Tu nara ha enviado demasiados saludos. Inténtalo de nuevo en un minuto.",
   nobodyKeepsNote: "Ahora nadie puede guardar tu nota. Inténtalo de nuevo en un minuto.",
 
   emptyPostcard: "La postal está vacía. Escribe primero un mensaje.",

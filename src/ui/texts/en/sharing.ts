@@ -9,5 +9,6 @@ export const sharingTexts = {
   embed: "Embed",
   preview: (name: string) => `Preview of ${name}`,
   copyLine: "Copy this line into any website:",
+  villageLink: "Meet the naras",
   villageLine: <Part>(line: Part) => ["Or show the readers of your website as naras: ", line],
 };

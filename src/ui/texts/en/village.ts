@@ -11,6 +11,7 @@ export const villageTexts = {
   residentChosen: (name: string) => `${name} lives here. Wave, tease or play`,
   readerChosen: (name: string) => `${name} is a reader, too. Wave, tease or play`,
   waitingFor: (name: string) => `Waiting for ${name}…`,
+  othersHidden: (name: string) => `The others are hidden. You are ${name}`,
   showOthers: "Show the others",
   hideOthers: "Hide the others",
   wave: "Wave",
@@ -19,7 +20,7 @@ export const villageTexts = {
   back: "Back",
   whatIsThis: "What is this?",
   explanation: <Part>(name: Part) => [
-    "Everybody who reads this website now is a small creature here, called a nara. You are ",
+    "Everybody who reads this website now is a small creature here, called a nara. Two more always live here. You are ",
     name,
     ". Tap the others to wave, tease or play.",
   ],

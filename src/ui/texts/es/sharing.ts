@@ -9,5 +9,6 @@ export const sharing: typeof sharingTexts = {
   embed: "Insertar",
   preview: (name) => `Vista previa de ${name}`,
   copyLine: "Copia esta línea en cualquier sitio web:",
+  villageLink: "Conoce a los naras",
   villageLine: (line) => ["O muestra a los lectores de tu sitio como naras: ", line],
 };

@@ -11,6 +11,7 @@ export const village: typeof villageTexts = {
   residentChosen: (name) => `${name} vive aquí. Saluda, bromea o juega`,
   readerChosen: (name) => `${name} también lee. Saluda, bromea o juega`,
   waitingFor: (name) => `Esperando a ${name}…`,
+  othersHidden: (name) => `El resto está oculto. Tú eres ${name}`,
   showOthers: "Ver al resto",
   hideOthers: "Ocultar al resto",
   wave: "Saludar",
@@ -19,7 +20,7 @@ export const village: typeof villageTexts = {
   back: "Volver",
   whatIsThis: "¿Qué es esto?",
   explanation: (name) => [
-    "Aquí, cada persona que lee este sitio ahora es una pequeña criatura, un nara. Tú eres ",
+    "Aquí, cada persona que lee este sitio ahora es una pequeña criatura, un nara. Otros dos viven aquí. Tú eres ",
     name,
     ". Toca a los demás para saludar, bromear o jugar.",
   ],
