@@ -128,7 +128,7 @@ test("a reader whose browser dies is not counted for long", async () => {
   const [one, other] = [await visit(), await visit()];
   await choose(one, other);
   await one.context().close();
-  await expect(frameOn(other).getByText("1 reader is here")).toBeVisible({ timeout: 60_000 });
+  await expect(frameOn(other).getByText("1 reader is here")).toBeVisible({ timeout: 70_000 });
 });
 
 test("with a large font, the frame becomes high enough for the naras and all buttons", async () => {

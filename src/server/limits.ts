@@ -265,6 +265,8 @@ export const villageLimits = {
   heardByResidents: { maxBytes: 4 * 1024 * 1024, bytesPerMessage: 2 * 1024 },
   /** A reader who goes from page to page meets the same residents again. */
   keptEmptyMs: 60_000,
+  /** A nara that has lost its connection is back within 34 s, and leaves a new chau within 5 s more. */
+  keptChauMs: 45_000,
   plaza: {
     ...plazaClientLimits,
     maxPublishBytes: 64 * 1024,

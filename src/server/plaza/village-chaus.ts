@@ -4,7 +4,7 @@
  */
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { encodeSyncEvent } from "../../nara/events/sync-event.ts";
-import { addressKeptMs } from "../../tunnel/handshake.ts";
+import { villageLimits } from "../limits.ts";
 import { readIntroduction } from "../relay/introductions.ts";
 import { maxIntroductionBytes } from "../relay/limits.ts";
 import type { ClientConnection } from "./client-connection.ts";
@@ -27,7 +27,7 @@ export function createVillageChaus(clock: Clock, publish: (chau: string) => void
   /** The naras that receive it check its signature. */
   const publishSoon = (name: string, text: string): void => {
     forget(name);
-    const cancel = clock.after(addressKeptMs, () => {
+    const cancel = clock.after(villageLimits.keptChauMs, () => {
       forget(name);
       const introduction = readIntroduction(text, clock.nowNs());
       if (introduction?.event.kind === "chau" && introduction.author.name === name)

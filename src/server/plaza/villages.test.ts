@@ -252,6 +252,7 @@ const startGuest = (from: string) => {
   return {
     name: identity.name,
     stateOf: (name: string) => nara.view().neighbours.find((one) => one.name === name)?.online,
+    plazaState: () => nara.view().plaza.state,
     loseConnection: () => socket?.destroy(),
     die: () => {
       hasDied = true;
@@ -290,6 +291,9 @@ test("a reader who connects again has not left", async () => {
   const listener = await listenIn("blog.example");
   expect(await passSecondsUntil(20, hasLeft)).toBe(false);
   reader.loseConnection();
+  await vi.waitUntil(() => reader.plazaState() === "offline");
+  await passSecondsUntil(35, () => reader.plazaState() !== "offline");
+  await vi.waitUntil(() => reader.plazaState() === "open", { timeout: 20_000 });
   expect(await passSecondsUntil(60, hasLeft)).toBe(false);
   expect(listener.received).not.toContainEqual(expect.objectContaining({ topic: chauTopic }));
 });
