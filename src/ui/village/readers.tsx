@@ -91,7 +91,9 @@ export const Readers = (props: ReadersProps) => {
             waitsForOwnScene: false,
             keptName: chosenName,
             shownPartOf,
-            isAwaited: (news) => news.isMine && narasIn(news).includes(chosenName()),
+            // A howdy may come seconds late, and must not end a game that has begun meanwhile.
+            isAwaited: (news) =>
+              news.isMine && news.name !== "howdy" && narasIn(news).includes(chosenName()),
             onScene,
           }),
     ),
