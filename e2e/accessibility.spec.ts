@@ -1,19 +1,11 @@
 import { expect, type Page, test } from "@playwright/test";
 import { complaintsOf } from "./support/axe.ts";
 import { neighbours, visit, visitAfterBirth } from "./support/nara-page.ts";
-import { startServer, type TestServer } from "./support/server.ts";
+import { serverForAllTests } from "./support/shared-server.ts";
 
 test.describe.configure({ mode: "default" });
 
-let server: TestServer;
-
-test.beforeAll(async () => {
-  server = await startServer();
-});
-
-test.afterAll(async () => {
-  await server.stop();
-});
+const server = serverForAllTests();
 
 /** Opens the page and waits for a neighbour. */
 async function openWithNeighbours(page: Page): Promise<void> {

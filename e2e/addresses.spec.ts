@@ -1,17 +1,9 @@
 /** Every view has an address (docs/decisions/addresses.md). */
 import { expect, type Page, test } from "@playwright/test";
 import { naraNameOn, neighbours, visit, visitAfterBirth } from "./support/nara-page.ts";
-import { startServer, type TestServer } from "./support/server.ts";
+import { serverForAllTests } from "./support/shared-server.ts";
 
-let server: TestServer;
-
-test.beforeAll(async () => {
-  server = await startServer("--residents", "1");
-});
-
-test.afterAll(async () => {
-  await server.stop();
-});
+const server = serverForAllTests("--residents", "1");
 
 const pathOf = (page: Page): string => new URL(page.url()).pathname;
 const sheet = (page: Page) => page.getByRole("dialog");

@@ -4,17 +4,9 @@ import { addressOf, type ViewName } from "../src/addresses.ts";
 import { complaintsOf } from "./support/axe.ts";
 import { createMemoryDump } from "./support/memory-dump.ts";
 import { neighbours, openView, visit } from "./support/nara-page.ts";
-import { startServer, type TestServer } from "./support/server.ts";
+import { serverForAllTests } from "./support/shared-server.ts";
 
-let server: TestServer;
-
-test.beforeAll(async () => {
-  server = await startServer("--residents", "3");
-});
-
-test.afterAll(async () => {
-  await server.stop();
-});
+const server = serverForAllTests("--residents", "3");
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 /** Each test runs axe up to fifty times. */

@@ -1,17 +1,9 @@
 /** Writing from right to left, and high contrast. */
 import { expect, type Locator, test } from "@playwright/test";
 import { openView, visitAfterBirth } from "./support/nara-page.ts";
-import { startServer, type TestServer } from "./support/server.ts";
+import { serverForAllTests } from "./support/shared-server.ts";
 
-let server: TestServer;
-
-test.beforeAll(async () => {
-  server = await startServer("--residents", "1");
-});
-
-test.afterAll(async () => {
-  await server.stop();
-});
+const server = serverForAllTests("--residents", "1");
 
 const styleOf = (element: Locator, property: string): Promise<string> =>
   element.evaluate((one, name) => getComputedStyle(one).getPropertyValue(name), property);

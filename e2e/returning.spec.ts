@@ -2,17 +2,9 @@
 import { expect, type Page, test } from "@playwright/test";
 import { complaintsOf } from "./support/axe.ts";
 import { neighbours, visit } from "./support/nara-page.ts";
-import { startServer, type TestServer } from "./support/server.ts";
+import { serverForAllTests } from "./support/shared-server.ts";
 
-let server: TestServer;
-
-test.beforeAll(async () => {
-  server = await startServer("--residents", "3");
-});
-
-test.afterAll(async () => {
-  await server.stop();
-});
+const server = serverForAllTests("--residents", "3");
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 

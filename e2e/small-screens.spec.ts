@@ -1,17 +1,9 @@
 /** Phones, and people who need large text. */
 import { expect, test } from "@playwright/test";
 import { openView, visitAfterBirth } from "./support/nara-page.ts";
-import { startServer, type TestServer } from "./support/server.ts";
+import { serverForAllTests } from "./support/shared-server.ts";
 
-let server: TestServer;
-
-test.beforeAll(async () => {
-  server = await startServer("--residents", "1");
-});
-
-test.afterAll(async () => {
-  await server.stop();
-});
+const server = serverForAllTests("--residents", "1");
 
 test("no sheet with settings begins above a phone's screen", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 640 });
