@@ -9,7 +9,7 @@ import type { SimulatedNara } from "../simulated-nara.ts";
 const residentCount = 5;
 const keysPerNara = 4;
 const victimsPerRound = 4;
-/** Each restart fetches a whole ledger, which takes the simulation long. */
+/** Each restart fetches a whole ledger, which is slow to simulate. */
 const maxRestartedNaras = 12;
 
 export const freeKeys = scenario("free-keys", {

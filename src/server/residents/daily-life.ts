@@ -4,6 +4,7 @@
  * at a time, however many visitors there are. A resident in read-only mode refuses all of it.
  */
 import { msOf } from "../../nara/base/nanoseconds.ts";
+import { pick } from "../../nara/base/pick.ts";
 import type { Cancel, Clock, Random } from "../../nara/base/ports.ts";
 import { shuffled } from "../../nara/base/shuffled.ts";
 import { stamps } from "../../nara/events/stamps.ts";
@@ -11,7 +12,6 @@ import { teaseTopics } from "../../nara/events/tease-topics.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline } from "../../nara/neighbours/neighbourhood.ts";
 import { hands } from "../../nara/services/rock-paper-scissors/hands.ts";
-import { pick } from "./pick.ts";
 import { postcardMessages } from "./postcard-messages.ts";
 import { welcomeMs } from "./welcome.ts";
 

@@ -6,6 +6,7 @@
 import { setNewest } from "../../nara/base/bounded-map.ts";
 import { minAbsenceMs } from "../../nara/base/limits.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
+import { pick } from "../../nara/base/pick.ts";
 import type { Cancel, Clock, Random } from "../../nara/base/ports.ts";
 import { createRateLimit } from "../../nara/base/rate-limit.ts";
 import { shuffled } from "../../nara/base/shuffled.ts";
@@ -13,7 +14,6 @@ import type { Ledger } from "../../nara/ledger/ledger-types.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline } from "../../nara/neighbours/neighbourhood.ts";
 import { hands } from "../../nara/services/rock-paper-scissors/hands.ts";
-import { pick } from "./pick.ts";
 
 export interface WelcomingResident
   extends Pick<Nara, "name" | "neighbour" | "wave" | "tease" | "sendPostcard" | "play"> {

@@ -2,7 +2,7 @@
 
 /** What the frame tells the host page. */
 export interface FromFrame {
-  /** Of its content, CSS pixels; 0 if the content fits any height. */
+  /** The height that its content needs, CSS pixels; 0 if any height is enough. */
   readonly height: number;
   /** See `EmbedNews`; "" for none yet. */
   readonly news: string;

@@ -380,7 +380,7 @@ const visit = (
   visitor: HTMLElement,
   host: HTMLElement,
   wantedPart: number,
-  timing: { readonly atMs: number; readonly lastsMs: number },
+  timing: Timing,
 ): Point => {
   const [from, to] = [stage.centreOf(visitor), stage.centreOf(host)];
   const touching = (visitor.offsetWidth + host.offsetWidth) * bodyRadius;

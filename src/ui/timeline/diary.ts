@@ -31,7 +31,7 @@ export const diaryOf = (
   return [...days].reverse().map(([title, ofDay]) => {
     // Sorting keeps the order of stories with the same rank, so the latest of them are chosen.
     const chosen = [...storiesOf(ofDay, myName, dayMs)]
-      // It is no story that the postcard of somebody else has returned.
+      // The return of somebody else's postcard is not worth a story.
       .filter(([{ action, target }]) => action !== "journey-complete" || target === myName)
       .sort(([one], [other]) => rank(one) - rank(other))
       .slice(0, storiesPerDay);

@@ -2,8 +2,8 @@
 import { type Accessor, createEffect, createSignal, onCleanup } from "solid-js";
 
 /**
- * In CSS pixels; 0 while no readers are shown. It does not follow each sentence, because the website would
- * move up and down. It only becomes less with another width or font size.
+ * In CSS pixels; 0 while no readers are shown. It only shrinks when the width or the font size changes.
+ * Otherwise the website would move up and down with each new sentence.
  */
 export const createLeastHeight = (
   main: Accessor<HTMLElement | undefined>,

@@ -58,8 +58,8 @@ interface Happenings {
 }
 
 /**
- * The sentence of the last scene, for a minute. Then what the reader can do. A reader who does not know
- * that yet only gets the sentence if somebody teases or waves at this reader.
+ * The sentence of the last scene, for a minute. Then a hint about what the reader can do. Until the
+ * reader has chosen a nara once, only a tease or a wave at this reader replaces the hint.
  */
 export const newsIn = (
   texts: VillageTexts,

@@ -3,6 +3,7 @@
  * (docs/protocol/presence-and-life.md §2, Howdy).
  */
 import { newForMs, newspaperWaitMs } from "../../base/limits.ts";
+import { pick } from "../../base/pick.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
 import { noLife } from "../../neighbours/life-record.ts";
 import { hasToldStatus, type Neighbour } from "../../neighbours/neighbourhood.ts";
@@ -33,7 +34,10 @@ export interface HowdySender {
    * @param ageMs how long ago the hey_there was sent
    */
   answer(target: string, ageMs: number): void;
-  /** Sends a howdy, in a small village to `to`, unless this nara has sent any howdy since the plaza opened. */
+  /**
+   * Sends one howdy, unless this nara has sent any since the plaza opened. In a small village it goes to
+   * `to`, and in a crowd to a random neighbour.
+   */
   introduceMyself(to: string): void;
 }
 
@@ -45,7 +49,7 @@ const introductionDelayMs = 15_000;
 const firstNewspaperWaitMs = 3_000;
 /** After this time all naras that started together have published their first newspaper. */
 const newHereS = 30;
-/** A new nara is in reserve for this many of the hey_theres that were sent just before its own. */
+/** A new nara answers this many of the hey_theres just before its own, if few others do. */
 const maxEarlierAnswers = 3;
 /** The online naras are counted again after this time, and not for each hey_there of a flood. */
 const recountAfterMs = 200;
@@ -61,7 +65,7 @@ export function createHowdySender(state: PresenceState): HowdySender {
   let laterHeyTheres = 0;
   /**
    * The last hey_theres that were sent before the first one of this nara. It is undefined once they
-   * are answered. A hey_there that seems to be that old then comes from a slow clock.
+   * are answered. After that, a hey_there with such an early time means that its author's clock is slow.
    */
   let earlierGreetings: Greeting[] | undefined = [];
   /** How late the last hey_there has arrived. */
@@ -154,11 +158,13 @@ export function createHowdySender(state: PresenceState): HowdySender {
   };
 
   const answerUnlessEnough = (greeting: Greeting, enough: number): void => {
-    if (coordinator.arrivedHowdysTo(greeting.target) < enough) answerNow(greeting);
+    if (coordinator.arrivedHowdysTo(greeting.target) < enough) {
+      answerNow(greeting);
+      return;
+    }
     // Enough others seem to have answered. Verify their howdys before deciding. If some are forged,
     // many naras find out at this moment, so each waits again to not answer at the same time.
-    else
-      void nara.caughtUp().then(() => nara.after(drawDelayMs(random), () => answerNow(greeting)));
+    void nara.caughtUp().then(() => nara.after(drawDelayMs(random), () => answerNow(greeting)));
   };
 
   const answerEarlierOnes = (): void => {
@@ -170,10 +176,10 @@ export function createHowdySender(state: PresenceState): HowdySender {
     if (!hasSent) sendHowdy(name, coordinator.introduce(name, clock.monotonicMs()), []);
   };
 
-  /** In a crowd, many are greeted first by the same nara. It would get all their introductions. */
+  /** In a crowd, one nara greets many others first. If they all answered it, it would get too many howdys. */
   const anyNeighbour = (): string | undefined => {
     const present = neighbourhood.all().filter(({ life }) => life.online === "ONLINE");
-    return present[Math.floor(random.fraction() * present.length)]?.name;
+    return pick(present, random)?.name;
   };
 
   return {
@@ -193,7 +199,7 @@ export function createHowdySender(state: PresenceState): HowdySender {
         earlierGreetings = [...earlierGreetings, greeting].slice(-maxEarlierAnswers);
         return;
       }
-      // It counts whether this nara was new when the hey_there was sent.
+      // The time of sending decides, because the hey_there may have arrived late.
       const isNewHere = own.uptimeS() - Math.min(ageMs / 1000, newHereS) < newHereS;
       const heyTheresBetween = isNewHere ? laterHeyTheres : undefined;
       laterHeyTheres += 1;

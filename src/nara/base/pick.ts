@@ -1,4 +1,4 @@
-import type { Random } from "../../nara/base/ports.ts";
+import type { Random } from "./ports.ts";
 
 /** One of the items, at random. Undefined if there are none. */
 export const pick = <Item>(
