@@ -3,6 +3,7 @@
  * than it needs, and stops others before they disturb anybody.
  */
 import { maxFrameBytes } from "../nara/base/limits.ts";
+import { missingAfterS } from "../nara/neighbours/evidence.ts";
 import type { Rate } from "./entry/token-bucket.ts";
 
 /** Limits for one connection to the plaza. */
@@ -254,6 +255,12 @@ export const villageLimits = {
    */
   openingsAlwaysPerAddress: { perSecond: 1 / 60, burst: 1 } satisfies Rate,
   readers: { maxClients: 200, maxClientsPerAddress: 50 } satisfies ClientCountLimits,
+  /**
+   * Names in which one address may speak in a village at the same time. It is enough for an office in which
+   * 20 people read the same website. A name counts for as long as others may see it online after its last
+   * message, so an address cannot collect more readers over time.
+   */
+  namesPerAddress: { max: 20, countedMs: missingAfterS * 1_000 },
   /** Enough for the first reader to have company. */
   residents: 2,
   /**
@@ -267,6 +274,10 @@ export const villageLimits = {
   keptEmptyMs: 60_000,
   /** A nara that has lost its connection is back within 34 s, and leaves a new chau within 5 s more. */
   keptChauMs: 45_000,
+  /** Connections that end and leave a chau to publish. All readers of an office may lose theirs together. */
+  keptChausPerAddress: { perSecond: 1 / 10, burst: 50 } satisfies Rate,
+  /** Chaus of one connection that may cancel a waiting one. Each costs a signature check. A nara sends one every 15 s. */
+  chauChecksPerClient: { perSecond: 1 / 5, burst: 2 } satisfies Rate,
   plaza: {
     ...plazaClientLimits,
     maxPublishBytes: 64 * 1024,

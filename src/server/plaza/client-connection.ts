@@ -22,6 +22,14 @@ export interface CloseReason {
   readonly reason: string;
 }
 
+/** What is different for a client in a village. */
+export interface VillageRules {
+  /** Whether the client's source may send one more message in this name (village-names.ts). */
+  maySpeakAs(name: string): boolean;
+  /** The client leaves a chau for the case that it disappears (village-chaus.ts). */
+  keepChau(name: string, chau: Buffer): void;
+}
+
 export interface ClientConnection {
   readonly stream: Duplex;
   readonly source: NetworkSource;
@@ -30,8 +38,8 @@ export interface ClientConnection {
    * because the relay publishes the chaus of other naras.
    */
   readonly mayUseAnyName?: boolean;
-  /** Only in a village: the client leaves a chau for the case that it disappears (village-chaus.ts). */
-  readonly keepChau?: (name: string, chau: Buffer) => void;
+  /** Only for the reader of a village. */
+  readonly village?: VillageRules;
   /** Closes the connection. If the client does not answer in time, it is ended anyway. */
   close(closeReason: CloseReason): void;
   /** Closes the connection of a client that does not read. */

@@ -73,7 +73,7 @@ export function startClientSession(parts: ClientSessionParts): ClientSession {
   const filter = createPacketFilter({
     ...parts,
     mayUseAnyName: client.mayUseAnyName ?? false,
-    mayLeaveChau: client.keepChau !== undefined,
+    village: client.village,
   });
   const splitter = createPacketSplitter();
   let broker: BrokerConnection | undefined;
@@ -227,7 +227,7 @@ export function startClientSession(parts: ClientSessionParts): ClientSession {
         continue;
       }
       if (verdict.action === "keep-chau") {
-        client.keepChau?.(verdict.name, verdict.chau);
+        client.village?.keepChau(verdict.name, verdict.chau);
         continue;
       }
       if (verdict.action === "drop") {

@@ -5,7 +5,7 @@
  * | packet | rule |
  * |---|---|
  * | CONNECT | must come first, with MQTT 3.1 or 3.1.1 and an acceptable name. It is replaced by one with a clean session, without a will, and with a client id that nobody can guess |
- * | PUBLISH | to topics of nara, with QoS 0 or 1, never retained, and in the names of few naras. Messages that stop Go naras are dropped (harmful-messages.ts) |
+ * | PUBLISH | to topics of nara, with QoS 0 or 1, never retained, and in the names of few naras; in a village only in the client's own name. Messages that stop Go naras are dropped (harmful-messages.ts) |
  * | PUBLISH to `chau` | only in a village, with QoS 0. The server keeps it (village-chaus.ts) |
  * | SUBSCRIBE | inside `nara/#`, with at most QoS 1, and only a limited number. Two filters must not match the same topic, because the broker would handle each message twice |
  * | UNSUBSCRIBE | its filters count like those of SUBSCRIBE, and must not be subscribed to again |
@@ -18,9 +18,10 @@ import { keptChauTopic } from "../../adapters/plaza/village-connection.ts";
 import { isNameWeAccept } from "../../nara/identity/names.ts";
 import { createTokenBucket } from "../entry/token-bucket.ts";
 import type { PlazaClientLimits } from "../limits.ts";
+import type { VillageRules } from "./client-connection.ts";
 import { stopsGoNaras } from "./harmful-messages.ts";
 import { headerBytes } from "./packet-splitter.ts";
-import { senderNamesOf } from "./sender-names.ts";
+import { senderNamesOf, speaksOnlyAs } from "./sender-names.ts";
 import { mayPublish, maySubscribe, overlap } from "./topics.ts";
 
 export type PacketVerdict =
@@ -62,7 +63,8 @@ export interface PacketFilterParts {
   readonly countBytesOfSource: (bytes: number) => boolean;
   /** Whether the names of the client are not limited. */
   readonly mayUseAnyName: boolean;
-  readonly mayLeaveChau?: boolean;
+  /** Only for the reader of a village. */
+  readonly village?: Pick<VillageRules, "maySpeakAs"> | undefined;
   /** Whether the client's source may use this name (sender-names.ts). */
   readonly mayUseName: (name: string) => boolean;
   /** Whether the client's source may request events from the nara with this name. */
@@ -127,8 +129,10 @@ export function createPacketFilter(parts: PacketFilterParts): PacketFilter {
     const flags = packet[0] ?? 0;
     if (((flags >> 1) & 0x03) > 1) return disconnect("nothing is published at QoS 2 here");
     const topic = readText(packet, headerBytes(packet));
-    if (parts.mayLeaveChau && topic?.text === keptChauTopic && (flags & 0x06) === 0) {
-      if (!parts.mayUseName(sender)) return drop("a chau in too many names");
+    if (parts.village?.maySpeakAs(sender) === false) {
+      return disconnect("too many readers from one source");
+    }
+    if (parts.village && topic?.text === keptChauTopic && (flags & 0x06) === 0) {
       const chau = packet.subarray(headerBytes(packet) + 2 + topic.bytes);
       return { action: "keep-chau", name: sender, chau };
     }
@@ -139,7 +143,10 @@ export function createPacketFilter(parts: PacketFilterParts): PacketFilter {
     const payloadAt = headerBytes(packet) + 2 + topic.bytes + messageIdBytes;
     if (payloadAt > packet.length) return disconnect("a PUBLISH that is not MQTT");
     const payload = packet.subarray(payloadAt);
-    const names = parts.mayUseAnyName ? [] : senderNamesOf(topic.text, payload);
+    if (parts.village && !speaksOnlyAs(sender, topic.text, payload)) {
+      return disconnect("spoke in the name of another nara");
+    }
+    const names = parts.mayUseAnyName || parts.village ? [] : senderNamesOf(topic.text, payload);
     for (const name of names) {
       if (usedNames.has(name)) continue;
       if (usedNames.size >= limits.senderNames.maxNamesPerClient) {

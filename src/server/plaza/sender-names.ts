@@ -22,11 +22,28 @@ const presenceTopic = /^nara\/(?:plaza\/(?:hey_there|howdy|chau)|newspaper\/(.+)
 export function senderNamesOf(topic: string, payload: Buffer): readonly string[] {
   const match = presenceTopic.exec(topic);
   if (match === null) return [];
+  const names = findNames(payload, "from");
+  return (match[1] === undefined ? names : [match[1], ...names]).map(copyText);
+}
+
+/**
+ * Whether a message makes no other nara than this one look online. Social events count, too, because they
+ * keep a known nara online. So do answers with old events, which could contain hey_theres.
+ */
+export function speaksOnlyAs(name: string, topic: string, payload: Buffer): boolean {
+  return [
+    ...senderNamesOf(topic, payload),
+    ...(topic === "nara/plaza/social" ? findNames(payload, "emitter") : []),
+    ...(/^nara\/ledger\/.+\/response$/.test(topic) ? findNames(payload, "from") : []),
+  ].every((sender) => sender === name);
+}
+
+function findNames(payload: Buffer, field: "from" | "emitter"): readonly string[] {
   const text = payload
     .toString("utf8")
     .replace(/\\u00([4-7][0-9a-f])/gi, (_, hex) => String.fromCharCode(Number.parseInt(hex, 16)));
-  const names = [...text.matchAll(/"from"\s*:\s*"([^"]*)"/gi)].map(([, name = ""]) => name);
-  return (match[1] === undefined ? names : [match[1], ...names]).map(copyText);
+  const values = new RegExp(`"${field}"\\s*:\\s*"([^"]*)"`, "gi");
+  return [...text.matchAll(values)].map(([, name = ""]) => name);
 }
 
 export interface SenderNameBudgets {

@@ -1,59 +1,81 @@
 /**
  * A village has no relay. So it keeps the latest chau of each reader itself, and publishes it if the reader
- * disappears without saying chau (docs/decisions/leaving.md).
+ * disappears without saying chau (docs/decisions/leaving.md). Anybody can connect under any name. So a chau
+ * belongs to a name and a key, and only a later chau with a signature of this key replaces or cancels it.
  */
-import type { Cancel, Clock } from "../../nara/base/ports.ts";
+import type { Cancel, Clock, Crypto } from "../../nara/base/ports.ts";
 import { encodeSyncEvent } from "../../nara/events/sync-event.ts";
+import { createTokenBucket } from "../entry/token-bucket.ts";
 import { villageLimits } from "../limits.ts";
-import { readIntroduction } from "../relay/introductions.ts";
+import { createSourceBudgets } from "../relay/budgets.ts";
+import { type Introduction, readIntroduction } from "../relay/introductions.ts";
 import { maxIntroductionBytes } from "../relay/limits.ts";
-import type { ClientConnection } from "./client-connection.ts";
+import type { ClientConnection, VillageRules } from "./client-connection.ts";
+
+export interface VillageChausParts {
+  readonly clock: Clock;
+  readonly crypto: Pick<Crypto, "verify">;
+  publish(chau: string): void;
+}
 
 export interface VillageChaus {
-  /** The same connection, which may now leave a chau. */
-  keepFor(client: ClientConnection): ClientConnection;
+  /** Returns the function with which this client leaves its chau. */
+  keepFor(client: Pick<ClientConnection, "stream" | "source">): VillageRules["keepChau"];
   stop(): void;
 }
 
-export function createVillageChaus(clock: Clock, publish: (chau: string) => void): VillageChaus {
-  /** By the names of readers whose connection has ended. The plaza limits the number of names. */
-  const waiting = new Map<string, Cancel>();
+export function createVillageChaus({ clock, crypto, publish }: VillageChausParts): VillageChaus {
+  const { keptChauMs, keptChausPerAddress, chauChecksPerClient } = villageLimits;
+  /** The verified chaus of readers whose connection has ended, by `ownerOf`. */
+  const waiting = new Map<string, { readonly tsNs: bigint; readonly cancel: Cancel }>();
+  const ofSources = createSourceBudgets(keptChausPerAddress, clock.monotonicMs);
   let isStopped = false;
 
-  const forget = (name: string): void => {
-    waiting.get(name)?.();
-    waiting.delete(name);
+  /** Undefined unless it is a chau in this name, which will be valid when it is published. */
+  const read = (name: string, text: string): Introduction | undefined => {
+    const chau = readIntroduction(text, clock.nowNs() + BigInt(keptChauMs) * 1_000_000n);
+    return chau?.event.kind === "chau" && chau.author.name === name ? chau : undefined;
   };
-  /** The naras that receive it check its signature. */
-  const publishSoon = (name: string, text: string): void => {
-    forget(name);
-    const cancel = clock.after(villageLimits.keptChauMs, () => {
-      forget(name);
-      const introduction = readIntroduction(text, clock.nowNs());
-      if (introduction?.event.kind === "chau" && introduction.author.name === name)
-        publish(encodeSyncEvent(introduction.event));
+  const forget = (owner: string): void => {
+    waiting.get(owner)?.cancel();
+    waiting.delete(owner);
+  };
+  const publishSoon = (chau: Introduction): void => {
+    const cancel = clock.after(keptChauMs, () => {
+      forget(ownerOf(chau));
+      publish(encodeSyncEvent(chau.event));
     });
-    waiting.set(name, cancel);
+    waiting.set(ownerOf(chau), { tsNs: chau.event.tsNs, cancel });
+  };
+  /** This chau must be later than the waiting one, because anybody can copy one that was published. */
+  const replaceEarlier = async (chau: Introduction, reader: "is back" | "is gone") => {
+    const [isValid] = await crypto.verify([chau.claim()]);
+    const isLater = chau.event.tsNs > (waiting.get(ownerOf(chau))?.tsNs ?? 0n);
+    if (isValid !== true || !isLater || isStopped) return;
+    forget(ownerOf(chau));
+    if (reader === "is gone") publishSoon(chau);
   };
 
   return {
-    keepFor(client) {
+    keepFor({ stream, source }) {
+      const { perSecond, burst } = chauChecksPerClient;
+      const checks = createTokenBucket(perSecond, burst, clock.monotonicMs);
       let kept = { name: "", text: "" };
-      client.stream.once("close", () => {
-        if (kept.text !== "" && !isStopped) publishSoon(kept.name, kept.text);
+      stream.once("close", () => {
+        const chau = read(kept.name, kept.text);
+        if (chau !== undefined && ofSources.take(source)) void replaceEarlier(chau, "is gone");
       });
-      return {
-        ...client,
-        keepChau(name, chau) {
-          // The reader is back with a new connection.
-          forget(name);
-          kept = { name, text: chau.length > maxIntroductionBytes ? "" : chau.toString() };
-        },
+      return (name, bytes) => {
+        kept = { name, text: bytes.length > maxIntroductionBytes ? "" : bytes.toString() };
+        const chau = checks.take(1) ? read(name, kept.text) : undefined;
+        if (chau !== undefined && waiting.has(ownerOf(chau))) void replaceEarlier(chau, "is back");
       };
     },
     stop() {
       isStopped = true;
-      for (const name of [...waiting.keys()]) forget(name);
+      for (const { cancel } of waiting.values()) cancel();
     },
   };
 }
+
+const ownerOf = ({ author }: Introduction): string => `${author.name} ${author.publicKey}`;

@@ -73,9 +73,9 @@ afterEach(async () => {
   server.close();
 });
 
-const visit = async (village: string, from = "192.0.2.1") => {
+const visit = async (village: string, from = "192.0.2.1", name = "reader") => {
   next = { village, from };
-  const reader = await openJoinedClient(port, "reader");
+  const reader = await openJoinedClient(port, name);
   const left = once(accepted, "close");
   const leave = async (): Promise<void> => {
     reader.socket.destroy();
@@ -231,6 +231,37 @@ test("new residents replace those that have heard much, so that invented naras c
   await passTimeUntil("nara/plaza/hey_there", 2 * villageLimits.residents);
   expect(new Set(residents.map(({ id }) => id)).size).toBe(2 * villageLimits.residents);
   expect(reader.socket.destroyed).toBe(false);
+});
+
+test("a reader who speaks in another name is disconnected", async () => {
+  for (const [topic, text] of [
+    ["nara/plaza/hey_there", '{"hey_there":{"From":"invented"}}'],
+    ["nara/newspaper/invented", "{}"],
+    ["nara/plaza/social", '{"emitter":"invented"}'],
+    ["nara/ledger/bob/response", '{"from":"reader","events":[{"hey_there":{"From":"invented"}}]}'],
+  ] as const) {
+    const reader = await visit("blog.example");
+    reader.send(publishPacket(topic, text));
+    await reader.closed;
+  }
+  expect(lines.map(({ text }) => text)).toEqual(
+    Array(4).fill("cut off reader: spoke in the name of another nara"),
+  );
+});
+
+test("one address can only have a few readers in a village", async () => {
+  const speak = async (name: string, from: string) => {
+    const reader = await visit("blog.example", from, name);
+    reader.send(publishPacket(`nara/newspaper/${name}`, "{}"));
+    return reader;
+  };
+  for (let count = 0; count < villageLimits.namesPerAddress.max; count++) {
+    const reader = await speak(`reader-${count}`, "192.0.2.1");
+    await expectAnswers([reader]);
+    await reader.leave();
+  }
+  await (await speak("one-more", "192.0.2.1")).closed;
+  await expectAnswers([await speak("reader-0", "192.0.2.1"), await speak("bob", "192.0.2.2")]);
 });
 
 /** A nara in the village. Its browser can die, or only its connection. */

@@ -16,6 +16,7 @@ import { type ClientConnection, closeCode } from "./client-connection.ts";
 import { type EmbeddedPlaza, startEmbeddedPlaza } from "./embedded-plaza.ts";
 import type { SharedLimits } from "./shared-limits.ts";
 import { createVillageChaus, type VillageChaus } from "./village-chaus.ts";
+import { createVillageNames } from "./village-names.ts";
 import { startVillageResidents } from "./village-residents.ts";
 
 export interface VillagesParts {
@@ -42,6 +43,7 @@ export interface Villages {
 interface Village {
   readonly plaza: EmbeddedPlaza;
   readonly chaus: VillageChaus;
+  mayUseName(source: NetworkSource, name: string): boolean;
   readonly readers: Set<ClientConnection>;
   /** Stops the timer that closes the empty village. */
   keepOpen: Cancel;
@@ -82,7 +84,12 @@ export function createVillages(parts: VillagesParts): Villages {
     );
     const village: Village = {
       plaza,
-      chaus: createVillageChaus(clock, (chau) => plaza.publish(chauTopic, chau)),
+      chaus: createVillageChaus({
+        clock,
+        crypto,
+        publish: (chau) => plaza.publish(chauTopic, chau),
+      }),
+      mayUseName: createVillageNames(clock.monotonicMs),
       readers: new Set(),
       keepOpen: () => {},
       close: async () => {
@@ -116,7 +123,13 @@ export function createVillages(parts: VillagesParts): Villages {
         if (village.readers.size > 0 || villages.get(name) !== village) return;
         village.keepOpen = clock.after(limits.keptEmptyMs, () => void village.close());
       });
-      village.plaza.admit(village.chaus.keepFor(client));
+      village.plaza.admit({
+        ...client,
+        village: {
+          maySpeakAs: (reader) => village.mayUseName(client.source, reader),
+          keepChau: village.chaus.keepFor(client),
+        },
+      });
     },
     restart: (reason) =>
       [...villages.values()].map(({ plaza }) => plaza.restart(reason)).includes(true),

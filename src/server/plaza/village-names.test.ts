@@ -1,0 +1,27 @@
+import { expect, test } from "vitest";
+import { sourceOfAddress } from "../entry/sources.ts";
+import { villageLimits } from "../limits.ts";
+import { createVillageNames } from "./village-names.ts";
+
+const { max, countedMs } = villageLimits.namesPerAddress;
+const names = Array.from({ length: 10 * max }, (_, at) => `reader-${at}`);
+
+test("an address cannot collect readers over time, and gets the places of silent ones back", () => {
+  let nowMs = 0;
+  const mayUseName = createVillageNames(() => nowMs);
+  const office = sourceOfAddress("203.0.113.9");
+  for (; nowMs < 10 * countedMs; nowMs += countedMs / 2) {
+    expect(names.filter((name) => mayUseName(office, name))).toEqual(names.slice(0, max));
+  }
+  expect(mayUseName(office, "reader-0")).toBe(true);
+  nowMs += countedMs;
+  expect(names.slice(max).filter((name) => mayUseName(office, name))).toHaveLength(max - 1);
+});
+
+test("an IPv6 /48 can have only four times the readers of one address", () => {
+  const mayUseName = createVillageNames(() => 0);
+  const accepted = names.filter((name, at) =>
+    mayUseName(sourceOfAddress(`2001:db8:1:${at.toString(16)}00::1`), name),
+  );
+  expect(accepted).toHaveLength(4 * max);
+});
