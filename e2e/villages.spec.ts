@@ -18,22 +18,23 @@ let website: Website;
 let browser: Browser;
 
 test.beforeAll(async ({ launchOptions }) => {
-  server = await startServer("--residents", "1", "--mesh-ports", "off");
   website = await startWebsite();
   // Playwright switches off that each website has its own storage. This replaces its list.
   const args = [...(launchOptions.args ?? []), "--disable-features=Translate"];
   browser = await chromium.launch({ ...launchOptions, args });
 });
-test.beforeEach(() => {
+// All readers have one address, and those of earlier tests would use up its names in the village.
+test.beforeEach(async () => {
+  server = await startServer("--residents", "1", "--mesh-ports", "off");
   website.html = `<script src="${server.url}/embed.js" async></script>`;
 });
 test.afterEach(async () => {
   await Promise.all(browser.contexts().map((context) => context.close()));
+  await server.stop();
 });
 test.afterAll(async () => {
   await browser.close();
   website.stop();
-  await server.stop();
 });
 
 const frameOn = (page: Page): FrameLocator => page.frameLocator("nara-embed iframe");
@@ -52,11 +53,15 @@ const ownName = async (page: Page): Promise<string> => {
 
 /** The reader of `chooser` clicks on the nara of `chosen`. @returns its name */
 async function choose(chosen: Page, chooser: Page): Promise<string> {
-  // A nara drops the events of naras that it has not met yet.
-  await expect(frameOn(chosen).getByRole("button", { name: await ownName(chooser) })).toBeVisible();
   const name = await ownName(chosen);
   await frameOn(chooser).getByRole("button", { name }).click();
   return name;
+}
+
+async function playHand(frame: FrameLocator, hand: string): Promise<void> {
+  await frame.getByRole("button", { name: `Play ${hand}` }).click();
+  const result = new RegExp(`your ${hand}|${hand} and ${hand}`);
+  await expect(frame.getByRole("status")).toContainText(result);
 }
 
 test("readers of a website are neighbours, and those of another website are not", async () => {
@@ -99,13 +104,8 @@ test("the line to copy keeps the place of the readers until they appear", async 
 
 test("readers play with each other", async () => {
   const [one, other] = [await visit(), await visit()];
-  const name = await ownName(one);
-  await frameOn(other).getByRole("button", { name }).click();
-  // They can play as soon as both have met.
-  await expect(async () => {
-    await frameOn(other).getByRole("button", { name: "Play rock", disabled: false }).click();
-    await expect(frameOn(other).getByRole("status")).toContainText(/your rock|rock and rock/);
-  }).toPass();
+  const name = await choose(one, other);
+  await playHand(frameOn(other), "rock");
   await frameOn(other).getByRole("button", { name: "Back" }).click();
   await expect(frameOn(other).getByRole("button", { name })).toBeFocused();
 });
@@ -149,6 +149,17 @@ test("with a large font, the frame becomes high enough for the naras and all but
   await expect(page.locator("iframe")).toHaveCSS("height", "240px");
 });
 
+test("with a large font, the frame becomes high enough for the whole explanation", async () => {
+  website.html += "<style>nara-embed { width: 320px }</style>";
+  const frame = frameOn(await visit());
+  const button = frame.getByRole("button", { name: "What is this?" });
+  await button.evaluate(() => document.documentElement.style.setProperty("font-size", "32px"));
+  await button.press("Enter");
+  const hiddenPixels = () =>
+    frame.getByRole("dialog").evaluate((dialog) => dialog.scrollHeight - dialog.clientHeight);
+  await expect.poll(hiddenPixels).toBeLessThanOrEqual(1);
+});
+
 /** Opens the website with a frame of this size, and chooses a resident. */
 const chooseResident = async (width: number, height: number): Promise<FrameLocator> => {
   website.html += `<style>nara-embed { width: ${width}px; height: ${height}px }</style>`;
@@ -159,13 +170,6 @@ const chooseResident = async (width: number, height: number): Promise<FrameLocat
     .click();
   return frame;
 };
-/** They can play as soon as both have met. */
-const playHand = (frame: FrameLocator, hand: string): Promise<void> =>
-  expect(async () => {
-    await frame.getByRole("button", { name: `Play ${hand}`, disabled: false }).click();
-    const result = new RegExp(`your ${hand}|${hand} and ${hand}`);
-    await expect(frame.getByRole("status")).toContainText(result, { timeout: 3000 });
-  }).toPass();
 
 for (const [width, height] of [
   [240, 240],
@@ -187,9 +191,10 @@ for (const [width, height] of [
           .map((part) => part.getBoundingClientRect())
           .filter(({ top, bottom }) => top < room.top - 1 || bottom > room.bottom + 1),
         nameOffset: body && name && body.x + body.width / 2 - name.x - name.width / 2,
+        isNameBelowBody: body && name && name.top > body.top + body.height * 0.7,
       };
     });
-    expect(seen).toEqual({ outside: [], nameOffset: expect.closeTo(0, 0) });
+    expect(seen).toEqual({ outside: [], nameOffset: expect.closeTo(0, 0), isNameBelowBody: true });
   });
 }
 

@@ -4,6 +4,7 @@ import { msOf, secondsOf } from "./base/nanoseconds.ts";
 import { fromUtf8 } from "./codec/utf8.ts";
 import { newSyncEvent } from "./events/sync-event.ts";
 import { memoryProfile } from "./identity/memory-mode.ts";
+import type { Nara } from "./nara.ts";
 import { createSimulatedCrypto } from "./testing/simulated-crypto.ts";
 import { spanish } from "./texts/es/spanish.ts";
 import { english } from "./texts/texts.ts";
@@ -34,6 +35,37 @@ test("two naras meet: hey_there, howdy, newspapers, and each lists the other", a
     Seq: 1,
   });
   expect(alice.view().drops).toEqual([]);
+});
+
+test("a newcomer without a mesh can play as soon as a neighbour has greeted it", async () => {
+  const { clock, join } = network();
+  join("alice");
+  // The next newspaper of alice is far away.
+  await clock.pass({ seconds: 7 });
+  const bob = join("bob");
+  while (bob.view().neighbours[0]?.greetedMe !== true) await clock.pass({ ms: 100 });
+  expect(bob.runtime.keyring.idOf("alice")).toBe("");
+  const game = bob.play("alice", "rock");
+  await clock.pass({ seconds: 1 });
+  expect(await game).toMatchObject({ ok: true, value: { name: "alice", mine: "rock" } });
+});
+
+test.each([
+  ["game", (bob: Nara) => bob.play("alice", "rock")],
+  ["wave", (bob: Nara) => bob.wave("alice")],
+  ["tease", (bob: Nara) => bob.tease("alice", "random")],
+])("the %s of a nara without a mesh reaches a neighbour that has not met it", async (kind, act) => {
+  const { clock, join } = network();
+  const bob = join("bob");
+  await clock.pass({ seconds: 7 });
+  const alice = join("alice");
+  while (bob.view().neighbours.length === 0) await clock.pass({ ms: 10 });
+  expect(alice.view().neighbours).toEqual([]);
+  const done = act(bob);
+  await clock.pass({ ms: 400 });
+  const told = alice.view().timeline.flatMap((entry) => [entry.kind, entry.action]);
+  expect(told).toContain(kind);
+  expect(await done).toMatchObject({ ok: true });
 });
 
 test("a nara that only ever listens to the plaza stays evident: never 300 s without evidence", async () => {

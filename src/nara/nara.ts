@@ -30,7 +30,8 @@ import type { CheckpointSchedule, Checkpoints } from "./services/checkpoints/che
 import type { Delivery } from "./services/gossip/direct.ts";
 import type { Postcards } from "./services/postcards/postcards.ts";
 import type { EarlierLife } from "./services/presence/own-state.ts";
-import type { RockPaperScissors } from "./services/rock-paper-scissors/rock-paper-scissors.ts";
+import type { Hand } from "./services/rock-paper-scissors/hands.ts";
+import type { GameResult } from "./services/rock-paper-scissors/rock-paper-scissors.ts";
 import type { Social } from "./services/social/social.ts";
 import type { Stash } from "./services/stash/stash.ts";
 import { alwaysEnglish, type CurrentTexts } from "./texts/texts.ts";
@@ -97,7 +98,7 @@ export interface Nara extends MemoryOwner {
   /** Sends a stamp to the writer of a postcard that this nara has carried. */
   readonly answerPostcard: Postcards["answer"];
   /** Challenges a neighbour to rock-paper-scissors. A refusal is a sentence for people. */
-  readonly play: RockPaperScissors["play"];
+  play(name: string, hand: Hand): Promise<Outcome<GameResult>>;
   /** Changes the manners. Before read-only mode the nara says chau, and after it hey_there. */
   setManners(manners: Manners): void;
   /** Reads the checkpoints about a nara, and asks for a new one about this nara. */
@@ -238,6 +239,11 @@ export function createNara(parts: NaraParts): Nara {
   /** For everything that the nara would have to send because its owner wants it. */
   const refusalIfReadOnly = () =>
     settings.manners.readOnly ? refuse(texts().refusals.readOnly) : undefined;
+  /** To be called before this nara does something to a neighbour. */
+  const refuseOrIntroduce = (name: string) => {
+    if (!settings.manners.readOnly) presence.introduceTo(name);
+    return refusalIfReadOnly();
+  };
   let stopAnswering: Cancel = () => {};
   const stop = (): Promise<void> => runtime.stop().finally(stopAnswering);
 
@@ -270,11 +276,13 @@ export function createNara(parts: NaraParts): Nara {
       requests.setWebApi(create);
       feed.meshChanged();
     },
-    tease: async (name, reason) => refusalIfReadOnly() ?? services.social.tease(name, reason),
-    wave: async (name) => refusalIfReadOnly() ?? services.social.waveOrStamp(name, "wave"),
+    tease: async (name, reason) => refuseOrIntroduce(name) ?? services.social.tease(name, reason),
+    wave: async (name) => refuseOrIntroduce(name) ?? services.social.waveOrStamp(name, "wave"),
     answerPostcard: async (id, stamp) =>
       refusalIfReadOnly() ?? services.postcards.answer(id, stamp),
-    play: async (name, hand) => refusalIfReadOnly() ?? services.games.play(name, hand),
+    play: async (name, hand) =>
+      refuseOrIntroduce(name) ??
+      services.games.play(name, hand, presence.neighbour(name)?.status.id),
     setManners(manners) {
       const wasReadOnly = settings.manners.readOnly;
       if (manners.readOnly && !wasReadOnly) presence.beginReadOnly();

@@ -6,6 +6,7 @@
 import type { DropReason } from "../../base/drops.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import type { Cancel } from "../../base/ports.ts";
+import { createRateLimit } from "../../base/rate-limit.ts";
 import { chau } from "../../events/chau.ts";
 import { heyThere } from "../../events/hey-there.ts";
 import { evidencePayload, social } from "../../events/social.ts";
@@ -27,6 +28,11 @@ export interface Announcer {
   woke(): void;
   /** The mesh address has changed. Sends a hey_there if others know an old address. */
   meshChanged(): void;
+  /**
+   * Publishes a newspaper, so that this neighbour has the key that verifies the next message to it. It may
+   * have missed the hey_there, and can only ask for the key if this nara is on the mesh.
+   */
+  introduceTo(name: string): void;
   /** @param options `forNow`: the nara goes on, but sends nothing for some time */
   sayChau(options?: { readonly forNow: boolean }): void;
   /** The nara goes on elsewhere, so neither it nor its relay says chau for it any more. */
@@ -83,6 +89,7 @@ export function createAnnouncer(
   let cancelAddressChange: Cancel = () => {};
   let omitsChau = false;
   const keptChau = createKeptChau(nara);
+  const mayIntroduce = createRateLimit(clock, 100);
 
   const canSend = (): boolean => nara.plazaIsOpen() || state.gossipsOnly;
 
@@ -191,6 +198,9 @@ export function createAnnouncer(
       cancelAddressChange = nara.after(addressSettledMs, () => {
         if (nara.plazaIsOpen() && nara.mesh.address() !== announcedAddress) sendHeyThere();
       });
+    },
+    introduceTo(name) {
+      if (nara.mesh.address() === "" && mayIntroduce(name, 1)) publishNewspaper();
     },
     endReadOnly() {
       if (!canSend()) return;

@@ -79,6 +79,8 @@ export interface Presence {
   hasMissedMessages(): boolean;
   /** Remembers how long a request to a neighbour and its answer took. */
   noteRoundTrip(name: string, rttMs: number): void;
+  /** See `Announcer`. */
+  introduceTo(name: string): void;
   /** Says chau, but goes on receiving messages. To be called before read-only mode begins. */
   beginReadOnly(): void;
   /** Sends a hey_there when read-only mode has ended. */
@@ -212,6 +214,7 @@ export function createPresence(parts: PresenceParts): Presence {
       hasJustReturned,
       hasMissedMessages: listening.hasMissedMessages,
       beginReadOnly: () => announcer.sayChau({ forNow: true }),
+      introduceTo: announcer.introduceTo,
       endReadOnly: announcer.endReadOnly,
       omitChau: announcer.omitChau,
       start() {
@@ -256,7 +259,7 @@ export function createPresence(parts: PresenceParts): Presence {
     get own() {
       return presence.running.own;
     },
-    ...forward(presence, "neighbour", "neighbours"),
+    ...forward(presence, "neighbour", "neighbours", "introduceTo"),
     ...forward(presence, "signOfLife", "certainPresenceOf", "noteRoundTrip"),
     ...forward(presence, "hasJustReturned", "hasMissedMessages"),
     ...forward(presence, "beginReadOnly", "endReadOnly", "omitChau"),

@@ -144,6 +144,14 @@ test("the refusal distinguishes a nara that does not answer from one that cannot
   expect(its.game.view()).toMatchObject({ won: 0, lost: 0, drawn: 0 });
 });
 
+test("a nara cannot play in the place of another one by putting its id into a howdy", async () => {
+  const its = scene();
+  const playing = its.game.play("carol", "rock", its.bob.id);
+  await answered(its, "paper");
+  expect(await playing).toMatchObject({ ok: false });
+  expect(its.last("rps:reveal")).toBeUndefined();
+});
+
 test("a nara that does not know the game drops it with a reason and says nothing", async () => {
   const { runtime, sent, deliver, peer } = createMockRuntime({
     services: [],

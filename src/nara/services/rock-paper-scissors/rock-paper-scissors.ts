@@ -23,8 +23,13 @@ export interface GameResult {
 
 export interface RockPaperScissors {
   readonly service: Service;
-  /** Challenges a neighbour. A refusal is a sentence for people. */
-  play(name: string, hand: Hand): Promise<Outcome<GameResult>>;
+  /**
+   * Challenges a neighbour. A refusal is a sentence for people.
+   *
+   * @param claimedId the unsigned id from its hey_there or howdy. It is used until the neighbour has signed
+   * its id, because its next newspaper may be five minutes away.
+   */
+  play(name: string, hand: Hand, claimedId?: string): Promise<Outcome<GameResult>>;
   /** The score since the start of this nara. */
   view(): GamesView;
 }
@@ -78,7 +83,9 @@ export function createRockPaperScissors(parts: GameParts): RockPaperScissors {
       if (!answer.ok && answer.refusal.type === "timed-out") {
         return refuse(nara.texts().refusals.silentPlayer(to.name));
       }
-      if (!answer.ok) return refuse(nara.texts().refusals.unreachablePlayer(to.name));
+      // A claimed id may belong to another nara.
+      if (!answer.ok || answer.value.from !== to.name)
+        return refuse(nara.texts().refusals.unreachablePlayer(to.name));
       const theirSeal = payloadOf(commit, answer, mine.game)?.seal ?? "";
       if (theirSeal === "") return refuse(nara.texts().refusals.unwillingPlayer(to.name));
       const shown = await nara.call(reveal, mine, { to, timeoutMs: answerMs });
@@ -87,8 +94,8 @@ export function createRockPaperScissors(parts: GameParts): RockPaperScissors {
       return accept(finish(to, { mine, theirSeal }, payloadOf(result, shown, mine.game)));
     };
 
-    const play: RockPaperScissors["play"] = async (name, hand) => {
-      const to = { name, id: keyring.idOf(name) };
+    const play: RockPaperScissors["play"] = async (name, hand, claimedId = "") => {
+      const to = { name, id: keyring.idOf(name) || claimedId };
       if (to.id === "" || to.id === me.id) return refuse(nara.texts().refusals.unknownPlayer(name));
       if (isPlaying(to.id)) return refuse(nara.texts().refusals.stillPlaying(name));
       if (!mayChallenge(to.id, gamesPerMinute)) return refuse(nara.texts().refusals.tooManyGames);
