@@ -267,7 +267,10 @@ const plays: Readonly<Record<PlayName, Play>> = {
     stage.add("sign", icon, pop({ x, y: y - high * 0.25 }), shown);
     const theirs = iconAgainst(icon, name);
     const margin = stage.scaled(30);
-    const beside = Math.min(Math.max(x + side * high * 0.7, margin), stage.width - margin);
+    const beside = Math.min(
+      Math.max(x + side * Math.max(high * 0.7, 34), margin),
+      stage.width - margin,
+    );
     stage.add("sign", theirs, pop({ x: beside, y: y - high * 0.2 }), shown);
     const comment = { atMs: comingMs + 2500, lastsMs: 2300 };
     if (name === "game drawn") stage.say(mine, nextOf(spoken.drawn), comment);

@@ -20,7 +20,7 @@ import { teaseResult } from "../deed-results.ts";
 import { gameResult } from "../games/game-result.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { createScenePlayer } from "../scene/scene-player.ts";
-import { isUrgent, type News, narasIn, sentenceOf } from "../scene/scenes.ts";
+import { isUrgent, type News, sentenceOf } from "../scene/scenes.ts";
 import { touchAnswer } from "../scene/touch-answer.ts";
 import { deedResultsTexts } from "../texts/en/deed-results.ts";
 import { embedTexts } from "../texts/en/embed.ts";
@@ -31,6 +31,7 @@ import { villageTexts } from "../texts/en/village.ts";
 import {
   gameIn,
   hereText,
+  isResultOfMyAction,
   neighboursIn,
   newsIn,
   offerTo,
@@ -91,9 +92,7 @@ export const Readers = (props: ReadersProps) => {
             waitsForOwnScene: false,
             keptName: chosenName,
             shownPartOf,
-            // A howdy may come seconds late, and must not end a game that has begun meanwhile.
-            isAwaited: (news) =>
-              news.isMine && news.name !== "howdy" && narasIn(news).includes(chosenName()),
+            isAwaited: (news) => isResultOfMyAction(news, me.name, chosenName()),
             onScene,
           }),
     ),
@@ -159,7 +158,7 @@ export const Readers = (props: ReadersProps) => {
   return (
     <div class="readers">
       <p class="how-many">{hereText(texts, neighbours())}</p>
-      <div class="stage" ref={area}>
+      <div class="stage" classList={{ game: played().some(gameIn) }} ref={area}>
         <ul
           classList={{ "my-scene": played()[0]?.isMine, crowd: played().length > 1 }}
           aria-label={embed.villageTitle}

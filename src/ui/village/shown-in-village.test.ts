@@ -8,7 +8,13 @@ import { offlinePlaza } from "../testing/fake-host.ts";
 import { sampleNeighbour, sampleView } from "../testing/sample-view.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { villageTexts } from "../texts/en/village.ts";
-import { hereText, neighboursIn, newsIn, shownPartOf } from "./shown-in-village.ts";
+import {
+  hereText,
+  isResultOfMyAction,
+  neighboursIn,
+  newsIn,
+  shownPartOf,
+} from "./shown-in-village.ts";
 
 const nowMs = 1e12;
 const view = sampleView(0, nowMs);
@@ -25,6 +31,18 @@ test("a village shows no names that somebody chose", () => {
   expect(shownPartOf(howdy)).toEqual(howdy);
   expect(shownPartOf({ ...howdy, actor: "buy-pills-042" })).toBeUndefined();
   expect(shownPartOf({ ...howdy, name: "social wave", target: "buy-pills-042" })).toBeUndefined();
+});
+
+test("a reader only waits for the results of its own actions", () => {
+  const [me, chosen] = ["shy-owl-007", howdy.actor];
+  const isAwaited = (name: News["name"], actor: string, target = "") =>
+    isResultOfMyAction({ ...howdy, name, actor, target }, me, chosen);
+  expect(isAwaited("game won", chosen)).toBe(true);
+  expect(isAwaited("social wave", me, chosen)).toBe(true);
+  expect(isAwaited("social tease", me, chosen)).toBe(true);
+  expect(isAwaited("howdy", chosen)).toBe(false);
+  expect(isAwaited("social tease", chosen, me)).toBe(false);
+  expect(isAwaited("game won", "bold-cat-001")).toBe(false);
 });
 
 test("a village plays a tease without its reason", () => {

@@ -34,8 +34,9 @@ export const Village = (props: VillageProps) => {
   });
   const [main, setMain] = createSignal<HTMLElement>();
   const leastHeight = createLeastHeight(main, isHere);
+  const [explanationHeight, setExplanationHeight] = createSignal(0);
   // The website learns nothing else, because it may know who its reader is.
-  createEffect(() => tellHostPage(howMany(), leastHeight()));
+  createEffect(() => tellHostPage(howMany(), Math.max(leastHeight(), explanationHeight())));
   onMount(() => {
     followHostPage(() => {
       setWaving(true);
@@ -47,7 +48,7 @@ export const Village = (props: VillageProps) => {
       <main ref={setMain}>
         <Show when={isHere()} fallback={<p role="status">{client.trouble() ?? texts.starting}</p>}>
           <Readers answer={answer} isWaving={isWaving()}>
-            <WhatIsThis village={props.name} answer={answer} />
+            <WhatIsThis village={props.name} answer={answer} onHeight={setExplanationHeight} />
           </Readers>
         </Show>
       </main>

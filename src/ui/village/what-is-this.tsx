@@ -10,6 +10,8 @@ import { createKeptGuest } from "./kept-guest.ts";
 interface WhatIsThisProps {
   readonly village: string;
   readonly answer: CommandAnswer;
+  /** The height that the explanation needs, in CSS pixels; 0 when it is closed. */
+  readonly onHeight: (height: number) => void;
 }
 
 export const WhatIsThis = (props: WhatIsThisProps) => {
@@ -24,12 +26,16 @@ export const WhatIsThis = (props: WhatIsThisProps) => {
     guest.stopFollowing();
   });
   let dialog!: HTMLDialogElement;
+  const open = (): void => {
+    dialog.showModal();
+    props.onHeight(dialog.scrollHeight);
+  };
   return (
     <>
-      <button type="button" onClick={() => dialog.showModal()}>
+      <button type="button" onClick={open}>
         {texts.whatIsThis}
       </button>
-      <dialog ref={dialog} aria-label={texts.whatIsThis}>
+      <dialog ref={dialog} aria-label={texts.whatIsThis} onClose={() => props.onHeight(0)}>
         <p>{texts.explanation(<strong>{page.client.view.me.name}</strong>)}</p>
         <p>{texts.keepExplanation}</p>
         <p class="buttons">

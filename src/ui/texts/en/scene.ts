@@ -30,7 +30,7 @@ export const sceneTexts = {
   sentences: {
     greets: ({ actor }) => `${says(actor, "say")} howdy`,
     arrives: ({ actor }) => `${says(actor, "come")} online`,
-    leaves: ({ actor }) => `${named(actor)} says chau and leaves`,
+    leaves: ({ actor }) => `${named(actor)} says goodbye and leaves`,
     teases: ({ actor, target }) => `${says(actor, "tease")} ${named(target)}`,
     waves: ({ actor, target }) => `${says(actor, "wave")} at ${named(target)}`,
     answersPostcard: ({ actor, target }) => `${says(actor, "answer")} ${owned(target)} postcard`,
@@ -55,7 +55,7 @@ export const sceneTexts = {
   crowds: {
     greet: (count: number) => `${neighbours(count)} come to see you`,
     arrive: (count: number) => `${neighbours(count)} come online`,
-    leave: (count: number) => `${neighbours(count)} say chau and leave`,
+    leave: (count: number) => `${neighbours(count)} say goodbye and leave`,
     answerPostcard: (count: number) => `${neighbours(count)} answer a postcard`,
     stampPostcard: (count: number) => `${neighbours(count)} stamp a postcard`,
     joinTrend: (count: number) => `${neighbours(count)} follow a new fashion`,
