@@ -11,7 +11,7 @@ afterEach(async () => {
   cleanUps = [];
 });
 
-async function start(residents: number): Promise<RunningServer & { readonly first: number }> {
+async function start(residents: number) {
   const page = createTestPage();
   const { first, last } = await freeRange();
   const line = `--port 0 --plaza-tcp off --residents ${residents} --mesh-ports ${first}-${last}`;
@@ -26,7 +26,7 @@ async function start(residents: number): Promise<RunningServer & { readonly firs
   });
   if (!started.ok) throw new Error(started.refusal);
   cleanUps.push(page.remove, started.value.stop);
-  return { ...started.value, first };
+  return { ...started.value, meshPorts: { first, last } };
 }
 
 const gaugeOf = async (server: RunningServer, name: string): Promise<number> => {
@@ -38,7 +38,7 @@ test("each resident answers at its own address, which its hey_there announces", 
   const server = await start(2);
   while ((await gaugeOf(server, "addresses")) < 2) await new Promise(setImmediate);
   const names: string[] = [];
-  for (let port = server.first; names.length < 2 && port < server.first + 40; port++) {
+  for (let port = server.meshPorts.first; port <= server.meshPorts.last; port++) {
     const answer = await fetch(`http://127.0.0.1:${port}/ping`).catch(() => undefined);
     if (answer === undefined) continue;
     const { from } = (await answer.json()) as { from: string };
