@@ -16,6 +16,7 @@ import { createNara } from "../src/nara/nara.ts";
 import { parseOptions } from "../src/server/options.ts";
 import { meshLimits } from "../src/server/relay/limits.ts";
 import { startServer } from "../src/server/server.ts";
+import { buildIfNeeded } from "./built-server.ts";
 import { reportBoot, serveResidents } from "./mesh-boot.ts";
 import { createKeepAliveAgent, sendAsFastAsPossible, sendAtRate } from "./mesh-load.ts";
 import {
@@ -53,6 +54,7 @@ else if (role === "socket") await serveThroughSocket();
 else await measure();
 
 async function measure(): Promise<void> {
+  buildIfNeeded();
   const relay = await startProcess("relay", [
     "--port=0",
     "--plaza-tcp=off",

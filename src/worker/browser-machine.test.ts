@@ -6,7 +6,7 @@ test("a loop that is always half a second late is half busy, and a suspended mac
   expect(meter.load()).toBeUndefined();
   meter.record(0);
   expect(meter.load()).toBe(0);
-  for (let second = 0; second < 300; second++) meter.record(500);
+  for (let tick = 0; tick < 60; tick++) meter.record(500);
   expect(meter.load()).toBeGreaterThan(0.49);
   expect(meter.load()).toBeLessThanOrEqual(0.5);
   const before = meter.load();
@@ -24,7 +24,7 @@ test("the memory is reported only if the browser knows it", () => {
   const silent = createBrowserMachine({ ...scope, performance: { now: () => nowMs } });
   expect(silent.figures()).toEqual({});
   expect(silent.badges).toMatchObject({ browser: true, phone: true, hostname: "" });
-  nowMs = 1250;
+  nowMs = 5250;
   ticks[0]?.();
   expect(silent.load()).toBe(0.25);
 

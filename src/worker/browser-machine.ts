@@ -16,7 +16,10 @@ interface PerformanceWithMemory {
   readonly memory?: { readonly usedJSHeapSize?: number; readonly totalJSHeapSize?: number };
 }
 
-const tickMs = 1000;
+/** Linux samples its load average as often. Each tick wakes the worker, which costs battery. */
+const tickMs = 5000;
+/** A tick that is this late counts as full load. */
+const fullLoadMs = 1000;
 /** If a tick is later than this, the machine was suspended, not busy. */
 const suspendedMs = 5000;
 /** The reference reports the load average of one minute (docs/protocol/identity.md §8). */
@@ -50,7 +53,7 @@ export function createBrowserMachine(scope: BrowserScope): HostInfo {
 
 /** Averages over a minute for how much of the time the event loop was busy. */
 export function createLoadMeter(): {
-  /** @param lateMs delay of a timer of one second. */
+  /** @param lateMs delay of a tick. */
   record(lateMs: number): void;
   /** 0–1; undefined before the first tick. */
   load(): number | undefined;
@@ -60,7 +63,7 @@ export function createLoadMeter(): {
   return {
     record(lateMs) {
       if (lateMs > suspendedMs) return;
-      const busy = Math.min(1, Math.max(0, lateMs / tickMs));
+      const busy = Math.min(1, Math.max(0, lateMs / fullLoadMs));
       load = load === undefined ? busy : load + weight * (busy - load);
     },
     load: () => load,
