@@ -86,4 +86,8 @@ test("only reports of naras with standing count", () => {
   uptimes.add({ ...change(120n, "ONLINE"), emitter: "carol" });
   expect(uptimes.uptimeOf("alice", 200)).toBe(80);
   expect(uptimes.isUp("alice")).toBe(true);
+  uptimes.add({ ...change(180n, "OFFLINE"), emitter: "bob" });
+  expect(uptimes.uptimeOf("alice", 200)).toBe(80);
+  uptimes.add({ ...change(190n, "OFFLINE"), emitter: "carol" });
+  expect(uptimes.uptimeOf("alice", 200)).toBe(70);
 });

@@ -42,7 +42,7 @@ interface UptimeHistory {
   /** In order of arrival. */
   readonly checkpoints: SyncEventOf<"checkpoint">[];
   readonly backfills: SyncEventOf<"observation">[];
-  /** Undefined if events were added or removed since it was computed. */
+  /** Undefined if it must be counted again. */
   counted: UptimeCount | undefined;
   /** See `TrustedReporters`. */
   trustedVersion: number;
@@ -83,6 +83,15 @@ export function createUptimes(trusted: TrustedReporters = allReportersCount): Up
     backfills: backfills.filter(isTrusted),
   });
 
+  /** Most changes arrive in order of time. Then the earlier ones need not be counted again. */
+  const addChange = (history: UptimeHistory, change: SyncEvent): void => {
+    history.changes.add(change);
+    if (history.changes.last() !== change) history.counted = undefined;
+    if (history.counted !== undefined && isTrusted(change)) {
+      history.counted = countChange(history.counted, change);
+    }
+  };
+
   const checkpointOf = (subject: string): SyncEventOf<"checkpoint"> | undefined =>
     latestCheckpoint(histories.get(subject)?.checkpoints ?? []);
 
@@ -92,8 +101,7 @@ export function createUptimes(trusted: TrustedReporters = allReportersCount): Up
       if (kind === undefined) return;
       const history = historyOf(subjectOf(event));
       if (kind === "change") {
-        history.changes.add(event);
-        history.counted = undefined;
+        addChange(history, event);
         return;
       }
       history.counted = undefined;
