@@ -5,13 +5,15 @@ import { createCoverageReporter } from "./tests/vectors/coverage-reporter.ts";
 /** Where `npm test` wants the results as JSON; nothing is written without it. */
 const report = process.env.TEST_REPORT;
 
+/**
+ * No module of ours keeps state, so test files can share a process and load each module once. Projects do
+ * not inherit this option. Attacks measure their process, so each of their files gets a new one.
+ */
+const inSharedProcesses = { isolate: false };
+
 export default defineConfig({
   test: {
     allowOnly: false,
-    // No module of ours keeps state, so files can share them; loading them for each took a quarter.
-    isolate: false,
-    // They need an eighth less processor time than processes.
-    pool: "threads",
     // Vitest would leave one core free.
     maxWorkers: "100%",
     reporters: [
@@ -25,6 +27,7 @@ export default defineConfig({
       {
         test: {
           name: "unit",
+          ...inSharedProcesses,
           include: [
             "src/**/*.test.ts",
             "tests/**/*.test.ts",
@@ -53,6 +56,7 @@ export default defineConfig({
       {
         test: {
           name: "networks",
+          ...inSharedProcesses,
           include: ["tests/networks/**/*.test.ts", "sim/run.test.ts"],
           testTimeout: 120_000,
         },
@@ -62,6 +66,7 @@ export default defineConfig({
       {
         test: {
           name: "vectors",
+          ...inSharedProcesses,
           include: ["tests/vectors/**/*.test.ts"],
           // Some draw thousands of samples, or run a network for minutes of virtual time.
           testTimeout: 30_000,
