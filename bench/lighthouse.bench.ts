@@ -3,8 +3,9 @@
  *
  *     npm run bench -- lighthouse
  *
- * The performance is only right on a machine that does nothing else. npx downloads Lighthouse, so that
- * only this measurement depends on it.
+ * The performance is only right on a machine that does nothing else. Even there it varies, so the run with
+ * the median performance counts, as Lighthouse recommends. npx downloads Lighthouse, so that only this
+ * measurement depends on it.
  */
 import { spawnSync } from "node:child_process";
 import { findChromium } from "../scripts/find-chromium.mjs";
@@ -14,9 +15,11 @@ import { printMeasurement } from "./report.ts";
 const program = "lighthouse@12.2.3";
 const residents = 3;
 const minScore = 95;
+const runs = 5;
 
 /** The fields of Lighthouse's report that are used here. Scores are from 0 to 1. */
 interface LighthouseReport {
+  readonly environment: { readonly benchmarkIndex: number };
   readonly categories: {
     readonly [id: string]: {
       readonly title: string;
@@ -36,7 +39,7 @@ interface LighthouseReport {
 buildIfNeeded();
 const server = await startBuiltServer(residents);
 try {
-  printReport(measure(server.url));
+  printMedianRun(Array.from({ length: runs }, () => measure(server.url)));
 } finally {
   await server.stop();
 }
@@ -58,9 +61,26 @@ function measure(url: string): LighthouseReport {
   return JSON.parse(stdout);
 }
 
+function printMedianRun(reports: readonly LighthouseReport[]): void {
+  const performanceOf = ({ categories }: LighthouseReport): number =>
+    pointsOf(categories.performance?.score);
+  const sorted = reports.toSorted((one, other) => performanceOf(one) - performanceOf(other));
+  const middle = sorted[Math.floor(sorted.length / 2)];
+  if (middle === undefined) return;
+  printReport(middle);
+  console.log(`  Performance in all runs: ${sorted.map(performanceOf).join(", ")}.`);
+  console.log(
+    `  Lighthouse rates this processor ${middle.environment.benchmarkIndex}. It expects at least 1000.`,
+  );
+}
+
+function pointsOf(score: number | null | undefined): number {
+  return Math.round((score ?? 0) * 100);
+}
+
 function printReport({ categories, audits }: LighthouseReport): void {
   for (const { title, score, auditRefs } of Object.values(categories)) {
-    const points = Math.round((score ?? 0) * 100);
+    const points = pointsOf(score);
     printMeasurement({
       name: title,
       figure: points,
