@@ -66,7 +66,7 @@ test("a link to something unknown says so, whatever its address contains", async
   for (const [path, text] of [
     ["/nara/<img src=x onerror=alert(1)>", "has not met a neighbour with this name"],
     ["/nara/%E0%", "has not met a neighbour with this name"],
-    ["/event/unknown", "does not remember this event"],
+    ["/event/unknown", "does not remember this."],
     ["/post/unknown", "does not remember this postcard"],
   ] as const) {
     await page.goto(server.url + path);

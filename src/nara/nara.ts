@@ -163,6 +163,7 @@ export function createNara(parts: NaraParts): Nara {
           zines: services.gossip.counts(),
           recoveryProgress: services.recovery.recoveryProgress(),
           lastRecovery: services.recovery.lastRecovery(),
+          caughtUpAtMs: services.recovery.caughtUpAtMs(),
         },
         texts(),
       ),

@@ -39,7 +39,7 @@ const visitKey = "last visit";
 const firstSaveMs = 10_000;
 const saveIntervalMs = 60_000;
 /** Neighbours say howdy within three seconds. Then they can be asked what happened. */
-const catchUpAfterMs = 5000;
+const catchUpAfterMs = 4000;
 const maxNeighbours = 60;
 const maxNews = 10;
 

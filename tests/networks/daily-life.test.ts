@@ -216,3 +216,21 @@ test("a stopped server does nothing", async () => {
   await clock.pass({ minutes: 5 });
   expect(done).toEqual([]);
 });
+
+test("a visitor that returns after an hour learns within ten seconds what happened", async () => {
+  const names = ["ana", "bob", "cleo", "dan", "eva", "finn"];
+  const { clock, join } = openServer(names);
+  const visitor = join("vera");
+  await clock.pass({ minutes: 3 });
+  const leftAtNs = clock.nowNs();
+  void visitor.stop();
+  await clock.pass({ hours: 1 });
+  const toMs = msOf(clock.nowNs());
+  const returned = join("vera");
+  await clock.pass({ seconds: 4 });
+  returned.catchUp(leftAtNs);
+  await clock.pass({ seconds: 2 });
+  const before = names.map((name) => ({ name, isOnline: true }));
+  const lines = returned.recall.whileAway({ myName: "vera", fromMs: msOf(leftAtNs), toMs, before });
+  expect(lines.length).toBeGreaterThanOrEqual(3);
+});

@@ -307,6 +307,33 @@ test("after a sleep a nara asks for the teases that it missed", async () => {
   expect(tab.view().timeline.map(({ text }) => text)).toContain("teaser teases tab");
 });
 
+/** Three neighbours, of which only the last one knows of a tease of the nara `tab`. */
+async function villageWithTease(): Promise<{ network: Network; leftAtNs: bigint }> {
+  const network = createNetwork({ crypto, meshLatencyMs: 10 });
+  const manners = { ...openManners, teasesOthers: false };
+  const [, , last] = [1, 2, 3].map((at) =>
+    network.join(`old${at}`, { manners, meshIp: `100.64.0.${at}` }),
+  );
+  const leftAtNs = network.clock.nowNs();
+  await network.clock.pass({ minutes: 30 });
+  const payload = { type: "tease", actor: "witness", target: "tab", reason: "random" };
+  const tease = newSyncEvent("social", leftAtNs + 60_000_000_000n, payload);
+  await addEvents(last!, [signSyncEvent(tease, "witness", witness.keyPair)]);
+  expect(last!.runtime.ledger.get(tease.id)).toBeDefined();
+  return { network, leftAtNs };
+}
+
+test("a nara that returns waits for its first neighbours, and then asks them all for its teases", async () => {
+  const { network, leftAtNs } = await villageWithTease();
+  const tab = network.join("tab", { meshIp: "100.64.0.9" });
+  tab.runtime.keyring.pin("witness", witness.id, witness.publicKey);
+  await network.clock.pass({ seconds: 0 });
+  tab.catchUp(leftAtNs);
+  await network.clock.pass({ seconds: 10 });
+  expect(tab.view().timeline.map(({ text }) => text)).toContain("witness teases tab");
+  expect(tab.view().mesh.caughtUpAtMs).toBeGreaterThan(0);
+});
+
 test("after a sleep a nara sends no zines for a minute", async () => {
   const network = createNetwork({ crypto, meshLatencyMs: 10 });
   network.join("old", { meshIp: "100.64.0.1" });

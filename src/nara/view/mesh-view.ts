@@ -5,7 +5,10 @@ import type { Texts } from "../texts/texts.ts";
 import type { MeshAbility, MeshView } from "./view.ts";
 
 export interface MeshViewParts
-  extends Pick<MeshView, "isWebApiOn" | "zines" | "recoveryProgress" | "lastRecovery"> {
+  extends Pick<
+    MeshView,
+    "isWebApiOn" | "zines" | "recoveryProgress" | "lastRecovery" | "caughtUpAtMs"
+  > {
   readonly mesh: Pick<Mesh, "address" | "trouble" | "peers">;
   readonly transport: Pick<Transport, "chosen" | "mode">;
 }

@@ -157,6 +157,8 @@ export interface MeshView {
   readonly recoveryProgress: RecoveryProgressView | null;
   /** The result of the last recovery; null until it has ended. */
   readonly lastRecovery: LastRecoveryView | null;
+  /** When a neighbour last told what this nara had missed, in Unix milliseconds; 0 for never. */
+  readonly caughtUpAtMs: number;
 }
 
 /**

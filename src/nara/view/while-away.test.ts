@@ -97,6 +97,16 @@ test("my nara comes first, then one tease between neighbours, and passing strang
   ]);
 });
 
+test("teases between neighbours fill a short list", () => {
+  const gossip = [tease(9, "ann", "bob"), tease(8, "bob", "zoe"), tease(7, "zoe", "ann")];
+  expect(told(gossip)).toEqual(["ann teased bob", "bob teased zoe", "zoe teased ann"]);
+  expect(told([...gossip, chau(1, "bob")])).toEqual([
+    "ann teased bob",
+    "bob teased zoe",
+    "bob left",
+  ]);
+});
+
 test("neighbours that saw this nara leave are told", () => {
   expect(told([greeting(2, "ann", "offline"), greeting(1, "bob", "offline")])).toEqual([
     "ann and bob noticed you were gone",

@@ -81,25 +81,25 @@ export function whileAway(
   const leavers = only(gone, (name) => wereOnline.has(name));
   const visitors = only(arrivals, (name) => gone.has(name) && !wereOnline.has(name));
   const restarted = only(here, (name) => wereOnline.has(name));
-  const gossip = teases
-    .filter((event) => known.has(actorOf(event)) && known.has(targetOf(event)))
-    .slice(0, 1)
-    .map((event) => lineAbout(1, event, "😈", timeline.teased(actorOf(event), targetOf(event))));
-  const lines = [
-    ...withTopic("me", [
-      ...teasesOfMe,
-      ...together(didToMe("wave"), "👋", timeline.waved),
-      ...together(didToMe("stamp"), "💌", timeline.stamped),
-      ...checkpoints,
-      ...together(didToMe("offline"), "👀", timeline.noticed),
-    ]),
-    ...withTopic("village", gossip),
-    ...withTopic("neighbours", [
-      ...together(newcomers, "🌱", timeline.areNew),
-      ...together(returned, "🌤️", timeline.areBack),
-      ...together(leavers, "🌙", timeline.left),
-    ]),
-  ];
+  const mine = withTopic("me", [
+    ...teasesOfMe,
+    ...together(didToMe("wave"), "👋", timeline.waved),
+    ...together(didToMe("stamp"), "💌", timeline.stamped),
+    ...checkpoints,
+    ...together(didToMe("offline"), "👀", timeline.noticed),
+  ]);
+  const changes = withTopic("neighbours", [
+    ...together(newcomers, "🌱", timeline.areNew),
+    ...together(returned, "🌤️", timeline.areBack),
+    ...together(leavers, "🌙", timeline.left),
+  ]);
+  const amongKnown = teases.filter(
+    (event) => known.has(actorOf(event)) && known.has(targetOf(event)),
+  );
+  const gossip = [...byName(amongKnown, actorOf)]
+    .slice(0, Math.max(1, enoughLines - mine.length - changes.length))
+    .map(([name, [latest]]) => lineAbout(1, latest, "😈", timeline.teased(name, targetOf(latest))));
+  const lines = [...mine, ...withTopic("village", gossip), ...changes];
   const passing = withTopic("passing", [
     ...together(visitors, "🐾", timeline.visited),
     ...together(restarted, "🌅", timeline.wokeUp),

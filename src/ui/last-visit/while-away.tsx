@@ -1,5 +1,5 @@
-/** Tells in a few lines what happened while the person was away. Shows nothing if that is unknown. */
-import { createResource, For, Show } from "solid-js";
+/** Welcomes a person who returns, and tells in a few lines what happened in the meantime. */
+import { createMemo, createResource, For, Show } from "solid-js";
 import { usePage, useTexts } from "../page-context.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { noticesTexts } from "../texts/en/notices.ts";
@@ -8,9 +8,8 @@ import { fashionLines, type NoteLine, postcardLines, rememberedLine } from "./no
 import { withNewLines } from "./with-new-lines.ts";
 import "./last-visit.css";
 
-/** The nara learns it from its neighbours, so the page asks again and again at first. */
-const askEveryMs = 5000;
-const askForMs = 90_000;
+/** If no news has arrived after this time, the note says so. */
+const waitForNewsMs = 10_000;
 
 /** What the card tells about one absence. */
 interface Told {
@@ -23,13 +22,14 @@ export const WhileAway = () => {
   const texts = useTexts(noticesTexts);
   const jokes = useTexts(jokeTexts);
   const [latest, setLatest] = absence;
-  const returnedMsAgo = (): number => now() - (latest()?.returnedAtMs ?? 0);
-  /** Changes when the page must ask again. */
-  const questionAtMs = (): number | undefined => {
-    const present = latest();
-    const passedMs = Math.min(askForMs, Math.max(0, returnedMsAgo()));
-    return present && present.returnedAtMs + Math.floor(passedMs / askEveryMs) * askEveryMs;
-  };
+  const hasWaited = createMemo(() => now() - (latest()?.returnedAtMs ?? 0) >= waitForNewsMs);
+  /** Changes when the nara may know more: neighbours have told it what it missed. */
+  const question = createMemo((): string | undefined => {
+    const { caughtUpAtMs, lastRecovery } = client.view.mesh;
+    const returnedAtMs = latest()?.returnedAtMs;
+    if (returnedAtMs === undefined) return undefined;
+    return [returnedAtMs, caughtUpAtMs, lastRecovery?.endedAtMs, hasWaited()].join();
+  });
   const trendsBefore = async (): Promise<readonly (string | undefined)[]> => {
     const beforeHiding = latest()?.trendsBefore;
     if (beforeHiding !== undefined) return beforeHiding;
@@ -39,37 +39,45 @@ export const WhileAway = () => {
   /** What the page sees itself. */
   const seenLines = async (): Promise<readonly NoteLine[]> => {
     const { me, neighbours, postcards } = client.view;
-    const sinceMs = latest()?.hidden?.fromMs ?? me.lastStartAtMs;
-    const cards = postcards.carriedCards.filter(({ atMs }) => atMs >= sinceMs);
+    // A nara only carries postcards while a page is open.
+    const { fromMs = 0, toMs = 0 } = latest()?.hidden ?? {};
+    const cards = postcards.carriedCards.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs);
     return [
       ...fashionLines(texts, neighbours, await trendsBefore()),
       ...postcardLines(texts, cards, me.name),
     ];
   };
-  const [told] = createResource<Told, number>(questionAtMs, async (_, { value: before }) => {
-    const returnedAtMs = latest()?.returnedAtMs;
-    const shown = before?.returnedAtMs === returnedAtMs ? (before?.lines ?? []) : [];
-    const answer = await client.ask("while-away", { hidden: latest()?.hidden ?? null });
-    if (!answer.ok) return { returnedAtMs, lines: shown };
-    const remembered = answer.value?.map((line) => rememberedLine(jokes, line));
-    const lines = remembered ? withNewLines(shown, [...(await seenLines()), ...remembered]) : [];
-    const isLastQuestion = returnedMsAgo() >= askForMs;
-    if (remembered === undefined || (lines.length === 0 && isLastQuestion)) setLatest(undefined);
-    // Passing strangers alone do not open the note while better news may still arrive.
-    const isTooEarly = lines[0]?.topic === "passing" && !isLastQuestion;
-    return { returnedAtMs, lines: isTooEarly ? [] : lines };
-  });
+  const [told] = createResource<Told | undefined, string>(
+    question,
+    async (_, { value: before }) => {
+      const returnedAtMs = latest()?.returnedAtMs;
+      const answer = await client.ask("while-away", { hidden: latest()?.hidden ?? null });
+      if (!answer.ok) return before;
+      if (answer.value === null) return setLatest(undefined);
+      const shown = before?.returnedAtMs === returnedAtMs ? (before?.lines ?? []) : [];
+      const remembered = answer.value.map((line) => rememberedLine(jokes, line));
+      return { returnedAtMs, lines: withNewLines(shown, [...(await seenLines()), ...remembered]) };
+    },
+    { initialValue: undefined },
+  );
+  /** Undefined while there is no note. Without neighbours, nobody could have told any news. */
+  const lines = (): readonly NoteLine[] | undefined => {
+    const known = told.latest;
+    if (known === undefined || known.returnedAtMs !== latest()?.returnedAtMs) return undefined;
+    const isQuiet = hasWaited() && client.view.neighbours.length > 0;
+    return known.lines.length > 0 || isQuiet ? known.lines : undefined;
+  };
   const close = (): void => {
     setLatest(undefined);
     void client.ask("while-away-read", {});
   };
   return (
-    <Show when={latest() && told.latest?.lines.length ? told.latest.lines : undefined}>
+    <Show when={lines()}>
       {(known) => (
         <aside class="note while-away" aria-labelledby="while-away-title">
           <h2 id="while-away-title">{texts.whileAway}</h2>
           <ul>
-            <For each={known()}>
+            <For each={known()} fallback={<li>{texts.noNewsWhileAway}</li>}>
               {({ link, icon, text, quote }) => (
                 <li>
                   <Link {...link}>

@@ -12,7 +12,8 @@ export const middle: MapPlace = { x: 50, y: 50 };
 /** Circles on the map, in ms. */
 export const circlesMs = [1, 10, 100] as const;
 
-const smallestRadius = 21;
+/** On a small server, all naras are this near. Eight of them and their names must fit around the middle. */
+const smallestRadius = 27;
 const largestRadius = 45;
 /** Round trips of this length are at the edge. */
 const longestMs = 200;

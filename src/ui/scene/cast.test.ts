@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isFarAway, withNaras } from "./cast.ts";
+import { isFarAway, withNaras, withNarasFirst } from "./cast.ts";
 import type { News } from "./scenes.ts";
 
 const places = (cast: ReturnType<typeof withNaras>) =>
@@ -36,4 +36,13 @@ test("news is far away if it is between strangers and the hill is full", () => {
   expect(isFar({ target: "owl" })).toBe(false);
   expect(isFar({ actor: "friend" })).toBe(false);
   expect(isFar({ target: "me", isMine: true })).toBe(false);
+});
+
+test("those who act change places with those in the first places, unless they are too many", () => {
+  const cast = withNaras([], ["a", "b", "c", "d"], 4);
+  const placesAfter = (...names: string[]) =>
+    withNarasFirst(cast, names, 2).map(({ place }) => place);
+  expect(placesAfter("a", "d")).toEqual([0, 3, 2, 1]);
+  expect(placesAfter("c", "d")).toEqual([2, 3, 0, 1]);
+  expect(placesAfter("b", "c", "d")).toEqual([0, 1, 2, 3]);
 });

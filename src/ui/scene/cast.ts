@@ -1,4 +1,4 @@
-/** Which neighbours stand on the hill, and where. A neighbour keeps its place while it stands there. */
+/** Which neighbours stand on the hill, and where. A neighbour keeps its place, except on a phone. */
 import { type News, narasIn } from "./scenes.ts";
 
 export interface PlacedNara {
@@ -22,15 +22,36 @@ export const withNaras = (
   const others = cast.filter(({ name, place }) => !wanted.includes(name) && place < places);
   const stay = others.slice(Math.max(0, others.length + wanted.length - places));
   const here = cast.filter(({ name, place }) => wanted.includes(name) && place < places);
-  const taken = new Set([...stay, ...here].map(({ place }) => place));
-  const free = Array.from({ length: places }, (_, place) => place).filter(
-    (place) => !taken.has(place),
-  );
+  const taken = [...stay, ...here].map(({ place }) => place);
+  const free = freePlaces(places, taken);
   const came = wanted.map(
     (name) => here.find((one) => one.name === name) ?? { name, place: free.shift() ?? 0 },
   );
   return [...stay, ...came];
 };
+
+/** These naras change places with those in the first places, if all of them fit there. */
+export const withNarasFirst = (
+  cast: readonly PlacedNara[],
+  names: readonly string[],
+  firstPlaces: number,
+): readonly PlacedNara[] => {
+  const theirs = cast.filter(({ name }) => names.includes(name)).map(({ place }) => place);
+  if (theirs.length > firstPlaces) return cast;
+  const free = freePlaces(firstPlaces, theirs);
+  const moves = new Map<number, number>();
+  for (const place of theirs.filter((one) => one >= firstPlaces)) {
+    const first = free.shift() ?? 0;
+    moves.set(place, first).set(first, place);
+  }
+  return cast.map((one) => {
+    const place = moves.get(one.place);
+    return place === undefined ? one : { ...one, place };
+  });
+};
+
+const freePlaces = (places: number, taken: readonly number[]): number[] =>
+  Array.from({ length: places }, (_, place) => place).filter((place) => !taken.includes(place));
 
 /** News between strangers is far away if the hill is full. Nobody makes room for them. */
 export const isFarAway = (

@@ -17,7 +17,15 @@ import {
   wavingHand,
   windUp,
 } from "./movements.ts";
-import { type News, type PlayName, type Spoken, sceneOf, type Temper, temperOf } from "./scenes.ts";
+import {
+  type News,
+  type PlayName,
+  postcardHomeAtMs,
+  type Spoken,
+  sceneOf,
+  type Temper,
+  temperOf,
+} from "./scenes.ts";
 import { bodyRadius, type Point, type Stage, type Timing } from "./stage.ts";
 
 export interface Players {
@@ -172,18 +180,18 @@ const plays: Readonly<Record<PlayName, Play>> = {
     const mine = stage.body(me);
     if (mine === undefined) return;
     const names = [me, ...route.map(({ nara }) => nara).filter((name) => name !== me), me];
-    const homeMs = travel(stage, names, route, 6000);
-    const card = { words, writer: me, stamp: route.at(-1)?.stamp ?? "" };
+    const homeMs = travel(stage, names, route, postcardHomeAtMs - comingMs);
+    const card = { words, caption: `— ${me}`, stamp: route.at(-1)?.stamp ?? "" };
     stage.openPostcard(mine, card, { atMs: homeMs, lastsMs: 2300 });
   },
 
   /** It comes from its writer, and lands at my nara, which reads it and puts its stamp on it. */
-  "postcard-passes"(stage, [{ actor, route = [], words }], { me }) {
+  "postcard-passes"(stage, [{ actor, route = [], words }], { me, spoken }) {
     const mine = stage.body(me);
     if (mine === undefined) return;
     const others = route.map(({ nara }) => nara).filter((name) => name !== me);
     const hereMs = travel(stage, [actor, ...others, me], route, 2000);
-    const card = { words, writer: actor, stamp: route.at(-1)?.stamp ?? "" };
+    const card = { words, caption: spoken.onlyCarried(actor), stamp: route.at(-1)?.stamp ?? "" };
     stage.openPostcard(mine, card, { atMs: hereMs, lastsMs: 4300 });
   },
 

@@ -8,7 +8,7 @@ import { usePage, useTexts } from "../page-context.ts";
 import { shownOnline } from "../shown-online.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
-import { isFarAway, type PlacedNara, withNaras } from "./cast.ts";
+import { isFarAway, type PlacedNara, withNaras, withNarasFirst } from "./cast.ts";
 import { createLinePicker } from "./line-picker.ts";
 import { play, playFarAway } from "./plays.ts";
 import { createNewsReader } from "./read-news.ts";
@@ -22,6 +22,8 @@ export interface ScenePlayerParts {
   stage(): Omit<StageParts, "isReducedMotion">;
   /** How many neighbours fit on the stage. */
   places(): number;
+  /** Those who act move to so many first places. None by default. */
+  actingPlaces?(): number;
   /** These neighbours stand there also without a scene, if there is room. */
   regulars(): readonly NeighbourView[];
   /** A regular whose scene waits in the queue only appears with this scene. */
@@ -105,7 +107,8 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     const near = crowd.filter((news) => !isFarAway(news, cast(), places(), hasGreeted));
     const kept = cast().flatMap(({ name }) => (name === parts.keptName?.() ? name : []));
     const naras = near.flatMap(narasIn).filter((name) => name !== me && neighbour(name));
-    setCast(withNaras(cast(), [...kept, ...naras], places()));
+    const all = withNaras(cast(), [...kept, ...naras], places());
+    setCast(withNarasFirst(all, naras, parts.actingPlaces?.() ?? 0));
     // The sentence may change the room for the stage.
     parts.onScene(crowd);
     const personalityOf = (name: string) => (name === me ? view.me : neighbour(name))?.personality;

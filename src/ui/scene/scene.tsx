@@ -21,8 +21,9 @@ import type { Stage } from "./stage.ts";
 import { Touch } from "./touch.tsx";
 import "./hill.css";
 
+const isPhone = (): boolean => window.innerWidth < 768;
 /** Number of places on the hill (hill.css). */
-const places = (): number => (window.innerWidth < 768 ? 4 : 6);
+const places = (): number => (isPhone() ? 4 : 6);
 
 /** A person that returned longer ago is not greeted. */
 const justReturnedMs = 20_000;
@@ -106,6 +107,7 @@ export const Scene = (props: SceneProps) => {
       neverCovered: bodyOf(me),
     }),
     places,
+    actingPlaces: () => (isPhone() ? 2 : 0),
     regulars: () => view.neighbours.filter(({ greetedMe }) => greetedMe),
     waitsForOwnScene: true,
     onScene,

@@ -66,6 +66,23 @@ test("a postcard that returned while another page was open is news for one minut
   expect(namesAfter(60_000)).toEqual([]);
 });
 
+const sentenceAbout = (name: SceneName, isOpening: boolean): string => {
+  const view = sampleView(8, nowMs);
+  const read = createNewsReader(jokeTexts);
+  read(view, nowMs);
+  const news = read(withDelta(view, sampleNews(name, view, nowMs)), nowMs);
+  return sentenceOf(sceneTexts, news, view.me.name, isOpening);
+};
+
+test("the sentence says that my postcard is home only after the scene has shown its journey", () => {
+  expect(sentenceAbout("postcard-home", true)).toBe("your postcard travels from nara to nara…");
+  expect(sentenceAbout("postcard-home", false)).toMatch(/^your postcard is home/);
+});
+
+test("the sentence says that a postcard which passes my nara belongs to somebody else", () => {
+  expect(sentenceAbout("postcard-passes", false)).toMatch(/^you carry \S+'s postcard/);
+});
+
 test("the steps of a postcard that my nara has carried are not played again", () => {
   const view = sampleView(8, nowMs);
   const read = createNewsReader(jokeTexts);

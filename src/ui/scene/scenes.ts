@@ -51,9 +51,14 @@ export interface Scene {
   readonly play: PlayName;
   readonly lastsMs: number;
   readonly sentence: keyof SceneTexts["sentences"];
+  /** Another sentence for the beginning, if `sentence` would give the ending away. */
+  readonly opening?: { readonly sentence: Scene["sentence"]; readonly lastsMs: number };
   /** The sentence if several naras do it. They are played as one scene. */
   readonly crowd?: keyof SceneTexts["crowds"];
 }
+
+/** When the postcard of my nara is back from its journey, from the beginning of the scene. */
+export const postcardHomeAtMs = 6700;
 
 const tease: Scene = {
   play: "tease",
@@ -159,6 +164,7 @@ export const scenes = {
   "postcard-home": {
     play: "postcard-home",
     lastsMs: 9000,
+    opening: { sentence: "myPostcardTravels", lastsMs: postcardHomeAtMs },
     sentence: "myPostcardReturns",
   },
   "postcard-passes": {
@@ -206,8 +212,18 @@ export const onePerActor = (news: readonly News[]): readonly News[] => [
   ...new Map(news.map((one) => [one.actor, one])).values(),
 ];
 
-/** The sentence under the name of my nara. @param crowd several pieces of news of the same kind */
-export const sentenceOf = (texts: SceneTexts, crowd: readonly News[], myName: string): string => {
+/**
+ * The sentence under the name of my nara.
+ *
+ * @param crowd several pieces of news of the same kind
+ * @param isOpening the scene has not shown its ending yet
+ */
+export const sentenceOf = (
+  texts: SceneTexts,
+  crowd: readonly News[],
+  myName: string,
+  isOpening = false,
+): string => {
   const [news] = crowd;
   if (news === undefined) return "";
   const scene = sceneOf(news);
@@ -216,7 +232,8 @@ export const sentenceOf = (texts: SceneTexts, crowd: readonly News[], myName: st
   if (scene.play === "wear" && news.words !== "") return news.words;
   const who = (name: string): Who => (name === myName ? null : name);
   const stamps = news.route?.length ?? 0;
-  return texts.sentences[scene.sentence]({
+  const { sentence } = (isOpening && scene.opening) || scene;
+  return texts.sentences[sentence]({
     actor: who(news.actor),
     target: who(news.target),
     stamps,

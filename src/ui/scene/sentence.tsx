@@ -1,12 +1,12 @@
 /** The sentence under the name of my nara: what is happening, or what happened to my nara last. */
-import { createEffect, createSignal, on, onCleanup, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
 import { usePage, useTexts } from "../page-context.ts";
-import { shownOnline } from "../shown-online.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
-import { type News, sentenceOf } from "./scenes.ts";
-import { TeaseBack } from "./tease-back.tsx";
+import { replyTo } from "./reply.ts";
+import { ReplyButton } from "./reply-button.tsx";
+import { type News, sceneOf, sentenceOf } from "./scenes.ts";
 
 /** It is older than "just now" after this time. */
 const freshMs = 60_000;
@@ -22,17 +22,24 @@ interface SentenceProps {
 
 /** A click opens the event, or the nara that the sentence is about. */
 export const Sentence = (props: SentenceProps) => {
-  const { client, now } = usePage();
+  const { client, now, reducedMotion } = usePage();
   const texts = useTexts(sceneTexts);
   const common = useTexts(commonTexts);
   const [isOver, setOver] = createSignal(false);
+  /** The scene that has shown its ending. */
+  const [ended, setEnded] = createSignal<readonly News[]>();
+  const after = (ms: number, task: () => void): void => {
+    const timer = window.setTimeout(task, ms);
+    onCleanup(() => window.clearTimeout(timer));
+  };
   createEffect(
     on(
       () => props.played,
-      () => {
+      (played) => {
         setOver(false);
-        const timer = window.setTimeout(() => setOver(true), aboutOthersMs);
-        onCleanup(() => window.clearTimeout(timer));
+        after(aboutOthersMs, () => setOver(true));
+        const opening = played[0] && sceneOf(played[0]).opening;
+        if (opening !== undefined) after(opening.lastsMs, () => setEnded(played));
       },
     ),
   );
@@ -42,8 +49,12 @@ export const Sentence = (props: SentenceProps) => {
   const shown = (): readonly News[] => (isRepeated() ? props.mine : props.played);
   const news = () => shown().at(-1);
   const isOffline = (): boolean => client.view.plaza.state === "offline";
+  /** A still picture shows the ending at once. */
+  const isOpening = (): boolean => !reducedMotion && !isRepeated() && ended() !== props.played;
   const text = (): string =>
-    isOffline() ? texts.offline : sentenceOf(texts, shown(), client.view.me.name) || texts.noNews;
+    isOffline()
+      ? texts.offline
+      : sentenceOf(texts, shown(), client.view.me.name, isOpening()) || texts.noNews;
   const isOld = (): boolean => !isOffline() && now() - (news()?.atMs ?? now()) > freshMs;
   const link = () => {
     const one = news();
@@ -53,15 +64,15 @@ export const Sentence = (props: SentenceProps) => {
     const other = one.actor === client.view.me.name ? one.target : one.actor;
     return other === "" ? undefined : ({ view: "nara", subject: other } as const);
   };
-  /** The neighbour that has teased my nara, while it is online. */
-  const teaser = (): string | undefined => {
-    const { view } = client;
-    const one = news();
-    if (one?.name !== "social tease" || one.target !== view.me.name || isOffline())
-      return undefined;
-    const neighbour = view.neighbours.find(({ name }) => name === one.actor);
-    return neighbour && shownOnline(neighbour, view) === "ONLINE" ? neighbour.name : undefined;
-  };
+  const reply = createMemo(
+    () => {
+      const one = news();
+      return one === undefined || isOffline() ? undefined : replyTo(one, client.view);
+    },
+    undefined,
+    // The button keeps the focus while it offers the same.
+    { equals: (one, other) => one?.kind === other?.kind && one?.name === other?.name },
+  );
   return (
     <div class="latest">
       <span role="status" aria-live={isRepeated() && !isOffline() ? "off" : "polite"}>
@@ -76,8 +87,8 @@ export const Sentence = (props: SentenceProps) => {
       <Show when={isOld()}>
         <span class="soft">{common.timeAgo(now(), news()?.atMs ?? 0)}</span>
       </Show>
-      <Show when={teaser()} keyed>
-        {(name) => <TeaseBack name={name} />}
+      <Show when={reply()} keyed>
+        {(offered) => <ReplyButton reply={offered} />}
       </Show>
     </div>
   );

@@ -30,7 +30,8 @@ export type ThingKind =
 
 export interface OpenPostcard {
   readonly words: string;
-  readonly writer: string;
+  /** Says whose postcard it is. */
+  readonly caption: string;
   readonly stamp: string;
 }
 
@@ -197,9 +198,9 @@ export const createStage = ({
       bubbles.push({ left, top, width, height, endMs: timing.atMs + timing.lastsMs });
       popUp(bubble, { x: left, y: top }, timing);
     },
-    openPostcard(reader, { words, writer, stamp }, timing) {
+    openPostcard(reader, { words, caption, stamp }, timing) {
       const card = put("open-postcard", words);
-      Object.assign(card.dataset, { writer, stamp });
+      Object.assign(card.dataset, { caption, stamp });
       const { x, y } = centreOf(reader);
       const left = x - card.offsetWidth / 2;
       const top = Math.max(y - reader.offsetHeight * bodyRadius - card.offsetHeight, scaled(70));

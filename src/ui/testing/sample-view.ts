@@ -366,6 +366,7 @@ export const sampleView = (count: number, nowMs: number, mine = 5): NaraView => 
         lastReceivedFrom: neighbours[0]?.name ?? "",
       },
       recoveryProgress: null,
+      caughtUpAtMs: 0,
       lastRecovery: {
         eventCount: 3200,
         sources: neighbours.slice(0, 4).map(({ name }) => name),

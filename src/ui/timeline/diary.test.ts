@@ -84,7 +84,7 @@ test("postcards that returned or that my nara stamped are told once, with or wit
     ...entry(hoursAgo, "social", about, `${action} of ${target}`, about === "me"),
     ...{ action, actor: "me", target },
   });
-  const postcards = ["a postcard from owl", "your postcard has returned"];
+  const postcards = ["you pass on owl's postcard", "your postcard has returned"];
   expect(told(...withPostcards([], cards))).toEqual([["Today", ...postcards]]);
   const events = [
     step(3, "journey-complete", "me", "me"),

@@ -11,17 +11,17 @@ const event = (parts: Partial<EventView>): EventView => ({
 });
 
 test("an event says who stands behind it", () => {
-  expect(proofText(eventTexts, event({}))).toBe("bob signed it, and the signature is correct.");
-  expect(proofText(eventTexts, event({ author: "" }))).toMatch(/Several naras signed it/);
-  const hearsay = event({ signed: false, author: "", vouchers: ["ann", "eve"] });
-  expect(proofText(eventTexts, hearsay)).toBe(
-    "Its author did not sign it, but ann and eve told it.",
+  expect(proofText(eventTexts, event({}))).toBe(
+    "It really comes from bob: your nara has checked that.",
   );
+  expect(proofText(eventTexts, event({ author: "" }))).toMatch(/Several naras agree on it/);
+  const hearsay = event({ signed: false, author: "", vouchers: ["ann", "eve"] });
+  expect(proofText(eventTexts, hearsay)).toBe("It is only a rumour, told by ann and eve.");
 });
 
 test("an event says how it came", () => {
   expect(arrivalText(eventTexts, { path: "zine", from: "ann" })).toBe(
-    "Your nara read it in a zine of ann.",
+    "It was in ann's little newspaper.",
   );
   expect(arrivalText(eventTexts, { path: "own" })).toBe("Your nara said it itself.");
   expect(arrivalText(eventTexts, undefined)).toMatch(/forgotten/);

@@ -2,8 +2,10 @@
  * After the machine slept or the connection was lost, fetches the important events of that time.
  * Nobody publishes a chau again, and observations are only sent once, in zines with the events of
  * five minutes (docs/protocol/events-and-ledger.md §7). So two neighbours are asked for the missed
- * events, page by page (§6), and then for the teases of this nara. The reference has no such function.
+ * events, page by page (§6). Few naras know of a tease, so more neighbours are asked for those.
+ * The reference has no such function.
  */
+import type { Cancel } from "../../base/ports.ts";
 import { eventKinds } from "../../events/event-kinds.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { zineSpanNs } from "../../sync/zine.ts";
@@ -24,41 +26,53 @@ export interface CatchUpParts {
   plan(): RecoveryPlan;
   /** Names of the neighbours that can be called, in the order in which they are asked. */
   candidates(): readonly string[];
+  /** A neighbour has sent events, or has said that it has none. */
+  onAnswer(): void;
 }
 
 const fetchedKinds = Object.values(eventKinds)
   .filter(({ isFetchedAfterSleep }) => isFetchedAfterSleep)
   .map(({ kind }) => kind);
-/** Number of neighbours that are asked at the same time. */
+/** Number of neighbours that are asked for pages. */
 const sourceCount = 2;
-/** Social events about this nara that are accepted from one neighbour. */
-const maxSocialEvents = 100;
+/** Number of neighbours that are asked for teases and other social events. */
+const socialSourceCount = 5;
+/** Social events about one nara that are accepted from one neighbour. */
+const maxSocialEvents = 50;
+/** Pause until a neighbour can be called. Each one is twice as long as the one before. */
+const pausesMs = { first: 500, last: 60_000 };
 
-export function createCatchUp({ nara, plan, candidates }: CatchUpParts): CatchUp {
+export function createCatchUp({ nara, plan, candidates, onAnswer }: CatchUpParts): CatchUp {
   let sampling: Sampling | undefined;
   /** The time from which events are still missing, in Unix nanoseconds. */
   let missedFromNs: bigint | undefined;
+  let stopWaiting: Cancel = () => {};
 
-  /** Fetches the social events about this nara. Those about all naras would be too many. */
-  const fetchTeases = async (sinceNs: bigint): Promise<void> => {
-    for (const name of candidates().slice(0, sourceCount)) {
+  const begin = (sinceNs: bigint, pauseMs: number): void => {
+    if (candidates().length === 0) {
+      stopWaiting = nara.after(pauseMs, () => begin(sinceNs, Math.min(2 * pauseMs, pausesMs.last)));
+      return;
+    }
+    const answered = new Set<string>();
+    const fetchSocial = async (name: string, subject: string): Promise<void> => {
       const answer = await nara.mesh.client.fetchEvents(name, {
         kinds: ["social"],
-        subjects: [nara.me.name],
+        subjects: [subject],
         sinceNs,
         maxEvents: maxSocialEvents,
       });
-      if (!answer.ok || answer.value.ids.length > maxSocialEvents) continue;
+      if (!answer.ok || answer.value.ids.length > maxSocialEvents) return;
+      answered.add(name);
       await nara.take(answer.value.events, { path: "sync", from: name });
-    }
-  };
-
-  const since: CatchUp["since"] = (sinceNs) => {
-    const fromNs = sinceNs - zineSpanNs;
-    // If this nara misses more before the end, start from the earlier time.
-    const startNs = missedFromNs !== undefined && missedFromNs < fromNs ? missedFromNs : fromNs;
-    missedFromNs = startNs;
-    sampling?.stop();
+      onAnswer();
+    };
+    /** Each neighbour is asked about this nara and about itself. A silent one delays no other. */
+    const askForSocialEvents = (): void => {
+      for (const name of candidates().slice(0, socialSourceCount)) {
+        if (answered.has(name)) continue;
+        for (const subject of [nara.me.name, name]) void fetchSocial(name, subject);
+      }
+    };
     sampling = createSampling({
       nara,
       plan: { ...plan(), parallel: sourceCount },
@@ -67,20 +81,33 @@ export function createCatchUp({ nara, plan, candidates }: CatchUpParts): CatchUp
         max: sourceCount,
         monotonicMs: nara.clock.monotonicMs,
       }),
-      pages: { kinds: fetchedKinds, sinceNs: startNs },
-      onTaken: () => {},
+      pages: { kinds: fetchedKinds, sinceNs },
+      onTaken: onAnswer,
       onChange: () => {},
       onEnd() {
         missedFromNs = undefined;
-        void fetchTeases(startNs);
+        // The connection may have been lost at the first try.
+        askForSocialEvents();
       },
     });
+    askForSocialEvents();
     sampling.resume();
   };
 
+  const stop = (): void => {
+    stopWaiting();
+    sampling?.stop();
+  };
+
   return {
-    since,
+    since(sinceNs) {
+      const fromNs = sinceNs - zineSpanNs;
+      // If this nara misses more before the end, start from the earlier time.
+      if (missedFromNs === undefined || fromNs < missedFromNs) missedFromNs = fromNs;
+      stop();
+      begin(missedFromNs, pausesMs.first);
+    },
     resume: () => sampling?.resume(),
-    stop: () => sampling?.stop(),
+    stop,
   };
 }

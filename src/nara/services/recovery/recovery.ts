@@ -51,6 +51,8 @@ export interface Recovery {
   readonly service: Service;
   /** Fetches the events that this nara has missed. @param sinceNs Unix nanoseconds */
   catchUp(sinceNs: bigint): void;
+  /** When a neighbour last answered `catchUp`, in Unix milliseconds; 0 for never. */
+  caughtUpAtMs(): number;
   /** Asks up to three neighbours what they have observed about a nara, until `isEnough`. */
   askAbout(subject: string, isEnough: () => boolean): Promise<void>;
   /** Null while nothing is being fetched. */
@@ -81,6 +83,7 @@ export function createRecovery(parts: RecoveryParts): Recovery {
     let sampling: Sampling | undefined;
     let sources: MemorySources | undefined;
     let searches = 0;
+    let caughtUpAtMs = 0;
 
     const names = (): readonly string[] =>
       reachableNeighbours(nara, parts.neighbours).map(({ name }) => name);
@@ -89,6 +92,10 @@ export function createRecovery(parts: RecoveryParts): Recovery {
       nara,
       plan: () => planFor(parts.memory().mode, nara.ledger.capacity),
       candidates: names,
+      onAnswer() {
+        caughtUpAtMs = msOf(nara.clock.nowNs());
+        parts.onChange();
+      },
     });
 
     const finish = (result: Omit<LastRecoveryView, "endedAtMs">): void => {
@@ -210,6 +217,7 @@ export function createRecovery(parts: RecoveryParts): Recovery {
       recoveryProgress: () => progress(),
       lastRecovery: () => lastRecovery,
       catchUp: catchUp.since,
+      caughtUpAtMs: () => caughtUpAtMs,
       askAbout: (subject: string, isEnough: () => boolean) =>
         askAbout({ nara, names: shuffled(names(), nara.random), subject, isEnough }),
       start() {
@@ -227,7 +235,7 @@ export function createRecovery(parts: RecoveryParts): Recovery {
 
   return {
     service: recovery,
-    ...forward(recovery, "catchUp", "askAbout", "recoveryProgress", "lastRecovery"),
+    ...forward(recovery, "catchUp", "caughtUpAtMs", "askAbout", "recoveryProgress", "lastRecovery"),
   };
 }
 

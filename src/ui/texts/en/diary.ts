@@ -36,7 +36,7 @@ export const diaryTexts = {
     "social tease": (name: string) => `you tease ${name}`,
     "social wave": (name: string) => `you wave at ${name}`,
     "social stamp": (name: string) => `you answer the postcard of ${name}`,
-    "social journey-pass": (name: string) => `a postcard from ${name}`,
+    "social journey-pass": (name: string) => `you pass on ${name}'s postcard`,
     "social stash-stored": (name: string) => `you keep a note of ${name}`,
   },
   /** Events of which my nara is the target. */

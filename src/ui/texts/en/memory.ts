@@ -5,10 +5,19 @@ import { withThinSpaces } from "../amounts.ts";
 const events = (count: number): string =>
   count === 1 ? "1 event" : `${withThinSpaces(count)} events`;
 
+const kinds: Readonly<Record<EventKindName, string>> = {
+  chau: "Goodbyes",
+  checkpoint: "Agreed ages",
+  "hey-there": "Arrivals",
+  observation: "Who is awake",
+  ping: "Distances",
+  seen: "Sightings",
+  social: "Teases, waves and post",
+};
+
 export const memoryTexts = {
   topic: "memory" as const,
-  /** "Hey there" for the kind `hey-there`. */
-  kind: (kind: EventKindName) => kind.charAt(0).toUpperCase() + kind.slice(1).replace("-", " "),
+  kind: (kind: EventKindName) => kinds[kind],
   introduction:
     "Your nara forgets everything when you close the page, and the least important events when its memory is full. You can export events to a file.",
   fullness: <Part>(held: Part, capacity: number) => [held, ` of ${events(capacity)}`],

@@ -31,11 +31,12 @@ export const noticesTexts = {
   lastVisit: (ago: string) => `Your last visit, ${ago}`,
   onlineAtLastVisit: "These neighbours were online then:",
   newsOfLastVisit: "The latest news was:",
-  whileAway: "While you were away",
+  whileAway: "Welcome back! While you were away…",
+  noNewsWhileAway: "Your nara has heard no news from that time.",
   newFashion: (wearer: string, founder: string) =>
     wearer === founder
       ? `${founder} has started a new fashion`
       : `a new fashion: ${wearer} wears ${founder}'s style`,
-  newPostcard: (writer: string) => `new post from ${writer}`,
+  newPostcard: (writer: string) => `you passed on ${writer}'s postcard`,
   closeWhileAway: "OK",
 };

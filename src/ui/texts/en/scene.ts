@@ -23,7 +23,13 @@ export const sceneTexts = {
   whatIsNara: "What is a nara?",
   offline: "You stay at home.",
   noNews: "Looking for neighbours…",
-  teaseBack: "Tease back",
+  /** What the person can do after a scene. */
+  replies: {
+    tease: "Tease back",
+    wave: "Wave back",
+    game: "Play again",
+    post: "Answer with a stamp",
+  },
   hill: "On the hill",
   onHill: (name: string) => `${name}, on the hill`,
   /** At most ten words, in the present tense. */
@@ -35,10 +41,11 @@ export const sceneTexts = {
     waves: ({ actor, target }) => `${says(actor, "wave")} at ${named(target)}`,
     answersPostcard: ({ actor, target }) => `${says(actor, "answer")} ${owned(target)} postcard`,
     stampsPostcard: ({ actor, target }) => `${says(actor, "stamp")} ${owned(target)} postcard`,
-    postcardReturns: ({ target }) => `${owned(target)} postcard is home again`,
+    postcardReturns: ({ target }) => `${owned(target)} postcard flies home`,
+    myPostcardTravels: () => "your postcard travels from nara to nara…",
     myPostcardReturns: ({ stamps }) =>
       `your postcard is home, with ${countInWords(stamps)} ${stamps === 1 ? "stamp" : "stamps"}`,
-    postcardPassesMe: ({ actor }) => `a postcard from ${named(actor)}`,
+    postcardPassesMe: ({ actor }) => `you carry ${owned(actor)} postcard to its next stop`,
     keepsNote: ({ actor, target }) => `${says(actor, "keep")} ${owned(target)} note safe`,
     wakes: ({ target }) => `${says(target, "wake")} up from a nap`,
     isMissing: ({ target }) => `nobody has heard of ${named(target)} for a while`,
@@ -123,6 +130,8 @@ export const sceneTexts = {
       lively: "you! it is you!",
     },
     parting: { calm: "chau.", shy: "…chau", proud: "you will miss me", lively: "chau! chau!" },
+    /** Below the message of a postcard that my nara passes on. */
+    onlyCarried: (writer: string) => `${writer}'s postcard, just passing through`,
     waking: "…what day is it?",
     habits: {
       doze: "zzz",

@@ -33,7 +33,7 @@ export const diary: typeof diaryTexts = {
     "social tease": (name) => `le haces una broma a ${name}`,
     "social wave": (name) => `saludas a ${name}`,
     "social stamp": (name) => `respondes a la postal de ${name}`,
-    "social journey-pass": (name) => `una postal de ${name}`,
+    "social journey-pass": (name) => `pasas la postal de ${name}`,
     "social stash-stored": (name) => `guardas una nota de ${name}`,
   },
   toYou: {

@@ -6,13 +6,13 @@ const events = (count: number): string =>
   count === 1 ? "1 evento" : `${withThinSpaces(count)} eventos`;
 
 const kinds: Readonly<Record<EventKindName, string>> = {
-  chau: "Chau",
-  checkpoint: "Acta",
-  "hey-there": "Llegada",
-  observation: "Observación",
-  ping: "Ping",
-  seen: "Visto",
-  social: "Social",
+  chau: "Despedidas",
+  checkpoint: "Edades acordadas",
+  "hey-there": "Llegadas",
+  observation: "Quién está despierto",
+  ping: "Distancias",
+  seen: "Encuentros",
+  social: "Bromas, saludos y correo",
 };
 
 export const memory: typeof memoryTexts = {

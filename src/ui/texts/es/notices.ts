@@ -25,11 +25,12 @@ export const notices: typeof noticesTexts = {
   lastVisit: (ago) => `Tu última visita, ${ago}`,
   onlineAtLastVisit: "Estos vecinos estaban en línea entonces:",
   newsOfLastVisit: "Las últimas noticias fueron:",
-  whileAway: "Mientras no estabas",
+  whileAway: "¡Hola de nuevo! Mientras no estabas…",
+  noNewsWhileAway: "Tu nara no ha oído ninguna noticia de ese tiempo.",
   newFashion: (wearer, founder) =>
     wearer === founder
       ? `${founder} ha lanzado una moda nueva`
       : `una moda nueva: ${wearer} lleva el estilo de ${founder}`,
-  newPostcard: (writer) => `correo nuevo de ${writer}`,
+  newPostcard: (writer) => `pasaste la postal de ${writer}`,
   closeWhileAway: "Entendido",
 };

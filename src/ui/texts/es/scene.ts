@@ -13,7 +13,12 @@ export const scene: typeof sceneTexts = {
   whatIsNara: "¿Qué es un nara?",
   offline: "Te quedas en casa.",
   noNews: "Buscando vecinos…",
-  teaseBack: "Devolver la broma",
+  replies: {
+    tease: "Devolver la broma",
+    wave: "Devolver el saludo",
+    game: "Jugar otra vez",
+    post: "Responder con un sello",
+  },
   hill: "En la colina",
   onHill: (name) => `${name}, en la colina`,
   sentences: {
@@ -28,10 +33,11 @@ export const scene: typeof sceneTexts = {
       target === null ? says(actor, "te saluda") : `${says(actor, "saluda")} a ${target}`,
     answersPostcard: ({ actor, target }) => `${says(actor, "responde")} a ${postcardOf(target)}`,
     stampsPostcard: ({ actor, target }) => `${says(actor, "sella")} ${postcardOf(target)}`,
-    postcardReturns: ({ target }) => `${postcardOf(target)} ya está en casa`,
+    postcardReturns: ({ target }) => `${postcardOf(target)} vuela a casa`,
+    myPostcardTravels: () => "tu postal viaja de nara en nara…",
     myPostcardReturns: ({ stamps }) =>
       `tu postal ya está en casa, con ${stamps === 1 ? "un sello" : `${countInWords(stamps)} sellos`}`,
-    postcardPassesMe: ({ actor }) => `una postal de ${actor ?? "ti"}`,
+    postcardPassesMe: ({ actor }) => `llevas ${postcardOf(actor)} a su próxima parada`,
     keepsNote: ({ actor, target }) =>
       target === null
         ? `${says(actor, "guarda")} bien tu nota`
@@ -118,6 +124,7 @@ export const scene: typeof sceneTexts = {
     drawn: ["deja de copiarme", "pensamos igual", "¿ganamos los dos?"],
     return: { calm: "ahí estás.", shy: "…volviste", proud: "por fin.", lively: "¡tú! ¡eres tú!" },
     parting: { calm: "chau.", shy: "…chau", proud: "me vas a extrañar", lively: "¡chau! ¡chau!" },
+    onlyCarried: (writer) => `postal de ${writer}, solo de paso`,
     waking: "…¿qué día es hoy?",
     habits: {
       doze: "zzz",

@@ -1,0 +1,42 @@
+import { expect, test } from "vitest";
+import { type NaraView, withDelta } from "../../nara/view/view-parts.ts";
+import { sampleNews } from "../testing/sample-news.ts";
+import { sampleView } from "../testing/sample-view.ts";
+import { jokeTexts } from "../texts/en/jokes.ts";
+import { createNewsReader } from "./read-news.ts";
+import { replyTo } from "./reply.ts";
+import type { SceneName } from "./scenes.ts";
+
+const nowMs = 1e12;
+
+/** @param later changes the view after the scene */
+const offered = (name: SceneName, isMine = true, later = (view: NaraView) => view) => {
+  const before = sampleView(8, nowMs);
+  const read = createNewsReader(jokeTexts);
+  read(before, nowMs);
+  const view = withDelta(before, sampleNews(name, before, nowMs, isMine));
+  return replyTo(read(view, nowMs)[0]!, later(view))?.kind;
+};
+
+test("the person can reply to what a neighbour did to their nara", () => {
+  const names = ["social tease", "social wave", "game lost", "postcard-passes"] as const;
+  expect(names.map((name) => offered(name))).toEqual(["tease", "wave", "game", "post"]);
+});
+
+test("nothing is offered after a victory, or after what others did to each other", () => {
+  expect(offered("game won")).toBeUndefined();
+  expect(offered("social tease", false)).toBeUndefined();
+});
+
+test("nothing is offered if the neighbour has left, or if its postcard is answered", () => {
+  const allLeft = (view: NaraView): NaraView => ({
+    ...view,
+    neighbours: view.neighbours.map((one) => ({ ...one, online: "OFFLINE" })),
+  });
+  const answered = ({ postcards, ...view }: NaraView): NaraView => {
+    const carriedCards = postcards.carriedCards.map((card) => ({ ...card, answer: "🌸" }));
+    return { ...view, postcards: { ...postcards, carriedCards } };
+  };
+  expect(offered("social wave", true, allLeft)).toBeUndefined();
+  expect(offered("postcard-passes", true, answered)).toBeUndefined();
+});
