@@ -78,7 +78,9 @@ const plays: Readonly<Record<PlayName, Play>> = {
       const spot = visit(stage, greeter, mine, part, { atMs, lastsMs: endMs - atMs });
       bow(stage, greeter, temper, atMs + 900);
       const words = { atMs: atMs + 700, lastsMs: 2100 };
-      if (at < 3) stage.say(greeter, players.spoken.greeting[temper], words, spot);
+      // In a crowd, the bubble of a neighbour in front would cover those behind it.
+      const isInFront = news.length > 2 && standsInFront(stage, greeter, mine);
+      if (at < 3 && !isInFront) stage.say(greeter, players.spoken.greeting[temper], words, spot);
     });
     if (mine === undefined) return;
     const temper = temperIn(players, players.me);
@@ -395,7 +397,7 @@ const visit = (
   const freePart = 1 - touching / Math.hypot(to.x - from.x, to.y - from.y);
   const part = Math.max(0, Math.min(wantedPart, freePart));
   // It also steps forward, unless it stands in front already. The name of my nara is there.
-  const forward = from.y > to.y + visitor.offsetHeight / 2 ? 0 : stage.scaled(20);
+  const forward = standsInFront(stage, visitor, host) ? 0 : stage.scaled(20);
   const spot = {
     x: from.x + (to.x - from.x) * part,
     y: from.y + (to.y - from.y) * part + forward,
@@ -408,6 +410,9 @@ const visit = (
   stage.move(visitor, [home, { ...near, offset: 0.2 }, { ...near, offset: 0.78 }, home], timing);
   return spot;
 };
+
+const standsInFront = (stage: Stage, body: HTMLElement, other: HTMLElement): boolean =>
+  stage.centreOf(body).y > stage.centreOf(other).y + body.offsetHeight / 2;
 
 const bow = (stage: Stage, body: Element, temper: Temper, atMs: number): void =>
   stage.move(body, bows[temper], { atMs, lastsMs: temper === "lively" ? 1700 : 1400 });
