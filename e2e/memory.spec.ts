@@ -184,7 +184,7 @@ test("a smaller memory forgets events immediately, and counts them by kind and r
   await panel.getByRole("button", { name: "Save" }).click();
   await expect(panel.getByText("There is room for 1 000 events.")).toBeVisible();
   await expect(panel.getByText("1 000 of 1 000 events")).toBeVisible();
-  const seen = panel.getByRole("row", { name: /^Seen/ });
+  const seen = panel.getByRole("row", { name: /^Sightings/ });
   await expect(seen).toContainText("there was no more room");
   await page.reload();
   await expect(panel.getByRole("radio", { name: "Custom number" })).toBeChecked();
