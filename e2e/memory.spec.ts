@@ -107,7 +107,7 @@ test("the list is filtered by kind and by name", async ({ page }) => {
         (event.payload.actor.includes(one) || event.payload.target.includes(one)),
     ).length;
   await page.getByRole("link", { name: "All memories" }).click();
-  const pill = memories(page).getByRole("button", { name: /^Social/ });
+  const pill = memories(page).getByRole("button", { name: /^Teases, waves and post/ });
   await pill.click();
   await expect(pill).toHaveAttribute("aria-pressed", "true");
   const box = memories(page).getByRole("combobox", { name: "Search" });
