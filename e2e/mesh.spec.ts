@@ -86,7 +86,7 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
     await late.getByRole("link", { name: "All memories" }).click();
     const memories = late.getByRole("dialog");
     await memories.getByLabel("Search").fill(you);
-    await memories.getByRole("button", { name: /^Social/ }).click();
+    await memories.getByRole("button", { name: /^Teases, waves and post/ }).click();
     await expect(memories.getByText(`${me} teases ${you}`)).not.toHaveCount(0);
     await late.context().close();
   });
