@@ -107,7 +107,7 @@ test("the list is filtered by kind and by name", async ({ page }) => {
         (event.payload.actor.includes(one) || event.payload.target.includes(one)),
     ).length;
   await page.getByRole("link", { name: "All memories" }).click();
-  const pill = memories(page).getByRole("button", { name: /^Social/ });
+  const pill = memories(page).getByRole("button", { name: /^Teases, waves and post/ });
   await pill.click();
   await expect(pill).toHaveAttribute("aria-pressed", "true");
   const box = memories(page).getByRole("combobox", { name: "Search" });
@@ -184,7 +184,7 @@ test("a smaller memory forgets events immediately, and counts them by kind and r
   await panel.getByRole("button", { name: "Save" }).click();
   await expect(panel.getByText("There is room for 1 000 events.")).toBeVisible();
   await expect(panel.getByText("1 000 of 1 000 events")).toBeVisible();
-  const seen = panel.getByRole("row", { name: /^Seen/ });
+  const seen = panel.getByRole("row", { name: /^Sightings/ });
   await expect(seen).toContainText("there was no more room");
   await page.reload();
   await expect(panel.getByRole("radio", { name: "Custom number" })).toBeChecked();
