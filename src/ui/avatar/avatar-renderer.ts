@@ -5,8 +5,8 @@
  * - The layers of small avatars are painted once, and each frame only moves them.
  * - Large avatars (`live`) have a small canvas that CSS scales up. They are painted anew in each frame
  *   while the person is active, so that their outline ripples.
- * - While nobody touches the page, only a few frames a second are drawn (frame-loop.ts). They move
- *   large avatars without painting them anew, and every fourth one moves all others.
+ * - While nobody touches the page, only a few frames are drawn (frame-loop.ts). They move
+ *   large avatars without painting them anew, and every third one moves all others.
  */
 import { createFrameLoop } from "./frame-loop.ts";
 import { temperOf } from "./geometry.ts";

@@ -19,8 +19,8 @@ export interface FramePage {
   clearTimeout(timer: number): void;
 }
 
-/** About two frames a second. */
-const usualRestMs = 460;
+/** About three frames in two seconds. */
+const usualRestMs = 620;
 
 /**
  * @param draw draws a frame, and returns false to stop the loop.
