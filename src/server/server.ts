@@ -4,6 +4,7 @@ import { createServer, type Server, type Socket } from "node:net";
 import type { Hono } from "hono";
 import { createSystemClock } from "../adapters/clock.ts";
 import { chooseCrypto } from "../adapters/crypto/choose-crypto.ts";
+import { createServerCrypto } from "../adapters/crypto/server-crypto.ts";
 import { noMesh } from "../adapters/no-mesh.ts";
 import { createStreamPlaza } from "../adapters/plaza/mqtt-node.ts";
 import type { PlazaUrl } from "../adapters/plaza/plaza-url.ts";
@@ -171,7 +172,7 @@ async function startWith(
 
   const clock = createSystemClock();
   const random = createSystemRandom();
-  const crypto = await chooseCrypto(globalThis.crypto.subtle, clock);
+  const crypto = createServerCrypto(await chooseCrypto(globalThis.crypto.subtle, clock));
   const villages = createVillages({
     clock,
     random,

@@ -1,0 +1,38 @@
+import { expect, test } from "vitest";
+import type { SignatureClaim } from "../../nara/base/ports.ts";
+import { cryptoAcceptance } from "./crypto-acceptance.ts";
+import { createNobleCrypto } from "./noble-crypto.ts";
+import { createServerCrypto } from "./server-crypto.ts";
+
+const noble = createNobleCrypto();
+const keys = noble.keyPair(new Uint8Array(32).fill(7));
+const message = Uint8Array.of(1, 2, 3);
+const good = { publicKey: keys.publicKey, message, signature: keys.sign(message) };
+const bad = { ...good, message: Uint8Array.of(1, 2, 4) };
+
+cryptoAcceptance("the server's crypto", () => createServerCrypto(noble));
+
+test("a signature is verified once, whether naras ask at the same time or later", async () => {
+  const verified: SignatureClaim[] = [];
+  const crypto = createServerCrypto({
+    verify(claims) {
+      verified.push(...claims);
+      return noble.verify(claims);
+    },
+  });
+  const atOnce = await Promise.all([crypto.verify([good, bad, good]), crypto.verify([bad, good])]);
+  expect(atOnce).toEqual([
+    [true, false, true],
+    [false, true],
+  ]);
+  expect(await crypto.verify([good])).toEqual([true]);
+  expect(verified).toEqual([good, bad]);
+  expect(await crypto.verify([bad])).toEqual([false]);
+});
+
+test("the bytes of a valid signature prove nothing if they are divided differently", async () => {
+  const crypto = createServerCrypto(noble);
+  await crypto.verify([good]);
+  const signature = Uint8Array.of(...good.signature, 1);
+  expect(await crypto.verify([{ ...good, signature, message: message.slice(1) }])).toEqual([false]);
+});

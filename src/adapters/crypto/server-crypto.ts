@@ -1,0 +1,65 @@
+/** Ed25519 for a process with many naras (docs/decisions/ed25519.md, On a server). */
+import { createHash, createPrivateKey, createPublicKey, sign } from "node:crypto";
+import { createBoundedSet } from "../../nara/base/bounded-set.ts";
+import type { Crypto, KeyPair, SignatureClaim } from "../../nara/base/ports.ts";
+
+/** What a crowd of sixty signs in some minutes. They take about 2 MB. */
+const maxRememberedSignatures = 20_000;
+/** A private key in PKCS #8 is this, followed by the seed (RFC 8410 §10.3). */
+const beforeSeed = Buffer.from("302e020100300506032b657004220420", "hex");
+const publicKeyBytes = 32;
+
+/**
+ * All naras of a server receive the same messages. So a signature is verified once for all of them.
+ *
+ * @param verifier decides about each signature that is new.
+ */
+export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
+  const valid = createBoundedSet<string>(maxRememberedSignatures);
+  const beingVerified = new Map<string, Promise<boolean>>();
+
+  const beginVerifying = (claims: ReadonlyMap<string, SignatureClaim>): void => {
+    const verdicts = verifier.verify([...claims.values()]);
+    for (const [at, digest] of [...claims.keys()].entries()) {
+      const verdict = verdicts.then((all) => {
+        beingVerified.delete(digest);
+        if (all[at] === true) valid.add(digest);
+        return all[at] === true;
+      });
+      beingVerified.set(digest, verdict);
+    }
+  };
+
+  return {
+    keyPair,
+    verify(claims) {
+      const newClaims = new Map<string, SignatureClaim>();
+      const digests = claims.map((claim) => {
+        const digest = digestOf(claim);
+        if (!valid.has(digest) && !beingVerified.has(digest)) newClaims.set(digest, claim);
+        return digest;
+      });
+      if (newClaims.size > 0) beginVerifying(newClaims);
+      return Promise.all(digests.map((digest) => beingVerified.get(digest) ?? valid.has(digest)));
+    },
+  };
+}
+
+/** It includes the lengths, so that no bytes can be moved from one part to the next. */
+const digestOf = ({ publicKey, signature, message }: SignatureClaim): string =>
+  createHash("sha256")
+    .update(`${publicKey.length} ${signature.length} `)
+    .update(publicKey)
+    .update(signature)
+    .update(message)
+    .digest("binary");
+
+function keyPair(seed: Uint8Array): KeyPair {
+  const key = Buffer.concat([beforeSeed, seed]);
+  const privateKey = createPrivateKey({ key, format: "der", type: "pkcs8" });
+  const publicKeyInfo = createPublicKey(privateKey).export({ format: "der", type: "spki" });
+  return {
+    publicKey: new Uint8Array(publicKeyInfo.subarray(-publicKeyBytes)),
+    sign: (message) => new Uint8Array(sign(null, message, privateKey)),
+  };
+}
