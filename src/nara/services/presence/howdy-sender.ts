@@ -76,20 +76,20 @@ export function createHowdySender(state: PresenceState): HowdySender {
    * Status, and it has been known for ten minutes or since the start of this nara, when all
    * neighbours were new.
    */
-  const isTrusted = (neighbour: Neighbour): boolean => {
+  const isEstablished = (neighbour: Neighbour): boolean => {
     const knownSinceMs = nara.keyring.pinnedAtMs(neighbour.name);
     if (knownSinceMs === undefined || !hasToldStatus(neighbour)) return false;
     const metAllAtMs = (nara.keyring.pinnedAtMs(me.name) ?? 0) + newspaperWaitMs;
     return knownSinceMs < metAllAtMs || clock.monotonicMs() - knownSinceMs >= newForMs;
   };
 
-  /** Number of trusted naras on the plaza, this one included. */
+  /** Number of established naras on the plaza, this one included. */
   const onlineCount = (): number => {
     const nowMs = clock.monotonicMs();
     if (nowMs >= online.recountAtMs) {
       const others = neighbourhood
         .all()
-        .filter((other) => other.life.online === "ONLINE" && isTrusted(other));
+        .filter((other) => other.life.online === "ONLINE" && isEstablished(other));
       online = { count: 1 + others.length, recountAtMs: nowMs + recountAfterMs };
     }
     return online.count;
@@ -167,7 +167,9 @@ export function createHowdySender(state: PresenceState): HowdySender {
     void nara.caughtUp().then(() => nara.after(drawDelayMs(random), () => answerNow(greeting)));
   };
 
-  const answerEarlierOnes = (): void => {
+  const answerEarlierOnes = async (): Promise<void> => {
+    // More of them may wait in the inbox.
+    await nara.caughtUp();
     for (const greeting of earlierGreetings ?? []) answerUnlessEnough(greeting, tooFewHowdys);
     earlierGreetings = undefined;
   };
@@ -189,7 +191,7 @@ export function createHowdySender(state: PresenceState): HowdySender {
     heyThereSent() {
       firstHeyThereMs = Math.min(firstHeyThereMs, clock.monotonicMs());
       // Volunteers answer first. If messages are late, their howdys take longer, too.
-      nara.after(maxAnswerDelayMs, () => nara.after(2 * lastAgeMs, answerEarlierOnes));
+      nara.after(maxAnswerDelayMs, () => nara.after(2 * lastAgeMs, () => void answerEarlierOnes()));
     },
     answer(target, ageMs) {
       const nowMs = clock.monotonicMs();
