@@ -82,6 +82,26 @@ test("the nara acts out a new tease, and says it in the language of the website"
   expect(overflow).toEqual([0, 0]);
 });
 
+test("when the font becomes large, a narrow frame becomes high enough for all texts", async ({
+  page,
+}) => {
+  website.html += "<style>nara-embed { width: 240px }</style>";
+  await page.goto(website.url);
+  await expect(page.locator("iframe")).toHaveCSS("opacity", "1");
+  const root = frameOn(page).locator("html");
+  await root.evaluate(({ style }) => style.setProperty("font-size", "32px"));
+  const cutParts = () =>
+    root.evaluate((html) =>
+      [...html.querySelectorAll("p, canvas")]
+        .filter((part) => {
+          const { top, bottom } = part.getBoundingClientRect();
+          return top < 0 || bottom > innerHeight;
+        })
+        .map(({ id, tagName }) => id || tagName),
+    );
+  await expect.poll(cutParts).toEqual([]);
+});
+
 test("it works on a page with a strict policy and Trusted Types", async ({ page }) => {
   website.policy =
     `default-src 'none'; script-src ${server.url}; frame-src ${server.url}; ` +

@@ -198,6 +198,16 @@ for (const [width, height] of [
   });
 }
 
+test("in a narrow frame, the chosen nara keeps its ring while it acts", async () => {
+  const frame = await chooseResident(240, 240);
+  const outline = await frame.locator("[aria-pressed=true] .avatar").evaluate((avatar) => {
+    // A real scene could end before the ring is read.
+    avatar.closest("li")?.classList.add("acting");
+    return getComputedStyle(avatar).outlineStyle;
+  });
+  expect(outline).toBe("solid");
+});
+
 test("the frame becomes lower when the website gives it less room", async () => {
   website.html += "<style>nara-embed { height: 50vh }</style>";
   const page = await visit();

@@ -3,7 +3,7 @@
  * than it needs, and stops others before they disturb anybody.
  */
 import { maxFrameBytes } from "../nara/base/limits.ts";
-import { missingAfterS } from "../nara/neighbours/evidence.ts";
+import { maxSilenceUncallableS } from "../nara/neighbours/evidence.ts";
 import type { Rate } from "./entry/token-bucket.ts";
 
 /** Limits for one connection to the plaza. */
@@ -258,9 +258,14 @@ export const villageLimits = {
   /**
    * Names in which one address may speak in a village at the same time. It is enough for an office in which
    * 20 people read the same website. A name counts for as long as others may see it online after its last
-   * message, so an address cannot collect more readers over time.
+   * message, so an address cannot collect more readers over time. Readers need up to 5 s to notice the silence.
    */
-  namesPerAddress: { max: 20, countedMs: missingAfterS * 1_000 },
+  namesPerAddress: { max: 20, countedMs: (maxSilenceUncallableS + 5) * 1_000 },
+  /**
+   * After a message, no new address may use its name for this time. A reader leaves a chau every 15 s, and one
+   * may be late. A reader whose address changes must wait this long.
+   */
+  nameReservedMs: 35_000,
   /** Enough for the first reader to have company. */
   residents: 2,
   /**

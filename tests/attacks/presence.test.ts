@@ -10,6 +10,7 @@ import { noLife } from "../../src/nara/neighbours/life-record.ts";
 import { createNeighbourhood } from "../../src/nara/neighbours/neighbourhood.ts";
 import { createKeptKeys, maxKeptKeys } from "../../src/nara/services/presence/kept-keys.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { villageLimits } from "../../src/server/limits.ts";
 import { createVisitors } from "../../src/server/residents/visitors.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, type Network, onlineStates } from "../support/network.ts";
@@ -442,4 +443,21 @@ test("a newspaper from before a reboot does not make its author look missing", a
   }
   await clock.pass({ seconds: 1 });
   expect(residents.map((resident) => onlineStates(resident).gopher)).toEqual(["ONLINE"]);
+});
+
+test("a silent reader is missing before its name is free, also if it claims to only gossip", async () => {
+  const crypto = createSimulatedCrypto();
+  const network = createNetwork({ crypto });
+  const { broker, clock } = network;
+  const reader = network.join("reader");
+  await clock.pass({ minutes: 6 });
+  for (const mode of ["mqtt", "gossip"]) {
+    const invented = inventedNara(mode, crypto);
+    broker.inject("nara/plaza/hey_there", invented.heyThere(clock.nowNs()));
+    broker.inject(`nara/newspaper/${mode}`, invented.newspaper("", 0, mode));
+  }
+  await clock.pass({ seconds: 1 });
+  expect(onlineStates(reader)).toEqual({ mqtt: "ONLINE", gossip: "ONLINE" });
+  await clock.pass({ seconds: villageLimits.namesPerAddress.countedMs / 1_000 - 1 });
+  expect(onlineStates(reader)).toEqual({ mqtt: "MISSING", gossip: "MISSING" });
 });

@@ -31,7 +31,7 @@ export interface InventedNara {
   observation(fields: Partial<ObservationPayload>, nowNs: bigint): SyncEvent;
   howdyTo(name: string, neighbours?: Howdy["neighbours"]): Uint8Array;
   /** @param id the id that it claims */
-  newspaper(id?: string, uptimeS?: number): Uint8Array;
+  newspaper(id?: string, uptimeS?: number, transportMode?: string): Uint8Array;
 }
 
 /** @param seed different seeds give different keys */
@@ -65,9 +65,9 @@ export function inventedNara(
       const signature = encodeBase64(keyPair.sign(utf8(howdyText(unsigned))));
       return utf8(encodeHowdy({ ...unsigned, signature }));
     },
-    newspaper(id = "", uptimeS = 0) {
+    newspaper(id = "", uptimeS = 0, transportMode = "") {
       const hostStats = { ...myStatus.hostStats, uptimeS };
-      const statusText = newspaperStatusText({ ...myStatus, id, hostStats });
+      const statusText = newspaperStatusText({ ...myStatus, id, hostStats, transportMode });
       const signature = encodeBase64(keyPair.sign(utf8(statusText)));
       return utf8(encodeNewspaper({ from: name, statusText, signature }));
     },

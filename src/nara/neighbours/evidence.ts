@@ -17,6 +17,11 @@ export const missingAfterS = secondsOf(missingAfterNs);
  */
 export const evidencePeriodMs = 125_000;
 /**
+ * Neighbours that cannot be called get more time, because two pieces of evidence in a row may be
+ * lost.
+ */
+export const maxSilenceUncallableS = missingAfterS + 60 + evidencePeriodMs / 1000;
+/**
  * Random difference in both directions, so that naras that started together do not send at the same
  * time.
  */

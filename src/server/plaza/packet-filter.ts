@@ -130,7 +130,7 @@ export function createPacketFilter(parts: PacketFilterParts): PacketFilter {
     if (((flags >> 1) & 0x03) > 1) return disconnect("nothing is published at QoS 2 here");
     const topic = readText(packet, headerBytes(packet));
     if (parts.village?.maySpeakAs(sender) === false) {
-      return disconnect("too many readers from one source");
+      return disconnect("too many readers from one source, or another source uses this name");
     }
     if (parts.village && topic?.text === keptChauTopic && (flags & 0x06) === 0) {
       const chau = packet.subarray(headerBytes(packet) + 2 + topic.bytes);

@@ -25,3 +25,34 @@ test("an IPv6 /48 can have only four times the readers of one address", () => {
   );
   expect(accepted).toHaveLength(4 * max);
 });
+
+const [home, phone, attacker] = [
+  sourceOfAddress("192.0.2.1"),
+  sourceOfAddress("192.0.2.2"),
+  sourceOfAddress("203.0.113.9"),
+];
+
+test("nobody can use the name of a reader from another address", () => {
+  let nowMs = 0;
+  const mayUseName = createVillageNames(() => nowMs);
+  for (; nowMs < 2 * countedMs; nowMs += 15_000) {
+    expect([mayUseName(home, "alice"), mayUseName(attacker, "alice")]).toEqual([true, false]);
+  }
+});
+
+test("a reader whose address changes can use its name again after 35 s, however often it tries", () => {
+  let nowMs = 0;
+  const mayUseName = createVillageNames(() => nowMs);
+  mayUseName(home, "alice");
+  for (; nowMs < 35_000; nowMs += 1_000) expect(mayUseName(phone, "alice")).toBe(false);
+  expect(mayUseName(phone, "alice")).toBe(true);
+});
+
+test("somebody who takes the name of a reader during a short break cannot lock the reader out", () => {
+  let nowMs = 0;
+  const mayUseName = createVillageNames(() => nowMs);
+  mayUseName(home, "alice");
+  nowMs += 60_000;
+  mayUseName(attacker, "alice");
+  expect(mayUseName(home, "alice")).toBe(true);
+});

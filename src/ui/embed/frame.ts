@@ -17,6 +17,7 @@ import { applyAura } from "../theme/apply-aura.ts";
 import { wordsOf } from "./action-words.ts";
 import { embedTextsIn, languageOfFrame } from "./frame-language.ts";
 import { followHostPage, tellHostPage } from "./host-page.ts";
+import { observeLeastHeight } from "./least-height.ts";
 import { ownPartLastsMs, playOwnPart } from "./own-part.ts";
 
 const commonTextsIn: Readonly<Record<Language, typeof commonTexts>> = {
@@ -53,6 +54,13 @@ function createPlayer() {
   let latest: EmbeddedNara | null = null;
   let shownActionAtMs: number | undefined;
   let isPlaying = false;
+  let toldNews = "";
+  let leastHeight = 0;
+  observeLeastHeight(link, link.children, (height) => {
+    leastHeight = height;
+    // Until the first news, the host page must go on showing its picture.
+    if (toldNews !== "") tellHostPage(toldNews, leastHeight);
+  });
 
   /** News waits for the end of a scene. Only the latest one is played then. */
   function showLatest(): void {
@@ -75,7 +83,8 @@ function createPlayer() {
     find("#name").textContent = nickname === "" ? name : `${name} (${nickname})`;
     const mood = isOnline ? moods[buzzLevel(buzz)] : texts.asleep;
     find("#mood").textContent = mood;
-    tellHostPage(words || mood);
+    toldNews = words || mood;
+    tellHostPage(toldNews, leastHeight);
     if (isNew) play(lastAction.action);
   }
 

@@ -24,10 +24,7 @@ export const followHostPage = (wave: () => void): void =>
   });
 
 /** The host page shows the frame after the first message. */
-export const tellHostPage = (
-  news: string,
-  height = document.documentElement.scrollHeight,
-): void => {
+export const tellHostPage = (news: string, height: number): void => {
   const message: FromFrame = { height, news };
   parent.postMessage(message, "*");
 };

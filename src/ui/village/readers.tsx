@@ -20,7 +20,7 @@ import { teaseResult } from "../deed-results.ts";
 import { gameResult } from "../games/game-result.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { createScenePlayer } from "../scene/scene-player.ts";
-import { isUrgent, type News, sentenceOf } from "../scene/scenes.ts";
+import { isUrgent, type News } from "../scene/scenes.ts";
 import { touchAnswer } from "../scene/touch-answer.ts";
 import { deedResultsTexts } from "../texts/en/deed-results.ts";
 import { embedTexts } from "../texts/en/embed.ts";
@@ -35,6 +35,7 @@ import {
   neighboursIn,
   newsIn,
   offerTo,
+  sentenceIn,
   shownPartOf,
 } from "./shown-in-village.ts";
 import "./readers.css";
@@ -79,7 +80,7 @@ export const Readers = (props: ReadersProps) => {
     if (chosen() === undefined || props.answer.busy()) return;
     const hasAnswer = props.answer.text() !== "";
     if (crowd.some((one) => isUrgent(one, me.name) || (one.isMine && !hasAnswer)))
-      props.answer.show(sentenceOf(scene, crowd, me.name));
+      props.answer.show(sentenceIn(texts, scene, crowd, me.name));
   };
   const player = createMemo(
     on(areOthersHidden, (areHidden) =>
@@ -107,7 +108,7 @@ export const Readers = (props: ReadersProps) => {
     if (game === undefined || !player()?.isActing(game.name)) return undefined;
     return game.name === chosenName()
       ? gameResult(games, game)
-      : sentenceOf(scene, played(), me.name);
+      : sentenceIn(texts, scene, played(), me.name);
   };
   let chosenButton: HTMLElement | undefined;
   /** The focus would be lost with the buttons of the choice. */
@@ -268,6 +269,7 @@ const Actions = (props: ActionsProps) => {
   const { client } = usePage();
   const texts = useTexts(villageTexts);
   const results = useTexts(deedResultsTexts);
+  const scene = useTexts(sceneTexts);
   const { answer } = props;
   const game = useTexts(gameTexts);
   const wave = async (): Promise<void> => {
@@ -275,7 +277,7 @@ const Actions = (props: ActionsProps) => {
     await answer.send(
       () => client.ask("wave", { name }),
       // All readers are on the plaza, so the wave arrives at once.
-      () => results.waved(name),
+      () => scene.sentences.waves({ actor: null, target: name, stamps: 0 }),
     );
   };
   const tease = async (): Promise<void> => {

@@ -88,7 +88,12 @@ test("after a minute, the village shows no news, but what a reader can do", () =
     newsIn(villageTexts, sceneTexts, { ...view, neighbours }, afterHowdy, nowMs + ms);
   expect(textAfter(50_000)).toBe("calm-fox-042 says howdy");
   expect(textAfter(60_000)).toBe("Choose a nara to wave, tease or play");
-  expect(textAfter(60_000, [])).toBe("Looking for neighbours…");
+  expect(textAfter(60_000, [])).toBe("Looking for the others…");
+});
+
+test("a village does not call its naras neighbours", () => {
+  const crowd = { ...afterHowdy, played: [howdy, { ...howdy, actor: "calm-owl" }] };
+  expect(newsIn(villageTexts, sceneTexts, view, crowd, nowMs)).toBe("2 naras come to see you");
 });
 
 test("readers count, my own nara included, and residents do not", () => {

@@ -58,6 +58,17 @@ export const isResultOfMyAction = (news: News, myName: string, chosenName: strin
   );
 };
 
+/** The sentence of a scene. Unlike the first screen, a village does not speak of neighbours. */
+export const sentenceIn = (
+  texts: VillageTexts,
+  scene: typeof sceneTexts,
+  played: readonly News[],
+  myName: string,
+): string => {
+  const crowds = { ...scene.crowds, ...texts.crowds };
+  return sentenceOf({ ...scene, crowds }, played, myName);
+};
+
 interface Happenings {
   /** The last scene. */
   readonly played: readonly News[];
@@ -82,6 +93,6 @@ export const newsIn = (
   if (told !== "") return told;
   const isTold = (news: News): boolean =>
     nowMs - news.atMs < outdatedAfterMs && (knowsHowToChoose || isUrgent(news, me.name));
-  if (played.some(isTold)) return sentenceOf(scene, played, me.name);
-  return neighboursIn({ neighbours }).length === 0 ? scene.noNews : texts.chooseNara;
+  if (played.some(isTold)) return sentenceIn(texts, scene, played, me.name);
+  return neighboursIn({ neighbours }).length === 0 ? texts.nobodyMet : texts.chooseNara;
 };

@@ -1,12 +1,12 @@
 /** The frame on a website: the guest of this reader, and the naras of the others who read it now. */
-import { createEffect, createSignal, onMount, Show } from "solid-js";
+import { createEffect, createSignal, onCleanup, onMount, Show } from "solid-js";
 import { createAnswer } from "../answer.tsx";
 import { followHostPage, tellHostPage } from "../embed/host-page.ts";
+import { observeLeastHeight } from "../embed/least-height.ts";
 import { lazyComponent } from "../lazy-component.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { villageTexts } from "../texts/en/village.ts";
 import { applyAura } from "../theme/apply-aura.ts";
-import { createLeastHeight } from "./least-height.ts";
 import { Readers } from "./readers.tsx";
 import { hereText, neighboursIn } from "./shown-in-village.ts";
 
@@ -33,7 +33,14 @@ export const Village = (props: VillageProps) => {
     if (isHere()) applyAura(document.documentElement.style, client.view.me.aura);
   });
   const [main, setMain] = createSignal<HTMLElement>();
-  const leastHeight = createLeastHeight(main, isHere);
+  const [leastHeight, setLeastHeight] = createSignal(0);
+  createEffect(() => {
+    const content = main();
+    if (content === undefined || !isHere()) return;
+    const parts = content.querySelectorAll(".readers, .stage");
+    const observer = observeLeastHeight(content, parts, setLeastHeight);
+    onCleanup(() => observer.disconnect());
+  });
   const [explanationHeight, setExplanationHeight] = createSignal(0);
   // The website learns nothing else, because it may know who its reader is.
   createEffect(() => tellHostPage(howMany(), Math.max(leastHeight(), explanationHeight())));

@@ -7,7 +7,7 @@
  */
 
 import { secondsOf } from "../../base/nanoseconds.ts";
-import { evidencePeriodMs, missingAfterS } from "../../neighbours/evidence.ts";
+import { maxSilenceUncallableS, missingAfterS } from "../../neighbours/evidence.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import { canCall } from "../../neighbours/reachable.ts";
 import type { Listening } from "./listening.ts";
@@ -25,11 +25,6 @@ export interface MissingDetectorParts {
   readonly listening: Pick<Listening, "isPaused" | "mayCallSilent">;
 }
 
-/**
- * Neighbours that cannot be called get more time, because two pieces of evidence in a row may be
- * lost.
- */
-const maxSilenceUncallableS = missingAfterS + 60 + evidencePeriodMs / 1000;
 /** Zines arrive late, so naras that only gossip get more time (presence-and-life §5, Threshold). */
 const maxSilenceByGossipS = 3600;
 /**
@@ -66,11 +61,14 @@ export function createMissingDetector(
   const hasEvidence = ({ name }: Neighbour, nowNs = clock.nowNs()): boolean =>
     nara.projections.online.statusOf(name, nowNs) === "ONLINE";
 
-  const canVerify = (name: string): boolean => nara.mesh.address() !== "" && canCall(nara, name);
+  const hasMesh = (): boolean => nara.mesh.address() !== "";
+
+  const canVerify = (name: string): boolean => hasMesh() && canCall(nara, name);
 
   /** Until this time, the silence of a neighbour means nothing. Unix seconds. */
   const silentAfterS = ({ name, status, life: { lastSeenS } }: Neighbour): number => {
-    if (state.gossipsOnly || status.transportMode === "gossip") {
+    // Without a mesh, no late zine can arrive. Anybody can claim to only gossip.
+    if (state.gossipsOnly || (status.transportMode === "gossip" && hasMesh())) {
       return lastSeenS + maxSilenceByGossipS;
     }
     return lastSeenS + (canVerify(name) ? missingAfterS : maxSilenceUncallableS);

@@ -7,6 +7,13 @@ export const villageTexts = {
   you: "You",
   yourNaraNamed: (name: string) => `${name}, your nara`,
   offline: "No connection to the others. Trying again…",
+  nobodyMet: "Looking for the others…",
+  /** Two or more naras do the same. They can be readers or residents. */
+  crowds: {
+    greet: (count: number) => `${count} naras come to see you`,
+    arrive: (count: number) => `${count} naras come online`,
+    leave: (count: number) => `${count} naras say goodbye and leave`,
+  },
   chooseNara: "Choose a nara to wave, tease or play",
   residentChosen: (name: string) => `${name} lives here. Wave, tease or play`,
   readerChosen: (name: string) => `${name} is a reader, too. Wave, tease or play`,

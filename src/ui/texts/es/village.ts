@@ -7,6 +7,12 @@ export const village: typeof villageTexts = {
   you: "Tú",
   yourNaraNamed: (name) => `${name}, tu nara`,
   offline: "Sin conexión con los demás. Reintentando…",
+  nobodyMet: "Buscando a los demás…",
+  crowds: {
+    greet: (count) => `${count} naras vienen a verte`,
+    arrive: (count) => `${count} naras se conectan`,
+    leave: (count) => `${count} naras dicen chau y se van`,
+  },
   chooseNara: "Elige un nara para saludar, bromear o jugar",
   residentChosen: (name) => `${name} vive aquí. Saluda, bromea o juega`,
   readerChosen: (name) => `${name} también lee. Saluda, bromea o juega`,
