@@ -461,3 +461,20 @@ test("a silent reader is missing before its name is free, also if it claims to o
   await clock.pass({ seconds: villageLimits.namesPerAddress.countedMs / 1_000 - 1 });
   expect(onlineStates(reader)).toEqual({ mqtt: "MISSING", gossip: "MISSING" });
 });
+
+test("a sign of life from the future does not keep a reader online until its name is free", async () => {
+  const crypto = createSimulatedCrypto();
+  const network = createNetwork({ crypto });
+  const { broker, clock } = network;
+  const reader = network.join("reader");
+  const invented = inventedNara("invented", crypto);
+  await clock.pass({ minutes: 6 });
+  broker.inject("nara/plaza/hey_there", invented.heyThere(clock.nowNs()));
+  await clock.pass({ minutes: 9 });
+  expect(onlineStates(reader)).toEqual({ invented: "MISSING" });
+  broker.inject("nara/plaza/social", invented.signOfLife(clock.nowNs() + 59_000_000_000n));
+  await clock.pass({ seconds: 1 });
+  expect(onlineStates(reader)).toEqual({ invented: "ONLINE" });
+  await clock.pass({ seconds: villageLimits.namesPerAddress.countedMs / 1_000 - 1 });
+  expect(onlineStates(reader)).toEqual({ invented: "MISSING" });
+});

@@ -7,6 +7,7 @@ import type { Crypto, KeyPair } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import type { ObservationPayload } from "../../src/nara/events/observation.ts";
+import { evidencePayload } from "../../src/nara/events/social.ts";
 import {
   encodeSyncEvent,
   newSyncEvent,
@@ -27,6 +28,7 @@ export interface InventedNara {
   /** As it goes to the plaza. */
   heyThere(nowNs: bigint): Uint8Array;
   chau(nowNs: bigint): Uint8Array;
+  signOfLife(nowNs: bigint): Uint8Array;
   /** What it says about another nara. */
   observation(fields: Partial<ObservationPayload>, nowNs: bigint): SyncEvent;
   howdyTo(name: string, neighbours?: Howdy["neighbours"]): Uint8Array;
@@ -50,6 +52,7 @@ export function inventedNara(
     publicKey,
     heyThere: (nowNs) => signedText(newSyncEvent("hey-there", nowNs, payload)),
     chau: (nowNs) => signedText(newSyncEvent("chau", nowNs, payload)),
+    signOfLife: (nowNs) => signedText(newSyncEvent("social", nowNs, evidencePayload(name))),
     observation: (fields, nowNs) =>
       sign(newSyncEvent("observation", nowNs, { observer: name, ...fields })),
     howdyTo(to, neighbours = []) {

@@ -259,7 +259,7 @@ export function createMessageHandlers(
     if (!isEvidence(event.payload)) own.addBuzz(buzzOfSocial);
     const known = neighbourhood.get(event.payload.actor);
     if (known === undefined) return;
-    const lastSeenS = secondsOf(event.tsNs);
+    const lastSeenS = Math.min(secondsOf(event.tsNs), nowS(state));
     const isNews = lastSeenS > known.life.lastSeenS && isRecent(event);
     if (isAbsent(known.life) && isNews) {
       const life = { ...onlineWithoutRestart(known.life), lastSeenS };
