@@ -198,9 +198,10 @@ for (const [width, height] of [
   });
 }
 
-test("in a narrow frame, the chosen nara keeps its ring while it acts", async () => {
+test("in a narrow and full frame, the chosen nara keeps its ring while it acts", async () => {
   const frame = await chooseResident(240, 240);
   const outline = await frame.locator("[aria-pressed=true] .avatar").evaluate((avatar) => {
+    avatar.closest("ul")?.style.setProperty("--count", "12");
     // A real scene could end before the ring is read.
     avatar.closest("li")?.classList.add("acting");
     return getComputedStyle(avatar).outlineStyle;
