@@ -266,12 +266,12 @@ test("one address can only have a few readers in a village", async () => {
 
 /** A nara in the village. Its browser can die, or only its connection. */
 const startGuest = (from: string) => {
-  next = { village: "blog.example", from };
   const random = createSystemRandom();
   const identity = mintIdentity(random.bytes(32));
   let socket: Socket | undefined;
   let hasDied = false;
   const open = (): Socket => {
+    next = { village: "blog.example", from };
     socket = connect(port, "127.0.0.1");
     return hasDied ? socket.destroy() : socket;
   };
