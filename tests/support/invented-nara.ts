@@ -7,6 +7,7 @@ import type { Crypto, KeyPair } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import type { ObservationPayload } from "../../src/nara/events/observation.ts";
+import { evidencePayload } from "../../src/nara/events/social.ts";
 import {
   encodeSyncEvent,
   newSyncEvent,
@@ -27,11 +28,12 @@ export interface InventedNara {
   /** As it goes to the plaza. */
   heyThere(nowNs: bigint): Uint8Array;
   chau(nowNs: bigint): Uint8Array;
+  signOfLife(nowNs: bigint): Uint8Array;
   /** What it says about another nara. */
   observation(fields: Partial<ObservationPayload>, nowNs: bigint): SyncEvent;
   howdyTo(name: string, neighbours?: Howdy["neighbours"]): Uint8Array;
   /** @param id the id that it claims */
-  newspaper(id?: string, uptimeS?: number): Uint8Array;
+  newspaper(id?: string, uptimeS?: number, transportMode?: string): Uint8Array;
 }
 
 /** @param seed different seeds give different keys */
@@ -50,6 +52,7 @@ export function inventedNara(
     publicKey,
     heyThere: (nowNs) => signedText(newSyncEvent("hey-there", nowNs, payload)),
     chau: (nowNs) => signedText(newSyncEvent("chau", nowNs, payload)),
+    signOfLife: (nowNs) => signedText(newSyncEvent("social", nowNs, evidencePayload(name))),
     observation: (fields, nowNs) =>
       sign(newSyncEvent("observation", nowNs, { observer: name, ...fields })),
     howdyTo(to, neighbours = []) {
@@ -65,9 +68,9 @@ export function inventedNara(
       const signature = encodeBase64(keyPair.sign(utf8(howdyText(unsigned))));
       return utf8(encodeHowdy({ ...unsigned, signature }));
     },
-    newspaper(id = "", uptimeS = 0) {
+    newspaper(id = "", uptimeS = 0, transportMode = "") {
       const hostStats = { ...myStatus.hostStats, uptimeS };
-      const statusText = newspaperStatusText({ ...myStatus, id, hostStats });
+      const statusText = newspaperStatusText({ ...myStatus, id, hostStats, transportMode });
       const signature = encodeBase64(keyPair.sign(utf8(statusText)));
       return utf8(encodeNewspaper({ from: name, statusText, signature }));
     },
