@@ -45,6 +45,8 @@ export type PageFlag =
   | "introduced"
   | "install-offer-closed"
   | "soul-reminder-closed"
+  /** With the time at which the nara was replaced, so that the next replacement has its notice. */
+  | `undo-notice-closed-${number}`
   /** The reader of a website wanted to keep the guest, which may live on the reader's own page by now. */
   | "guest-kept"
   /** In the village of a website, only the own nara is drawn. */

@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
 import { createVirtualClock, type VirtualClock } from "../nara/testing/virtual-clock.ts";
 import type { AwayQuery } from "../nara/view/view.ts";
+import type { NaraViewDelta } from "../nara/view/view-parts.ts";
 import { sampleView } from "../ui/testing/sample-view.ts";
 import { createMemoryValues, type MemoryValues } from "./testing/memory-values.ts";
-import { createVisits, type Visits } from "./visits.ts";
+import { createVisits } from "./visits.ts";
 
 const minuteMs = 60_000;
 
@@ -12,7 +13,7 @@ function openPage(
   clock: VirtualClock,
   values: MemoryValues,
   { id = "id", state = "open" as "open" | "connecting" } = {},
-): { visits: Visits; asked: AwayQuery[]; caughtUpFromNs: bigint[] } {
+) {
   const asked: AwayQuery[] = [];
   const caughtUpFromNs: bigint[] = [];
   const sample = sampleView(7, 1e12);
@@ -28,12 +29,20 @@ function openPage(
     },
   };
   const catchUp = (sinceNs: bigint) => void caughtUpFromNs.push(sinceNs);
-  const nara = { view: () => view, recall, catchUp } as unknown as Parameters<
+  const watchers = new Set<(delta: NaraViewDelta) => void>();
+  const watch = (watcher: (delta: NaraViewDelta) => void) => {
+    watchers.add(watcher);
+    return () => watchers.delete(watcher);
+  };
+  const addLine = (isMine: boolean): void => {
+    for (const watcher of watchers) watcher({ timeline: [{ ...sample.timeline[0]!, isMine }] });
+  };
+  const nara = { view: () => view, recall, catchUp, watch } as unknown as Parameters<
     typeof createVisits
   >[0]["nara"];
   const visits = createVisits({ nara, identity: { id, name: "me" }, values, clock });
   visits.start();
-  return { visits, asked, caughtUpFromNs };
+  return { visits, asked, caughtUpFromNs, addLine };
 }
 
 test("the first visit has no last one", async () => {
@@ -61,6 +70,32 @@ test("the next visit knows the neighbours of the last one, and asks for what hap
     { myName: "me", fromMs: endedAtMs, toMs: endedAtMs + 90 * minuteMs },
   ]);
   expect(caughtUpFromNs).toEqual([BigInt(endedAtMs) * 1_000_000n]);
+});
+
+test("the next visit does not tell what happened to my nara just before the browser was closed", async () => {
+  const clock = createVirtualClock();
+  const values = createMemoryValues();
+  const first = openPage(clock, values);
+  await clock.advance(40_000);
+  const seenAtMs = Number(clock.nowNs() / 1_000_000n);
+  first.addLine(true);
+  await clock.advance(5000);
+  first.addLine(false);
+  first.visits.stop();
+  await clock.advance(90 * minuteMs);
+  first.addLine(true);
+  const { visits, asked } = openPage(clock, values);
+  await visits.whileAway(null);
+  expect(asked).toMatchObject([{ fromMs: seenAtMs }]);
+});
+
+test("the greetings of the first seconds do not replace the last visit", async () => {
+  const clock = createVirtualClock();
+  const values = createMemoryValues();
+  const { addLine } = openPage(clock, values);
+  await clock.advance(3000);
+  addLine(true);
+  expect(await openPage(clock, values).visits.last()).toBeNull();
 });
 
 test("what the person has read is not told again, also if the nara starts again", async () => {

@@ -13,7 +13,10 @@ import { isConnected } from "./is-connected.ts";
 import type { KeyValues } from "./key-values.ts";
 
 export interface Visits {
-  /** Reads the last visit, and stores the present one after ten seconds and then once a minute. */
+  /**
+   * Reads the last visit, and stores the present one after ten seconds. Then it stores it once a minute
+   * and with each piece of news about my nara, because a browser that closes leaves no time for that.
+   */
   start(): void;
   stop(): void;
   /** Null if there was none. */
@@ -28,7 +31,7 @@ export interface Visits {
 }
 
 export interface VisitsParts {
-  readonly nara: Pick<Nara, "view" | "recall" | "catchUp">;
+  readonly nara: Pick<Nara, "view" | "watch" | "recall" | "catchUp">;
   readonly identity: Pick<Identity, "id" | "name">;
   readonly values: KeyValues;
   readonly clock: Pick<Clock, "nowNs" | "after">;
@@ -79,6 +82,7 @@ export function createVisits({ nara, identity, values, clock }: VisitsParts): Vi
   let isRead = false;
   let cancelSaving: Cancel = () => {};
   let cancelCatchUp: Cancel = () => {};
+  let cancelWatching: Cancel | undefined;
 
   const read = async (): Promise<LastVisit | null> => {
     const stored = await values.get(visitKey).catch(() => undefined);
@@ -117,6 +121,12 @@ export function createVisits({ nara, identity, values, clock }: VisitsParts): Vi
     cancelSaving = clock.after(afterMs, () => {
       save();
       saveRegularly(saveIntervalMs);
+      cancelWatching ??= nara.watch(({ timeline }) => {
+        if (!timeline?.some(({ isMine }) => isMine)) return;
+        // News that arrives together is stored once.
+        cancelSaving();
+        saveRegularly(0);
+      });
     });
   };
 
@@ -141,6 +151,8 @@ export function createVisits({ nara, identity, values, clock }: VisitsParts): Vi
     stop() {
       cancelSaving();
       cancelCatchUp();
+      cancelWatching?.();
+      cancelWatching = undefined;
     },
     last: () => last,
     markRead() {

@@ -1,5 +1,5 @@
 /** For some minutes after a nara was replaced, shows the way back to it. */
-import { Show } from "solid-js";
+import { createSignal, Show } from "solid-js";
 import { Notice } from "../notice.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { fetchReplacedNaras } from "../settings/fetch-replaced-naras.ts";
@@ -10,12 +10,18 @@ import { Link } from "../views/navigation.tsx";
 const shownForMs = 600_000;
 
 export const UndoNotice = () => {
-  const { client, now } = usePage();
+  const { client, flags, now } = usePage();
   const texts = useTexts(noticesTexts);
   const replaced = fetchReplacedNaras(client);
+  const [isClosed, setClosed] = createSignal(false);
   const recent = () => {
     const nara = replaced()?.[0];
-    return nara && now() - nara.replacedAtMs < shownForMs ? nara : undefined;
+    if (nara === undefined || now() - nara.replacedAtMs >= shownForMs) return undefined;
+    return isClosed() || flags.has(`undo-notice-closed-${nara.replacedAtMs}`) ? undefined : nara;
+  };
+  const close = (replacedAtMs: number): void => {
+    flags.set(`undo-notice-closed-${replacedAtMs}`, true);
+    setClosed(true);
   };
   return (
     <Show when={recent()}>
@@ -24,7 +30,10 @@ export const UndoNotice = () => {
           {texts.replaced(<bdi>{client.view.me.name}</bdi>, <bdi>{nara().name}</bdi>)}{" "}
           <Link view="settings" subject="name" class="link">
             {texts.bringBack(<bdi>{nara().name}</bdi>)}
-          </Link>
+          </Link>{" "}
+          <button type="button" onClick={() => close(nara().replacedAtMs)}>
+            {texts.dismiss}
+          </button>
         </Notice>
       )}
     </Show>

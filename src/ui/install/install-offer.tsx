@@ -7,7 +7,7 @@ import { HowToInstall } from "./how-to-install.tsx";
 
 const offeredAfterMs = 60_000;
 
-/** @param props.isHidden the page itself says how to install it */
+/** @param props.isHidden the page itself says how to install it, or has something more important to say */
 export const InstallOffer = (props: { readonly isHidden: boolean }) => {
   const { flags, installer } = usePage();
   const texts = useTexts(installTexts);

@@ -14,10 +14,20 @@ export const Devices = () => {
     <>
       <p>{texts.introduction(<bdi>{client.view.me.name}</bdi>)}</p>
       <p class="buttons">
-        <button type="button" aria-pressed={way() === "away"} onClick={() => setWay("away")}>
+        <button
+          type="button"
+          classList={{ primary: way() === "away" }}
+          aria-pressed={way() === "away"}
+          onClick={() => setWay("away")}
+        >
           {texts.moveAway}
         </button>
-        <button type="button" aria-pressed={way() === "here"} onClick={() => setWay("here")}>
+        <button
+          type="button"
+          classList={{ primary: way() === "here" }}
+          aria-pressed={way() === "here"}
+          onClick={() => setWay("here")}
+        >
           {texts.bringHere}
         </button>
       </p>

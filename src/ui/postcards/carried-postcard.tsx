@@ -10,7 +10,8 @@ import { commonTexts } from "../texts/en/common.ts";
 import { postcardTexts } from "../texts/en/postcards.ts";
 import { Link } from "../views/navigation.tsx";
 
-export const CarriedPostcard = (props: { readonly card: Card }) => {
+/** @param props.isOpen the stamps are visible at once */
+export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: boolean }) => {
   const { client, now } = usePage();
   const texts = useTexts(postcardTexts);
   const { timeAgo } = useTexts(commonTexts);
@@ -41,7 +42,7 @@ export const CarriedPostcard = (props: { readonly card: Card }) => {
             </p>
           }
         >
-          <details class="stamps">
+          <details class="stamps" open={props.isOpen}>
             <summary>{texts.answerWithStamp}</summary>
             <fieldset aria-busy={answer.busy()}>
               <legend class="hidden">{texts.stamp}</legend>

@@ -1,5 +1,6 @@
 /** A page to write postcards, follow them, and look at those that returned. */
 
+import { useLocation } from "@solidjs/router";
 import { createEffect, createMemo, createResource, For, on, Show } from "solid-js";
 import { usePage, useTexts } from "../page-context.ts";
 import { postcardTexts } from "../texts/en/postcards.ts";
@@ -33,6 +34,13 @@ export const Postcards = () => {
     returned?.firstElementChild?.scrollIntoView({ block: "center" });
   };
   createEffect(on(latestId, showReturned, { defer: true }));
+  const address = useLocation();
+  /** The person came to answer the latest postcard of this nara, so it stands above the form. */
+  const toAnswer = createMemo(() => {
+    const sender = new URLSearchParams(address.search).get("answer");
+    return cards.postcards.carriedCards.find(({ from }) => from === sender);
+  });
+  const otherCarried = () => cards.postcards.carriedCards.filter((card) => card !== toAnswer());
   const carriedLine = (): string => {
     const { carried } = cards.postcards;
     return carried === 0 ? "" : texts.passedOn(carried);
@@ -43,6 +51,13 @@ export const Postcards = () => {
       <p class="story-line">
         {texts.introduction} <Show when={carriedLine()}>{carriedLine()}</Show>
       </p>
+      <Show when={toAnswer()}>
+        {(card) => (
+          <ul class="travellers">
+            <CarriedPostcard card={card()} isOpen />
+          </ul>
+        )}
+      </Show>
       <PostcardForm onSent={() => void refetch()} />
       <Show when={cards.postcards.underWay.length + (waiting.latest?.length ?? 0) > 0}>
         <section aria-labelledby="under-way-title" class="journeys">
@@ -90,14 +105,12 @@ export const Postcards = () => {
           </ul>
         </Show>
       </section>
-      <Show when={cards.postcards.carriedCards.length > 0}>
+      <Show when={otherCarried().length > 0}>
         <section aria-labelledby="carried-title" class="journeys">
           <h2 id="carried-title">{texts.carriedTitle}</h2>
           <p class="help">{texts.carriedHelp}</p>
           <ul class="travellers">
-            <For each={cards.postcards.carriedCards}>
-              {(card) => <CarriedPostcard card={card} />}
-            </For>
+            <For each={otherCarried()}>{(card) => <CarriedPostcard card={card} />}</For>
           </ul>
         </section>
       </Show>

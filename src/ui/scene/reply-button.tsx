@@ -1,33 +1,45 @@
-/** Replies to what a neighbour did. The next scene shows the result, so only a refusal is written here. */
+/** Replies to what a neighbour did. The next scene shows the result. */
+import { createSignal } from "solid-js";
 import { Answer, createAnswer } from "../answer.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
 import type { Reply } from "./reply.ts";
 
-/** @param props.reply must not change */
-export const ReplyButton = (props: { readonly reply: Reply }) => {
+interface ReplyButtonProps {
+  /** It must not change. */
+  readonly reply: Reply;
+  readonly onSend: (name: string) => void;
+}
+
+export const ReplyButton = (props: ReplyButtonProps) => {
   const { client } = usePage();
   const { kind, name } = props.reply;
-  const label = useTexts(sceneTexts).replies[kind];
+  const texts = useTexts(sceneTexts);
+  const label = texts.replies[kind];
   // The person chooses a hand or a stamp first.
   if (kind === "game" || kind === "post") {
+    const about =
+      kind === "game" ? { subject: name } : { search: `?answer=${encodeURIComponent(name)}` };
     return (
-      <Link view={kind} subject={name} class="button reply">
+      <Link view={kind} {...about} class="button reply">
         {label}
       </Link>
     );
   }
   const answer = createAnswer();
-  const send = (): void =>
-    void answer.send(
-      () => client.ask(kind, { name }),
-      () => "",
-    );
+  const [wasClicked, setClicked] = createSignal(false);
+  const isSent = (): boolean => wasClicked() && !answer.refused();
+  const send = (): void => {
+    if (isSent()) return;
+    setClicked(true);
+    props.onSend(name);
+    void answer.waitFor(client.ask(kind, { name }));
+  };
   return (
     <>
-      <button type="button" class="reply" aria-disabled={answer.busy()} onClick={send}>
-        {label}
+      <button type="button" class="reply" aria-disabled={isSent()} onClick={send}>
+        {isSent() ? texts.replySent : label}
       </button>
       <Answer answer={answer} />
     </>

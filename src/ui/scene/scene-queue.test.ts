@@ -80,3 +80,14 @@ test("news that waited for a minute is skipped", () => {
   expect(queue.next(startMs + 60_000)).toBeUndefined();
   expect(queue.nextAtMs()).toBeUndefined();
 });
+
+test("what a nara did before its goodbye is not played after it", () => {
+  const queue = createSceneQueue("me", () => 6);
+  queue.add(news("chau", "fox"));
+  queue.add(news("social tease", "fox", "owl", startMs - 2000));
+  expect(actors(queue.next(startMs))).toEqual(["fox"]);
+  queue.add(news("social wave", "owl", "fox", startMs - 1000));
+  queue.add(news("hey-there", "fox", "", startMs + 1000));
+  expect(queue.next(startMs + 10_000)).toMatchObject([{ name: "hey-there" }]);
+  expect(queue.nextAtMs()).toBeUndefined();
+});

@@ -26,6 +26,8 @@ const maxWaiting = 50;
 /** @param maxCrowd how many neighbours fit on the hill */
 export const createSceneQueue = (myName: string, maxCrowd: () => number): SceneQueue => {
   let waiting: readonly News[] = [];
+  /** The goodbyes that were played. News from before them may still arrive. */
+  let goodbyes: readonly News[] = [];
   let awaited: News | undefined;
   let endedAtMs = 0;
   let greetedAtMs = 0;
@@ -35,6 +37,8 @@ export const createSceneQueue = (myName: string, maxCrowd: () => number): SceneQ
     if (news === awaited || (isUrgent(news, myName) && mayBeInterrupted)) return 0;
     return endedAtMs + (news.isMine ? pauseMs.mine : pauseMs.others);
   };
+  const isBeforeGoodbye = ({ actor, target, atMs }: News): boolean =>
+    goodbyes.some((chau) => [actor, target].includes(chau.actor) && atMs <= chau.atMs);
   const first = (): News | undefined =>
     waiting.find((news) => news === awaited) ??
     waiting.find((news) => isUrgent(news, myName)) ??
@@ -48,8 +52,9 @@ export const createSceneQueue = (myName: string, maxCrowd: () => number): SceneQ
     },
     next(nowMs) {
       const mayGreet = nowMs - greetedAtMs >= greetingPauseMs;
+      const isRecent = ({ atMs }: News): boolean => nowMs - atMs < outdatedAfterMs;
       waiting = waiting.filter(
-        ({ name, atMs }) => nowMs - atMs < outdatedAfterMs && (name !== "howdy" || mayGreet),
+        (news) => isRecent(news) && !isBeforeGoodbye(news) && (news.name !== "howdy" || mayGreet),
       );
       const news = first();
       if (news === undefined || nowMs < startsAtMs(news)) return undefined;
@@ -62,6 +67,7 @@ export const createSceneQueue = (myName: string, maxCrowd: () => number): SceneQ
         (other) => !played.some(({ name, actor }) => name === other.name && actor === other.actor),
       );
       if (news.name === "howdy") greetedAtMs = nowMs;
+      if (news.name === "chau") goodbyes = [...goodbyes.filter(isRecent), ...played];
       endedAtMs = nowMs + lastsMs;
       mayBeInterrupted = !news.isMine || news.name === "zine";
       return played;

@@ -15,7 +15,7 @@ import { Introduction } from "./introduction.tsx";
 import { createMood, feelingAbout, type MoodName, moodName } from "./mood.ts";
 import { latestNews } from "./read-news.ts";
 import { createScenePlayer } from "./scene-player.ts";
-import { type News, temperOf } from "./scenes.ts";
+import { isResultOfMyAction, type News, temperOf } from "./scenes.ts";
 import { Sentence } from "./sentence.tsx";
 import type { Stage } from "./stage.ts";
 import { Touch } from "./touch.tsx";
@@ -48,6 +48,8 @@ export const Scene = (props: SceneProps) => {
   const mood = createMood();
   const voice = createVoice(window, flags);
   const [moodShown, setMoodShown] = createSignal<MoodName>("even");
+  /** The neighbour to which the person replies, until the scene of that reply begins. */
+  let repliedTo = "";
   let habits = 0;
   let isNoticing = false;
   let habitAtMs = Date.now() + habitPauseMs;
@@ -68,8 +70,11 @@ export const Scene = (props: SceneProps) => {
     setNew(false);
   };
 
+  const isAwaited = (news: News): boolean => isResultOfMyAction(news, me, repliedTo);
+
   const onScene = (news: readonly News[]): void => {
     habitAtMs = Date.now() + habitPauseMs;
+    if (news.some(isAwaited)) repliedTo = "";
     setShown(news);
     if (news.some(({ isMine }) => isMine)) setMine(news);
     const [cue] = news.flatMap((one) => cueOf(one, me) ?? []);
@@ -110,6 +115,7 @@ export const Scene = (props: SceneProps) => {
     actingPlaces: () => (isPhone() ? 2 : 0),
     regulars: () => view.neighbours.filter(({ greetedMe }) => greetedMe),
     waitsForOwnScene: true,
+    isAwaited,
     onScene,
     idleAnimation: { atMs: () => habitAtMs, lastsMs: habitLastsMs, play: startHabit },
   });
@@ -120,7 +126,7 @@ export const Scene = (props: SceneProps) => {
 
   return (
     <>
-      <Sentence played={shown()} mine={mine()} />
+      <Sentence played={shown()} mine={mine()} onReply={(name) => (repliedTo = name)} />
       <Introduction isNew={isNew()} />
       <Show when={props.area.querySelector<HTMLElement>(".pat")}>
         {(button) => (

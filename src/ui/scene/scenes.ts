@@ -203,6 +203,16 @@ export const sceneNameOf = (kind: string, action = ""): SceneName | undefined =>
 export const isUrgent = ({ name, target }: News, myName: string): boolean =>
   target === myName && (name === "social tease" || name === "social wave");
 
+/** Whether it is a game with the chosen nara, or my wave or tease at it. The person waits to see these. */
+export const isResultOfMyAction = (news: News, myName: string, chosenName: string): boolean => {
+  const { play } = sceneOf(news);
+  // The actor of a game is the opponent.
+  if (play === "game") return news.actor === chosenName;
+  return (
+    (play === "wave" || play === "tease") && news.actor === myName && news.target === chosenName
+  );
+};
+
 /** All naras that take part. */
 export const narasIn = ({ actor, target, route = [] }: News): readonly string[] =>
   [actor, target, ...route.map(({ nara }) => nara)].filter((name) => name !== "");

@@ -18,6 +18,8 @@ interface SentenceProps {
   readonly played: readonly News[];
   /** The news of the last scene in which my nara took part. */
   readonly mine: readonly News[];
+  /** The person teases this neighbour back, or waves back at it. */
+  readonly onReply: (name: string) => void;
 }
 
 /** A click opens the event, or the nara that the sentence is about. */
@@ -88,7 +90,7 @@ export const Sentence = (props: SentenceProps) => {
         <span class="soft">{common.timeAgo(now(), news()?.atMs ?? 0)}</span>
       </Show>
       <Show when={reply()} keyed>
-        {(offered) => <ReplyButton reply={offered} />}
+        {(offered) => <ReplyButton reply={offered} onSend={props.onReply} />}
       </Show>
     </div>
   );

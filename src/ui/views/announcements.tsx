@@ -27,8 +27,11 @@ export const Announcements = (props: { readonly page: PageName }) => {
   return (
     <>
       <UpdateNotice />
-      {/* On a phone, the reminder would cover what happened while the person was away. */}
-      <Show when={isReminding()} fallback={<InstallOffer isHidden={props.page === "me"} />}>
+      {/* On a phone, both would cover what happened while the person was away. */}
+      <Show
+        when={isReminding()}
+        fallback={<InstallOffer isHidden={props.page === "me" || absence() !== undefined} />}
+      >
         <Show when={absence() === undefined}>
           <SoulReminder onClose={closeReminder} />
         </Show>

@@ -20,7 +20,7 @@ import { teaseResult } from "../deed-results.ts";
 import { gameResult } from "../games/game-result.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { createScenePlayer } from "../scene/scene-player.ts";
-import { isUrgent, type News, sentenceOf } from "../scene/scenes.ts";
+import { isResultOfMyAction, isUrgent, type News, sentenceOf } from "../scene/scenes.ts";
 import { touchAnswer } from "../scene/touch-answer.ts";
 import { deedResultsTexts } from "../texts/en/deed-results.ts";
 import { embedTexts } from "../texts/en/embed.ts";
@@ -31,7 +31,6 @@ import { villageTexts } from "../texts/en/village.ts";
 import {
   gameIn,
   hereText,
-  isResultOfMyAction,
   neighboursIn,
   newsIn,
   offerTo,

@@ -3,18 +3,12 @@ import type { SocialPayload } from "../../nara/events/social.ts";
 import { describeEvent, newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { lineOf } from "../../nara/view/recall.ts";
 import { newsOf } from "../scene/read-news.ts";
-import { type News, sceneNameOf, scenes } from "../scene/scenes.ts";
+import { isResultOfMyAction, type News, sceneNameOf, scenes } from "../scene/scenes.ts";
 import { offlinePlaza } from "../testing/fake-host.ts";
 import { sampleNeighbour, sampleView } from "../testing/sample-view.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { villageTexts } from "../texts/en/village.ts";
-import {
-  hereText,
-  isResultOfMyAction,
-  neighboursIn,
-  newsIn,
-  shownPartOf,
-} from "./shown-in-village.ts";
+import { hereText, neighboursIn, newsIn, shownPartOf } from "./shown-in-village.ts";
 
 const nowMs = 1e12;
 const view = sampleView(0, nowMs);

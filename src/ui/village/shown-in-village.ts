@@ -48,16 +48,6 @@ export const gameIn = ({ name, actor, icon }: News): GameResult | undefined => {
   return kind === "game" ? gameOf({ about: actor, icon, action }) : undefined;
 };
 
-/** Whether it is a game with the chosen nara, or my wave or tease at it. The reader waits to see these. */
-export const isResultOfMyAction = (news: News, myName: string, chosenName: string): boolean => {
-  const { play } = sceneOf(news);
-  // The actor of a game is the opponent.
-  if (play === "game") return news.actor === chosenName;
-  return (
-    (play === "wave" || play === "tease") && news.actor === myName && news.target === chosenName
-  );
-};
-
 interface Happenings {
   /** The last scene. */
   readonly played: readonly News[];

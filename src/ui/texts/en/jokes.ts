@@ -28,11 +28,11 @@ export const jokeTexts = {
     moths: "the moths only like you for your light",
     exercise: "wobbling is not a sport",
     secrets: "your secret is safe with all of us",
-    handwriting: "got your postcard. which side is up?",
+    handwriting: "nice handwriting. which side is up?",
     lateness: "you were late for yesterday",
     scarecrow: "you lost an argument with the scarecrow",
     tea: "your tea has never met a leaf",
-    hands: "you always pick rock. you are shaped like one",
+    hands: "even a rock would beat your paper",
     clouds: "that cloud looks like you, but busier",
   } satisfies Readonly<Record<TeaseTopic, string>>,
 };

@@ -25,6 +25,7 @@ export const noticesTexts = {
     ".",
   ],
   bringBack: <Part>(former: Part) => ["Bring back ", former],
+  dismiss: "Dismiss",
   newVersion: "There is a new version.",
   update: "Update",
   updating: "Updating…",

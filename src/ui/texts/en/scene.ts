@@ -21,7 +21,7 @@ export const sceneTexts = {
   topic: "scene" as const,
   introduction: "This is your nara. Touch it.",
   whatIsNara: "What is a nara?",
-  offline: "You stay at home.",
+  offline: "Your nara waits at home.",
   noNews: "Looking for neighbours…",
   /** What the person can do after a scene. */
   replies: {
@@ -30,6 +30,7 @@ export const sceneTexts = {
     game: "Play again",
     post: "Answer with a stamp",
   },
+  replySent: "Sent",
   hill: "On the hill",
   onHill: (name: string) => `${name}, on the hill`,
   /** At most ten words, in the present tense. */

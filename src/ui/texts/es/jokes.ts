@@ -27,11 +27,11 @@ export const jokes: typeof jokeTexts = {
     moths: "las polillas solo te quieren por tu luz",
     exercise: "tambalearse no es un deporte",
     secrets: "tu secreto está a salvo con todos nosotros",
-    handwriting: "llegó tu postal. ¿qué lado va arriba?",
+    handwriting: "bonita letra. ¿qué lado va arriba?",
     lateness: "llegaste tarde a ayer",
     scarecrow: "perdiste una discusión con el espantapájaros",
     tea: "tu té nunca ha visto una hoja",
-    hands: "siempre sacas piedra. hasta tienes su forma",
+    hands: "hasta una piedra le ganaría a tu papel",
     clouds: "esa nube se parece a ti, pero trabaja",
   },
 };

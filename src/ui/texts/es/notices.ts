@@ -19,6 +19,7 @@ export const notices: typeof noticesTexts = {
     `El reloj de este dispositivo va ${duration(Math.abs(skewMs))} ${skewMs > 0 ? "adelantado" : "atrasado"} respecto a los de los vecinos. Ponlo en hora, porque los vecinos rechazan los mensajes con una hora equivocada.`,
   replaced: (present, former) => ["Ahora vive aquí ", present, ", en lugar de ", former, "."],
   bringBack: (former) => ["Traer de vuelta a ", former],
+  dismiss: "Ocultar",
   newVersion: "Hay una versión nueva.",
   update: "Actualizar",
   updating: "Actualizando…",

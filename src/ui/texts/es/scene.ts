@@ -11,7 +11,7 @@ export const scene: typeof sceneTexts = {
   topic: "scene",
   introduction: "Este es tu nara. Tócalo.",
   whatIsNara: "¿Qué es un nara?",
-  offline: "Te quedas en casa.",
+  offline: "Tu nara espera en casa.",
   noNews: "Buscando vecinos…",
   replies: {
     tease: "Devolver la broma",
@@ -19,6 +19,7 @@ export const scene: typeof sceneTexts = {
     game: "Jugar otra vez",
     post: "Responder con un sello",
   },
+  replySent: "Enviado",
   hill: "En la colina",
   onHill: (name) => `${name}, en la colina`,
   sentences: {
