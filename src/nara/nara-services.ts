@@ -96,6 +96,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
     trend: () => trends.trend(),
     earlierLife: parts.earlierLife,
     askAbout: (subject, isEnough) => recovery.askAbout(subject, isEnough),
+    askWhetherLeft: (subject, sinceS) => recovery.askWhetherLeft(subject, sinceS),
     keepsNoteOf: (name) => stash.keepsNoteOf(name),
     listener: {
       onSeenAlive: (before, after) => social.sawAlive(before, after),

@@ -130,3 +130,21 @@ test("a nara corrects the number of its own restarts when later reports arrive",
   await clock.pass({ minutes: 6 });
   expect(alice.me().restarts).toBe(2);
 });
+
+test("the uptime of a nara that returns often includes its first visits", async () => {
+  const network = createFastNetwork();
+  const { clock } = network;
+  const alice = network.join("alice");
+  await clock.pass({ minutes: 4 });
+  let trueS = 0;
+  for (let visit = 0; visit < 24; visit++) {
+    const minutes = visit === 0 ? 20 : 2;
+    const visitor = network.join("visitor");
+    await clock.pass({ minutes });
+    trueS += minutes * 60;
+    await Promise.all([visitor.stop(), clock.pass({ minutes: 2 })]);
+    const believedS = alice.runtime.projections.uptimes.uptimeOf("visitor", nowS(network));
+    expect(Math.abs(believedS - trueS)).toBeLessThan(trueS / 20);
+  }
+  expect(alice.runtime.ledger.forgotten().observation.compaction).toBeGreaterThan(0);
+});

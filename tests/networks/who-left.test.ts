@@ -178,3 +178,38 @@ test("a page that was frozen knows who has come and left meanwhile", async () =>
   await clock.pass({ seconds: 30 });
   expect(onlineStates(page.nara)).toMatchObject({ alice: "ONLINE", carol: "OFFLINE" });
 });
+
+test.each([
+  { count: 2, others: "slept too", knownAfterS: 240 },
+  { count: 6, others: "have left", knownAfterS: 90 },
+])(
+  "a chau during a sleep is not reported as missing if the first $count neighbours $others",
+  async ({ count, others, knownAfterS }) => {
+    const network = createFastNetwork();
+    const { clock, join, mesh } = network;
+    const page = openTab(network, "page", "100.64.0.99");
+    const first = [];
+    for (let at = 1; at <= count; at++) {
+      await clock.pass({ seconds: 10 });
+      first.push({ ...openTab(network, `first${at}`, `100.64.0.${at}`), ip: `100.64.0.${at}` });
+    }
+    await clock.pass({ seconds: 10 });
+    const alice = join("alice", { meshIp: "100.64.0.50" });
+    const visitor = { nara: join("visitor", { meshIp: "100.64.0.51" }), ip: "100.64.0.51" };
+    const sleeping = others === "slept too" ? [page, ...first] : [page];
+    const leaving = others === "have left" ? [visitor, ...first] : [visitor];
+    await clock.pass({ minutes: 6 });
+    for (const { machine } of sleeping) machine.freeze();
+    await clock.pass({ minutes: 2 });
+    await Promise.all([...leaving.map(({ nara }) => nara.stop()), clock.pass({ seconds: 10 })]);
+    for (const { ip } of leaving) mesh.cut(ip);
+    await clock.pass({ minutes: 8 });
+    for (const { machine } of sleeping) machine.thaw();
+    await clock.pass({ seconds: knownAfterS });
+    for (const nara of [page.nara, alice]) {
+      expect(onlineStates(nara).visitor).toBe("OFFLINE");
+      const reported = nara.runtime.ledger.targeting("observation", "visitor");
+      expect(reported.map(({ payload }) => payload.online_state)).not.toContain("MISSING");
+    }
+  },
+);

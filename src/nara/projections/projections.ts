@@ -4,7 +4,8 @@
  * Each projection adds an event when the ledger does, and removes it when the ledger forgets it.
  * Both take the same time in a small and in a large ledger. The result is always the same as if all
  * remaining events had been added anew, in the order in which they came
- * (docs/protocol/events-and-ledger.md §8; docs/differences.md).
+ * (docs/protocol/events-and-ledger.md §8; docs/differences.md). The exception is the uptime,
+ * which still counts status changes that the ledger has compacted.
  *
  * Unsigned events (hearsay) count only in opinions.
  */
@@ -73,14 +74,14 @@ export function createProjections(
     for (const projection of provenOnly) projection.add(event);
   };
 
-  const remove = ({ event, tier, vouchers }: ForgottenEvent): void => {
+  const remove = ({ event, tier, vouchers, reason }: ForgottenEvent): void => {
     if (tier === "vouched") {
       for (const voucher of vouchers) opinions.remove(event, voucher);
       return;
     }
     online.remove(event);
     opinions.remove(event, undefined);
-    for (const projection of provenOnly) projection.remove(event);
+    for (const projection of provenOnly) projection.remove(event, reason);
   };
 
   const whyClout = (name: string): readonly Reason[] => {

@@ -91,3 +91,27 @@ test("only reports of naras with standing count", () => {
   uptimes.add({ ...change(190n, "OFFLINE"), emitter: "carol" });
   expect(uptimes.uptimeOf("alice", 200)).toBe(70);
 });
+
+test("an ONLINE that is dated ahead adds nothing until its time", () => {
+  expect(after(change(105n, "ONLINE")).uptimeOf("alice", 100)).toBe(0);
+});
+
+test("compacted changes still count, and only once if they arrive again", () => {
+  const [up, down] = [change(100n, "ONLINE"), change(130n, "OFFLINE")];
+  const uptimes = after(up, down);
+  uptimes.remove(up, "compaction");
+  uptimes.remove(down, "compaction");
+  expect(uptimes.lastChangeNs("alice")).toBe(down.tsNs);
+  for (const event of [up, down, change(130n, "ONLINE", 1n)]) uptimes.add(event);
+  expect(uptimes.uptimeOf("alice", 140)).toBe(40);
+});
+
+test("a new checkpoint replaces compacted changes, and they are forgotten with their nara", () => {
+  const [up, down] = [change(100n, "ONLINE"), change(130n, "OFFLINE")];
+  const [proven, forgotten] = [after(up, down), after(up, down)];
+  for (const uptimes of [proven, forgotten]) uptimes.remove(up, "compaction");
+  proven.add(checkpoint(200n, 1000n));
+  expect(proven.uptimeOf("alice", 260)).toBe(1000);
+  forgotten.remove(down, "removed");
+  expect(forgotten.uptimeOf("alice", 260)).toBe(0);
+});

@@ -1,12 +1,16 @@
 /**
  * How long naras have been up: the uptime in the latest checkpoint, and the status changes that
  * were observed after it (docs/protocol/events-and-ledger.md §5, Uptime).
+ *
+ * The ledger keeps only the latest changes of each observer (ledger/retention.ts). When it drops an
+ * older one, the count until that change is kept.
  */
 
-import { secondsOf } from "../base/nanoseconds.ts";
+import { nsPerS, secondsOf } from "../base/nanoseconds.ts";
 import type { CheckpointPayload } from "../events/checkpoint.ts";
 import type { SyncEvent, SyncEventOf } from "../events/sync-event.ts";
 import { latestCheckpoint } from "../ledger/latest-checkpoint.ts";
+import type { ForgetReason } from "../ledger/ledger-types.ts";
 import { plausibleTimeS } from "./plausible.ts";
 import type { Reason } from "./reasons.ts";
 import { allReportersCount, type TrustedReporters } from "./reports.ts";
@@ -15,7 +19,7 @@ import { byTime, createSortedList, type SortedList } from "./sorted-list.ts";
 export interface Uptimes {
   add(event: SyncEvent): void;
   /** Removes an event that the ledger has forgotten. */
-  remove(event: SyncEvent): void;
+  remove(event: SyncEvent, reason?: ForgetReason): void;
   /** Uptime in seconds until `nowS`, Unix seconds. */
   uptimeOf(subject: string, nowS: number): number;
   /** Whether the nara is online, by status changes and backfills. */
@@ -35,6 +39,7 @@ interface UptimeReports {
   /** In order of arrival. */
   readonly checkpoints: readonly SyncEventOf<"checkpoint">[];
   readonly backfills: readonly SyncEventOf<"observation">[];
+  readonly compacted: CompactedCount | undefined;
 }
 
 interface UptimeHistory {
@@ -42,6 +47,7 @@ interface UptimeHistory {
   /** In order of arrival. */
   readonly checkpoints: SyncEventOf<"checkpoint">[];
   readonly backfills: SyncEventOf<"observation">[];
+  compacted: CompactedCount | undefined;
   /** Undefined if it must be counted again. */
   counted: UptimeCount | undefined;
   /** See `TrustedReporters`. */
@@ -50,11 +56,18 @@ interface UptimeHistory {
 
 /** The uptime of the past, and whether the nara is up now. */
 interface UptimeCount {
-  /** Changes until this time do not count, Unix seconds; 0 if all count. */
-  readonly afterS: number;
+  /** Changes until this time do not count, Unix nanoseconds; undefined if all count. */
+  readonly afterNs?: bigint | undefined;
   readonly pastS: number;
   /** When the nara came online, Unix seconds; undefined if it is offline. */
   readonly onlineSinceS: number | undefined;
+}
+
+/** The count until the latest change that the ledger has compacted. */
+interface CompactedCount extends UptimeCount {
+  readonly afterNs: bigint;
+  /** See `baseIdOf`. The count is only valid with the same base. */
+  readonly baseId: string | undefined;
 }
 
 /** @param trusted whose status changes and backfills count */
@@ -77,10 +90,16 @@ export function createUptimes(trusted: TrustedReporters = allReportersCount): Up
   };
 
   const isTrusted = ({ emitter }: SyncEvent): boolean => trusted.has(emitter);
-  const reportsThatCount = ({ changes, checkpoints, backfills }: UptimeHistory): UptimeReports => ({
+  const reportsThatCount = ({
+    changes,
+    checkpoints,
+    backfills,
+    compacted,
+  }: UptimeHistory): UptimeReports => ({
     changes: changes.items().filter(isTrusted),
     checkpoints,
     backfills: backfills.filter(isTrusted),
+    compacted,
   });
 
   /** Most changes arrive in order of time. Then the earlier ones need not be counted again. */
@@ -108,22 +127,34 @@ export function createUptimes(trusted: TrustedReporters = allReportersCount): Up
       if (event.kind === "checkpoint") history.checkpoints.push(event);
       else if (event.kind === "observation") history.backfills.push(event);
     },
-    remove(event) {
+    remove(event, reason) {
       const kind = roleOf(event);
       const subject = subjectOf(event);
       const history = histories.get(subject);
-      if (kind === undefined || history === undefined) return;
-      history.counted = undefined;
-      if (kind === "change") history.changes.remove(event);
-      else removeById(kind === "checkpoint" ? history.checkpoints : history.backfills, event.id);
-      if (isEmpty(history)) histories.delete(subject);
+      if (history === undefined) return;
+      const isCompacted = reason === "compaction";
+      if (kind === "change") {
+        if (isCompacted && isTrusted(event)) {
+          history.compacted = countUntil(reportsThatCount(history), event.tsNs);
+        }
+        history.changes.remove(event);
+      } else if (kind !== undefined) {
+        removeById(kind === "checkpoint" ? history.checkpoints : history.backfills, event.id);
+      }
+      if (kind !== undefined) history.counted = undefined;
+      const keepsCount = isCompacted && history.compacted !== undefined;
+      if (isEmpty(history) && !keepsCount) histories.delete(subject);
     },
     uptimeOf: (subject, nowS) => totalUntil(countOf(subject), nowS),
     isUp: (subject) => countOf(subject).onlineSinceS !== undefined,
     lastChangeNs(subject) {
       const history = histories.get(subject);
-      const last = history && reportsThatCount(history).changes.at(-1);
-      return last && secondsOf(last.tsNs) > countOf(subject).afterS ? last.tsNs : undefined;
+      if (history === undefined) return undefined;
+      const reports = reportsThatCount(history);
+      const last = reports.changes.at(-1);
+      return last && isAfter(countOf(subject), last.tsNs)
+        ? last.tsNs
+        : compactedOf(reports)?.afterNs;
     },
     checkpointOf,
     why(subject) {
@@ -137,6 +168,7 @@ const emptyHistory = (): UptimeHistory => ({
   changes: createSortedList<SyncEvent>(byTime("after")),
   checkpoints: [],
   backfills: [],
+  compacted: undefined,
   counted: noUptime,
   trustedVersion: 0,
 });
@@ -171,52 +203,66 @@ function backfilledSinceS({ backfills }: Pick<UptimeReports, "backfills">): numb
   return plausibleTimeS(first.payload.start_time, first.tsNs) || undefined;
 }
 
-function countAll({ changes, checkpoints, backfills }: UptimeReports): UptimeCount {
-  const checkpoint = latestCheckpoint(checkpoints)?.payload;
-  const from: UptimeCount =
-    checkpoint === undefined
-      ? { ...noUptime, onlineSinceS: backfilledSinceS({ backfills }) }
+/** The id of the checkpoint or the backfill with which the count begins. */
+const baseIdOf = ({ checkpoints, backfills }: UptimeReports): string | undefined =>
+  (latestCheckpoint(checkpoints) ?? backfills[0])?.id;
+
+const compactedOf = (reports: UptimeReports): CompactedCount | undefined =>
+  reports.compacted?.baseId === baseIdOf(reports) ? reports.compacted : undefined;
+
+/** The count to which the changes are added. */
+function firstCount(reports: UptimeReports): UptimeCount {
+  const checkpoint = latestCheckpoint(reports.checkpoints)?.payload;
+  return (
+    compactedOf(reports) ??
+    (checkpoint === undefined
+      ? { pastS: 0, onlineSinceS: backfilledSinceS(reports) }
       : {
-          afterS: asOfS(checkpoint),
+          // A checkpoint contains the whole second of its time.
+          afterNs:
+            checkpoint.as_of_time > 0n ? (checkpoint.as_of_time + 1n) * nsPerS - 1n : undefined,
           pastS: countedUptimeS(checkpoint),
           onlineSinceS: undefined,
-        };
-  return countChanges(changes, from);
+        })
+  );
 }
 
-const asOfS = ({ as_of_time }: CheckpointPayload): number => Number(as_of_time);
+const countAll = (reports: UptimeReports): UptimeCount =>
+  reports.changes.reduce(countChange, firstCount(reports));
+
+function countUntil(reports: UptimeReports, untilNs: bigint): CompactedCount | undefined {
+  if (!isAfter(firstCount(reports), untilNs)) return reports.compacted;
+  const changes = reports.changes.filter(({ tsNs }) => tsNs <= untilNs);
+  return { ...countAll({ ...reports, changes }), afterNs: untilNs, baseId: baseIdOf(reports) };
+}
+
+const isAfter = ({ afterNs }: UptimeCount, tsNs: bigint): boolean =>
+  afterNs === undefined || tsNs > afterNs;
+
 const countedUptimeS = ({ observation }: CheckpointPayload): number =>
   Number(observation.total_uptime);
 
-/** @param changes in order of time. */
-function countChanges(changes: readonly SyncEvent[], from: UptimeCount): UptimeCount {
-  let counted = from;
-  for (const change of changes) counted = countChange(counted, change);
-  return counted;
-}
-
 function countChange(counted: UptimeCount, change: SyncEvent): UptimeCount {
-  const { afterS, pastS, onlineSinceS } = counted;
+  const { afterNs, pastS, onlineSinceS } = counted;
   const isOnline = onlineSinceS !== undefined;
-  if (isOnlineChange(change) === isOnline) return counted;
+  if (isOnlineChange(change) === isOnline || !isAfter(counted, change.tsNs)) return counted;
   const atS = secondsOf(change.tsNs);
-  if (afterS > 0 && atS <= afterS) return counted;
   return isOnline
-    ? { afterS, pastS: pastS + atS - onlineSinceS, onlineSinceS: undefined }
-    : { afterS, pastS, onlineSinceS: atS };
+    ? { afterNs, pastS: pastS + atS - onlineSinceS, onlineSinceS: undefined }
+    : { afterNs, pastS, onlineSinceS: atS };
 }
 
-const noUptime: UptimeCount = { afterS: 0, pastS: 0, onlineSinceS: undefined };
+const noUptime: UptimeCount = { pastS: 0, onlineSinceS: undefined };
 
 const totalUntil = ({ pastS, onlineSinceS }: UptimeCount, nowS: number): number =>
-  onlineSinceS === undefined ? pastS : pastS + nowS - onlineSinceS;
+  onlineSinceS === undefined ? pastS : pastS + Math.max(0, nowS - onlineSinceS);
 
 const isOnlineChange = (change: SyncEvent): boolean =>
   change.kind === "observation" && change.payload.online_state === "ONLINE";
 
 /**
- * Repeated states, changes that a checkpoint already contains, and reports that do not count are
- * superseded.
+ * Repeated states, changes that a checkpoint or the compacted count already contains, and reports
+ * that do not count are superseded.
  */
 function reasonsOf(history: UptimeHistory, thatCount: UptimeReports): readonly Reason[] {
   const counted = new Set(thatCount.changes);
@@ -235,11 +281,12 @@ function reasonsOf(history: UptimeHistory, thatCount: UptimeReports): readonly R
     const value = plausibleTimeS(payload.start_time, tsNs);
     reasons.push({ id, status, reporter: payload.observer, value });
   });
-  let wasOnline = sinceS !== undefined;
+  const first = firstCount(thatCount);
+  let wasOnline = first.onlineSinceS !== undefined;
   for (const change of history.changes.items()) {
     const value = secondsOf(change.tsNs);
-    const isCovered = checkpoint !== undefined && value <= asOfS(checkpoint.payload);
-    const isChange = !isCovered && counted.has(change) && isOnlineChange(change) !== wasOnline;
+    const isChange =
+      isAfter(first, change.tsNs) && counted.has(change) && isOnlineChange(change) !== wasOnline;
     if (isChange) wasOnline = !wasOnline;
     const reporter = change.kind === "observation" ? change.payload.observer : "";
     reasons.push({ id: change.id, status: isChange ? "kept" : "superseded", reporter, value });

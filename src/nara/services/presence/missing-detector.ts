@@ -10,6 +10,7 @@ import { secondsOf } from "../../base/nanoseconds.ts";
 import { evidencePeriodMs, missingAfterS } from "../../neighbours/evidence.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import { canCall } from "../../neighbours/reachable.ts";
+import { adoptLateChaus } from "./late-news.ts";
 import type { Listening } from "./listening.ts";
 import { emitObservation, isReportedMissing } from "./reports.ts";
 import { changeNeighbour, nowS, type PresenceState } from "./state.ts";
@@ -22,7 +23,9 @@ export interface MissingDetector {
 
 export interface MissingDetectorParts {
   readonly verification: Pick<Verification, "isAlive">;
-  readonly listening: Pick<Listening, "isPaused" | "mayCallSilent">;
+  readonly listening: Pick<Listening, "isPaused" | "mayCallSilent" | "sinceS">;
+  /** Asks neighbours that were seen since `sinceS`, Unix seconds, whether a nara has left. */
+  askWhetherLeft(subject: string, sinceS: number): Promise<void>;
 }
 
 /**
@@ -48,7 +51,7 @@ const maxReportDelayMs = 10_000;
 
 export function createMissingDetector(
   state: PresenceState,
-  { verification, listening }: MissingDetectorParts,
+  { verification, listening, askWhetherLeft }: MissingDetectorParts,
 ): MissingDetector {
   const { nara, own, neighbourhood, listener } = state;
   const { clock, ledger, me, random } = nara;
@@ -56,7 +59,7 @@ export function createMissingDetector(
   let nextFullCheckS = 0;
   /** The neighbours that were missing at the last full check. They are checked each second. */
   let missingNames: string[] = [];
-  /** The neighbours that are being called. */
+  /** The neighbours that are being called, or about which others are being asked. */
   const calledNames = new Set<string>();
 
   /**
@@ -125,18 +128,19 @@ export function createMissingDetector(
     setOnlineState(neighbour, "ONLINE");
   };
 
-  /** Calls a silent neighbour, if it can be called, before it is marked as missing. */
-  const verifySilence = async (neighbour: Neighbour): Promise<void> => {
-    const { name } = neighbour;
+  /**
+   * Calls a silent neighbour, if it can be called, before it is marked as missing. If it fell silent
+   * while this nara could not listen, it may have said chau. So others are asked about it, too.
+   */
+  const verifySilence = async ({ name, life: { lastSeenS } }: Neighbour): Promise<void> => {
     if (calledNames.has(name)) return;
-    const silenceS = nowS(state) - neighbour.life.lastSeenS;
-    const isLongGone = silenceS > maxSilenceForCallS && !listening.isPaused();
-    if (isLongGone || !canVerify(name)) {
-      markMissing(name);
-      return;
-    }
+    const isLongGone = nowS(state) - lastSeenS > maxSilenceForCallS && !listening.isPaused();
     calledNames.add(name);
-    const isAlive = await verification.isAlive(name);
+    const isAlive = !isLongGone && canVerify(name) && (await verification.isAlive(name));
+    if (!isAlive && lastSeenS < listening.sinceS()) {
+      await askWhetherLeft(name, listening.sinceS());
+      adoptLateChaus(state, listening.sinceS());
+    }
     calledNames.delete(name);
     const current = neighbourhood.get(name);
     if (isAlive || isPausedFor(name) || current === undefined) return;

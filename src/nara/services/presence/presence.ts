@@ -54,6 +54,8 @@ export interface PresenceParts extends OwnFacts {
   readonly listener: PresenceListener;
   /** Asks neighbours, one after the other, what they observed of `subject`, until `isEnough`. */
   askAbout(subject: string, isEnough: () => boolean): Promise<void>;
+  /** Asks neighbours that were seen since `sinceS`, Unix seconds, whether a nara has left. */
+  askWhetherLeft(subject: string, sinceS: number): Promise<void>;
   /** Whether this nara keeps a note in its stash for the nara with this name. */
   keepsNoteOf(name: string): boolean;
 }
@@ -150,7 +152,11 @@ export function createPresence(parts: PresenceParts): Presence {
       },
     });
     const { hasJustReturned } = listening;
-    const missingDetector = createMissingDetector(state, { verification, listening });
+    const missingDetector = createMissingDetector(state, {
+      verification,
+      listening,
+      askWhetherLeft: parts.askWhetherLeft,
+    });
     const reports = createReports(state, { askAbout: parts.askAbout, hasJustReturned });
     const keptKeys = createKeptKeys(state, parts.keepsNoteOf);
     const isContinued = parts.earlierLife !== undefined;

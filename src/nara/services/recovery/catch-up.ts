@@ -53,8 +53,11 @@ export function createCatchUp({ nara, plan, candidates, onAnswer }: CatchUpParts
       stopWaiting = nara.after(pauseMs, () => begin(sinceNs, Math.min(2 * pauseMs, pausesMs.last)));
       return;
     }
+    /** The questions that were answered, as "neighbour subject". */
     const answered = new Set<string>();
     const fetchSocial = async (name: string, subject: string): Promise<void> => {
+      const question = `${name} ${subject}`;
+      if (answered.has(question)) return;
       const answer = await nara.mesh.client.fetchEvents(name, {
         kinds: ["social"],
         subjects: [subject],
@@ -62,14 +65,13 @@ export function createCatchUp({ nara, plan, candidates, onAnswer }: CatchUpParts
         maxEvents: maxSocialEvents,
       });
       if (!answer.ok || answer.value.ids.length > maxSocialEvents) return;
-      answered.add(name);
+      answered.add(question);
       await nara.take(answer.value.events, { path: "sync", from: name });
       onAnswer();
     };
     /** Each neighbour is asked about this nara and about itself. A silent one delays no other. */
     const askForSocialEvents = (): void => {
       for (const name of candidates().slice(0, socialSourceCount)) {
-        if (answered.has(name)) continue;
         for (const subject of [nara.me.name, name]) void fetchSocial(name, subject);
       }
     };
@@ -79,6 +81,7 @@ export function createCatchUp({ nara, plan, candidates, onAnswer }: CatchUpParts
       sources: createMemorySources({
         candidates,
         max: sourceCount,
+        replacesFailed: true,
         monotonicMs: nara.clock.monotonicMs,
       }),
       pages: { kinds: fetchedKinds, sinceNs },

@@ -34,6 +34,8 @@ export interface MemorySourcesParts {
   /** Names of the neighbours that can be asked, in this order. */
   candidates(): readonly string[];
   readonly max: number;
+  /** Whether another neighbour is asked at once for each one that has failed. */
+  readonly replacesFailed?: boolean;
   monotonicMs(): number;
 }
 
@@ -56,6 +58,7 @@ interface MemorySource {
 export function createMemorySources({
   candidates,
   max,
+  replacesFailed,
   monotonicMs,
 }: MemorySourcesParts): MemorySources {
   /** In order of their last request. */
@@ -89,7 +92,8 @@ export function createMemorySources({
       const reachable = new Set(names);
       const usable = namesWhere(({ givenUp }) => givenUp === "");
       const notAsked = names.filter((name) => !sources.has(name));
-      const order = [...notAsked.slice(0, Math.max(0, max - usable.length)), ...usable];
+      const counted = usable.filter((name) => !replacesFailed || sourceOf(name).failures === 0);
+      const order = [...notAsked.slice(0, Math.max(0, max - counted.length)), ...usable];
       const name = order.find((one) => reachable.has(one) && isFree(one));
       if (name === undefined) return undefined;
       const source = sourceOf(name);

@@ -55,6 +55,12 @@ export interface Recovery {
   caughtUpAtMs(): number;
   /** Asks up to three neighbours what they have observed about a nara, until `isEnough`. */
   askAbout(subject: string, isEnough: () => boolean): Promise<void>;
+  /**
+   * Asks whether a nara has left while this one could not listen.
+   *
+   * @param sinceS only neighbours that were seen since then are asked, Unix seconds
+   */
+  askWhetherLeft(subject: string, sinceS: number): Promise<void>;
   /** Null while nothing is being fetched. */
   recoveryProgress(): RecoveryProgressView | null;
   /** Null until the first recovery has ended. */
@@ -69,6 +75,8 @@ export interface Recovery {
 const checkpointPausesMs = { first: 60_000, last: 960_000 };
 /** Number of neighbours that are asked over the plaza (§3, MQTT). */
 const askedOnPlaza = { short: 2, long: 5 };
+/** Number of neighbours that are asked whether a nara has left. Several of them may have slept too. */
+const askedWhetherLeft = 8;
 
 export function createRecovery(parts: RecoveryParts): Recovery {
   const recovery = service("recovery", [], (nara) => {
@@ -88,10 +96,23 @@ export function createRecovery(parts: RecoveryParts): Recovery {
     const names = (): readonly string[] =>
       reachableNeighbours(nara, parts.neighbours).map(({ name }) => name);
 
+    /** Guides come first, because they do not sleep. Then those that were seen last. */
+    const bestInformed = (seenSinceS = 0): readonly string[] => {
+      const isGuide = (name: string) => nara.mesh.guides().some((guide) => guide.name === name);
+      return reachableNeighbours(nara, parts.neighbours)
+        .filter(({ life }) => life.lastSeenS >= seenSinceS)
+        .sort(
+          (one, other) =>
+            Number(isGuide(other.name)) - Number(isGuide(one.name)) ||
+            other.life.lastSeenS - one.life.lastSeenS,
+        )
+        .map(({ name }) => name);
+    };
+
     const catchUp = createCatchUp({
       nara,
       plan: () => planFor(parts.memory().mode, nara.ledger.capacity),
-      candidates: names,
+      candidates: bestInformed,
       onAnswer() {
         caughtUpAtMs = msOf(nara.clock.nowNs());
         parts.onChange();
@@ -220,6 +241,18 @@ export function createRecovery(parts: RecoveryParts): Recovery {
       caughtUpAtMs: () => caughtUpAtMs,
       askAbout: (subject: string, isEnough: () => boolean) =>
         askAbout({ nara, names: shuffled(names(), nara.random), subject, isEnough }),
+      askWhetherLeft: (subject: string, sinceS: number) =>
+        askAbout({
+          nara,
+          names: bestInformed(sinceS),
+          subject,
+          kinds: ["hey-there", "chau", "observation"],
+          maxAsked: askedWhetherLeft,
+          isEnough() {
+            const latest = nara.projections.online.latestPresenceOf(subject);
+            return latest?.kind === "chau" || latest?.state === "MISSING";
+          },
+        }),
       start() {
         nara.after(searchDelaysMs[0], search);
         background.start();
@@ -235,7 +268,15 @@ export function createRecovery(parts: RecoveryParts): Recovery {
 
   return {
     service: recovery,
-    ...forward(recovery, "catchUp", "caughtUpAtMs", "askAbout", "recoveryProgress", "lastRecovery"),
+    ...forward(
+      recovery,
+      "catchUp",
+      "caughtUpAtMs",
+      "askAbout",
+      "askWhetherLeft",
+      "recoveryProgress",
+      "lastRecovery",
+    ),
   };
 }
 
