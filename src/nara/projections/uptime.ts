@@ -6,7 +6,7 @@
  * older one, the count until that change is kept.
  */
 
-import { nsPerS, secondsOf } from "../base/nanoseconds.ts";
+import { secondsOf } from "../base/nanoseconds.ts";
 import type { CheckpointPayload } from "../events/checkpoint.ts";
 import type { SyncEvent, SyncEventOf } from "../events/sync-event.ts";
 import { latestCheckpoint } from "../ledger/latest-checkpoint.ts";
@@ -220,7 +220,9 @@ function firstCount(reports: UptimeReports): UptimeCount {
       : {
           // A checkpoint contains the whole second of its time.
           afterNs:
-            checkpoint.as_of_time > 0n ? (checkpoint.as_of_time + 1n) * nsPerS - 1n : undefined,
+            checkpoint.as_of_time > 0n
+              ? checkpoint.as_of_time * 1_000_000_000n + 999_999_999n
+              : undefined,
           pastS: countedUptimeS(checkpoint),
           onlineSinceS: undefined,
         })
