@@ -15,7 +15,7 @@ const publicKeyBytes = 32;
  * @param verifier decides about each signature that is new.
  */
 export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
-  const valid = createBoundedSet<string>(maxRememberedSignatures);
+  const valid = createBoundedSet(maxRememberedSignatures);
   const beingVerified = new Map<string, Promise<boolean>>();
 
   const beginVerifying = (claims: ReadonlyMap<string, SignatureClaim>): void => {
