@@ -106,7 +106,9 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
     };
     const ownGroup = groupOf();
     const isOfNewcomer = ownGroup === aboutNewcomers || ownGroup === aboutNewcomersThatStayed;
-    const priority = isOfNewcomer ? priorityForNewcomer(event) : priorityOf(event);
+    const priority = isOfNewcomer
+      ? priorityForNewcomer(event, names[0] === newcomer)
+      : priorityOf(event);
     return {
       rank: ownGroup * ranksPerGroup + ranksPerGroup - 1 - priority,
       owner: isOfNewcomer ? newcomer : "",
@@ -188,6 +190,11 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
   };
 }
 
-/** Reports about a newcomer are less important than its hey_theres and chaus. */
-const priorityForNewcomer = (event: SyncEvent): number =>
-  bringsKey(event) ? 0 : Math.max(1, priorityOf(event));
+/**
+ * A newcomer's hey_theres and chaus are most important. Then come the reports and checkpoints about it
+ * that naras with standing have signed. Its own reports come after them, because they count for nothing.
+ */
+function priorityForNewcomer(event: SyncEvent, isItsAuthor: boolean): number {
+  if (bringsKey(event)) return 0;
+  return Math.max(isItsAuthor && event.kind !== "checkpoint" ? 2 : 1, priorityOf(event));
+}

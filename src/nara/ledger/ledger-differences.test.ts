@@ -104,6 +104,19 @@ test("reports about naras without standing never keep out a hey_there", () => {
   expect(ledger.events()).toEqual([restart(2n), restart(3n), heyThere]);
 });
 
+test("what a newcomer reports about others does not displace what naras with standing report about it", () => {
+  const ledger = createLedger({ capacity: 4, hasStanding: (name) => name === "resident" });
+  const aboutVisitor = [
+    restart(1n, "resident", "visitor"),
+    newSyncEvent("checkpoint", 2n, { subject: "visitor", as_of_time: 1n }),
+  ];
+  for (const event of aboutVisitor) ledger.add(event);
+  for (const event of times(20, (tsNs) => restart(tsNs + 100n, "visitor", `invented-${tsNs}`))) {
+    ledger.add(event);
+  }
+  expect(aboutVisitor.filter(({ id }) => ledger.has(id))).toEqual(aboutVisitor);
+});
+
 test("the newcomer that has most events loses one first, whatever their times", () => {
   const ledger = createLedger({ capacity: 4, hasStanding: () => false });
   const heyThere = (tsNs: bigint, from: string) =>
