@@ -7,7 +7,7 @@
  *
  *     npm run bench -- idle
  *
- * The pages are open at the same time, each with its own browser and server.
+ * The idle pages are open at the same time, each with its own browser and server.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import type { Browser, BrowserContextOptions, CDPSession } from "@playwright/test";
@@ -34,19 +34,24 @@ const phone: BrowserContextOptions = {
 };
 
 buildIfNeeded();
-const [still, visible, phoneSize, hidden, lively] = await Promise.all([
+const [still, visible, phoneSize, hidden, empty] = await Promise.all([
   percentOfCore(calm, (browser, url) =>
     openVisible(browser, url, { ...desktop, reducedMotion: "reduce" }),
   ),
   percentOfCore(calm, (browser, url) => openVisible(browser, url, desktop)),
   percentOfCore(calm, (browser, url) => openVisible(browser, url, phone)),
   percentOfCore(calm, openHidden),
-  percentOfCore([], (browser, url) => openVisible(browser, url, desktop)),
+  percentOfCore(calm, (browser) => openHidden(browser, "about:blank")),
 ]);
+// It would slow the others down, which makes them use more processor time.
+const lively = await percentOfCore([], (browser, url) => openVisible(browser, url, desktop));
 console.log("  Nothing happens on the plaza. The baseline is a visible page without animations.");
 report("a visible page", visible, maxVisiblePercent, still);
 report("a visible page of phone size", phoneSize, maxVisiblePercent, still);
-report("a hidden page", hidden, maxHiddenPercent, still);
+report("a hidden page, more than an empty one", hidden - empty, maxHiddenPercent, still);
+console.log(
+  `  The browser uses ${hidden.toFixed(2)} % with the hidden page, and ${empty.toFixed(2)} % with an empty one.`,
+);
 console.log(
   `  With the residents' daily life, a visible page uses ${lively.toFixed(1)} % of a core.`,
 );
