@@ -1,6 +1,7 @@
 /**
  * Many naras join a plaza within ten seconds. Measures how much each of them receives in its first
- * minute, how many howdys answer one hey_there, and how much memory their process uses.
+ * minute, how many howdys answer one hey_there, and how much memory their process uses, also in the
+ * minutes in which they report about each other.
  *
  *     npm run bench -- crowd
  *     CROWD=150 npm run bench -- crowd     with another number of naras
@@ -15,6 +16,7 @@ import { median, printMeasurement } from "./report.ts";
 
 const crowd = Number(process.env.CROWD ?? 60);
 const minuteMs = 60_000;
+const minutesForReports = 5;
 /** Budgets, for a crowd of 60. */
 const maxReceivedMegabytes = 2.5;
 const maxHowdys = 12;
@@ -42,13 +44,16 @@ const naras = await startServer([
 try {
   await traffic.firstHeyThere;
   await pause(minuteMs);
-  report(traffic, peakMegabytes(naras.process));
+  reportTraffic(traffic);
+  reportMemory("in the first minute", naras.process);
+  await pause((minutesForReports - 1) * minuteMs);
+  reportMemory(`in ${minutesForReports} minutes`, naras.process);
 } finally {
   traffic.stop();
   await Promise.all([naras.stop(), plaza.stop()]);
 }
 
-function report({ byKind, howdysTo, largestHowdyBytes }: Traffic, processMegabytes: number): void {
+function reportTraffic({ byKind, howdysTo, largestHowdyBytes }: Traffic): void {
   const sent = [...byKind.values()].reduce((sum, { bytes }) => sum + bytes, 0);
   const heardMegabytes = (sent * (crowd - 1)) / crowd / megabyte;
   const answers = howdysTo.flat();
@@ -77,8 +82,12 @@ function report({ byKind, howdysTo, largestHowdyBytes }: Traffic, processMegabyt
     budget: `≤ ${maxHowdyBytes}`,
     isWithinBudget: largestHowdyBytes <= maxHowdyBytes,
   });
+}
+
+function reportMemory(period: string, server: ChildProcess): void {
+  const processMegabytes = peakMegabytes(server);
   printMeasurement({
-    name: `peak memory of the process with ${crowd} naras`,
+    name: `peak memory of the process with ${crowd} naras ${period}`,
     figure: processMegabytes,
     unit: "MB",
     budget: `≤ ${maxProcessMegabytes} MB`,

@@ -43,8 +43,6 @@ const [still, visible, phoneSize, hidden, empty] = await Promise.all([
   percentOfCore(calm, openHidden),
   percentOfCore(calm, (browser) => openHidden(browser, "about:blank")),
 ]);
-// It would slow the others down, which makes them use more processor time.
-const lively = await percentOfCore([], (browser, url) => openVisible(browser, url, desktop));
 console.log("  Nothing happens on the plaza. The baseline is a visible page without animations.");
 report("a visible page", visible, maxVisiblePercent, still);
 report("a visible page of phone size", phoneSize, maxVisiblePercent, still);
@@ -52,6 +50,8 @@ report("a hidden page, more than an empty one", hidden - empty, maxHiddenPercent
 console.log(
   `  The browser uses ${hidden.toFixed(2)} % with the hidden page, and ${empty.toFixed(2)} % with an empty one.`,
 );
+// It would slow the others down, which makes them use more processor time.
+const lively = await percentOfCore([], (browser, url) => openVisible(browser, url, desktop));
 console.log(
   `  With the residents' daily life, a visible page uses ${lively.toFixed(1)} % of a core.`,
 );

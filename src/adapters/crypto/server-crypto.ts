@@ -57,6 +57,8 @@ const digestOf = ({ publicKey, signature, message }: SignatureClaim): string =>
 function keyPair(seed: Uint8Array): KeyPair {
   const key = Buffer.concat([beforeSeed, seed]);
   const privateKey = createPrivateKey({ key, format: "der", type: "pkcs8" });
+  // Small buffers share their memory with others.
+  key.fill(0);
   const publicKeyInfo = createPublicKey(privateKey).export({ format: "der", type: "spki" });
   return {
     publicKey: new Uint8Array(publicKeyInfo.subarray(-publicKeyBytes)),
