@@ -6,7 +6,7 @@
  * - Large avatars (`live`) have a small canvas that CSS scales up. They are painted anew in each frame
  *   while the person is active, so that their outline ripples.
  * - While nobody touches the page, only a few frames are drawn (frame-loop.ts). They move
- *   large avatars without painting them anew, and every third one moves all others.
+ *   large avatars without painting them anew, and every sixth one moves all others.
  */
 import { createFrameLoop } from "./frame-loop.ts";
 import { temperOf } from "./geometry.ts";
@@ -64,7 +64,7 @@ const grainSide = 32;
 /** Time for painting layers in one frame. */
 const spriteBudgetMs = 5;
 /** Pause between two frames that move small avatars while nobody touches the page. */
-const slowFramePauseMs = 1800;
+const slowFramePauseMs = 3600;
 /** A large avatar moves on by at most this much in a frame. So it moves slower in rare frames. */
 const largeStepMs = 170;
 /** All frames are drawn for this long after the pointer moved over an avatar, or patted it. */
@@ -77,7 +77,7 @@ const paintingMs = 100;
 const touchEndMs = 900;
 
 /**
- * @param onSlowFrame called every second or two, so that slow things move in the same frames.
+ * @param onSlowFrame called every few seconds, so that slow things move in the same frames.
  * @param restMs see `createFrameLoop`.
  */
 export const createAvatarRenderer = (
