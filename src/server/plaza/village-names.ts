@@ -42,7 +42,8 @@ export function createVillageNames(
       return false;
     const reservation = reservations.of(name);
     const usedAtMs = used[0]?.get(name) ?? Number.NEGATIVE_INFINITY;
-    if (nowMs() < reservation.untilMs && nowMs() - usedAtMs > countedMs) return false;
+    const isNewForThisAddress = nowMs() - usedAtMs > countedMs;
+    if (isNewForThisAddress && nowMs() < reservation.untilMs) return false;
     reservation.untilMs = nowMs() + nameReservedMs;
     for (const names of used) names.set(name, nowMs());
     return true;

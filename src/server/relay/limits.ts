@@ -106,8 +106,9 @@ export const newNames = { perSecond: 1 / 60, burst: 256 };
  * Handshakes from one address: all naras of an office after the relay was away, then ten a second.
  */
 export const handshakes = { perSecond: 10, burst: 512 };
-/** How many addresses such budgets are remembered for. */
+/** A limit for each address, such as `handshakes`, is tracked for at most this many addresses. */
 export const maxSources = 20_000;
+
 /** Limits for requests that naras with a tunnel send to other servers. */
 export interface EgressLimits {
   /**

@@ -14,7 +14,7 @@ export const PlazaNotice = () => {
     const { plaza } = client.view;
     return plaza.state === "offline" ? plaza : undefined;
   });
-  /** The reason is perhaps a wrong address or password, which the person can correct. */
+  /** Tells the reason only for a plaza that the person chose, whose address or password may be wrong. */
   const noConnection = (): string =>
     client.settings().plazaUrl === ""
       ? texts.noConnection

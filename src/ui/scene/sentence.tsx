@@ -8,7 +8,7 @@ import { replyTo } from "./reply.ts";
 import { ReplyButton } from "./reply-button.tsx";
 import { type News, sceneOf, sentenceOf } from "./scenes.ts";
 
-/** It is older than "just now" after this time. */
+/** After this time, the sentence shows how old its news is. */
 const freshMs = 60_000;
 /** After this time, a sentence about others gives way to the last one about my nara. */
 const aboutOthersMs = 14_000;
@@ -27,7 +27,7 @@ export const Sentence = (props: SentenceProps) => {
   const { client, now, reducedMotion } = usePage();
   const texts = useTexts(sceneTexts);
   const common = useTexts(commonTexts);
-  const [isOver, setOver] = createSignal(false);
+  const [isLongOver, setLongOver] = createSignal(false);
   /** The scene that has shown its ending. */
   const [ended, setEnded] = createSignal<readonly News[]>();
   const after = (ms: number, task: () => void): void => {
@@ -38,8 +38,8 @@ export const Sentence = (props: SentenceProps) => {
     on(
       () => props.played,
       (played) => {
-        setOver(false);
-        after(aboutOthersMs, () => setOver(true));
+        setLongOver(false);
+        after(aboutOthersMs, () => setLongOver(true));
         const opening = played[0] && sceneOf(played[0]).opening;
         if (opening !== undefined) after(opening.lastsMs, () => setEnded(played));
       },
@@ -47,7 +47,7 @@ export const Sentence = (props: SentenceProps) => {
   );
   /** Screen readers have said this sentence before. */
   const isRepeated = (): boolean =>
-    isOver() && props.mine.length > 0 && props.mine !== props.played;
+    isLongOver() && props.mine.length > 0 && props.mine !== props.played;
   const shown = (): readonly News[] => (isRepeated() ? props.mine : props.played);
   const news = () => shown().at(-1);
   const isOffline = (): boolean => client.view.plaza.state === "offline";

@@ -17,7 +17,7 @@ export const createSoulExport = (
   { client, flags }: Pick<PageContext, "client" | "flags">,
   answer: CommandAnswer,
 ): SoulExport => {
-  const noteSaved = (): void => flags.set("soul-reminder-closed", true);
+  const closeReminder = (): void => flags.set("soul-reminder-closed", true);
   const read: SoulExport["read"] = async () => {
     const result = await answer.waitFor(client.ask("export-soul", {}));
     return result.ok ? result.value : undefined;
@@ -25,22 +25,25 @@ export const createSoulExport = (
   return {
     read,
     async copy() {
-      const kept = await read();
-      if (kept === undefined) return;
+      const exported = await read();
+      if (exported === undefined) return;
       try {
-        await navigator.clipboard.writeText(kept.soul);
-        noteSaved();
+        await navigator.clipboard.writeText(exported.soul);
+        closeReminder();
         answer.show(texts.copied);
       } catch {
         answer.show(texts.cannotCopy);
       }
     },
     async download() {
-      const kept = await read();
-      if (kept === undefined) return;
-      downloadFile(soulFileName(kept.name), new Blob([`${kept.soul}\n`], { type: "text/plain" }));
-      noteSaved();
-      answer.show(texts.downloaded(soulFileName(kept.name)));
+      const exported = await read();
+      if (exported === undefined) return;
+      downloadFile(
+        soulFileName(exported.name),
+        new Blob([`${exported.soul}\n`], { type: "text/plain" }),
+      );
+      closeReminder();
+      answer.show(texts.downloaded(soulFileName(exported.name)));
     },
   };
 };
