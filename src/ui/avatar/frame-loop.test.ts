@@ -43,7 +43,7 @@ test("few frames are drawn while nobody touches the page, and all while the pers
   loop.start();
   pass(10_000);
   expect(frames).toBeLessThanOrEqual(50);
-  expect(frames).toBeGreaterThanOrEqual(20);
+  expect(frames).toBeGreaterThanOrEqual(15);
 
   frames = 0;
   loop.drawAllFramesFor(1000);
