@@ -86,7 +86,7 @@ test("a reader waves at another one", async () => {
   // This one has chosen a nara, too, and is told all the same.
   await choose(other, one);
   await frameOn(other).getByRole("button", { name: "Wave" }).click();
-  await expect(frameOn(other).getByRole("status")).toContainText("You wave");
+  await expect(frameOn(other).getByRole("status")).toContainText("you wave at");
   await expect(frameOn(one).getByRole("status")).toContainText("waves at you");
 });
 
