@@ -50,7 +50,7 @@ const maxTransitMs = 5_000;
 const nsPerS = 1_000_000_000n;
 /** The reports of many naras are spread over this time. */
 const spreadMs = 30_000;
-/** In a crowd, everybody reports about everybody. So first-seens are spread over a longer time. */
+/** In a new network, everybody reports about everybody without waiting. A crowd needs more time for that. */
 const crowdSpread = { perNaraMs: 3_000, maxMs: 180_000 };
 /** New naras of the last five minutes that are reported. */
 const maxScheduledNewcomers = 500;
@@ -147,7 +147,8 @@ export function createReports(
   const scheduleFirstSeen = (subject: string, seenAtS: number, waitMs = zinesArrivedMs): void => {
     if (scheduledNewcomers.has(subject) || scheduledNewcomers.size >= maxScheduledNewcomers) return;
     scheduledNewcomers.add(subject);
-    const crowdMs = Math.min(crowdSpread.maxMs, neighbourhood.all().length * crowdSpread.perNaraMs);
+    const crowd = waitMs === 0 ? neighbourhood.all().length : 0;
+    const crowdMs = Math.min(crowdSpread.maxMs, crowd * crowdSpread.perNaraMs);
     nara.after(waitMs + random.fraction() * Math.max(spreadMs, crowdMs), () => {
       scheduledNewcomers.delete(subject);
       void reportFirstSeen(subject, seenAtS);
