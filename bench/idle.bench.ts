@@ -50,7 +50,7 @@ report("a hidden page, more than an empty one", hidden - empty, maxHiddenPercent
 console.log(
   `  The browser uses ${hidden.toFixed(2)} % with the hidden page, and ${empty.toFixed(2)} % with an empty one.`,
 );
-// It would slow the others down, which makes them use more processor time.
+// This page is measured alone, because its load would raise the figures of the idle pages.
 const lively = await percentOfCore([], (browser, url) => openVisible(browser, url, desktop));
 console.log(
   `  With the residents' daily life, a visible page uses ${lively.toFixed(1)} % of a core.`,

@@ -3,7 +3,7 @@ import { createHash, createPrivateKey, createPublicKey, sign } from "node:crypto
 import { createBoundedSet } from "../../nara/base/bounded-set.ts";
 import type { Crypto, KeyPair, SignatureClaim } from "../../nara/base/ports.ts";
 
-/** What a crowd of sixty signs in some minutes. They take about 2 MB. */
+/** Sixty naras make about this many signatures in a few minutes. They take about 2 MB. */
 const maxRememberedSignatures = 20_000;
 /** A private key in PKCS #8 is this, followed by the seed (RFC 8410 §10.3). */
 const beforeSeed = Buffer.from("302e020100300506032b657004220420", "hex");
@@ -57,7 +57,7 @@ const digestOf = ({ publicKey, signature, message }: SignatureClaim): string =>
 function keyPair(seed: Uint8Array): KeyPair {
   const key = Buffer.concat([beforeSeed, seed]);
   const privateKey = createPrivateKey({ key, format: "der", type: "pkcs8" });
-  // Small buffers share their memory with others.
+  // Node keeps small buffers in shared memory, where the secret must not remain.
   key.fill(0);
   const publicKeyInfo = createPublicKey(privateKey).export({ format: "der", type: "spki" });
   return {

@@ -17,7 +17,7 @@ export const observeLeastHeight = (
     const layout = `${innerWidth} ${getComputedStyle(content).fontSize}`;
     const before = layout === measuredFor ? height : 0;
     measuredFor = layout;
-    // Otherwise it fills the frame, which could then never become lower.
+    // Measures without the height of the frame. Otherwise the result could never become smaller.
     content.style.height = "auto";
     height = Math.max(before, content.offsetHeight);
     content.style.height = "";
