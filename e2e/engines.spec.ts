@@ -28,10 +28,9 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
       const me = await test.step("it is born", () => nameOfNara(tab));
 
       const resident = await test.step("a resident greets it", async () => {
-        const { payload } = await plaza.waitFor(
-          (message) => message.topic === "nara/plaza/howdy" && message.payload.includes(`"${me}"`),
-        );
-        return (JSON.parse(payload) as { readonly From: string }).From;
+        await expect.poll(() => plaza.greetersOf(me), { timeout: 50_000 }).toHaveLength(1);
+        const [greeter = ""] = plaza.greetersOf(me);
+        return greeter;
       });
 
       await test.step("it teases the resident", async () => {

@@ -23,15 +23,7 @@ for (const width of [1280, 390]) {
       const tap = await listenToPlaza(server.plazaUrl);
       const name = await visit(page, server.url);
       await expect.poll(() => coloursOf(page.locator("canvas").first())).toBeGreaterThan(5);
-      const greeters = () =>
-        new Set(
-          tap
-            .messages()
-            .filter(({ topic }) => topic === "nara/plaza/howdy")
-            .map(({ payload }) => JSON.parse(payload) as { From: string; To: string })
-            .filter(({ To }) => To === name)
-            .map(({ From }) => From),
-        ).size;
+      const greeters = () => tap.greetersOf(name).length;
       await expect.poll(greeters, { timeout: 50_000 }).toBeGreaterThanOrEqual(3);
       await expect
         .poll(() => timeline(page).count(), { timeout: 50_000 })

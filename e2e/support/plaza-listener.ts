@@ -11,6 +11,8 @@ export interface PlazaListener {
   messages(): readonly PlazaMessage[];
   /** The first message that matches. Resolves immediately if it has already arrived. */
   waitFor(matches: (message: PlazaMessage) => boolean): Promise<PlazaMessage>;
+  /** Names of the naras that have sent a howdy to this one. */
+  greetersOf(name: string): readonly string[];
   close(): Promise<void>;
 }
 
@@ -43,6 +45,12 @@ export async function listenToPlaza(url: string): Promise<PlazaListener> {
         };
         listeners.add(listener);
       });
+    },
+    greetersOf: (name) => {
+      const howdys = messages
+        .filter(({ topic }) => topic === "nara/plaza/howdy")
+        .map(({ payload }) => JSON.parse(payload) as { From: string; To: string });
+      return [...new Set(howdys.filter(({ To }) => To === name).map(({ From }) => From))];
     },
     close: () => client.endAsync(),
   };
