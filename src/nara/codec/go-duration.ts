@@ -1,6 +1,6 @@
 /** Prints durations like Go's time.Duration: `30.001s`, `-1m0s`, `960h0m0s`. */
+import { nsPerS } from "../base/nanoseconds.ts";
 
-const nsPerS = 1_000_000_000n;
 const maxInt64 = 2n ** 63n - 1n;
 
 /**

@@ -2,6 +2,7 @@
  * Reads and prints times as Go's JSON package does: RFC 3339 with nanoseconds
  * (docs/protocol/identity.md §11).
  */
+import { nsPerS } from "../base/nanoseconds.ts";
 
 export interface Rfc3339 {
   /** Unix nanoseconds. */
@@ -11,7 +12,6 @@ export interface Rfc3339 {
 }
 
 const shape = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)(?:\.(\d+))?(?:Z|([+-])(\d\d):(\d\d))$/;
-const nsPerSecond = 1_000_000_000n;
 const secondsPerDay = 86_400;
 /** Days from 0000-01-01 to 1970-01-01 in the Gregorian calendar. */
 const daysToEpoch = 719_528;
@@ -35,7 +35,7 @@ export function parseRfc3339(text: string): Rfc3339 | undefined {
     (minute - offsetMinutes) * 60 +
     second;
   const fraction = BigInt((match[7] ?? "").slice(0, 9).padEnd(9, "0"));
-  return { ns: BigInt(seconds) * nsPerSecond + fraction, offsetMinutes: offsetMinutes + 0 };
+  return { ns: BigInt(seconds) * nsPerS + fraction, offsetMinutes: offsetMinutes + 0 };
 }
 
 /**
@@ -43,8 +43,8 @@ export function parseRfc3339(text: string): Rfc3339 | undefined {
  * is zero. Offset 0 is printed as `Z`. Undefined for years outside 0–9999, which Go cannot print.
  */
 export function formatRfc3339(ns: bigint, offsetMinutes = 0): string | undefined {
-  const fraction = ((ns % nsPerSecond) + nsPerSecond) % nsPerSecond;
-  const local = Number((ns - fraction) / nsPerSecond) + offsetMinutes * 60;
+  const fraction = ((ns % nsPerS) + nsPerS) % nsPerS;
+  const local = Number((ns - fraction) / nsPerS) + offsetMinutes * 60;
   const days = Math.floor(local / secondsPerDay);
   const inDay = local - days * secondsPerDay;
   const date = dateOf(days + daysToEpoch);

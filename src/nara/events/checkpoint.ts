@@ -4,6 +4,7 @@
  */
 
 import { maxFutureNs, maxRestarts, maxVoters } from "../base/limits.ts";
+import { nsPerS } from "../base/nanoseconds.ts";
 import { float64, int64, list, omitEmpty, struct, text, type ValueOf } from "../codec/go-types.ts";
 import { attestationText as formatAttestation } from "../identity/attestation.ts";
 import { eventKind } from "./event-kind.ts";
@@ -45,7 +46,6 @@ const payload = struct({
 
 export type CheckpointPayload = ValueOf<typeof payload>;
 
-const nsPerS = 1_000_000_000n;
 /** Allowed difference between clocks, seconds (base/limits.ts). */
 const toleranceS = maxFutureNs / nsPerS;
 /**

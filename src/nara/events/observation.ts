@@ -4,6 +4,7 @@
  */
 
 import { maxFutureNs, maxRestarts } from "../base/limits.ts";
+import { nsPerS } from "../base/nanoseconds.ts";
 import { bool, int64, omitEmpty, struct, text, uint64, type ValueOf } from "../codec/go-types.ts";
 import type { Texts } from "../texts/texts.ts";
 import { type EventDescription, eventKind, type Priority } from "./event-kind.ts";
@@ -32,7 +33,6 @@ const payload = struct({
 
 export type ObservationPayload = ValueOf<typeof payload>;
 
-const nsPerS = 1_000_000_000n;
 /**
  * Allowed difference between the time of an event and the times in it, seconds (base/limits.ts).
  */

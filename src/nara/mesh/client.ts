@@ -5,6 +5,7 @@
 
 import type { DropReason } from "../base/drops.ts";
 import { maxBatchBytes, maxFrameBytes } from "../base/limits.ts";
+import { nsPerS } from "../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { SignatureClaim } from "../base/ports.ts";
 import { decodeBase64 } from "../codec/base64.ts";
@@ -150,7 +151,7 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
   let lastZine: { mine: readonly PrintedEvent[]; atS: bigint; text: string } | undefined;
   const zineOf = (mine: readonly PrintedEvent[]): string => {
     const nowNs = clock.nowNs();
-    const atS = nowNs / 1_000_000_000n;
+    const atS = nowNs / nsPerS;
     if (lastZine?.mine !== mine || lastZine.atS !== atS) {
       lastZine = { mine, atS, text: writeZine(mine, me, nowNs) };
     }

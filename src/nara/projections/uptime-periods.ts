@@ -1,4 +1,5 @@
 /** The periods in which a nara was online and offline, from the events in the ledger. */
+import { nsPerS } from "../base/nanoseconds.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { backfillOf } from "../ledger/queries.ts";
@@ -72,7 +73,7 @@ export function uptimePeriods(
 
 function changeIn(event: SyncEvent, subject: string) {
   const type = stateIn(event, subject);
-  return type === undefined ? [] : [{ type, tsNs: event.tsNs, atS: event.tsNs / 1_000_000_000n }];
+  return type === undefined ? [] : [{ type, tsNs: event.tsNs, atS: event.tsNs / nsPerS }];
 }
 
 function stateIn(event: SyncEvent, subject: string): "online" | "offline" | undefined {

@@ -3,6 +3,7 @@
  * with the nara's soul (docs/protocol/mesh-runtime-checkpoints.md §1).
  */
 
+import { nsOfS } from "../base/nanoseconds.ts";
 import { accept, type Outcome } from "../base/outcome.ts";
 import type { SignatureClaim } from "../base/ports.ts";
 import { int64, text } from "../codec/go-types.ts";
@@ -78,6 +79,6 @@ const idLength = 32;
 
 /** How long ago it was signed; negative for times in the future. */
 export const importAgeNs = ({ atS }: Pick<ImportRequest, "atS">, nowNs: bigint): bigint =>
-  nowNs - atS * 1_000_000_000n;
+  nowNs - nsOfS(atS);
 
 const headOf = (atS: bigint): string => `${atS}:`;

@@ -2,6 +2,7 @@
  * The answer to a sync request: a signed list of events (docs/protocol/events-and-ledger.md §6).
  */
 
+import { nsPerS } from "../base/nanoseconds.ts";
 import { accept, type Outcome } from "../base/outcome.ts";
 import type { SignatureClaim } from "../base/ports.ts";
 import { encodeGo, int64, text } from "../codec/go-types.ts";
@@ -32,7 +33,7 @@ export function writeSyncResponse(
   nowNs: bigint,
   printEvent: PrintEvent = encodeSyncEvent,
 ): string {
-  const atS = nowNs / 1_000_000_000n;
+  const atS = nowNs / nsPerS;
   return encodeGo(syncResponse, {
     from: author.name,
     events: events.length === 0 ? null : events.map(printEvent),

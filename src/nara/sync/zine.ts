@@ -4,6 +4,7 @@
  */
 
 import { maxFutureNs, maxSyncEvents } from "../base/limits.ts";
+import { nsOfS, nsPerS } from "../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { SignatureClaim } from "../base/ports.ts";
 import { encodeGo, int64, text } from "../codec/go-types.ts";
@@ -48,7 +49,7 @@ export interface PrintedEvent {
 
 /** Writes a zine. Without events it is the answer of a nara that has nothing new. */
 export function writeZine(events: readonly PrintedEvent[], author: Author, nowNs: bigint): string {
-  const createdAtS = nowNs / 1_000_000_000n;
+  const createdAtS = nowNs / nsPerS;
   const ids = idsOf(events.map(({ event }) => event));
   return encodeGo(zine, {
     from: author.name,
@@ -89,7 +90,7 @@ export function checkZine(
   sender: string,
   nowNs: bigint,
 ): Outcome<void, "not_its_author" | "future" | "stale"> {
-  const createdAtNs = zine.createdAtS * 1_000_000_000n;
+  const createdAtNs = nsOfS(zine.createdAtS);
   if (zine.from !== sender) return refuse("not_its_author");
   if (createdAtNs > nowNs + maxFutureNs) return refuse("future");
   return createdAtNs < nowNs - zineSpanNs ? refuse("stale") : accept(undefined);

@@ -4,7 +4,7 @@
  * (clout), and how far away they are; and how much it remembers and has forgotten.
  */
 
-import { msOf, secondsOf } from "../base/nanoseconds.ts";
+import { msOf, nsOfMs, secondsOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
 import type { EventDescription } from "../events/event-kind.ts";
 import type { EventKindName } from "../events/event-kinds.ts";
@@ -102,7 +102,6 @@ type Remembered = Pick<
 const maxLines = 500;
 /** The newest events of the time in which a person was away. Older ones are not summed up. */
 const maxEventsWhileAway = 5000;
-const nsPerMs = 1_000_000n;
 /**
  * The newest events whose texts are searched: all of a short memory. The nara does nothing else
  * meanwhile. A search in 50 000 events took 0.7 s on a busy machine with two cores.
@@ -171,8 +170,8 @@ export function createRecall(parts: RecallParts): Recall {
       };
     },
     whileAway({ fromMs, toMs, ...query }) {
-      const fromNs = BigInt(fromMs) * nsPerMs;
-      const upToNs = BigInt(toMs) * nsPerMs;
+      const fromNs = nsOfMs(fromMs);
+      const upToNs = nsOfMs(toMs);
       const remembered = ledger.newest(
         maxEventsWhileAway,
         ({ kind, tsNs }) => kind !== "ping" && tsNs > fromNs,
@@ -200,7 +199,7 @@ export function createRecall(parts: RecallParts): Recall {
       };
     },
     beliefs(name, agoMs) {
-      const nowNs = clock.nowNs() - BigInt(agoMs) * nsPerMs;
+      const nowNs = clock.nowNs() - nsOfMs(agoMs);
       const known = agoMs === 0 ? projections : parts.projectionsAt(name, nowNs);
       return everyBelief.map((belief) => {
         const reasons = known.why(name, belief);

@@ -1,4 +1,5 @@
 /** The inspector's answers about events and checkpoints (docs/protocol/ui-and-api.md §b, `I/`). */
+import { nsPerS } from "../base/nanoseconds.ts";
 import { goString } from "../codec/go-json.ts";
 import {
   actorOf,
@@ -110,7 +111,7 @@ function detailOf(event: SyncEvent, parts: WebApiParts): string {
     metadata: mapOf({
       event_index: String(ledger.events().findIndex(({ id }) => id === event.id)),
       total_events: String(ledger.count()),
-      age_seconds: String((clock.nowNs() - event.tsNs) / 1_000_000_000n),
+      age_seconds: String((clock.nowNs() - event.tsNs) / nsPerS),
     }),
   });
 }

@@ -2,6 +2,7 @@
  * The answers about all known naras: `/narae.json`, `/api.json`, `/status/…`, `/profile/…`
  * (docs/protocol/ui-and-api.md §b).
  */
+import { nsPerS } from "../base/nanoseconds.ts";
 import { goFloat, goMap, goString } from "../codec/go-json.ts";
 import { encodeGo } from "../codec/go-types.ts";
 import { jsonText, notFound } from "../mesh/wire/answers.ts";
@@ -159,7 +160,7 @@ function teasesOf(name: string, { ledger }: WebApiParts): readonly string[] {
         actor: goString(actor),
         target: goString(target),
         reason: goString(reason),
-        timestamp: String(tsNs / 1_000_000_000n),
+        timestamp: String(tsNs / nsPerS),
       }),
     );
 }

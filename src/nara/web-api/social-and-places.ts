@@ -3,6 +3,7 @@
  * `/proximity` (ui-and-api §b).
  */
 
+import { nsPerS } from "../base/nanoseconds.ts";
 import { goFloat, goMap, goString } from "../codec/go-json.ts";
 import { quip } from "../events/quips.ts";
 import { isEvidence } from "../events/social.ts";
@@ -49,7 +50,7 @@ export function socialAndPlacesRoutes(parts: WebApiParts): readonly WebRoute[] {
                     target: goString(payload.target),
                     reason: goString(payload.reason),
                     message: goString(quip(payload.reason, payload.target)),
-                    timestamp: String(tsNs / 1_000_000_000n),
+                    timestamp: String(tsNs / nsPerS),
                   }),
                 ]
               : [],

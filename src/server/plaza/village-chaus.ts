@@ -3,6 +3,7 @@
  * disappears without saying chau (docs/decisions/leaving.md). Anybody can connect under any name. So a chau
  * belongs to a name and a key, and only a later chau with a signature of this key replaces or cancels it.
  */
+import { nsOfMs } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock, Crypto } from "../../nara/base/ports.ts";
 import { encodeSyncEvent } from "../../nara/events/sync-event.ts";
 import { createTokenBucket } from "../entry/token-bucket.ts";
@@ -33,7 +34,7 @@ export function createVillageChaus({ clock, crypto, publish }: VillageChausParts
 
   /** Undefined unless it is a chau in this name, which will be valid when it is published. */
   const read = (name: string, text: string): Introduction | undefined => {
-    const chau = readIntroduction(text, clock.nowNs() + BigInt(keptChauMs) * 1_000_000n);
+    const chau = readIntroduction(text, clock.nowNs() + nsOfMs(keptChauMs));
     return chau?.event.kind === "chau" && chau.author.name === name ? chau : undefined;
   };
   const forget = (owner: string): void => {

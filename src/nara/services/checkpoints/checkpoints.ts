@@ -20,6 +20,7 @@
  */
 
 import type { DropReason } from "../../base/drops.ts";
+import { nsPerS } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { checkpoint as finalCheckpoint } from "../../events/checkpoint.ts";
@@ -112,7 +113,7 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
 
   const checkpoints = service("checkpoints", [proposal, vote], (nara) => {
     const { clock, ledger, me } = nara;
-    const nowS = (): bigint => clock.nowNs() / 1_000_000_000n;
+    const nowS = (): bigint => clock.nowNs() / nsPerS;
     let round: Round | undefined;
     let stopWaiting: Cancel = () => {};
     const startedAtS = nowS();

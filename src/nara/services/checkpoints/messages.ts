@@ -15,6 +15,7 @@
 
 import type { DropReason } from "../../base/drops.ts";
 import { maxFieldBytes } from "../../base/limits.ts";
+import { nsOfS, nsPerS } from "../../base/nanoseconds.ts";
 import { accept } from "../../base/outcome.ts";
 import {
   bool,
@@ -157,7 +158,7 @@ const envelopeOf = <Payload extends Attestation & { readonly round: bigint }>(
         payload,
         from: payload.attester,
         fromId: payload.attester_id,
-        tsNs: payload.as_of_time * 1_000_000_000n,
+        tsNs: nsOfS(payload.as_of_time),
         signature: payload.signature,
       };
       return accept({ message, signedBytes: utf8(signedText(payload)) });
@@ -180,7 +181,7 @@ const refuseIf = (
 };
 
 const hasPossibleValues = refuseIf("possible", (payload: Proposal | CheckpointVote, { clock }) => {
-  const nowS = clock.nowNs() / 1_000_000_000n;
+  const nowS = clock.nowNs() / nsPerS;
   if (payload.version < attestationVersion) return "unsupported_version";
   if (payload.round !== 1n && payload.round !== 2n) return "out_of_range";
   if (payload.as_of_time - nowS > clockToleranceS) return "future";
@@ -188,7 +189,7 @@ const hasPossibleValues = refuseIf("possible", (payload: Proposal | CheckpointVo
   if (payload.last_seen_checkpoint_id.length > maxFieldBytes) return "too_long";
   const checkpointPayload = toCheckpoint(payload);
   if (checkpoint.whyInvalid(checkpointPayload) !== undefined) return "invalid";
-  return checkpoint.isPossible?.(checkpointPayload, payload.as_of_time * 1_000_000_000n) === false
+  return checkpoint.isPossible?.(checkpointPayload, nsOfS(payload.as_of_time)) === false
     ? "out_of_range"
     : undefined;
 });

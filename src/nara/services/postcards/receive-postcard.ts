@@ -3,6 +3,7 @@
  * (docs/protocol/mesh-runtime-checkpoints.md §2, Receive).
  */
 
+import { nsPerS } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Crypto, KeyPair } from "../../base/ports.ts";
 import type { Postcard } from "../../mesh/wire/postcard.ts";
@@ -26,8 +27,6 @@ export interface ReceivedPostcard {
   /** It is a postcard of this nara that has come home. Otherwise it must be sent on. */
   readonly isHome: boolean;
 }
-
-const nsPerS = 1_000_000_000n;
 
 /**
  * Receives a postcard. A refusal is sent to the sender.

@@ -4,7 +4,7 @@
  * knows less than others, and must not tell them who is online or missing.
  * (docs/protocol/presence-and-life.md, Traps; docs/differences.md, Presence)
  */
-import { msOf, secondsOf } from "../../base/nanoseconds.ts";
+import { msOf, nsOfMs, secondsOf } from "../../base/nanoseconds.ts";
 import { evidenceDelayMs, missingAfterS } from "../../neighbours/evidence.ts";
 import type { PresenceState } from "./state.ts";
 
@@ -87,7 +87,7 @@ export function createListening(
     },
     check() {
       const elapsedMs = sinceCheckMs();
-      const lastCheckNs = clock.nowNs() - BigInt(Math.round(elapsedMs)) * 1_000_000n;
+      const lastCheckNs = clock.nowNs() - nsOfMs(Math.round(elapsedMs));
       checkedAtMs = clock.monotonicMs();
       checkedAtNs = clock.nowNs();
       const hasSlept = elapsedMs > sleptMs;
@@ -102,7 +102,7 @@ export function createListening(
     },
     sinceS() {
       const forMs = isWaking() ? 0 : clock.monotonicMs() - listensSinceMs;
-      return secondsOf(clock.nowNs() - BigInt(Math.round(forMs)) * 1_000_000n);
+      return secondsOf(clock.nowNs() - nsOfMs(Math.round(forMs)));
     },
     hasJustReturned: () => isWaking() || clock.monotonicMs() < returnedAtMs + catchingUpMs,
     hasMissedMessages: () =>
