@@ -19,6 +19,18 @@ function network(): Network {
   return made;
 }
 
+/** Advances the clock in steps until the condition is true. Fails after 20 seconds. */
+async function passUntil(
+  clock: Network["clock"],
+  stepMs: number,
+  isDone: () => boolean,
+): Promise<void> {
+  for (let passedMs = 0; passedMs < 20_000 && !isDone(); passedMs += stepMs) {
+    await clock.pass({ ms: stepMs });
+  }
+  expect(isDone()).toBe(true);
+}
+
 test("two naras meet: hey_there, howdy, newspapers, and each lists the other", async () => {
   const { clock, join, published } = network();
   const alice = join("alice");
@@ -43,7 +55,7 @@ test("a newcomer without a mesh can play as soon as a neighbour has greeted it",
   // The next newspaper of alice is far away.
   await clock.pass({ seconds: 7 });
   const bob = join("bob");
-  while (bob.view().neighbours[0]?.greetedMe !== true) await clock.pass({ ms: 100 });
+  await passUntil(clock, 100, () => bob.view().neighbours[0]?.greetedMe === true);
   expect(bob.runtime.keyring.idOf("alice")).toBe("");
   const game = bob.play("alice", "rock");
   await clock.pass({ seconds: 1 });
@@ -59,7 +71,7 @@ test.each([
   const bob = join("bob");
   await clock.pass({ seconds: 7 });
   const alice = join("alice");
-  while (bob.view().neighbours.length === 0) await clock.pass({ ms: 10 });
+  await passUntil(clock, 10, () => bob.view().neighbours.length > 0);
   expect(alice.view().neighbours).toEqual([]);
   const done = act(bob);
   await clock.pass({ ms: 400 });
