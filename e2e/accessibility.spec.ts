@@ -1,6 +1,13 @@
 import { expect, type Page, test } from "@playwright/test";
 import { complaintsOf } from "./support/axe.ts";
-import { neighbours, visit, visitAfterBirth } from "./support/nara-page.ts";
+import {
+  firstNeighbourName,
+  navigateTo,
+  neighbourLink,
+  neighbours,
+  visit,
+  visitAfterBirth,
+} from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 
 test.describe.configure({ mode: "default" });
@@ -70,7 +77,7 @@ test("nothing scrolls sideways at any width, nor with text of twice the size", a
   for (const standard of [16, 32]) {
     await devTools.send("Page.setFontSizes", { fontSizes: { standard } });
     for (const name of ["Neighbours", "Post", "Me", "Home"]) {
-      await page.getByRole("link", { name, exact: true }).click();
+      await navigateTo(page, name);
       for (const width of [360, 390, 820, 1280, 3840]) {
         await page.setViewportSize({ width, height: 800 });
         const overhang = await page.evaluate(
@@ -101,7 +108,7 @@ test("the keyboard reaches every control, and a closed dialog returns the focus"
   }
   expect(unreached).toEqual([]);
 
-  const link = neighbours(page).first().getByRole("link");
+  const link = neighbourLink(page, await firstNeighbourName(page));
   await link.focus();
   await page.keyboard.press("Enter");
   await expect(page.getByRole("dialog")).toBeVisible();

@@ -3,7 +3,13 @@ import { expect, type Locator, type Page, test } from "@playwright/test";
 import { addressOf, type ViewName } from "../src/addresses.ts";
 import { complaintsOf } from "./support/axe.ts";
 import { createMemoryDump } from "./support/memory-dump.ts";
-import { neighbours, openView, visit } from "./support/nara-page.ts";
+import {
+  firstNeighbourName,
+  importMemories,
+  navigateTo,
+  openView,
+  visit,
+} from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 
 const server = serverForAllTests("--residents", "3");
@@ -39,16 +45,13 @@ async function closeSheet(page: Page): Promise<void> {
 /** @returns the name of a neighbour */
 async function openWithNeighbour(page: Page): Promise<string> {
   await visit(page, server.url);
-  return ((await neighbours(page).first().getByRole("link").textContent()) ?? "").trim();
+  return firstNeighbourName(page);
 }
 
 test("axe finds no violation in any page", async ({ page }) => {
   await openWithNeighbour(page);
   for (const name of ["Home", "Post", "Me", "Neighbours"]) {
-    const link = page.getByRole("link", { name, exact: true });
-    await link.click();
-    await expect(link).toHaveAttribute("aria-current", "page");
-    await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
+    await navigateTo(page, name);
     await expectNoComplaints(page, name);
   }
   for (const layout of ["Table", "Map"]) {
@@ -76,13 +79,7 @@ test("axe finds no violation in the sheets that show memories", async ({ page })
   const { dump, events } = createMemoryDump(200, neighbour, Date.now());
   await openView(page, addressOf("settings", "memory"));
   await sheet(page).getByRole("radio", { name: "Custom number" }).check();
-  await sheet(page)
-    .getByLabel("Import memories")
-    .setInputFiles({
-      name: "a.jsonl",
-      mimeType: "application/x-ndjson",
-      buffer: Buffer.from(dump),
-    });
+  await importMemories(page, dump);
   await expect(sheet(page)).toContainText("200 remembered");
   await expectNoComplaints(page, "memory settings");
   await closeSheet(page);

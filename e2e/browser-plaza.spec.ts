@@ -49,9 +49,9 @@ async function joinAndSpeak(url: string) {
 test("the plaza in a browser connects, publishes and disconnects", async ({ page }) => {
   const answer = await page.evaluate(joinAndSpeak, withPassword(password));
   expect(answer.heard).toEqual(["it is me"]);
-  expect(broker.published().map(({ clientId, topic }) => [clientId, topic])).toEqual([
-    ["alice", "nara/plaza/hey_there"],
-  ]);
+  await expect
+    .poll(() => broker.published().map(({ clientId, topic }) => [clientId, topic]))
+    .toEqual([["alice", "nara/plaza/hey_there"]]);
   await expect.poll(() => broker.clients()).toEqual([]);
 });
 

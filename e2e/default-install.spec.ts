@@ -1,7 +1,7 @@
 /** The first ten minutes of a server that was started without options, seen by its residents. */
 import { expect, test } from "@playwright/test";
 import { compareBeliefs, noMistakes, type Presence } from "../bench/belief-mistakes.ts";
-import { freePort } from "./support/free-port.ts";
+import { firstOfFreePorts } from "./support/free-port.ts";
 import { visit } from "./support/nara-page.ts";
 import { startServer } from "./support/server.ts";
 
@@ -12,7 +12,7 @@ test("after ten minutes the residents of a new server know who is here, for how 
   browser,
 }) => {
   test.setTimeout(13 * minuteMs);
-  const firstApi = await freePort();
+  const firstApi = await firstOfFreePorts(residentCount);
   const server = await startServer("--souls", "off", "--api", String(firstApi));
   const apis = Array.from(
     { length: residentCount },

@@ -21,9 +21,7 @@ test.afterEach(async () => {
 });
 
 const countOf = (kind: "hey_there" | "chau", name: string): number =>
-  broker
-    .published()
-    .filter(({ topic, clientId }) => topic === `nara/plaza/${kind}` && clientId === name).length;
+  broker.sendersOf(kind).filter((sender) => sender === name).length;
 
 test("when the leading tab closes, another one continues the nara with its memories", async ({
   browser,
@@ -45,7 +43,7 @@ test("when the leading tab closes, another one continues the nara with its memor
   const greetings = countOf("hey_there", name);
   await first.close();
   await expect.poll(() => countOf("hey_there", name)).toBeGreaterThan(greetings);
-  expect(second.workers()).toHaveLength(1);
+  await expect.poll(() => second.workers().length).toBe(1);
   await expect(memories(second)).not.toHaveCount(0);
   expect(countOf("chau", name)).toBe(0);
 });

@@ -1,5 +1,6 @@
 /** Pages close, and browsers end (docs/decisions/leaving.md). */
 import { chromium, expect, test } from "@playwright/test";
+import { addressIsAnnounced } from "./support/announced-address.ts";
 import { startBroker, type TestBroker } from "./support/broker.ts";
 import { neighbours, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
@@ -17,12 +18,6 @@ test.afterEach(async () => {
   await broker.stop();
 });
 
-const saidBy = (kind: "hey_there" | "chau"): readonly string[] =>
-  broker
-    .published()
-    .filter(({ topic }) => topic === `nara/plaza/${kind}`)
-    .map(({ clientId }) => clientId);
-
 test("a nara says chau even if its worker ends together with the last page", async ({ page }) => {
   // Like browsers that do not support `extendedLifetime`.
   await page.addInitScript(() => {
@@ -31,9 +26,10 @@ test("a nara says chau even if its worker ends together with the last page", asy
     });
   });
   const name = await visit(page, server.url);
-  await expect.poll(() => saidBy("hey_there")).toEqual([name]);
+  // A nara says hey there again if its tunnel opens late.
+  await expect.poll(() => new Set(broker.sendersOf("hey_there"))).toEqual(new Set([name]));
   await page.close({ runBeforeUnload: true });
-  await expect.poll(() => saidBy("chau")).toEqual([name]);
+  await expect.poll(() => broker.sendersOf("chau")).toEqual([name]);
 });
 
 test("a neighbour whose browser was killed is offline, because its relay publishes its chau", async ({
@@ -45,16 +41,7 @@ test("a neighbour whose browser was killed is offline, because its relay publish
   await visitAfterBirth(page, server.url);
   const name = await visit(await connection.newPage(), server.url);
   // Before its tunnel is open, a nara cannot leave a chau with the relay.
-  const hasAddress = (): boolean =>
-    broker
-      .published()
-      .some(
-        ({ topic, payload }) =>
-          topic === "nara/plaza/hey_there" &&
-          payload.includes(`"From":"${name}"`) &&
-          !payload.includes('"MeshIP":""'),
-      );
-  await expect.poll(hasAddress).toBe(true);
+  await addressIsAnnounced(broker.published, name);
   const neighbour = neighbours(page).filter({ hasText: name });
   await expect(neighbour).toHaveCount(1);
   await otherBrowser.kill();

@@ -3,7 +3,14 @@ import { complaintsOf } from "./support/axe.ts";
 import { startBroker } from "./support/broker.ts";
 import { recordLongTasks, scrollToEnd } from "./support/long-tasks.ts";
 import { createMemoryDump, liar, type MemoryDump } from "./support/memory-dump.ts";
-import { neighbours, openView, timeline, visitAfterBirth } from "./support/nara-page.ts";
+import {
+  firstNeighbourName,
+  importMemories,
+  neighbours,
+  openView,
+  timeline,
+  visitAfterBirth,
+} from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 /** The number of events in a short memory, and a smaller number for tests that need fewer. */
@@ -16,7 +23,8 @@ let server: TestServer;
 test.describe.configure({ timeout: 180_000 });
 
 test.beforeEach(async () => {
-  server = await startServer("--residents", "1");
+  // A lively resident would push its own arrival out of the diary.
+  server = await startServer("--residents", "1", "--calm-residents");
 });
 
 test.afterEach(async () => {
@@ -34,12 +42,8 @@ async function openMemorySettings(page: Page): Promise<Locator> {
 }
 
 async function importEvents(page: Page, dump: string): Promise<void> {
-  const panel = await openMemorySettings(page);
-  await panel.getByLabel("Import memories").setInputFiles({
-    name: "a-life.jsonl",
-    mimeType: "application/x-ndjson",
-    buffer: Buffer.from(dump),
-  });
+  await openMemorySettings(page);
+  await importMemories(page, dump);
 }
 
 /** Opens a page, waits for a neighbour, and imports `length` events. */
@@ -48,9 +52,7 @@ async function openWithMemories(
   length: number,
 ): Promise<MemoryDump & { readonly neighbour: string }> {
   await visitAfterBirth(page, server.url);
-  const button = neighbours(page).first().getByRole("link");
-  await expect(button).toBeVisible();
-  const neighbour = ((await button.textContent()) ?? "").trim();
+  const neighbour = await firstNeighbourName(page);
   const life = createMemoryDump(length, neighbour, Date.now());
   const panel = await openMemorySettings(page);
   await panel.getByRole("radio", { name: /^Medium/ }).check();
@@ -78,9 +80,15 @@ test("all 20 000 events can be scrolled through without long pauses", async ({ p
   expect(longTasks.filter((ms) => ms > 200)).toEqual([]);
   const oldest = life.events[0]!;
   await expect(rows(page).last()).toContainText(`${oldest.emitter} says hey there`);
-  const last = Number(await rows(page).last().getAttribute("aria-posinset"));
-  expect(last).toBeGreaterThanOrEqual(lifetime);
-  expect(await rows(page).last().getAttribute("aria-setsize")).toBe(String(last));
+  // A new event changes both numbers, so they are read together.
+  const { position, size } = await rows(page)
+    .last()
+    .evaluate((row) => ({
+      position: Number(row.getAttribute("aria-posinset")),
+      size: Number(row.getAttribute("aria-setsize")),
+    }));
+  expect(position).toBeGreaterThanOrEqual(lifetime);
+  expect(size).toBe(position);
   expect(await rows(page).count()).toBeLessThan(60);
 });
 
@@ -212,7 +220,7 @@ test("exported events are imported by another nara, which knows them already the
   await visitAfterBirth(there, server.url);
   await expect(neighbours(there).first()).toBeVisible();
   const other = await openMemorySettings(there);
-  for (const expected of [/^3\d\d remembered, \d known already/, /^0 remembered, 3\d\d known/]) {
+  for (const expected of [/^3\d\d remembered, \d+ known already/, /^0 remembered, 3\d\d known/]) {
     await other.getByLabel("Import memories").setInputFiles(await download.path());
     await expect(other.getByText(expected)).toBeVisible();
   }

@@ -1,18 +1,23 @@
 /** Pages use the mesh through the relay (docs/server.md, The mesh). */
 import { expect, type Page, test } from "@playwright/test";
+import { addressIsAnnounced } from "./support/announced-address.ts";
 import { freePort } from "./support/free-port.ts";
 import { neighbours, openView, timeline, visitAfterBirth } from "./support/nara-page.ts";
+import { listenToPlaza, type PlazaListener } from "./support/plaza-listener.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { findTwoSouls, storeSoul } from "./support/souls.ts";
 
 let server: TestServer;
+let plaza: PlazaListener;
 
 test.beforeEach(async () => {
   const first = Math.min(await freePort(), 65_000);
   server = await startServer("--residents", "3", "--mesh-ports", `${first}-${first + 40}`);
+  plaza = await listenToPlaza(server.plazaUrl);
 });
 
 test.afterEach(async () => {
+  await plaza.close();
   await server.stop();
 });
 
@@ -42,6 +47,7 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
     await visitAfterBirth(here, server.url),
     await visitAfterBirth(there, server.url),
   ];
+  for (const name of [me, you]) await addressIsAnnounced(plaza.messages, name);
   await expect(neighbours(here).filter({ hasText: you })).toHaveCount(1);
   await expect(neighbours(there).filter({ hasText: me })).toHaveCount(1);
 

@@ -3,7 +3,7 @@ import { type Browser, chromium, expect, type Locator, type Page, test } from "@
 import { startBroker, type TestBroker } from "./support/broker.ts";
 import { freePort } from "./support/free-port.ts";
 import { createMemoryDump } from "./support/memory-dump.ts";
-import { neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
+import { importMemories, neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { pixelsOf, showToCamera } from "./support/qr-codes.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
@@ -108,11 +108,7 @@ const isAway = (page: Page): Locator =>
 
 async function rememberThousandEvents(page: Page): Promise<void> {
   await openView(page, "/settings/memory");
-  await page.getByLabel("Import memories").setInputFiles({
-    name: "memories.jsonl",
-    mimeType: "application/x-ndjson",
-    buffer: Buffer.from(createMemoryDump(1000, "citizen-1", Date.now()).dump),
-  });
+  await importMemories(page, createMemoryDump(1000, "citizen-1", Date.now()).dump);
   await expect(page.getByText("1 000 remembered")).toBeVisible();
   await page.keyboard.press("Escape");
 }

@@ -20,13 +20,6 @@ test.afterEach(async () => {
 const naras = (): readonly string[] =>
   broker.clients().filter((clientId) => clientId !== "nara-relay");
 
-/** The clients that published this message, in order. */
-const saidBy = (kind: "hey_there" | "chau"): readonly string[] =>
-  broker
-    .published()
-    .filter(({ topic }) => topic === `nara/plaza/${kind}`)
-    .map(({ clientId }) => clientId);
-
 test("three tabs are one nara on the plaza, which says chau when the last one closes", {
   tag: "@important",
 }, async ({ context }) => {
@@ -34,18 +27,19 @@ test("three tabs are one nara on the plaza, which says chau when the last one cl
   const names = await Promise.all(tabs.map((tab) => visit(tab, server.url)));
   const name = names[0]!;
   expect(names).toEqual([name, name, name]);
-  await expect.poll(() => saidBy("hey_there")).toEqual([name]);
+  // A nara says hey there again if its tunnel opens late.
+  await expect.poll(() => new Set(broker.sendersOf("hey_there"))).toEqual(new Set([name]));
   expect(naras()).toEqual([name]);
 
   await tabs[0]!.close();
   await tabs[2]!.reload();
   expect(await naraNameOn(tabs[2]!)).toBe(name);
   await tabs[1]!.close();
-  expect(saidBy("chau")).toEqual([]);
+  expect(broker.sendersOf("chau")).toEqual([]);
   expect(naras()).toEqual([name]);
 
   await tabs[2]!.close();
-  await expect.poll(() => saidBy("chau")).toContain(name);
+  await expect.poll(() => broker.sendersOf("chau")).toContain(name);
   await expect.poll(naras).toEqual([]);
 });
 

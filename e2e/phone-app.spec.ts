@@ -125,12 +125,19 @@ test("an update reloads all tabs, and the nara keeps its memories", async () => 
 
 test("a waiting update is installed when the only page starts", async () => {
   const { page, name, stop } = await openBeforeUpdate();
+  let loads = 0;
+  page.on("domcontentloaded", () => loads++);
   await page.reload();
-  await page.waitForFunction(async () => {
-    const { waiting } = await navigator.serviceWorker.ready;
-    return waiting === null;
-  });
+  const isWaiting = (): Promise<boolean> =>
+    page
+      .evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null)
+      // A reload interrupts the question.
+      .catch(() => true);
+  await expect.poll(isWaiting, { timeout: 60_000 }).toBe(false);
+  // The page has the old version until it reloads itself.
+  await expect.poll(() => loads).toBeGreaterThan(1);
   expect(await naraNameOn(page)).toBe(name);
+  await expect(page.getByText(notice)).toHaveCount(0);
   await stop();
 });
 

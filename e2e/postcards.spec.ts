@@ -1,6 +1,8 @@
 import { type Browser, expect, type Locator, type Page, test } from "@playwright/test";
+import { addressIsAnnounced } from "./support/announced-address.ts";
 import { complaintsOf } from "./support/axe.ts";
 import { neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
+import { listenToPlaza, type PlazaListener } from "./support/plaza-listener.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 /** Naras learn each other's keys from newspapers, which appear every 30 s at first. */
@@ -8,12 +10,15 @@ test.describe.configure({ timeout: 150_000 });
 const acquaintanceMs = 60_000;
 
 let server: TestServer;
+let plaza: PlazaListener;
 
 async function open(residents: number): Promise<void> {
   server = await startServer("--residents", String(residents), "--mesh-host", "127.0.0.1");
+  plaza = await listenToPlaza(server.plazaUrl);
 }
 
 test.afterEach(async () => {
+  await plaza.close();
   await server.stop();
 });
 
@@ -45,7 +50,8 @@ test("a postcard travels through residents and another page, and returns with al
   await open(3);
   const alice = await moveIn(browser);
   const bob = await moveIn(browser);
-  for (const { page } of [alice, bob]) {
+  for (const { page, name } of [alice, bob]) {
+    await addressIsAnnounced(plaza.messages, name);
     await expect(neighbours(page)).toHaveCount(4, { timeout: acquaintanceMs });
   }
 

@@ -1,7 +1,7 @@
 /** What a person sees after a time away, and on the way from a neighbour to a postcard. */
 import { expect, type Page, test } from "@playwright/test";
 import { complaintsOf } from "./support/axe.ts";
-import { neighbours, visit } from "./support/nara-page.ts";
+import { firstNeighbourName, neighbourLink, visit } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 
 const server = serverForAllTests("--residents", "3");
@@ -49,9 +49,8 @@ test("the note about the time away begins on the first screen, and does not scro
 
 test("a postcard that is begun on the page of a neighbour greets it", async ({ page }) => {
   await visit(page, server.url);
-  const neighbour = neighbours(page).first().getByRole("link");
-  const name = ((await neighbour.textContent()) ?? "").trim();
-  await neighbour.click();
+  const name = await firstNeighbourName(page);
+  await neighbourLink(page, name).click();
   await page.getByRole("dialog").getByRole("link", { name: "Write a postcard" }).click();
   await expect(page.getByLabel("Message")).toHaveValue(`Dear ${name}, `);
 });

@@ -1,7 +1,7 @@
 /** Phones, and people who need large text. */
 import { expect, test } from "@playwright/test";
 import { createMemoryDump } from "./support/memory-dump.ts";
-import { openView, visitAfterBirth } from "./support/nara-page.ts";
+import { importMemories, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 
 const server = serverForAllTests("--residents", "1");
@@ -45,11 +45,7 @@ test("with text of twice the size, a phone shows the name, the pages and whole t
   // Which kinds of events a newborn remembers by itself depends on its personality.
   const { dump } = createMemoryDump(100, "citizen-0", Date.now());
   await openView(page, "/settings/memory");
-  await page.getByLabel("Import memories").setInputFiles({
-    name: "a.jsonl",
-    mimeType: "application/x-ndjson",
-    buffer: Buffer.from(dump),
-  });
+  await importMemories(page, dump);
   await expect(page.getByRole("dialog")).toContainText("100 remembered");
   await openView(page, "/memories");
   const kinds = page.locator(".kind-filter");

@@ -221,7 +221,9 @@ test("the picture shows the game that the text tells of", async () => {
   const frame = await chooseResident(320, 240);
   for (const [hand, icon] of Object.entries(handIcons)) {
     await playHand(frame, hand);
-    expect(await frame.locator(".thing[data-kind=sign]").allTextContents()).toContain(icon);
+    await expect
+      .poll(() => frame.locator(".thing[data-kind=sign]").allTextContents())
+      .toContain(icon);
   }
 });
 

@@ -23,6 +23,8 @@ export interface TestBroker {
   clients(): readonly string[];
   /** Everything that clients published so far. */
   published(): readonly PublishedMessage[];
+  /** The client of each such message so far, in order. */
+  sendersOf(kind: "hey_there" | "chau"): readonly string[];
   /** Closes all connections and stops listening. */
   stop(): Promise<void>;
 }
@@ -74,6 +76,8 @@ export async function startBroker(
     webSocketUrl: `ws://127.0.0.1:${webSocketPort}`,
     clients: () => [...clients].map(nameIn),
     published: () => heard,
+    sendersOf: (kind) =>
+      heard.filter(({ topic }) => topic === `nara/plaza/${kind}`).map(({ clientId }) => clientId),
     stop: async () => {
       for (const connection of connections) {
         connection.destroy();

@@ -1,6 +1,9 @@
 /** Creates a file of memories: signed events of invented naras. */
-import { createHash, createPrivateKey, createPublicKey, sign } from "node:crypto";
+import { createHash } from "node:crypto";
+import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
+import { createServerCrypto } from "../../src/adapters/crypto/server-crypto.ts";
 import { dumpLines } from "../../src/nara/backup/dump.ts";
+import { nsOfMs } from "../../src/nara/base/nanoseconds.ts";
 import type { EventKindName, Payloads } from "../../src/nara/events/event-kinds.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 
@@ -12,13 +15,9 @@ export interface MemoryDump {
   readonly names: readonly string[];
 }
 
-/** The head of a PKCS #8 Ed25519 key (RFC 8410 §7). The 32 bytes of the seed follow. */
-const pkcs8Head = Buffer.from("302e020100300506032b657004220420", "hex");
-
 const authorCount = 40;
 /** This author reports another number of restarts than all others. */
 export const liar = "citizen-39";
-const nsPerMs = 1_000_000n;
 
 /**
  * Creates `count` events of forty naras, one every 30 seconds. The last one is an hour old. Every
@@ -28,9 +27,9 @@ const nsPerMs = 1_000_000n;
 export function createMemoryDump(count: number, subject: string, nowMs: number): MemoryDump {
   const authors = Array.from({ length: authorCount }, (_, at) => createAuthor(`citizen-${at}`));
   const authorAt = (at: number) => authors[at % authorCount]!;
-  const first = BigInt(nowMs - 3_600_000 - count * 30_000) * nsPerMs;
+  const firstMs = nowMs - 3_600_000 - count * 30_000;
   const events = Array.from({ length: count }, (_, at): SyncEvent => {
-    const tsNs = first + BigInt(at) * 30_000n * nsPerMs;
+    const tsNs = nsOfMs(firstMs + at * 30_000);
     const author = authorAt(at);
     if (at < authorCount) {
       return author.sign("hey-there", tsNs, { From: author.name, PublicKey: author.publicKey });
@@ -61,19 +60,14 @@ export function createMemoryDump(count: number, subject: string, nowMs: number):
 
 function createAuthor(name: string) {
   const seed = createHash("sha256").update(name).digest();
-  const der = Buffer.concat([pkcs8Head, seed]);
-  const key = createPrivateKey({ key: der, format: "der", type: "pkcs8" });
-  const spki = createPublicKey(key).export({ format: "der", type: "spki" });
+  const keyPair = createServerCrypto(createNobleCrypto()).keyPair(seed);
   return {
     name,
-    publicKey: spki.subarray(-32).toString("base64"),
+    publicKey: Buffer.from(keyPair.publicKey).toString("base64"),
     sign: <Svc extends EventKindName>(
       kind: Svc,
       tsNs: bigint,
       payload: Partial<Payloads[Svc]>,
-    ): SyncEvent =>
-      signSyncEvent(newSyncEvent(kind, tsNs, payload) as SyncEvent, name, {
-        sign: (message) => sign(null, message, key),
-      }),
+    ): SyncEvent => signSyncEvent(newSyncEvent(kind, tsNs, payload) as SyncEvent, name, keyPair),
   };
 }

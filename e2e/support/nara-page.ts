@@ -32,6 +32,22 @@ export async function openView(page: Page, address: string): Promise<void> {
   }, address);
 }
 
+/** Clicks on a link of the navigation, and waits until its page is shown. */
+export async function navigateTo(page: Page, name: string): Promise<void> {
+  const link = page.getByRole("link", { name, exact: true });
+  await link.click();
+  await expect(link).toHaveAttribute("aria-current", "page");
+  await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
+}
+
+/** Imports a file with these JSON lines. The memory settings must be open. */
+export const importMemories = (page: Page, dump: string): Promise<void> =>
+  page.getByLabel("Import memories").setInputFiles({
+    name: "memories.jsonl",
+    mimeType: "application/x-ndjson",
+    buffer: Buffer.from(dump),
+  });
+
 /** The name of the page's own nara. */
 export async function naraNameOn(page: Page): Promise<string> {
   const me = page.locator("[data-me]").first();
@@ -41,6 +57,15 @@ export async function naraNameOn(page: Page): Promise<string> {
 
 export const neighbours = (page: Page): Locator =>
   page.getByRole("list", { name: "neighbours" }).getByRole("listitem");
+
+/** Waits for a neighbour. The order of the list can change, so use {@link neighbourLink} to click on it. */
+export const firstNeighbourName = async (page: Page): Promise<string> =>
+  ((await neighbours(page).first().getByRole("link").textContent()) ?? "").trim();
+
+export const neighbourLink = (page: Page, name: string): Locator =>
+  neighbours(page)
+    .getByRole("link")
+    .filter({ hasText: new RegExp(`^\\s*${name}\\s*$`) });
 
 export const timeline = (page: Page): Locator =>
   page.getByRole("region", { name: "Diary" }).getByRole("listitem");

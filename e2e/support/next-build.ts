@@ -12,7 +12,9 @@ export function copyAsNextBuild(): string {
   const parent = join(dirname(buildFolder), "test-results");
   mkdirSync(parent, { recursive: true });
   const folder = mkdtempSync(join(parent, "next-build-"));
-  cpSync(buildFolder, folder, { recursive: true });
+  // library.spec.ts may be deleting and building the library at this moment.
+  const filter = (path: string): boolean => path !== join(buildFolder, "library");
+  cpSync(buildFolder, folder, { recursive: true, filter });
   const page = join(folder, "page");
   const [, version = ""] =
     /protocol>(\d+)/.exec(readFileSync(join(page, "nara-worker.js"), "utf8")) ?? [];
