@@ -3,10 +3,10 @@
  * were observed after it (docs/protocol/events-and-ledger.md §5, Uptime).
  *
  * The ledger keeps only the latest changes of each observer (ledger/retention.ts). When it drops an
- * older one, the count until that change is kept.
+ * older one, the total until that change is kept.
  */
 
-import { secondsOf } from "../base/nanoseconds.ts";
+import { nsOfS, secondsOf } from "../base/nanoseconds.ts";
 import type { CheckpointPayload } from "../events/checkpoint.ts";
 import type { SyncEvent, SyncEventOf } from "../events/sync-event.ts";
 import { latestCheckpoint } from "../ledger/latest-checkpoint.ts";
@@ -39,7 +39,7 @@ interface UptimeReports {
   /** In order of arrival. */
   readonly checkpoints: readonly SyncEventOf<"checkpoint">[];
   readonly backfills: readonly SyncEventOf<"observation">[];
-  readonly compacted: CompactedCount | undefined;
+  readonly totalOfDroppedChanges: TotalOfDroppedChanges | undefined;
 }
 
 interface UptimeHistory {
@@ -47,30 +47,30 @@ interface UptimeHistory {
   /** In order of arrival. */
   readonly checkpoints: SyncEventOf<"checkpoint">[];
   readonly backfills: SyncEventOf<"observation">[];
-  compacted: CompactedCount | undefined;
-  /** Undefined if it must be counted again. */
-  counted: UptimeCount | undefined;
+  totalOfDroppedChanges: TotalOfDroppedChanges | undefined;
+  /** Undefined if it must be added up again. */
+  cachedTotal: UptimeTotal | undefined;
   /** See `TrustedReporters`. */
   trustedVersion: number;
 }
 
 /** The uptime of the past, and whether the nara is up now. */
-interface UptimeCount {
-  /** Changes until this time do not count, Unix nanoseconds; undefined if all count. */
+interface UptimeTotal {
+  /** Changes until this time are ignored, Unix nanoseconds; undefined if none are. */
   readonly afterNs?: bigint | undefined;
   readonly pastS: number;
   /** When the nara came online, Unix seconds; undefined if it is offline. */
   readonly onlineSinceS: number | undefined;
 }
 
-/** The count until the latest change that the ledger has compacted. */
-interface CompactedCount extends UptimeCount {
+/** The total until the latest change that the ledger has dropped by compaction. */
+interface TotalOfDroppedChanges extends UptimeTotal {
   readonly afterNs: bigint;
-  /** See `baseIdOf`. The count is only valid with the same base. */
+  /** See `baseIdOf`. The total is only valid with the same base. */
   readonly baseId: string | undefined;
 }
 
-/** @param trusted whose status changes and backfills count */
+/** @param trusted the naras whose status changes and backfills are used */
 export function createUptimes(trusted: TrustedReporters = allReportersCount): Uptimes {
   const histories = new Map<string, UptimeHistory>();
 
@@ -80,34 +80,34 @@ export function createUptimes(trusted: TrustedReporters = allReportersCount): Up
     return history;
   };
 
-  const countOf = (subject: string): UptimeCount => {
+  const totalOf = (subject: string): UptimeTotal => {
     const history = histories.get(subject);
     if (history === undefined) return noUptime;
-    if (history.trustedVersion !== trusted.version()) history.counted = undefined;
+    if (history.trustedVersion !== trusted.version()) history.cachedTotal = undefined;
     history.trustedVersion = trusted.version();
-    history.counted ??= countAll(reportsThatCount(history));
-    return history.counted;
+    history.cachedTotal ??= addUp(trustedReports(history));
+    return history.cachedTotal;
   };
 
   const isTrusted = ({ emitter }: SyncEvent): boolean => trusted.has(emitter);
-  const reportsThatCount = ({
+  const trustedReports = ({
     changes,
     checkpoints,
     backfills,
-    compacted,
+    totalOfDroppedChanges,
   }: UptimeHistory): UptimeReports => ({
     changes: changes.items().filter(isTrusted),
     checkpoints,
     backfills: backfills.filter(isTrusted),
-    compacted,
+    totalOfDroppedChanges,
   });
 
-  /** Most changes arrive in order of time. Then the earlier ones need not be counted again. */
+  /** Most changes arrive in order of time. Then the earlier ones need not be added up again. */
   const addChange = (history: UptimeHistory, change: SyncEvent): void => {
     history.changes.add(change);
-    if (history.changes.last() !== change) history.counted = undefined;
-    if (history.counted !== undefined && isTrusted(change)) {
-      history.counted = countChange(history.counted, change);
+    if (history.changes.last() !== change) history.cachedTotal = undefined;
+    if (history.cachedTotal !== undefined && isTrusted(change)) {
+      history.cachedTotal = withChange(history.cachedTotal, change);
     }
   };
 
@@ -116,50 +116,52 @@ export function createUptimes(trusted: TrustedReporters = allReportersCount): Up
 
   return {
     add(event) {
-      const kind = roleOf(event);
-      if (kind === undefined) return;
+      const role = roleOf(event);
+      if (role === undefined) return;
       const history = historyOf(subjectOf(event));
-      if (kind === "change") {
+      if (role === "change") {
         addChange(history, event);
         return;
       }
-      history.counted = undefined;
+      history.cachedTotal = undefined;
       if (event.kind === "checkpoint") history.checkpoints.push(event);
       else if (event.kind === "observation") history.backfills.push(event);
     },
     remove(event, reason) {
-      const kind = roleOf(event);
+      const role = roleOf(event);
       const subject = subjectOf(event);
       const history = histories.get(subject);
       if (history === undefined) return;
-      const isCompacted = reason === "compaction";
-      if (kind === "change") {
-        if (isCompacted && isTrusted(event)) {
-          history.compacted = countUntil(reportsThatCount(history), event.tsNs);
+      const isCompaction = reason === "compaction";
+      if (role === "change") {
+        if (isCompaction && isTrusted(event)) {
+          history.totalOfDroppedChanges = totalUntil(trustedReports(history), event.tsNs);
         }
         history.changes.remove(event);
-      } else if (kind !== undefined) {
-        removeById(kind === "checkpoint" ? history.checkpoints : history.backfills, event.id);
+      } else if (role !== undefined) {
+        removeById(role === "checkpoint" ? history.checkpoints : history.backfills, event.id);
       }
-      if (kind !== undefined) history.counted = undefined;
-      const keepsCount = isCompacted && history.compacted !== undefined;
-      if (isEmpty(history) && !keepsCount) histories.delete(subject);
+      if (role !== undefined) history.cachedTotal = undefined;
+      const keepsTotal = isCompaction && history.totalOfDroppedChanges !== undefined;
+      // After compaction, a history may have only its total, and no event whose removal would delete it.
+      // So it is deleted when the ledger forgets any observation about the nara, also one without a role.
+      if (isEmpty(history) && !keepsTotal) histories.delete(subject);
     },
-    uptimeOf: (subject, nowS) => totalUntil(countOf(subject), nowS),
-    isUp: (subject) => countOf(subject).onlineSinceS !== undefined,
+    uptimeOf: (subject, nowS) => uptimeAt(totalOf(subject), nowS),
+    isUp: (subject) => totalOf(subject).onlineSinceS !== undefined,
     lastChangeNs(subject) {
       const history = histories.get(subject);
       if (history === undefined) return undefined;
-      const reports = reportsThatCount(history);
+      const reports = trustedReports(history);
       const last = reports.changes.at(-1);
-      return last && isAfter(countOf(subject), last.tsNs)
+      return last && isAfter(totalOf(subject), last.tsNs)
         ? last.tsNs
-        : compactedOf(reports)?.afterNs;
+        : validTotalOfDropped(reports)?.afterNs;
     },
     checkpointOf,
     why(subject) {
       const history = histories.get(subject);
-      return history === undefined ? [] : reasonsOf(history, reportsThatCount(history));
+      return history === undefined ? [] : reasonsOf(history, trustedReports(history));
     },
   };
 }
@@ -168,8 +170,8 @@ const emptyHistory = (): UptimeHistory => ({
   changes: createSortedList<SyncEvent>(byTime("after")),
   checkpoints: [],
   backfills: [],
-  compacted: undefined,
-  counted: noUptime,
+  totalOfDroppedChanges: undefined,
+  cachedTotal: noUptime,
   trustedVersion: 0,
 });
 
@@ -203,92 +205,93 @@ function backfilledSinceS({ backfills }: Pick<UptimeReports, "backfills">): numb
   return plausibleTimeS(first.payload.start_time, first.tsNs) || undefined;
 }
 
-/** The id of the checkpoint or the backfill with which the count begins. */
+/** The id of the checkpoint or the backfill with which the total begins. */
 const baseIdOf = ({ checkpoints, backfills }: UptimeReports): string | undefined =>
   (latestCheckpoint(checkpoints) ?? backfills[0])?.id;
 
-const compactedOf = (reports: UptimeReports): CompactedCount | undefined =>
-  reports.compacted?.baseId === baseIdOf(reports) ? reports.compacted : undefined;
+const validTotalOfDropped = (reports: UptimeReports): TotalOfDroppedChanges | undefined =>
+  reports.totalOfDroppedChanges?.baseId === baseIdOf(reports)
+    ? reports.totalOfDroppedChanges
+    : undefined;
 
-/** The count to which the changes are added. */
-function firstCount(reports: UptimeReports): UptimeCount {
+/** The total to which the changes are added. */
+function startingTotal(reports: UptimeReports): UptimeTotal {
   const checkpoint = latestCheckpoint(reports.checkpoints)?.payload;
   return (
-    compactedOf(reports) ??
+    validTotalOfDropped(reports) ??
     (checkpoint === undefined
       ? { pastS: 0, onlineSinceS: backfilledSinceS(reports) }
       : {
           // A checkpoint contains the whole second of its time.
-          afterNs:
-            checkpoint.as_of_time > 0n
-              ? checkpoint.as_of_time * 1_000_000_000n + 999_999_999n
-              : undefined,
-          pastS: countedUptimeS(checkpoint),
+          afterNs: checkpoint.as_of_time > 0n ? nsOfS(checkpoint.as_of_time + 1n) - 1n : undefined,
+          pastS: checkpointUptimeS(checkpoint),
           onlineSinceS: undefined,
         })
   );
 }
 
-const countAll = (reports: UptimeReports): UptimeCount =>
-  reports.changes.reduce(countChange, firstCount(reports));
+const addUp = (reports: UptimeReports): UptimeTotal =>
+  reports.changes.reduce(withChange, startingTotal(reports));
 
-function countUntil(reports: UptimeReports, untilNs: bigint): CompactedCount | undefined {
-  if (!isAfter(firstCount(reports), untilNs)) return reports.compacted;
+function totalUntil(reports: UptimeReports, untilNs: bigint): TotalOfDroppedChanges | undefined {
+  if (!isAfter(startingTotal(reports), untilNs)) return reports.totalOfDroppedChanges;
   const changes = reports.changes.filter(({ tsNs }) => tsNs <= untilNs);
-  return { ...countAll({ ...reports, changes }), afterNs: untilNs, baseId: baseIdOf(reports) };
+  return { ...addUp({ ...reports, changes }), afterNs: untilNs, baseId: baseIdOf(reports) };
 }
 
-const isAfter = ({ afterNs }: UptimeCount, tsNs: bigint): boolean =>
+const isAfter = ({ afterNs }: UptimeTotal, tsNs: bigint): boolean =>
   afterNs === undefined || tsNs > afterNs;
 
-const countedUptimeS = ({ observation }: CheckpointPayload): number =>
+const checkpointUptimeS = ({ observation }: CheckpointPayload): number =>
   Number(observation.total_uptime);
 
-function countChange(counted: UptimeCount, change: SyncEvent): UptimeCount {
-  const { afterNs, pastS, onlineSinceS } = counted;
+function withChange(total: UptimeTotal, change: SyncEvent): UptimeTotal {
+  const { afterNs, pastS, onlineSinceS } = total;
   const isOnline = onlineSinceS !== undefined;
-  if (isOnlineChange(change) === isOnline || !isAfter(counted, change.tsNs)) return counted;
+  if (isOnlineChange(change) === isOnline || !isAfter(total, change.tsNs)) return total;
   const atS = secondsOf(change.tsNs);
   return isOnline
     ? { afterNs, pastS: pastS + atS - onlineSinceS, onlineSinceS: undefined }
     : { afterNs, pastS, onlineSinceS: atS };
 }
 
-const noUptime: UptimeCount = { pastS: 0, onlineSinceS: undefined };
+const noUptime: UptimeTotal = { pastS: 0, onlineSinceS: undefined };
 
-const totalUntil = ({ pastS, onlineSinceS }: UptimeCount, nowS: number): number =>
+const uptimeAt = ({ pastS, onlineSinceS }: UptimeTotal, nowS: number): number =>
   onlineSinceS === undefined ? pastS : pastS + Math.max(0, nowS - onlineSinceS);
 
 const isOnlineChange = (change: SyncEvent): boolean =>
   change.kind === "observation" && change.payload.online_state === "ONLINE";
 
 /**
- * Repeated states, changes that a checkpoint or the compacted count already contains, and reports
- * that do not count are superseded.
+ * Repeated states, changes that a checkpoint or the total of dropped changes already contains, and
+ * untrusted reports are superseded.
  */
-function reasonsOf(history: UptimeHistory, thatCount: UptimeReports): readonly Reason[] {
-  const counted = new Set(thatCount.changes);
+function reasonsOf(history: UptimeHistory, reports: UptimeReports): readonly Reason[] {
+  const trustedChanges = new Set(reports.changes);
   const checkpoint = latestCheckpoint(history.checkpoints);
   const reasons: Reason[] = history.checkpoints.map((event) => ({
     id: event.id,
     status: event === checkpoint ? "kept" : "superseded",
     reporter: "",
-    value: countedUptimeS(event.payload),
+    value: checkpointUptimeS(event.payload),
   }));
-  const sinceS = checkpoint === undefined ? backfilledSinceS(thatCount) : undefined;
+  const sinceS = checkpoint === undefined ? backfilledSinceS(reports) : undefined;
   history.backfills.forEach((backfill) => {
     const { id, tsNs, payload } = backfill;
     const status =
-      backfill === thatCount.backfills[0] && sinceS !== undefined ? "kept" : "superseded";
+      backfill === reports.backfills[0] && sinceS !== undefined ? "kept" : "superseded";
     const value = plausibleTimeS(payload.start_time, tsNs);
     reasons.push({ id, status, reporter: payload.observer, value });
   });
-  const first = firstCount(thatCount);
+  const first = startingTotal(reports);
   let wasOnline = first.onlineSinceS !== undefined;
   for (const change of history.changes.items()) {
     const value = secondsOf(change.tsNs);
     const isChange =
-      isAfter(first, change.tsNs) && counted.has(change) && isOnlineChange(change) !== wasOnline;
+      isAfter(first, change.tsNs) &&
+      trustedChanges.has(change) &&
+      isOnlineChange(change) !== wasOnline;
     if (isChange) wasOnline = !wasOnline;
     const reporter = change.kind === "observation" ? change.payload.observer : "";
     reasons.push({ id: change.id, status: isChange ? "kept" : "superseded", reporter, value });
