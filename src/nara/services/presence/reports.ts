@@ -4,7 +4,7 @@
  */
 
 import { setNewest } from "../../base/bounded-map.ts";
-import { msOf, secondsOf } from "../../base/nanoseconds.ts";
+import { msOf, nsOfMs, nsOfS, nsPerS, secondsOf } from "../../base/nanoseconds.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
 import { eventKinds } from "../../events/event-kinds.ts";
 import type { ObservationPayload } from "../../events/observation.ts";
@@ -47,7 +47,6 @@ const zinesArrivedMs = 300_000;
 const startTogetherNs = 60_000_000_000n;
 /** No message is on its way for longer than this, and clocks differ less. */
 const maxTransitMs = 5_000;
-const nsPerS = 1_000_000_000n;
 /** The reports of many naras are spread over this time. */
 const spreadMs = 30_000;
 /** In a new network, everybody reports about everybody without waiting. A crowd needs more time for that. */
@@ -144,10 +143,11 @@ export function createReports(
     );
   };
 
-  const scheduleFirstSeen = (subject: string, seenAtS: number, waitMs = zinesArrivedMs): void => {
+  const scheduleFirstSeen = (subject: string, seenAtS: number, inNewNetwork = false): void => {
     if (scheduledNewcomers.has(subject) || scheduledNewcomers.size >= maxScheduledNewcomers) return;
     scheduledNewcomers.add(subject);
-    const crowd = waitMs === 0 ? neighbourhood.all().length : 0;
+    const waitMs = inNewNetwork ? 0 : zinesArrivedMs;
+    const crowd = inNewNetwork ? neighbourhood.all().length : 0;
     const crowdMs = Math.min(crowdSpread.maxMs, crowd * crowdSpread.perNaraMs);
     nara.after(waitMs + random.fraction() * Math.max(spreadMs, crowdMs), () => {
       scheduledNewcomers.delete(subject);
@@ -182,7 +182,7 @@ export function createReports(
    * before this one.
    */
   const mayLearnMore = (): boolean =>
-    hasJustReturned() || clock.nowNs() - startedNs < BigInt(zinesArrivedMs) * 1_000_000n;
+    hasJustReturned() || clock.nowNs() - startedNs < nsOfMs(zinesArrivedMs);
 
   /**
    * Whether the whole network has started with this nara, because nobody has told it anything older.
@@ -210,7 +210,7 @@ export function createReports(
     // The missing detector reports naras that are missing.
     if (presence === "MISSING" || latest?.state !== presence) return;
     if (uptimes.isUp(name) === (presence === "ONLINE")) return;
-    const checkpointNs = (uptimes.checkpointOf(name)?.payload.as_of_time ?? 0n) * nsPerS;
+    const checkpointNs = nsOfS(uptimes.checkpointOf(name)?.payload.as_of_time ?? 0n);
     // A nara is online when it asks for a checkpoint. The reference only counts changes after it.
     const changedNs = uptimes.lastChangeNs(name);
     const isSinceCheckpoint = checkpointNs > startedNs && changedNs === undefined;
@@ -257,7 +257,7 @@ export function createReports(
 
   return {
     check() {
-      const untilFirstSeenMs = isNetworkNew() ? 0 : zinesArrivedMs;
+      const inNewNetwork = isNetworkNew();
       for (const neighbour of neighbourhood.all()) {
         if (!neighbour.isMet) continue;
         reportIfItCameOrLeft(neighbour);
@@ -265,7 +265,7 @@ export function createReports(
         const isStartKnown = startTimeS > 0 || scheduledNewcomers.has(neighbour.name);
         if (isStartKnown || presence !== "ONLINE" || own.booting()) continue;
         const startS = firstEventS(neighbour.name);
-        if (startS > 0) scheduleFirstSeen(neighbour.name, startS, untilFirstSeenMs);
+        if (startS > 0) scheduleFirstSeen(neighbour.name, startS, inNewNetwork);
       }
     },
     schedule(report) {
@@ -279,7 +279,7 @@ export function createReports(
       const lastRestartS = BigInt(neighbourhood.get(subject)?.life.lastRestartS ?? nowS(state));
       const delayMs = restartReportDelayMs(random.fraction());
       // The id does not contain the observer. With different times, the reports of all observers count.
-      const atNs = lastRestartS * nsPerS + BigInt(Math.round(delayMs * 1_000_000));
+      const atNs = nsOfS(lastRestartS) + BigInt(Math.round(delayMs * 1_000_000));
       nara.after(delayMs, () => {
         // Others take a restart as proof that the nara is online.
         if (online.latestPresenceOf(subject)?.state !== "ONLINE") return;
