@@ -240,9 +240,9 @@ export function createNara(parts: NaraParts): Nara {
   /** For everything that the nara would have to send because its owner wants it. */
   const refusalIfReadOnly = () =>
     settings.manners.readOnly ? refuse(texts().refusals.readOnly) : undefined;
-  /** To be called before this nara does something to a neighbour. */
-  const refuseOrIntroduce = (name: string) => {
-    if (!settings.manners.readOnly) presence.introduceTo(name);
+  /** Call this before acting on a neighbour. It returns a refusal in read-only mode, otherwise undefined. */
+  const publishKeyOrRefuse = (name: string) => {
+    if (!settings.manners.readOnly) presence.publishKeyFor(name);
     return refusalIfReadOnly();
   };
   let stopAnswering: Cancel = () => {};
@@ -277,12 +277,12 @@ export function createNara(parts: NaraParts): Nara {
       requests.setWebApi(create);
       feed.meshChanged();
     },
-    tease: async (name, reason) => refuseOrIntroduce(name) ?? services.social.tease(name, reason),
-    wave: async (name) => refuseOrIntroduce(name) ?? services.social.waveOrStamp(name, "wave"),
+    tease: async (name, reason) => publishKeyOrRefuse(name) ?? services.social.tease(name, reason),
+    wave: async (name) => publishKeyOrRefuse(name) ?? services.social.waveOrStamp(name, "wave"),
     answerPostcard: async (id, stamp) =>
       refusalIfReadOnly() ?? services.postcards.answer(id, stamp),
     play: async (name, hand) =>
-      refuseOrIntroduce(name) ??
+      publishKeyOrRefuse(name) ??
       services.games.play(name, hand, presence.neighbour(name)?.status.id),
     setManners(manners) {
       const wasReadOnly = settings.manners.readOnly;

@@ -25,7 +25,7 @@ export interface Inbox {
    */
   receive(behaviour: AnyBehaviour | DropReason, text: string, arrival: Arrival): Promise<Verdict>;
   /** Resolves when all messages that have arrived until now were handled or dropped. */
-  caughtUp(): Promise<void>;
+  handled(): Promise<void>;
   /** Resolves when no message is waiting. Messages that wait for an id do not count. */
   settled(): Promise<void>;
 }
@@ -175,7 +175,7 @@ export function createInbox(parts: InboxParts): Inbox {
         if (waiting.length > inboxLimits.messages || waitingUnits > inboxLimits.units) makeRoom();
         processing ??= Promise.resolve().then(processAll);
       }),
-    caughtUp: () =>
+    handled: () =>
       new Promise((resolve) => {
         if (processing === undefined) resolve();
         else waiters = [...waiters, { number: received, resolve }];

@@ -325,7 +325,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     },
     refuseFalse: ({ kind }, rule) => void whyFalse.set(kind, rule),
     preview: ({ kind }, preview) => void previews.set(kind, preview),
-    caughtUp: () => inbox.caughtUp(),
+    inboxHandled: inbox.handled,
     ...emitter,
     after,
     every,

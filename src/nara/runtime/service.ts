@@ -117,7 +117,7 @@ export interface ServiceContext extends Vault {
   /** Registers a preview for one kind of message on the plaza. */
   preview(behaviour: Pick<AnyBehaviour, "kind">, preview: Preview): void;
   /** Resolves when all messages that have arrived until now have been handled. */
-  caughtUp(): Promise<void>;
+  inboxHandled(): Promise<void>;
   /**
    * Signs an event and publishes it if the behaviour says so. The ledger keeps it if the nara's
    * personality is interested in it. Refused if the ledger already contains the same.

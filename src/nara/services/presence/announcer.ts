@@ -32,7 +32,7 @@ export interface Announcer {
    * Publishes a newspaper, so that this neighbour has the key that verifies the next message to it. It may
    * have missed the hey_there, and can only ask for the key if this nara is on the mesh.
    */
-  introduceTo(name: string): void;
+  publishKeyFor(name: string): void;
   /** @param options `forNow`: the nara goes on, but sends nothing for some time */
   sayChau(options?: { readonly forNow: boolean }): void;
   /** The nara goes on elsewhere, so neither it nor its relay says chau for it any more. */
@@ -89,7 +89,7 @@ export function createAnnouncer(
   let cancelAddressChange: Cancel = () => {};
   let omitsChau = false;
   const keptChau = createKeptChau(nara);
-  const mayIntroduce = createRateLimit(clock, 100);
+  const mayPublishKey = createRateLimit(clock, 100);
 
   const canSend = (): boolean => nara.plazaIsOpen() || state.gossipsOnly;
 
@@ -199,8 +199,8 @@ export function createAnnouncer(
         if (nara.plazaIsOpen() && nara.mesh.address() !== announcedAddress) sendHeyThere();
       });
     },
-    introduceTo(name) {
-      if (nara.mesh.address() === "" && mayIntroduce(name, 1)) publishNewspaper();
+    publishKeyFor(name) {
+      if (nara.mesh.address() === "" && mayPublishKey(name, 1)) publishNewspaper();
     },
     endReadOnly() {
       if (!canSend()) return;

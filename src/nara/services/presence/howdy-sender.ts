@@ -164,12 +164,12 @@ export function createHowdySender(state: PresenceState): HowdySender {
     }
     // Enough others seem to have answered. Verify their howdys before deciding. If some are forged,
     // many naras find out at this moment, so each waits again to not answer at the same time.
-    void nara.caughtUp().then(() => nara.after(drawDelayMs(random), () => answerNow(greeting)));
+    void nara.inboxHandled().then(() => nara.after(drawDelayMs(random), () => answerNow(greeting)));
   };
 
   const answerEarlierOnes = async (): Promise<void> => {
     // More of them may wait in the inbox.
-    await nara.caughtUp();
+    await nara.inboxHandled();
     for (const greeting of earlierGreetings ?? []) answerUnlessEnough(greeting, tooFewHowdys);
     earlierGreetings = undefined;
   };

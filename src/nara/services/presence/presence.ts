@@ -82,7 +82,7 @@ export interface Presence {
   /** Remembers how long a request to a neighbour and its answer took. */
   noteRoundTrip(name: string, rttMs: number): void;
   /** See `Announcer`. */
-  introduceTo(name: string): void;
+  publishKeyFor(name: string): void;
   /** Says chau, but goes on receiving messages. To be called before read-only mode begins. */
   beginReadOnly(): void;
   /** Sends a hey_there when read-only mode has ended. */
@@ -220,7 +220,7 @@ export function createPresence(parts: PresenceParts): Presence {
       hasJustReturned,
       hasMissedMessages: listening.hasMissedMessages,
       beginReadOnly: () => announcer.sayChau({ forNow: true }),
-      introduceTo: announcer.introduceTo,
+      publishKeyFor: announcer.publishKeyFor,
       endReadOnly: announcer.endReadOnly,
       omitChau: announcer.omitChau,
       start() {
@@ -265,7 +265,7 @@ export function createPresence(parts: PresenceParts): Presence {
     get own() {
       return presence.running.own;
     },
-    ...forward(presence, "neighbour", "neighbours", "introduceTo"),
+    ...forward(presence, "neighbour", "neighbours", "publishKeyFor"),
     ...forward(presence, "signOfLife", "certainPresenceOf", "noteRoundTrip"),
     ...forward(presence, "hasJustReturned", "hasMissedMessages"),
     ...forward(presence, "beginReadOnly", "endReadOnly", "omitChau"),
