@@ -24,8 +24,8 @@ export interface CloseReason {
 
 /** What is different for a client in a village. */
 export interface VillageRules {
-  /** Whether the client's source may send one more message in this name (village-names.ts). */
-  maySpeakAs(name: string): boolean;
+  /** Reserves the name for the client's source. False if the source may not use it (village-names.ts). */
+  claimName(name: string): boolean;
   /** The client leaves a chau for the case that it disappears (village-chaus.ts). */
   keepChau(name: string, chau: Buffer): void;
 }

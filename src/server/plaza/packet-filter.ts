@@ -21,7 +21,7 @@ import type { PlazaClientLimits } from "../limits.ts";
 import type { VillageRules } from "./client-connection.ts";
 import { stopsGoNaras } from "./harmful-messages.ts";
 import { headerBytes } from "./packet-splitter.ts";
-import { senderNamesOf, speaksOnlyAs } from "./sender-names.ts";
+import { namesOnlySender, senderNamesOf } from "./sender-names.ts";
 import { mayPublish, maySubscribe, overlap } from "./topics.ts";
 
 export type PacketVerdict =
@@ -64,7 +64,7 @@ export interface PacketFilterParts {
   /** Whether the names of the client are not limited. */
   readonly mayUseAnyName: boolean;
   /** Only for the reader of a village. */
-  readonly village?: Pick<VillageRules, "maySpeakAs"> | undefined;
+  readonly village?: Pick<VillageRules, "claimName"> | undefined;
   /** Whether the client's source may use this name (sender-names.ts). */
   readonly mayUseName: (name: string) => boolean;
   /** Whether the client's source may request events from the nara with this name. */
@@ -129,7 +129,7 @@ export function createPacketFilter(parts: PacketFilterParts): PacketFilter {
     const flags = packet[0] ?? 0;
     if (((flags >> 1) & 0x03) > 1) return disconnect("nothing is published at QoS 2 here");
     const topic = readText(packet, headerBytes(packet));
-    if (parts.village?.maySpeakAs(sender) === false) {
+    if (parts.village?.claimName(sender) === false) {
       return disconnect("too many readers from one source, or another source uses this name");
     }
     if (parts.village && topic?.text === keptChauTopic && (flags & 0x06) === 0) {
@@ -143,7 +143,7 @@ export function createPacketFilter(parts: PacketFilterParts): PacketFilter {
     const payloadAt = headerBytes(packet) + 2 + topic.bytes + messageIdBytes;
     if (payloadAt > packet.length) return disconnect("a PUBLISH that is not MQTT");
     const payload = packet.subarray(payloadAt);
-    if (parts.village && !speaksOnlyAs(sender, topic.text, payload)) {
+    if (parts.village && !namesOnlySender(sender, topic.text, payload)) {
       return disconnect("spoke in the name of another nara");
     }
     const names = parts.mayUseAnyName || parts.village ? [] : senderNamesOf(topic.text, payload);

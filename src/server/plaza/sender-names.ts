@@ -27,10 +27,10 @@ export function senderNamesOf(topic: string, payload: Buffer): readonly string[]
 }
 
 /**
- * Whether a message makes no other nara than this one look online. Social events count, too, because they
+ * True if every sender that the message names is `name`. Social events count, too, because they
  * keep a known nara online. So do answers with old events, which could contain hey_theres.
  */
-export function speaksOnlyAs(name: string, topic: string, payload: Buffer): boolean {
+export function namesOnlySender(name: string, topic: string, payload: Buffer): boolean {
   return [
     ...senderNamesOf(topic, payload),
     ...(topic === "nara/plaza/social" ? findNames(payload, "emitter") : []),

@@ -43,7 +43,7 @@ export interface Villages {
 interface Village {
   readonly plaza: EmbeddedPlaza;
   readonly chaus: VillageChaus;
-  mayUseName(source: NetworkSource, name: string): boolean;
+  claimName(source: NetworkSource, name: string): boolean;
   readonly readers: Set<ClientConnection>;
   /** Stops the timer that closes the empty village. */
   keepOpen: Cancel;
@@ -89,7 +89,7 @@ export function createVillages(parts: VillagesParts): Villages {
         crypto,
         publish: (chau) => plaza.publish(chauTopic, chau),
       }),
-      mayUseName: createVillageNames(clock.monotonicMs),
+      claimName: createVillageNames(clock.monotonicMs),
       readers: new Set(),
       keepOpen: () => {},
       close: async () => {
@@ -126,7 +126,7 @@ export function createVillages(parts: VillagesParts): Villages {
       village.plaza.admit({
         ...client,
         village: {
-          maySpeakAs: (reader) => village.mayUseName(client.source, reader),
+          claimName: (reader) => village.claimName(client.source, reader),
           keepChau: village.chaus.keepFor(client),
         },
       });
