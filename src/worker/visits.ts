@@ -4,7 +4,7 @@
  */
 import * as v from "valibot";
 import { minAbsenceMs } from "../nara/base/limits.ts";
-import { msOf } from "../nara/base/nanoseconds.ts";
+import { msOf, nsOfMs } from "../nara/base/nanoseconds.ts";
 import type { Cancel, Clock } from "../nara/base/ports.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { Nara } from "../nara/nara.ts";
@@ -82,7 +82,7 @@ export function createVisits({ nara, identity, values, clock }: VisitsParts): Vi
   let isRead = false;
   let cancelSaving: Cancel = () => {};
   let cancelCatchUp: Cancel = () => {};
-  let cancelWatching: Cancel | undefined;
+  let cancelWatching: Cancel = () => {};
 
   const read = async (): Promise<LastVisit | null> => {
     const stored = await values.get(visitKey).catch(() => undefined);
@@ -117,18 +117,18 @@ export function createVisits({ nara, identity, values, clock }: VisitsParts): Vi
     values.set(visitKey, visit).catch(() => {});
   };
 
-  const saveRegularly = (afterMs: number): void => {
-    cancelSaving = clock.after(afterMs, () => {
-      save();
-      saveRegularly(saveIntervalMs);
-      cancelWatching ??= nara.watch(({ timeline }) => {
-        if (!timeline?.some(({ isMine }) => isMine)) return;
-        // News that arrives together is stored once.
-        cancelSaving();
-        saveRegularly(0);
-      });
-    });
+  const saveRegularly = (): void => {
+    save();
+    cancelSaving = clock.after(saveIntervalMs, saveRegularly);
   };
+
+  const saveOnNewsAboutMe = (): Cancel =>
+    nara.watch(({ timeline }) => {
+      if (!timeline?.some(({ isMine }) => isMine)) return;
+      // News that arrives together is stored once.
+      cancelSaving();
+      cancelSaving = clock.after(0, saveRegularly);
+    });
 
   const sinceLastVisit = async (): Promise<HiddenTime | null> => {
     const visit = await last;
@@ -138,21 +138,23 @@ export function createVisits({ nara, identity, values, clock }: VisitsParts): Vi
 
   const catchUp = async (): Promise<void> => {
     const absence = await sinceLastVisit();
-    if (absence !== null) nara.catchUp(BigInt(absence.fromMs) * 1_000_000n);
+    if (absence !== null) nara.catchUp(nsOfMs(absence.fromMs));
   };
 
   return {
     start() {
       startedAtMs = msOf(clock.nowNs());
       last = read();
-      saveRegularly(firstSaveMs);
+      cancelSaving = clock.after(firstSaveMs, () => {
+        saveRegularly();
+        cancelWatching = saveOnNewsAboutMe();
+      });
       cancelCatchUp = clock.after(catchUpAfterMs, () => void catchUp());
     },
     stop() {
       cancelSaving();
       cancelCatchUp();
-      cancelWatching?.();
-      cancelWatching = undefined;
+      cancelWatching();
     },
     last: () => last,
     markRead() {
