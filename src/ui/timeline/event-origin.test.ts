@@ -21,7 +21,7 @@ test("an event says who stands behind it", () => {
 
 test("an event says how it came", () => {
   expect(arrivalText(eventTexts, { path: "zine", from: "ann" })).toBe(
-    "It was in ann's little newspaper.",
+    "It was in the news that ann brought.",
   );
   expect(arrivalText(eventTexts, { path: "own" })).toBe("Your nara said it itself.");
   expect(arrivalText(eventTexts, undefined)).toMatch(/forgotten/);

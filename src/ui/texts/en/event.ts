@@ -17,7 +17,7 @@ export const eventTexts = {
     plaza: "It was said on the plaza, where all naras listen.",
     direct: "Your nara was told in person.",
     "ledger-response": "A neighbour told it when your nara asked for news.",
-    zine: (from: string) => `It was in ${from}'s little newspaper.`,
+    zine: (from: string) => `It was in the news that ${from} brought.`,
     sync: (from: string) => `${from} told it when your nara asked for news.`,
     import: "It comes from a file or another device.",
   },

@@ -57,7 +57,7 @@ export const sceneTexts = {
     gameDrawn: ({ actor }) => `you and ${named(actor)} draw at rock-paper-scissors`,
     joinsTrend: ({ actor }) => `${says(actor, "follow")} a new fashion`,
     leavesTrend: ({ actor }) => `${says(actor, "leave")} the fashion to others`,
-    bringsZine: ({ actor }) => `${named(actor)} hands you its little newspaper`,
+    bringsZine: ({ actor }) => `${named(actor)} brings you news`,
   } satisfies Readonly<Record<string, (roles: Roles) => string>>,
   /** Two or more neighbours do the same. */
   crowds: {

@@ -17,7 +17,7 @@ export const event: typeof eventTexts = {
     plaza: "Se dijo en la plaza, donde escuchan todos los naras.",
     direct: "A tu nara se lo dijeron en persona.",
     "ledger-response": "Un vecino lo contó cuando tu nara pidió noticias.",
-    zine: (from) => `Salió en el pequeño periódico de ${from}.`,
+    zine: (from) => `Venía en las noticias que trajo ${from}.`,
     sync: (from) => `${from} lo contó cuando tu nara pidió noticias.`,
     import: "Viene de un archivo o de otro dispositivo.",
   },

@@ -52,7 +52,7 @@ export const scene: typeof sceneTexts = {
     gameDrawn: ({ actor }) => `${says(actor, "empata")} contigo en piedra, papel o tijera`,
     joinsTrend: ({ actor }) => `${says(actor, "sigue")} una moda nueva`,
     leavesTrend: ({ actor }) => `${says(actor, "deja")} la moda para otros`,
-    bringsZine: ({ actor }) => `${says(actor, "te trae")} su pequeño periódico`,
+    bringsZine: ({ actor }) => `${says(actor, "te trae")} noticias`,
   },
   crowds: {
     greet: (count) => `${neighbours(count)} vienen a verte`,
