@@ -13,21 +13,11 @@ export const Devices = () => {
   return (
     <>
       <p>{texts.introduction(<bdi>{client.view.me.name}</bdi>)}</p>
-      <p class="buttons">
-        <button
-          type="button"
-          classList={{ primary: way() === "away" }}
-          aria-pressed={way() === "away"}
-          onClick={() => setWay("away")}
-        >
+      <p class="buttons ways">
+        <button type="button" aria-pressed={way() === "away"} onClick={() => setWay("away")}>
           {texts.moveAway}
         </button>
-        <button
-          type="button"
-          classList={{ primary: way() === "here" }}
-          aria-pressed={way() === "here"}
-          onClick={() => setWay("here")}
-        >
+        <button type="button" aria-pressed={way() === "here"} onClick={() => setWay("here")}>
           {texts.bringHere}
         </button>
       </p>
