@@ -16,7 +16,7 @@ interface PerformanceWithMemory {
   readonly memory?: { readonly usedJSHeapSize?: number; readonly totalJSHeapSize?: number };
 }
 
-/** Linux samples its load average as often. Each tick wakes the worker, which costs battery. */
+/** Linux also samples its load every 5 s. Each tick wakes the worker, which costs battery. */
 const tickMs = 5000;
 /** A tick that is this late counts as full load. */
 const fullLoadMs = 1000;

@@ -87,15 +87,15 @@ export function createTextHasher(): TextHasher {
 
 const hexDigits: readonly number[] = [..."0123456789abcdef"].map((digit) => digit.charCodeAt(0));
 
-/** The first 64 primes. */
+/** The first 64 primes. They are among the 310 numbers from 2 to 311. */
 const primes = Array.from({ length: 310 }, (_, at) => at + 2).filter((number, _, all) =>
   all.every((divisor) => divisor >= number || number % divisor !== 0),
 );
 /** The first 32 bits of the fractional part. */
 const fractionOf = (root: number): number => (root % 1) * 2 ** 32;
-/** §5.3.3. */
+/** The state before the first block: from the square roots of the first 8 primes (§5.3.3). */
 const initialState = Int32Array.from(primes.slice(0, 8), (prime) => fractionOf(Math.sqrt(prime)));
-/** §4.2.2. */
+/** One number for each of the 64 rounds: from the cube roots of the primes (§4.2.2). */
 const roundConstants = Int32Array.from(primes, (prime) => fractionOf(Math.cbrt(prime)));
 
 /** Processes one block. The first 16 words of `w` are its content (§6.2.2). */

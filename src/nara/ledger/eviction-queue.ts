@@ -190,11 +190,18 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
   };
 }
 
+const keyPriority = 0;
+const reportByOthersPriority = 1;
+const ownReportPriority = 2;
+
 /**
  * A newcomer's hey_theres and chaus are most important. Then come the reports and checkpoints about it
  * that naras with standing have signed. Its own reports come after them, because they count for nothing.
  */
-function priorityForNewcomer(event: SyncEvent, isItsAuthor: boolean): number {
-  if (bringsKey(event)) return 0;
-  return Math.max(isItsAuthor && event.kind !== "checkpoint" ? 2 : 1, priorityOf(event));
+function priorityForNewcomer(event: SyncEvent, isWrittenByNewcomer: boolean): number {
+  if (bringsKey(event)) return keyPriority;
+  return Math.max(
+    isWrittenByNewcomer && event.kind !== "checkpoint" ? ownReportPriority : reportByOthersPriority,
+    priorityOf(event),
+  );
 }

@@ -11,27 +11,28 @@ import "./last-visit.css";
 /** If no news has arrived after this time, the note says so. */
 const waitForNewsMs = 10_000;
 
-/** What the card tells about one absence. */
-interface Told {
+/** What the note tells about one absence. */
+interface Note {
   readonly returnedAtMs: number | undefined;
   readonly lines: readonly NoteLine[];
 }
 
 export const WhileAway = () => {
-  const { client, now, absence } = usePage();
+  const page = usePage();
+  const { client, now } = page;
   const texts = useTexts(noticesTexts);
   const jokes = useTexts(jokeTexts);
-  const [latest, setLatest] = absence;
-  const hasWaited = createMemo(() => now() - (latest()?.returnedAtMs ?? 0) >= waitForNewsMs);
+  const [absence, setAbsence] = page.absence;
+  const hasWaited = createMemo(() => now() - (absence()?.returnedAtMs ?? 0) >= waitForNewsMs);
   /** Changes when the nara may know more: neighbours have told it what it missed. */
-  const question = createMemo((): string | undefined => {
+  const refetchKey = createMemo((): string | undefined => {
     const { caughtUpAtMs, lastRecovery } = client.view.mesh;
-    const returnedAtMs = latest()?.returnedAtMs;
+    const returnedAtMs = absence()?.returnedAtMs;
     if (returnedAtMs === undefined) return undefined;
     return [returnedAtMs, caughtUpAtMs, lastRecovery?.endedAtMs, hasWaited()].join();
   });
   const trendsBefore = async (): Promise<readonly (string | undefined)[]> => {
-    const beforeHiding = latest()?.trendsBefore;
+    const beforeHiding = absence()?.trendsBefore;
     if (beforeHiding !== undefined) return beforeHiding;
     const visit = await client.ask("last-visit", {});
     return (visit.ok && visit.value?.neighbours.map(({ trend }) => trend)) || [];
@@ -40,20 +41,23 @@ export const WhileAway = () => {
   const seenLines = async (): Promise<readonly NoteLine[]> => {
     const { me, neighbours, postcards } = client.view;
     // A nara only carries postcards while a page is open.
-    const { fromMs = 0, toMs = 0 } = latest()?.hidden ?? {};
+    const { fromMs = 0, toMs = 0 } = absence()?.hidden ?? {};
     const cards = postcards.carriedCards.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs);
     return [
       ...fashionLines(texts, neighbours, await trendsBefore()),
       ...postcardLines(texts, cards, me.name),
     ];
   };
-  const [told] = createResource<Told | undefined, string>(
-    question,
+  const [note] = createResource<Note | undefined, string>(
+    refetchKey,
     async (_, { value: before }) => {
-      const returnedAtMs = latest()?.returnedAtMs;
-      const answer = await client.ask("while-away", { hidden: latest()?.hidden ?? null });
+      const returnedAtMs = absence()?.returnedAtMs;
+      const answer = await client.ask("while-away", { hidden: absence()?.hidden ?? null });
       if (!answer.ok) return before;
-      if (answer.value === null) return setLatest(undefined);
+      if (answer.value === null) {
+        setAbsence(undefined);
+        return undefined;
+      }
       const shown = before?.returnedAtMs === returnedAtMs ? (before?.lines ?? []) : [];
       const remembered = answer.value.map((line) => rememberedLine(jokes, line));
       return { returnedAtMs, lines: withNewLines(shown, [...(await seenLines()), ...remembered]) };
@@ -62,13 +66,13 @@ export const WhileAway = () => {
   );
   /** Undefined while there is no note. Without neighbours, nobody could have told any news. */
   const lines = (): readonly NoteLine[] | undefined => {
-    const known = told.latest;
-    if (known === undefined || known.returnedAtMs !== latest()?.returnedAtMs) return undefined;
+    const known = note.latest;
+    if (known === undefined || known.returnedAtMs !== absence()?.returnedAtMs) return undefined;
     const isQuiet = hasWaited() && client.view.neighbours.length > 0;
     return known.lines.length > 0 || isQuiet ? known.lines : undefined;
   };
   const close = (): void => {
-    setLatest(undefined);
+    setAbsence(undefined);
     void client.ask("while-away-read", {});
   };
   return (

@@ -1,6 +1,9 @@
 import type { NeighbourView } from "../../nara/view/view.ts";
 
-/** Online neighbours first, then missing, not seen yet, offline. Within each, the last seen first. */
+/**
+ * Online neighbours first, then missing, not seen yet, offline. Online ones are sorted by their start,
+ * earliest first. Of the others, the last seen comes first.
+ */
 export const sortNeighbours = (neighbours: readonly NeighbourView[]): NeighbourView[] => {
   const rank = { ONLINE: 0, MISSING: 1, "": 2, OFFLINE: 3 };
   // Rounded to ten minutes, so that a newspaper does not change the order.

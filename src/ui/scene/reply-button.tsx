@@ -7,7 +7,7 @@ import { Link } from "../views/navigation.tsx";
 import type { Reply } from "./reply.ts";
 
 interface ReplyButtonProps {
-  /** It must not change. */
+  /** Read once; the caller must render this with `keyed`. */
   readonly reply: Reply;
   readonly onSend: (name: string) => void;
 }

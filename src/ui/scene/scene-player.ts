@@ -22,7 +22,7 @@ export interface ScenePlayerParts {
   stage(): Omit<StageParts, "isReducedMotion">;
   /** How many neighbours fit on the stage. */
   places(): number;
-  /** Those who act move to so many first places. None by default. */
+  /** Number of places, from place 0, to which acting naras move. Default 0. */
   actingPlaces?(): number;
   /** These neighbours stand there also without a scene, if there is room. */
   regulars(): readonly NeighbourView[];

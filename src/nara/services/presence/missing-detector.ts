@@ -70,7 +70,8 @@ export function createMissingDetector(
 
   /** Until this time, the silence of a neighbour means nothing. Unix seconds. */
   const silentAfterS = ({ name, status, life: { lastSeenS } }: Neighbour): number => {
-    // Without a mesh, no late zine can arrive. Anybody can claim to only gossip.
+    // Wait longer for a gossip-only neighbour only if this nara has a mesh. Otherwise anybody could
+    // claim that mode to stay online for an hour.
     if (state.gossipsOnly || (status.transportMode === "gossip" && hasMesh())) {
       return lastSeenS + maxSilenceByGossipS;
     }

@@ -39,7 +39,7 @@ const sourceCount = 2;
 const socialSourceCount = 5;
 /** Social events about one nara that are accepted from one neighbour. */
 const maxSocialEvents = 50;
-/** Pause until a neighbour can be called. Each one is twice as long as the one before. */
+/** While no neighbour can be called, try again after this pause. It doubles each time. */
 const pausesMs = { first: 500, last: 60_000 };
 
 export function createCatchUp({ nara, plan, candidates, onAnswer }: CatchUpParts): CatchUp {
@@ -48,9 +48,11 @@ export function createCatchUp({ nara, plan, candidates, onAnswer }: CatchUpParts
   let missedFromNs: bigint | undefined;
   let stopWaiting: Cancel = () => {};
 
-  const begin = (sinceNs: bigint, pauseMs: number): void => {
+  const fetchWhenReachable = (sinceNs: bigint, pauseMs: number): void => {
     if (candidates().length === 0) {
-      stopWaiting = nara.after(pauseMs, () => begin(sinceNs, Math.min(2 * pauseMs, pausesMs.last)));
+      stopWaiting = nara.after(pauseMs, () =>
+        fetchWhenReachable(sinceNs, Math.min(2 * pauseMs, pausesMs.last)),
+      );
       return;
     }
     /** The questions that were answered, as "neighbour subject". */
@@ -69,7 +71,7 @@ export function createCatchUp({ nara, plan, candidates, onAnswer }: CatchUpParts
       await nara.take(answer.value.events, { path: "sync", from: name });
       onAnswer();
     };
-    /** Each neighbour is asked about this nara and about itself. A silent one delays no other. */
+    /** Each neighbour is asked about this nara and about itself. The requests run in parallel. */
     const askForSocialEvents = (): void => {
       for (const name of candidates().slice(0, socialSourceCount)) {
         for (const subject of [nara.me.name, name]) void fetchSocial(name, subject);
@@ -108,7 +110,7 @@ export function createCatchUp({ nara, plan, candidates, onAnswer }: CatchUpParts
       // If this nara misses more before the end, start from the earlier time.
       if (missedFromNs === undefined || fromNs < missedFromNs) missedFromNs = fromNs;
       stop();
-      begin(missedFromNs, pausesMs.first);
+      fetchWhenReachable(missedFromNs, pausesMs.first);
     },
     resume: () => sampling?.resume(),
     stop,
