@@ -18,7 +18,7 @@ import type {
 } from "node:http";
 import { isIP, type Server } from "node:net";
 import type { WebSocket } from "ws";
-import { setNewest } from "../../nara/base/bounded-map.ts";
+import { rememberResults, setNewest } from "../../nara/base/bounded-map.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { clientWarnings, maxLoggedOnce } from "../limits.ts";
@@ -102,6 +102,9 @@ export interface EntryRulesParts {
   readonly nowMs?: () => number;
 }
 
+/** This many `Host` headers are remembered, because reading one takes long. Each mesh address has its own. */
+const recentHosts = 256;
+
 export function createEntryRules(parts: EntryRulesParts = {}): EntryRules {
   const { publicUrls = [], origins = [], trustedProxies = [], usesTls = false } = parts;
   const { log = () => {}, count = () => {}, nowMs = () => performance.now() } = parts;
@@ -115,6 +118,7 @@ export function createEntryRules(parts: EntryRulesParts = {}): EntryRules {
   const isPublic = createIsPublic();
   const warnings = createTokenBucket(clientWarnings.perSecond, clientWarnings.burst, nowMs);
   const logged = new Map<string, true>();
+  const readRecentHost = rememberResults(recentHosts, (host: string) => readHost(host));
 
   /**
    * Whether a page of this server calls. With TLS, anybody in the network could forge a page without
@@ -151,7 +155,7 @@ export function createEntryRules(parts: EntryRulesParts = {}): EntryRules {
   };
 
   const refusalOfHost = ({ host = "" }: IncomingHttpHeaders): EntryRefusal | undefined => {
-    const called = readHost(host);
+    const called = readRecentHost(host);
     if (called === undefined) {
       return { status: 400, reason: "not a host", sentence: "The Host header is no host name." };
     }

@@ -6,6 +6,7 @@
 import { createHmac, randomBytes } from "node:crypto";
 import type { IncomingHttpHeaders } from "node:http";
 import { isIP, isIPv4 } from "node:net";
+import { rememberResults } from "../../nara/base/bounded-map.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { copyText } from "../../nara/codec/json-reader.ts";
 import {
@@ -75,16 +76,19 @@ export const sourceOfAddress = (address: string): NetworkSource => ({
   keys: keysOf(address),
 });
 
+/** The codes of this many sources are remembered, because every request needs one. */
+const recentSources = 256;
+
 /**
  * Creates codes with which a nara can tell sources apart, but cannot find out their addresses. The
  * networks of an IPv6 /48 have the same code, because one person may have them all.
  */
 export function createSourceCodes(): (source: NetworkSource) => string {
   const secret = randomBytes(16);
-  return ({ keys }) =>
-    createHmac("sha256", secret)
-      .update(keys.at(-1) ?? "")
-      .digest("base64url");
+  const codeOf = rememberResults(recentSources, (network: string) =>
+    createHmac("sha256", secret).update(network).digest("base64url"),
+  );
+  return ({ keys }) => codeOf(keys.at(-1) ?? "");
 }
 
 /** Reads `--trust-proxy`: addresses, networks and the word `loopback`, separated by commas. */

@@ -43,7 +43,8 @@ export function faultOfAnswer({ status, fields }: ResponseHead): string | undefi
  * anywhere.
  */
 export function answerHeaders({ fields }: ResponseHead): Readonly<Record<string, string>> {
-  const headers: Record<string, string> = { ...dataOnlyHeaders, "content-type": typeOf(fields) };
+  // If the object began with the spread, adding to it would take ten times as long in Node 20.
+  const headers: Record<string, string> = { "content-type": typeOf(fields), ...dataOnlyHeaders };
   for (const [name, value] of fields) if (isPassedOn(name)) headers[name] = value;
   return headers;
 }
