@@ -39,6 +39,18 @@ test("residents know how a nara looks, whether it is online, and what it did las
   expect(known.find("carol")).toMatchObject({ isOnline: false, lastAction: { action: "chau" } });
 });
 
+test("an embedded nara stays asleep when the residents have forgotten it", async () => {
+  const network = createNetwork();
+  const alice = network.join("alice");
+  const known = knownTo([alice]);
+  const carol = network.join("carol");
+  await network.clock.advance(60_000);
+  const { aura } = carol.view().me;
+  expect(known.find("carol")).toMatchObject({ aura, isOnline: true });
+  vi.spyOn(alice, "neighbour").mockReturnValue(undefined);
+  expect(known.find("carol")).toMatchObject({ aura, isOnline: false });
+});
+
 test("a single resident is known, but no nara that nobody has met", async () => {
   const network = createNetwork();
   const known = knownTo([network.join("alice")]);

@@ -1,4 +1,5 @@
 /** What the residents know about a nara, for embeds and pictures on other websites. */
+import { setNewest } from "../../nara/base/bounded-map.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { hasQuips } from "../../nara/events/quips.ts";
 import { socialAction } from "../../nara/events/social.ts";
@@ -17,31 +18,44 @@ export interface EmbeddedNaras {
   /** Asks this resident from now on. */
   add(resident: AskedResident): void;
   /**
-   * Asks the resident that has seen the nara last. Undefined if none has met it.
+   * Asks the resident that has seen the nara last. If all have forgotten it, it is asleep and looks as it
+   * did when it was last found. Undefined if none has met it.
    *
    * @param name any text.
    */
   find(name: string): EmbeddedNara | undefined;
 }
 
+/** Residents forget a young nara after a day of absence, but a website may show it for years. */
+const maxRememberedNaras = 2_000;
+
 export function createEmbeddedNaras(): EmbeddedNaras {
-  /** Each with the last deeds of all naras that it remembers. */
+  /** Each with the last actions of all naras that it remembers. */
   const residents = new Map<AskedResident, LastActions>();
+  const lastFound = new Map<string, EmbeddedNara>();
+
+  const askResidents = (name: string): EmbeddedNara | undefined => {
+    const [latest] = [...residents]
+      .flatMap(([resident, lastActions]) => {
+        const neighbour = resident.neighbour(name);
+        return neighbour?.isMet ? [{ neighbour, lastActions }] : [];
+      })
+      .sort((one, other) => lastSeenS(other.neighbour) - lastSeenS(one.neighbour));
+    if (latest !== undefined) return describeNeighbour(latest.neighbour, latest.lastActions);
+    // Nobody else has met a resident that lives alone.
+    for (const [resident, lastActions] of residents) {
+      if (resident.name === name) return describeResident(resident, lastActions);
+    }
+    return undefined;
+  };
+
   return {
     add: (resident) => void residents.set(resident, followLastActions(resident.runtime.ledger)),
     find(name) {
-      const [latest] = [...residents]
-        .flatMap(([resident, lastActions]) => {
-          const neighbour = resident.neighbour(name);
-          return neighbour?.isMet ? [{ neighbour, lastActions }] : [];
-        })
-        .sort((one, other) => lastSeenS(other.neighbour) - lastSeenS(one.neighbour));
-      if (latest !== undefined) return describeNeighbour(latest.neighbour, latest.lastActions);
-      // Nobody else has met a resident that lives alone.
-      for (const [resident, lastActions] of residents) {
-        if (resident.name === name) return describeResident(resident, lastActions);
-      }
-      return undefined;
+      const earlier = lastFound.get(name);
+      const nara = askResidents(name) ?? (earlier && { ...earlier, isOnline: false });
+      if (nara !== undefined) setNewest(lastFound, nara.name, nara, maxRememberedNaras);
+      return nara;
     },
   };
 }
