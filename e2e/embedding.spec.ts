@@ -110,6 +110,14 @@ test("it works on a page with a strict policy and Trusted Types", async ({ page 
   await expect(frameOn(page).getByText(name)).toBeVisible();
 });
 
+test("the frame asks again after a proxy has answered with an error", async ({ page }) => {
+  await page.route("**/news", (route) => route.fulfill({ status: 502 }), { times: 1 });
+  const refused = page.waitForEvent("request", (request) => request.url().endsWith("/news"));
+  await page.goto(website.url);
+  await refused;
+  await expect(frameOn(page).getByText(name)).toBeVisible({ timeout: 40_000 });
+});
+
 test("the link and the picture stay if the frame is blocked", async ({ page }) => {
   website.policy = `frame-src 'none'`;
   await page.goto(website.url);

@@ -280,6 +280,8 @@ test("a creature that its reader did not accept stays on the website", async () 
   const home = await keepCreature(page);
   await expect(home.getByRole("button", { name: `Keep ${name}` })).toBeVisible();
   await expect(home.getByRole("heading", { name: "Keep this creature" })).toBeVisible();
+  await home.reload();
+  await expect(home.getByText("The creature did not arrive.")).toBeVisible();
   await home.close();
   expect(await ownName(page)).toBe(name);
   await page.reload();

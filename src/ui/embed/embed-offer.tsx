@@ -32,6 +32,7 @@ export const EmbedOffer = (props: { readonly name: string }) => {
           </textarea>
         </label>
         <CopyButton text={embedLine(props.name, location.origin)} />
+        <p>{texts.sleepsWhileClosed}</p>
         <p>
           {texts.villageLine(<code>{lineOfVillage}</code>)} <CopyButton text={lineOfVillage} />
         </p>

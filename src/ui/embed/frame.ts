@@ -3,6 +3,7 @@
  * the news of the server, and tells the host page only its height (docs/decisions/embedding.md).
  */
 import { addressOf, decodeSubject } from "../../addresses.ts";
+import type { Cancel } from "../../nara/base/ports.ts";
 import type { Language } from "../../nara/texts/languages.ts";
 import type { EmbeddedNara, LastAction } from "../../nara/view/view.ts";
 import { createAvatarRenderer } from "../avatar/avatar-renderer.ts";
@@ -15,6 +16,7 @@ import { commonTexts } from "../texts/en/common.ts";
 import { common } from "../texts/es/common.ts";
 import { applyAura } from "../theme/apply-aura.ts";
 import { wordsOf } from "./action-words.ts";
+import { followNews } from "./follow-news.ts";
 import { embedTextsIn, languageOfFrame } from "./frame-language.ts";
 import { followHostPage, tellHostPage } from "./host-page.ts";
 import { observeLeastHeight } from "./least-height.ts";
@@ -121,18 +123,17 @@ function createPlayer() {
 const player = createPlayer();
 followHostPage(player.wave);
 
-/** Open while somebody sees the frame. */
-let news: EventSource | undefined;
+/** Defined while somebody sees the frame. */
+let stopFollowing: Cancel | undefined;
 let isInView = false;
-function followNews(): void {
+function followWhileSeen(): void {
   const isSeen = isInView && document.visibilityState === "visible";
-  if (isSeen === (news !== undefined)) return;
-  news?.close();
-  news = isSeen ? new EventSource(`${location.pathname}/news`) : undefined;
-  news?.addEventListener("message", ({ data }) => player.show(JSON.parse(data)));
+  if (isSeen === (stopFollowing !== undefined)) return;
+  stopFollowing?.();
+  stopFollowing = isSeen ? followNews(location.pathname, player.show) : undefined;
 }
-document.addEventListener("visibilitychange", followNews);
+document.addEventListener("visibilitychange", followWhileSeen);
 new IntersectionObserver((entries) => {
   isInView = entries.at(-1)?.isIntersecting ?? false;
-  followNews();
+  followWhileSeen();
 }).observe(link);

@@ -131,7 +131,7 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
   #setVisible(isFrameVisible: boolean): void {
     // Browsers do not draw frames with `visibility: hidden`.
     this.#frame.style.opacity = isFrameVisible ? "1" : "0";
-    this.#frame.style.pointerEvents = isFrameVisible ? "auto" : "none";
+    this.#frame.inert = !isFrameVisible;
     this.#content.style.visibility = isFrameVisible ? "hidden" : "visible";
   }
 }

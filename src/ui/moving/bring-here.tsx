@@ -29,7 +29,7 @@ export const BringHere = (props: BringHereProps) => {
   const texts = useTexts(movingTexts);
   const refusals = useTexts(meetingPlaceTexts);
   const scannedCode = readMovingCode(props.code ?? "");
-  const isKeptGuest = props.isKeptGuest === true && scannedCode !== undefined;
+  const isKeptGuest = props.isKeptGuest === true;
   const [arrival, setArrival] = createSignal<Arrival>();
   const shown = createAnswer();
   const entered = createAnswer();
@@ -54,6 +54,8 @@ export const BringHere = (props: BringHereProps) => {
   };
   onMount(() => {
     if (scannedCode !== undefined) void fetchEntered(scannedCode);
+    // After a reload, the address has no code any more.
+    else if (isKeptGuest) entered.show(texts.kept.nothingThere);
     else if (!props.isOnSameDevice) void waitForShown();
   });
 

@@ -15,7 +15,7 @@ export const OnOtherDevice = (props: { readonly name: string }) => {
   const texts = useTexts(movingTexts);
   const answer = createAnswer();
   const code = takeCodeFromAddress();
-  const isKeptGuest = isKeepAddress();
+  const isKeptGuest = isKeepAddress() && code !== undefined;
   const [isMoving, setMoving] = createSignal(code !== undefined);
   // A sheet that was open does not open again when the nara is back, but a shared link does.
   if (isBringAddress() || history.state?.sheets > 0) {

@@ -6,10 +6,11 @@
  * meet it as soon as it lives there. Then this website gets a new guest. Otherwise everybody could see when
  * the nara of that page reads the website.
  */
-import type { EmbeddedNara } from "../../nara/view/view.ts";
+import type { Cancel } from "../../nara/base/ports.ts";
 import { newMovingCode } from "../../worker/moving/moving-code.ts";
 import type { CommandAnswer } from "../answer.tsx";
 import { addressOfFrame } from "../embed/embed-line.ts";
+import { followNews } from "../embed/follow-news.ts";
 import { linkWithCode } from "../moving/moving-link.ts";
 import { sendNara } from "../moving/send-nara.ts";
 import type { PageContext } from "../page-context.ts";
@@ -29,7 +30,7 @@ export function createKeptGuest(
   answer: CommandAnswer,
 ): KeptGuest {
   const texts = translation.of(villageTexts);
-  let news: EventSource | undefined;
+  let stopNews: Cancel | undefined;
 
   const replaceGuest = async (name: string): Promise<void> => {
     stopFollowing();
@@ -37,14 +38,12 @@ export function createKeptGuest(
     flags.set("guest-kept", false);
     answer.show(texts.guestMoved(name));
   };
-  const stopFollowing = (): void => news?.close();
+  const stopFollowing = (): void => stopNews?.();
   const follow = (): void => {
     stopFollowing();
     if (!flags.has("guest-kept") || document.visibilityState === "hidden") return;
     const { name, publicKey } = client.view.me;
-    news = new EventSource(`${addressOfFrame(name)}/news`);
-    news.addEventListener("message", ({ data }) => {
-      const atHome: EmbeddedNara | null = JSON.parse(data);
+    stopNews = followNews(addressOfFrame(name), (atHome) => {
       if (atHome?.publicKey === publicKey) void replaceGuest(name);
     });
   };

@@ -9,6 +9,7 @@ export const sharingTexts = {
   embed: "Embed",
   preview: (name: string) => `Preview of ${name}`,
   copyLine: "Copy this line into any website:",
+  sleepsWhileClosed: "While the page of a nara is closed, readers see it asleep.",
   villageLink: "Meet the naras",
   villageLine: <Part>(line: Part) => ["Or show the readers of your website as naras: ", line],
 };

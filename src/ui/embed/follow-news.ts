@@ -1,0 +1,29 @@
+/** Follows what the server knows about one nara (`src/server/web/embed-news.ts`). */
+import type { Cancel } from "../../nara/base/ports.ts";
+import type { EmbeddedNara } from "../../nara/view/view.ts";
+
+/** The pause is up to twice as long, so that the readers of a website do not return together. */
+const minPauseMs = 5000;
+
+/** @param onNews gets null while no resident has met the nara. */
+export function followNews(
+  frameAddress: string,
+  onNews: (nara: EmbeddedNara | null) => void,
+): Cancel {
+  let news: EventSource;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const open = (): void => {
+    news = new EventSource(`${frameAddress}/news`);
+    news.addEventListener("message", ({ data }) => onNews(JSON.parse(data)));
+    news.addEventListener("error", () => {
+      // Browsers reconnect by themselves, but not after an error status such as the 502 of a proxy.
+      if (news.readyState !== EventSource.CLOSED) return;
+      timer = setTimeout(open, minPauseMs * (1 + Math.random()));
+    });
+  };
+  open();
+  return () => {
+    clearTimeout(timer);
+    news.close();
+  };
+}
