@@ -19,6 +19,8 @@ import { printMeasurement } from "./report.ts";
 const residents = 3;
 /** By then the page is painted, the naras have greeted each other, and the code is compiled. */
 const settleMs = 60_000;
+/** In its first minutes, Chromium collects garbage in all processes. That would be most of a hidden page's figure. */
+const hiddenSettleMs = 180_000;
 const measureMs = 60_000;
 const maxVisiblePercent = 5;
 const maxHiddenPercent = 0.5;
@@ -40,30 +42,27 @@ const [still, visible, phoneSize, hidden, empty] = await Promise.all([
   ),
   percentOfCore(calm, (browser, url) => openVisible(browser, url, desktop)),
   percentOfCore(calm, (browser, url) => openVisible(browser, url, phone)),
-  percentOfCore(calm, openHidden),
-  percentOfCore(calm, (browser) => openHidden(browser, "about:blank")),
+  percentOfCore(calm, openHidden, hiddenSettleMs),
+  percentOfCore(calm, (browser) => openHidden(browser, "about:blank"), hiddenSettleMs),
 ]);
 console.log("  Nothing happens on the plaza. The baseline is a visible page without animations.");
 report("a visible page", visible, maxVisiblePercent, still);
 report("a visible page of phone size", phoneSize, maxVisiblePercent, still);
-report("a hidden page, more than an empty one", hidden - empty, maxHiddenPercent, still);
-console.log(
-  `  The browser uses ${hidden.toFixed(2)} % with the hidden page, and ${empty.toFixed(2)} % with an empty one.`,
-);
+console.log("  The baseline of the hidden page is an empty one.");
+report("a hidden page", hidden, maxHiddenPercent, empty);
 // This page is measured alone, because its load would raise the figures of the idle pages.
 const lively = await percentOfCore([], (browser, url) => openVisible(browser, url, desktop));
 console.log(
   `  With the residents' daily life, a visible page uses ${lively.toFixed(1)} % of a core.`,
 );
 
-/** @param still the figure of a visible page without animations. */
-function report(name: string, percent: number, maxPercent: number, still: number): void {
+function report(name: string, percent: number, maxPercent: number, baseline: number): void {
   printMeasurement({
     name: `${name}, idle`,
     figure: percent,
     unit: "% of a core",
-    baseline: still,
-    ratio: percent / still,
+    baseline,
+    ratio: percent / baseline,
     budget: `≤ ${maxPercent} %`,
     isWithinBudget: percent <= maxPercent,
   });
@@ -73,12 +72,13 @@ function report(name: string, percent: number, maxPercent: number, still: number
 async function percentOfCore(
   serverOptions: readonly string[],
   open: (browser: Browser, url: string) => Promise<void>,
+  waitMs = settleMs,
 ): Promise<number> {
   const browser = await launchChromium();
   const server = await startBuiltServer(residents, serverOptions);
   try {
     await open(browser, server.url);
-    await pause(settleMs);
+    await pause(waitMs);
     return await browserPercentOfCore(browser, measureMs);
   } finally {
     await browser.close();
