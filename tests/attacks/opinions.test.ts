@@ -89,6 +89,23 @@ test("a thousand signed observations of one nara count as one voice", async () =
   expect(often.opinion().restarts).toBe(3);
 });
 
+test("a copy of a restart in another name neither replaces the report nor keeps it out", async () => {
+  const fields = { ...restartPayload, subject: "carol", start_time: startS };
+  const report = newSyncEvent("observation", nowNs, { ...fields, observer: "bob" });
+  const copy = mallory.signEvent("observation", { ...fields, observer: "mallory" }, nowNs);
+  expect(copy.id).toBe(report.id);
+  const arrivals = [
+    { event: report, from: "bob" },
+    { event: copy, from: "mallory" },
+  ];
+  for (const order of [arrivals, arrivals.toReversed()]) {
+    const nara = createAttackedNara();
+    nara.standing.setGuides([bob.publicKey]);
+    for (const { event, from } of order) await nara.take([event], fromSync(from));
+    expect(nara.ledger.reportersOf(report.id)).toEqual(["bob"]);
+  }
+});
+
 test("a forged checkpoint does not change an opinion, a valid one does", async () => {
   const { nara, erin, opinion } = await createSceneWithErin();
   const before = opinion();

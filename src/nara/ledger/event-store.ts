@@ -70,6 +70,11 @@ export function createEventStore(naras: KnownNaras): EventStore {
     return event;
   };
 
+  const trustAt = (slot: number): EventTrust => {
+    const names = vouchers.get(slot);
+    return names === undefined ? provenTrust : { tier: "vouched", vouchers: names };
+  };
+
   const isBefore = (left: number, right: number): boolean => {
     const difference = times.at(left) - times.at(right);
     if (difference !== 0) return difference < 0;
@@ -92,6 +97,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
     ranks: createColumn(Uint8Array),
     isBefore,
     eventAt,
+    trustAt,
     ...naras,
   });
 
@@ -110,7 +116,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
       kindOrder.append(listOf(event.kind), slot);
       names.add(slot, event);
       timeline.add(slot);
-      queue.add(slot, event, trust.tier === "vouched");
+      queue.add(slot, event, trust);
       if (priorityOf(event) === 0) criticalCount++;
     },
     remove(slot) {
@@ -128,10 +134,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
       return event;
     },
     eventAt,
-    trustAt(slot) {
-      const names = vouchers.get(slot);
-      return names === undefined ? provenTrust : { tier: "vouched", vouchers: names };
-    },
+    trustAt,
     setVouchers: (slot, names) => vouchers.set(slot, names),
     nextToEvict: queue.nextToEvict,
     wouldBeEvictedFirst: queue.wouldBeEvictedFirst,

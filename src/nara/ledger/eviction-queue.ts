@@ -1,7 +1,8 @@
 /**
  * The order in which a full ledger forgets events (docs/protocol/events-and-ledger.md §5, Prune).
- * First goes hearsay, then events that name an unknown nara, then those of the lowest importance,
- * then the oldest, then those that arrived first.
+ * First goes hearsay for which nobody with standing vouches, then events that name an unknown nara,
+ * then other hearsay, then those of the lowest importance, then the oldest, then those that arrived
+ * first.
  *
  * Keys cost nothing, so somebody could invent any number of naras, and sign any number of events
  * with each key. So newcomers, which are known but have no standing (docs/decisions/standing.md),
@@ -12,7 +13,8 @@
  * The newcomer that has most events loses one. An event belongs to its author, and if that has
  * standing, to the newcomer that it names. So a flood of events displaces only itself. The last event
  * that is forgotten of a newcomer is its latest hey_there or chau. It contains the key, and shows
- * whether the newcomer has left.
+ * whether the newcomer has left. All reports of Go naras are hearsay. If a nara with standing vouches
+ * for one, these rules protect it, too.
  *
  * The reference stops at the first event of the highest importance. Here such events are skipped,
  * and the oldest of them is forgotten when there are no others. Events about unknown naras are
@@ -20,16 +22,17 @@
  */
 import { bringsKey, mentionsOf, priorityOf, type SyncEvent } from "../events/sync-event.ts";
 import type { Column } from "./columns.ts";
+import type { EventTrust } from "./ledger-types.ts";
 import { createNewcomerCounts, type NewcomerCounts } from "./newcomer-counts.ts";
 import { createSlotOrder } from "./slot-order.ts";
 
 export interface EvictionQueue {
-  add(slot: number, event: SyncEvent, isHearsay: boolean): void;
+  add(slot: number, event: SyncEvent, trust: EventTrust): void;
   remove(slot: number): void;
   /** The slot whose event is forgotten next. */
   nextToEvict(): number | undefined;
   /** Whether this event would be forgotten before all others if it were added now. */
-  wouldBeEvictedFirst(event: SyncEvent, isHearsay: boolean): boolean;
+  wouldBeEvictedFirst(event: SyncEvent, trust: EventTrust): boolean;
 }
 
 /** What the queue asks about the naras that an event names. Without an answer, it is true for all. */
@@ -46,33 +49,36 @@ export interface EvictionParts extends KnownNaras {
   readonly ranks: Column;
   /** Compares two slots by the time and the arrival of their events. */
   readonly isBefore: (left: number, right: number) => boolean;
-  readonly eventAt: (slot: number) => SyncEvent | undefined;
+  readonly eventAt: (slot: number) => SyncEvent;
+  readonly trustAt: (slot: number) => EventTrust;
 }
 
 /** In each group there is one rank for each of the priorities 4 to 0. */
 const ranksPerGroup = 5;
 const group = {
   hearsayAboutUnknown: 0,
-  hearsay: 1,
+  untrustedHearsay: 1,
   aboutUnknown: 2,
   aboutNewcomers: 3,
   aboutNewcomersThatStayed: 4,
-  others: 5,
+  trustedHearsay: 5,
+  others: 6,
 } as const;
 const newcomersShare = 1 / 4;
-const notBelieved = [group.hearsayAboutUnknown, group.hearsay, group.aboutUnknown];
+const notBelieved = [group.hearsayAboutUnknown, group.untrustedHearsay, group.aboutUnknown];
 const { aboutNewcomers, aboutNewcomersThatStayed, others } = group;
+const withStanding = [group.trustedHearsay, others];
 /** The groups in the order in which their events are forgotten. */
 const orderOfGroups = {
-  newcomersFirst: [...notBelieved, aboutNewcomers, aboutNewcomersThatStayed, others],
-  thoseThatStayedFirst: [...notBelieved, aboutNewcomersThatStayed, aboutNewcomers, others],
-  othersFirst: [...notBelieved, others, aboutNewcomers, aboutNewcomersThatStayed],
+  newcomersFirst: [...notBelieved, aboutNewcomers, aboutNewcomersThatStayed, ...withStanding],
+  thoseThatStayedFirst: [...notBelieved, aboutNewcomersThatStayed, aboutNewcomers, ...withStanding],
+  othersFirst: [...notBelieved, ...withStanding, aboutNewcomers, aboutNewcomersThatStayed],
 };
 
 const groupOfRank = (rank: number): number => Math.floor(rank / ranksPerGroup);
 
 export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
-  const { ranks, isBefore, eventAt } = parts;
+  const { ranks, isBefore, eventAt, trustAt } = parts;
   const { isKnown = () => true, hasStanding = () => true, hasStayed = () => true } = parts;
   /** The newcomer to which the event in each slot belongs; "" in all other groups. */
   const owners: string[] = [];
@@ -92,22 +98,23 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
     ),
   );
 
-  const placeOf = (event: SyncEvent, isHearsay: boolean) => {
+  const placeOf = (event: SyncEvent, { tier, vouchers }: EventTrust) => {
+    const isHearsay = tier === "vouched";
     const names = mentionsOf(event);
     /** The newcomer to which the event belongs. The author is the first one that the event names. */
     const newcomer = names.find((name) => !hasStanding(name)) ?? "";
     const groupOf = (): number => {
       // Naras with standing have signed a checkpoint, so its subject is not invented.
       const areKnown = event.kind === "checkpoint" || names.every(isKnown);
-      if (isHearsay) return areKnown ? group.hearsay : group.hearsayAboutUnknown;
-      if (!areKnown) return group.aboutUnknown;
-      if (newcomer === "") return others;
+      if (!areKnown) return isHearsay ? group.hearsayAboutUnknown : group.aboutUnknown;
+      if (isHearsay && !vouchers.some(hasStanding)) return group.untrustedHearsay;
+      if (newcomer === "") return isHearsay ? group.trustedHearsay : others;
       return hasStayed(newcomer) ? aboutNewcomersThatStayed : aboutNewcomers;
     };
     const ownGroup = groupOf();
     const isOfNewcomer = ownGroup === aboutNewcomers || ownGroup === aboutNewcomersThatStayed;
     const priority = isOfNewcomer
-      ? priorityForNewcomer(event, names[0] === newcomer)
+      ? priorityForNewcomer(event, !isHearsay && names[0] !== newcomer)
       : priorityOf(event);
     return {
       rank: ownGroup * ranksPerGroup + ranksPerGroup - 1 - priority,
@@ -121,8 +128,8 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
     countsByGroup.get(index)?.count(ownerAt(slot), change);
   };
 
-  const add = (slot: number, event: SyncEvent, isHearsay: boolean): void => {
-    const { rank, owner } = placeOf(event, isHearsay);
+  const add = (slot: number, event: SyncEvent, trust: EventTrust): void => {
+    const { rank, owner } = placeOf(event, trust);
     ranks.set(slot, rank);
     owners[slot] = owner;
     orders[rank]?.add(slot);
@@ -135,8 +142,8 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
   };
 
   const groupOrder = (): readonly number[] => {
-    const [, , , newcomers = 0, thoseThatStayed = 0, rest = 0] = sizes;
-    const places = newcomersShare * (newcomers + thoseThatStayed + rest);
+    const [, , , newcomers = 0, thoseThatStayed = 0, hearsay = 0, rest = 0] = sizes;
+    const places = newcomersShare * (newcomers + thoseThatStayed + hearsay + rest);
     if (newcomers + thoseThatStayed <= places) return orderOfGroups.othersFirst;
     return newcomers > places / 2
       ? orderOfGroups.newcomersFirst
@@ -154,18 +161,16 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
   };
 
   /**
-   * Naras may have become known, or gained or lost standing, since their events were added. So the
-   * place is computed again before an event is forgotten.
+   * Naras may have become known, or gained or lost standing, since their events were added, and
+   * hearsay may have new vouchers. So the place is computed again before an event is forgotten.
    */
   const nextToEvict = (): number | undefined => {
     for (let slot = firstSlot(); slot !== undefined; slot = firstSlot()) {
       const event = eventAt(slot);
-      if (event === undefined) return slot;
-      const isHearsay = ranks.at(slot) < group.aboutUnknown * ranksPerGroup;
-      const { rank, owner } = placeOf(event, isHearsay);
+      const { rank, owner } = placeOf(event, trustAt(slot));
       if (rank === ranks.at(slot) && owner === ownerAt(slot)) return slot;
       remove(slot);
-      add(slot, event, isHearsay);
+      add(slot, event, trustAt(slot));
     }
     return undefined;
   };
@@ -174,34 +179,34 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
     add,
     remove,
     nextToEvict,
-    wouldBeEvictedFirst(event, isHearsay) {
+    wouldBeEvictedFirst(event, trust) {
       const slot = nextToEvict();
-      const first = slot === undefined ? undefined : eventAt(slot);
-      if (slot === undefined || first === undefined) return true;
-      const { rank, owner } = placeOf(event, isHearsay);
+      if (slot === undefined) return true;
+      const { rank, owner } = placeOf(event, trust);
       const firstRank = ranks.at(slot);
       const order = groupOrder();
       const difference =
         order.indexOf(groupOfRank(rank)) - order.indexOf(groupOfRank(firstRank)) ||
         // Newcomers with fewer events always displace those of the one with most.
         (owner === ownerAt(slot) ? rank - firstRank : 1);
-      return difference === 0 ? event.tsNs < first.tsNs : difference < 0;
+      return difference === 0 ? event.tsNs < eventAt(slot).tsNs : difference < 0;
     },
   };
 }
 
 const keyPriority = 0;
-const reportByOthersPriority = 1;
-const ownReportPriority = 2;
+const signedByOthersPriority = 1;
+const unprovenPriority = 2;
 
 /**
  * A newcomer's hey_theres and chaus are most important. Then come the reports and checkpoints about it
- * that naras with standing have signed. Its own reports come after them, because they count for nothing.
+ * that naras with standing have signed. Its own reports and hearsay come after them, because anybody
+ * can invent those.
  */
-function priorityForNewcomer(event: SyncEvent, isWrittenByNewcomer: boolean): number {
+function priorityForNewcomer(event: SyncEvent, isSignedByOther: boolean): number {
   if (bringsKey(event)) return keyPriority;
   return Math.max(
-    isWrittenByNewcomer && event.kind !== "checkpoint" ? ownReportPriority : reportByOthersPriority,
+    isSignedByOther || event.kind === "checkpoint" ? signedByOthersPriority : unprovenPriority,
     priorityOf(event),
   );
 }

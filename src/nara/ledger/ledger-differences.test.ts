@@ -238,6 +238,46 @@ test("hearsay is forgotten before all proven events, whatever its importance", (
   expect(ledger.add(restart(9n), hearsay("carol"))).toMatchObject({ refusal: "ledger_full" });
 });
 
+const onlyMalloryLacksStanding = { hasStanding: (name: string) => name !== "mallory" };
+
+test("a flood of one key does not displace hearsay for which a nara with standing vouches", () => {
+  const ledger = createLedger({ capacity: 12, hasStanding: (name) => name.startsWith("old") });
+  const reports = [restart(1n, "old-1", "old-2"), restart(2n, "old-1", "visitor")];
+  for (const event of reports) ledger.add(event, hearsay("mallory"));
+  for (const event of reports) ledger.add(event, hearsay("old-1"));
+  for (const event of times(50, (tsNs) => tease(tsNs + 10n, "mallory", "old-1"))) ledger.add(event);
+  expect(reports.filter(({ id }) => ledger.has(id))).toEqual(reports);
+});
+
+test("hearsay about a newcomer does not displace what naras with standing have signed about it", () => {
+  const ledger = createLedger({ capacity: 4, hasStanding: (name) => name !== "bob" });
+  ledger.add(signed(restart(1n)));
+  for (const event of times(10, (tsNs) => restart(tsNs + 10n))) ledger.add(event, hearsay("carol"));
+  expect(ledger.has(restart(1n).id)).toBe(true);
+});
+
+test("hearsay of a nara without standing displaces no other hearsay of the same pair", () => {
+  const ledger = createLedger({ capacity: 100, ...onlyMalloryLacksStanding });
+  const changes = times(maxObservationsPerPair, change);
+  for (const event of changes) ledger.add(event, hearsay("carol"));
+  expect(ledger.add(change(50n), hearsay("mallory"))).toMatchObject({ refusal: "outdated" });
+  expect(ledger.events()).toEqual(changes);
+});
+
+test("of two reports with the same id, the one that a nara with standing tells is kept", () => {
+  const copy = { ...restart(1n, "mallory"), emitter: "mallory", sig: "c2ln" };
+  const additions = [
+    (ledger: Ledger) => ledger.add(restart(1n), hearsay("carol")),
+    (ledger: Ledger) => ledger.add(copy),
+  ];
+  for (const order of [additions, additions.toReversed()]) {
+    const ledger = createLedger({ capacity: 10, ...onlyMalloryLacksStanding });
+    for (const add of order) add(ledger);
+    expect(ledger.events()).toEqual([restart(1n)]);
+    expect(ledger.reportersOf(copy.id)).toEqual(["carol"]);
+  }
+});
+
 test("hearsay displaces neither proven pings nor proven observations", () => {
   const pings = times(5, ping);
   const changes = times(maxObservationsPerPair, change);
@@ -293,6 +333,13 @@ test("at most 64 vouchers are listed for one event", () => {
   const ledger = createLedger({ capacity: 10 });
   for (const index of Array(100).keys()) ledger.add(change(1n), hearsay(`peer-${index}`));
   expect(ledger.trustOf(change(1n).id)?.vouchers).toHaveLength(64);
+});
+
+test("a voucher with standing is listed also after 64 others", () => {
+  const ledger = createLedger({ capacity: 10, hasStanding: (name) => name === "carol" });
+  for (const index of Array(100).keys()) ledger.add(change(1n), hearsay(`peer-${index}`));
+  ledger.add(change(1n), hearsay("carol"));
+  expect(ledger.reportersOf(change(1n).id)).toContain("carol");
 });
 
 test("an own observation is refused if the fact is proven, but not if it is hearsay", () => {

@@ -114,6 +114,8 @@ export interface LedgerReader {
   get(id: string): SyncEvent | undefined;
   /** Undefined if the event is not in the ledger. */
   trustOf(id: string): EventTrust | undefined;
+  /** The vouchers of hearsay, or else the author. Empty if the event is not in the ledger. */
+  reportersOf(id: string): readonly string[];
   events(): readonly SyncEvent[];
   /** All proven events, for drawing a sample. */
   provenSamplePool(): SamplePool;

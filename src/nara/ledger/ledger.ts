@@ -1,9 +1,9 @@
 /**
  * The ledger: all events that a nara remembers, in memory only, and at most `capacity` of them.
  *
- * It accepts only well-formed events with a correct id. When it is full, it forgets hearsay first,
- * then the least important events, and among those the oldest (docs/protocol/events-and-ledger.md
- * §5; differences from the reference: docs/differences.md, Ledger).
+ * It accepts only well-formed events with a correct id. When it is full, it forgets what it
+ * trusts least, then the least important events, and among those the oldest
+ * (docs/protocol/events-and-ledger.md §5; differences from the reference: docs/differences.md, Ledger).
  *
  * | file | |
  * |---|---|
@@ -15,7 +15,13 @@
 import { createListeners } from "../base/listeners.ts";
 import { accept, refuse } from "../base/outcome.ts";
 import { type EventKindName, eventKinds } from "../events/event-kinds.ts";
-import { isSigned, mentionsOf, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
+import {
+  actorOf,
+  isSigned,
+  mentionsOf,
+  type SyncEvent,
+  type SyncEventOf,
+} from "../events/sync-event.ts";
 import { type CheckedEvent, checkEvent } from "./checked-event.ts";
 import { createEventStore, type EventStore, provenTrust } from "./event-store.ts";
 import type { KnownNaras } from "./eviction-queue.ts";
@@ -57,8 +63,8 @@ export interface LedgerOptions extends KnownNaras {
 }
 
 /**
- * Largest number of peers that are remembered as vouchers of one event. More would take memory
- * without making it more credible.
+ * Largest number of peers that are remembered as vouchers of one event. After that, only peers with
+ * standing are added.
  */
 const maxVouchers = 64;
 
@@ -76,6 +82,12 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
   const adds = createListeners<AddedEvent>();
   const forgets = createListeners<ForgottenEvent>();
   const vouches = createListeners<VouchedEvent>();
+  const { hasStanding = () => true } = naras;
+
+  const reportersAt = (slot: number): readonly string[] =>
+    reportersOf(store.eventAt(slot), store.trustAt(slot));
+  /** Whether a nara with standing has signed the event, or vouches for it. */
+  const isTrustedAt = (slot: number): boolean => reportersAt(slot).some(hasStanding);
 
   const forgetAll = (slots: Iterable<number>, reason: ForgetReason): readonly ForgottenEvent[] => {
     const forgotten: ForgottenEvent[] = [];
@@ -107,44 +119,65 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
 
   const vouch = (slot: number, voucher: string): void => {
     const { vouchers } = store.trustAt(slot);
-    if (vouchers.includes(voucher) || vouchers.length >= maxVouchers) return;
+    const hasRoom = vouchers.length < maxVouchers || naras.hasStanding?.(voucher) === true;
+    if (vouchers.includes(voucher) || !hasRoom) return;
     store.setVouchers(slot, [...vouchers, voucher]);
     vouches.notify({ event: store.eventAt(slot), ...store.trustAt(slot) });
   };
 
   /** Handles an event whose id is already in the ledger. */
-  const addCopy = (slot: number, event: SyncEvent, options: AddOptions): AddOutcome => {
-    const { tier } = store.trustAt(slot);
-    if (options.tier === "vouched") {
-      if (tier === "vouched") vouch(slot, options.voucher);
-      return refuse("duplicate");
+  const addCopy = (slot: number, event: SyncEvent, trust: EventTrust): AddOutcome => {
+    const kept = store.eventAt(slot);
+    const isKeptHearsay = store.trustAt(slot).tier === "vouched";
+    const isTrusted = reportersOf(event, trust).some(hasStanding);
+    const replaceIf = (isBetter: boolean): AddOutcome =>
+      isBetter ? remember(event, trust, forget(slot, "replaced")) : refuse("duplicate");
+    // The id of a restart does not contain the observer, so anybody can make a copy in its own name.
+    if (actorOf(event) !== actorOf(kept) && !(isTrusted && isTrustedAt(slot))) {
+      return replaceIf(isTrusted);
     }
-    const isBetter =
-      tier === "vouched" || (!provesItself(store.eventAt(slot)) && provesItself(event));
-    return isBetter ? remember(event, provenTrust, forget(slot, "replaced")) : refuse("duplicate");
+    const [voucher] = trust.vouchers;
+    if (voucher === undefined) {
+      return replaceIf(isKeptHearsay || (!provesItself(kept) && provesItself(event)));
+    }
+    if (isKeptHearsay) vouch(slot, voucher);
+    return refuse("duplicate");
+  };
+
+  /** @param trust of the new event */
+  const admit = (event: SyncEvent, trust: EventTrust): AdmissionVerdict => {
+    const isTrusted = reportersOf(event, trust).some(hasStanding);
+    const rivals: readonly Rival[] = Array.from(store.rivalsOf(event), (slot) => ({
+      slot,
+      event: store.eventAt(slot),
+      // For naras without standing, trusted hearsay is as hard to displace as a signed event.
+      isHearsay: store.trustAt(slot).tier === "vouched" && (isTrusted || !isTrustedAt(slot)),
+    }));
+    const newcomer = { event, isHearsay: trust.tier === "vouched" };
+    if (event.kind === "ping") return admitPing(newcomer, rivals);
+    if (event.kind !== "observation") return admitted;
+    const { subject } = event.payload;
+    return admitObservation(newcomer, rivals, () => hasCheckpoint(store, subject));
   };
 
   const addChecked = (event: CheckedEvent, options = noOptions): AddOutcome => {
     const slot = store.find(event.id);
-    if (slot !== noSlot) return addCopy(slot, event, options);
-    const isHearsay = options.tier === "vouched";
-    const isMine = !isHearsay && options.isOwnObservation === true;
-    if (isMine && isKnownFact(store, event, naras.hasStanding)) {
-      return refuse("known_fact");
-    }
-    const place =
-      store.rivalCount(event) < fewestRivals ? admitted : admit(store, event, isHearsay);
+    const trust = trustFor(options);
+    if (slot !== noSlot) return addCopy(slot, event, trust);
+    const isMine = options.tier !== "vouched" && options.isOwnObservation === true;
+    if (isMine && isKnownFact(store, event, hasStanding)) return refuse("known_fact");
+    const place = store.rivalCount(event) < fewestRivals ? admitted : admit(event, trust);
     if (place === "outdated") return refuse("outdated");
     let forgotten: ForgottenEvent | undefined;
     if (place.displaced !== undefined) {
       const reason = event.kind === "ping" ? "ping_retention" : "compaction";
       forgotten = forget(place.displaced.slot, reason);
     } else if (store.size() >= capacity) {
-      const evicted = store.wouldBeEvictedFirst(event, isHearsay) ? undefined : store.nextToEvict();
+      const evicted = store.wouldBeEvictedFirst(event, trust) ? undefined : store.nextToEvict();
       if (evicted === undefined) return refuse("ledger_full");
       forgotten = forget(evicted, "capacity");
     }
-    return remember(event, trustFor(options), forgotten);
+    return remember(event, trust, forgotten);
   };
 
   const trim = (): boolean => {
@@ -193,6 +226,10 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
       const slot = store.find(id);
       return slot === noSlot ? undefined : store.trustAt(slot);
     },
+    reportersOf(id) {
+      const slot = store.find(id);
+      return slot === noSlot ? [] : reportersAt(slot);
+    },
     events: store.events,
     provenSamplePool: store.provenSamplePool,
     ofKind: <Kind extends EventKindName>(kind: Kind) =>
@@ -236,18 +273,8 @@ const trustFor = (options: AddOptions): EventTrust =>
 /** Whether the event contains its own proof, so that other naras will believe it too. */
 const provesItself = (event: SyncEvent): boolean => event.kind === "checkpoint" || isSigned(event);
 
-function admit(store: EventStore, event: SyncEvent, isHearsay: boolean): AdmissionVerdict {
-  const rivals: readonly Rival[] = Array.from(store.rivalsOf(event), (slot) => ({
-    slot,
-    event: store.eventAt(slot),
-    isHearsay: store.trustAt(slot).tier === "vouched",
-  }));
-  const newcomer = { event, isHearsay };
-  if (event.kind === "ping") return admitPing(newcomer, rivals);
-  if (event.kind !== "observation") return admitted;
-  const { subject } = event.payload;
-  return admitObservation(newcomer, rivals, () => hasCheckpoint(store, subject));
-}
+const reportersOf = ({ emitter }: SyncEvent, { tier, vouchers }: EventTrust): readonly string[] =>
+  tier === "vouched" ? vouchers : [emitter];
 
 function hasCheckpoint(store: EventStore, subject: string): boolean {
   for (const slot of store.checkpointsOf(subject)) {
@@ -264,7 +291,7 @@ function hasCheckpoint(store: EventStore, subject: string): boolean {
 function isKnownFact(
   store: EventStore,
   event: SyncEvent,
-  hasStanding: KnownNaras["hasStanding"] = () => true,
+  hasStanding: (name: string) => boolean,
 ): boolean {
   if (event.kind !== "observation") return false;
   const { type, observer, subject, restart_num, start_time } = event.payload;

@@ -95,8 +95,13 @@ export function createIntake(parts: IntakeParts): Intake {
   const limiterOfOthers = createSubjectLimiter(observationLimits);
   const reporterLimiter = createSubjectLimiter(reporterLimits);
 
+  /** Reports of a restart by different observers can have the same id. The ledger decides which one stays. */
+  const mayReplaceReport = ({ id, kind, emitter }: SyncEvent): boolean =>
+    kind === "observation" &&
+    ledger.reportersOf(id).every((name) => name !== emitter && !parts.standing?.has(name));
+
   const whyNotWanted: Intake["whyNotWanted"] = (event) => {
-    if (ledger.trustOf(event.id)?.tier === "proven") return "duplicate";
+    if (ledger.trustOf(event.id)?.tier === "proven" && !mayReplaceReport(event)) return "duplicate";
     if (ignoredTeases?.get(event.id) !== undefined) return "duplicate";
     if (repeatsCheckpoint({ event })) return "repeated_checkpoint";
     const isWanted = remembers(personality, event) || ignoredTeases?.isWanted(event) === true;

@@ -84,10 +84,8 @@ function reportsAbout(
   name: string,
 ): readonly ObserverReport[] {
   const reports = new Map<string, ObserverReport>();
-  for (const { id, emitter, tsNs, payload } of ledger.targeting("observation", name)) {
-    const trust = ledger.trustOf(id);
-    const observers = trust?.tier === "vouched" ? trust.vouchers : [emitter];
-    for (const observer of observers) {
+  for (const { id, tsNs, payload } of ledger.targeting("observation", name)) {
+    for (const observer of ledger.reportersOf(id)) {
       const report = reports.get(observer) ?? emptyReport();
       reports.set(observer, report);
       const { start_time, restart_num, type } = payload;

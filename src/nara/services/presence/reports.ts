@@ -232,11 +232,7 @@ export function createReports(
   };
 
   /** Whether somebody with standing reports this. Others could invent restarts in advance. */
-  const isBelieved = ({ id, emitter }: SyncEvent): boolean => {
-    const trust = ledger.trustOf(id);
-    const reporters = trust?.tier === "vouched" ? trust.vouchers : [emitter];
-    return reporters.some(nara.standing.has);
-  };
+  const isBelieved = ({ id }: SyncEvent): boolean => ledger.reportersOf(id).some(nara.standing.has);
 
   const restartsInLedger = (subject: string): readonly HeardRestart[] =>
     ledger
