@@ -94,6 +94,7 @@ export default defineConfig({
     plugins: () => [terse],
     rolldownOptions: {
       checks: { pluginTimings: false },
+      optimization: { inlineConst: { mode: "all", pass: 2 } },
       // Annotations are for bundlers, and none reads the built worker.
       output: {
         entryFileNames: namesOfWorkers,

@@ -13,6 +13,7 @@ import { alreadyChecked } from "../src/nara/ledger/checked-event.ts";
 import { signRequest } from "../src/nara/mesh/wire/auth.ts";
 import { zineText } from "../src/nara/testing/event-lists.ts";
 import { createMeshNara, personNamed } from "../src/nara/testing/mesh-nara.ts";
+import { addAll } from "./add-all.ts";
 import { mixWithRealSignatures } from "./event-mix.ts";
 import { median, printMeasurement } from "./report.ts";
 
@@ -46,7 +47,7 @@ const nara = createMeshNara({
   // No limits: only the work itself is measured.
   more: { random, workBudget: unlimited() },
 });
-nara.ledger.merge(events.slice(0, maxEvents).map(alreadyChecked));
+addAll(nara.ledger, events.slice(0, maxEvents).map(alreadyChecked));
 
 const dayNs = 86_400_000_000_000n;
 const sync = (question: string) => () => ({

@@ -3,6 +3,7 @@
  */
 import { alreadyChecked, type CheckedEvent } from "../src/nara/ledger/checked-event.ts";
 import { createLedger, type Ledger } from "../src/nara/ledger/ledger.ts";
+import { addAll } from "./add-all.ts";
 import { decodeAgain, mixWithFakeSignatures } from "./event-mix.ts";
 import { median } from "./report.ts";
 
@@ -61,8 +62,8 @@ function measureMerges(events: readonly CheckedEvent[]): MergeRates {
     const ledger = createLedger({ capacity: longLength });
     return {
       bare: perS(mergeIntoMapMs(fresh)),
-      merged: perS(durationMs(() => ledger.merge(fresh))),
-      duplicates: perS(durationMs(() => ledger.merge(again))),
+      merged: perS(durationMs(() => addAll(ledger, fresh))),
+      duplicates: perS(durationMs(() => addAll(ledger, again))),
     };
   });
   return {
@@ -90,14 +91,14 @@ function measureAdditions(events: readonly CheckedEvent[]): AdditionCosts {
   const turns = 40;
   const perTurn = 500;
   const longLedger = createLedger({ capacity: Number.POSITIVE_INFINITY });
-  longLedger.merge(events.slice(0, longLength - turns * perTurn));
+  addAll(longLedger, events.slice(0, longLength - turns * perTurn));
   const costs = Array.from({ length: turns }, (_, turn) => {
     const shortLedger = createLedger({ capacity: Number.POSITIVE_INFINITY });
-    shortLedger.merge(events.slice(0, shortLength));
+    addAll(shortLedger, events.slice(0, shortLength));
     const from = longLength - (turns - turn) * perTurn;
     const next = events.slice(from, from + perTurn);
     const costUs = (ledger: Ledger): number =>
-      (durationMs(() => ledger.merge(next)) * 1000) / perTurn;
+      (durationMs(() => addAll(ledger, next)) * 1000) / perTurn;
     return { shortUs: costUs(shortLedger), longUs: costUs(longLedger) };
   });
   return {

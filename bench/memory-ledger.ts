@@ -4,6 +4,7 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { alreadyChecked } from "../src/nara/ledger/checked-event.ts";
 import { createLedger, type Ledger } from "../src/nara/ledger/ledger.ts";
+import { addAll } from "./add-all.ts";
 import { mixWithFakeSignatures } from "./event-mix.ts";
 import { type LedgerMeasurements, measureLedger } from "./ledger-measurements.ts";
 import { printMeasurement } from "./report.ts";
@@ -93,7 +94,7 @@ async function reportHeap(capacity: number): Promise<void> {
 function createFilledLedger(capacity: number): Ledger {
   const ledger = createLedger({ capacity });
   const { events } = mixWithFakeSignatures({ seed: "heap", count: Math.ceil(capacity * surplus) });
-  ledger.merge(events.map(alreadyChecked));
+  addAll(ledger, events.map(alreadyChecked));
   return ledger;
 }
 

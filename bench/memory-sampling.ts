@@ -4,6 +4,7 @@ import { isAlwaysSampled, type SyncEvent } from "../src/nara/events/sync-event.t
 import { alreadyChecked } from "../src/nara/ledger/checked-event.ts";
 import { createLedger } from "../src/nara/ledger/ledger.ts";
 import { sampleEvents } from "../src/nara/sync/sample.ts";
+import { addAll } from "./add-all.ts";
 import { mixWithFakeSignatures } from "./event-mix.ts";
 import { median, printMeasurement } from "./report.ts";
 
@@ -30,7 +31,7 @@ export function reportSampling(nowNs: bigint): void {
 function report(description: string, events: readonly SyncEvent[], nowNs: bigint): void {
   const random = createSystemRandom();
   const ledger = createLedger({ capacity: maxEvents });
-  ledger.merge(events.map(alreadyChecked));
+  addAll(ledger, events.map(alreadyChecked));
   const sampler = { me: "nara-0001", nowNs, random };
   const sampleMs = median(
     Array.from({ length: runs }, () => {

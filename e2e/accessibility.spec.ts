@@ -89,9 +89,9 @@ test("nothing scrolls sideways at any width, nor with text of twice the size", a
   }
 });
 
-test("the keyboard reaches every control, and a closed dialog returns the focus", {
-  tag: "@important",
-}, async ({ page }) => {
+test("the keyboard reaches every control, and a closed dialog returns the focus", async ({
+  page,
+}) => {
   await openWithNeighbours(page);
   await page.evaluate(() => {
     (document.activeElement as HTMLElement | null)?.blur();

@@ -16,7 +16,7 @@ test.afterEach(async () => {
 for (const width of [1280, 390]) {
   test(
     `within a minute a newborn is named, drawn, greeted and has news, ${width} px wide`,
-    { tag: "@important" },
+    { tag: width === 390 ? "@important" : [] },
     async ({ page }, testInfo) => {
       test.setTimeout(60_000);
       await page.setViewportSize({ width, height: 844 });

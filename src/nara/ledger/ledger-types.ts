@@ -92,11 +92,6 @@ export type AddRefusal =
   | "known_fact";
 export type AddOutcome = Outcome<AddedEvent, AddRefusal>;
 
-export interface MergeResult {
-  readonly added: number;
-  readonly refused: { readonly [Reason in AddRefusal]?: number };
-}
-
 /** Limits a search without looking at every event. */
 export interface NewestFilter {
   /** Only events of this time or earlier. Unix nanoseconds. */
@@ -174,8 +169,6 @@ export interface Ledger extends LedgerReader {
   add(event: SyncEvent, options?: AddOptions): AddOutcome;
   /** The same for an event whose id has been checked. */
   addChecked(event: CheckedEvent, options?: AddOptions): AddOutcome;
-  /** Adds several events. */
-  merge(events: readonly CheckedEvent[], options?: AddOptions): MergeResult;
   /**
    * Forgets all events that name one of these naras or that are signed with its name. Returns their
    * number. It looks at each event once, however many names there are.

@@ -2,7 +2,6 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { decodeSyncEvent, newSyncEvent, priorityOf, type SyncEvent } from "../events/sync-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
-import { alreadyChecked } from "./checked-event.ts";
 import { createLedger, type Ledger } from "./ledger.ts";
 import { trimInSteps } from "./trim-in-steps.ts";
 
@@ -286,12 +285,6 @@ test("events are found and counted by the names in them while others are added a
       expect(ledger.newest(9, undefined, { named, upToNs: BigInt(index) })).toEqual(old);
     }
   }
-});
-
-test("merge returns how many events were added and why others were refused", () => {
-  const ledger = createLedger({ capacity: 10 });
-  const events = [ping(1n), ping(1n), tease(2n)].map(alreadyChecked);
-  expect(ledger.merge(events)).toEqual({ added: 2, refused: { duplicate: 1 } });
 });
 
 test("events that name unknown naras are forgotten first, until these become known", () => {

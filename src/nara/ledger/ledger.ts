@@ -30,7 +30,6 @@ import type {
   AddedEvent,
   AddOptions,
   AddOutcome,
-  AddRefusal,
   EventTrust,
   ForgetReason,
   ForgottenEvent,
@@ -202,16 +201,6 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
       return checked.ok ? addChecked(checked.value, options) : checked;
     },
     addChecked,
-    merge(events, options) {
-      const refused: { [Reason in AddRefusal]?: number } = {};
-      let added = 0;
-      for (const event of events) {
-        const outcome = addChecked(event, options);
-        if (outcome.ok) added++;
-        else refused[outcome.refusal] = (refused[outcome.refusal] ?? 0) + 1;
-      }
-      return { added, refused };
-    },
     removeNaras(names) {
       const removed = forgetAll(slotsNaming(store, names), "removed");
       for (const forgotten of removed) forgets.notify(forgotten);

@@ -11,7 +11,7 @@ const vote = (name: string, restarts = 7) => ({
   signed: { ...figures, restarts },
 });
 const ballot: BallotView = {
-  ...{ round: 1, proposed: figures, proposedAtMs: nowMs, endsAtMs: nowMs + 60_000, expected: 7 },
+  ...{ round: 1, proposed: figures, endsAtMs: nowMs + 60_000, expected: 7 },
   ...{ votes: [vote("bob"), vote("carol"), vote("dave", 9)], outcome: null },
 };
 const checkpoint: CheckpointView = {

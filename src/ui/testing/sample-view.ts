@@ -237,7 +237,6 @@ const sampleCheckpoints = (
     proposed: figures(7, nowMs),
     expected: 9,
     outcome: null,
-    proposedAtMs: nowMs - 12_000,
     endsAtMs: nowMs + 48_000,
     votes: neighbours.slice(0, 4).map(({ name }, at) => ({
       name,

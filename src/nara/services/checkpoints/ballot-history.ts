@@ -69,12 +69,10 @@ export const figuresView = ({ restarts, totalUptimeS, startTimeS }: Figures): Fi
 function ballotView(round: Round, outcome: BallotOutcome | null): BallotView {
   const { proposal } = round;
   const proposed = toFigures(proposal);
-  const proposedAtMs = Number(proposal.as_of_time) * 1000;
   return {
     round: Number(proposal.round),
     proposed: figuresView(proposed),
-    proposedAtMs,
-    endsAtMs: proposedAtMs + Number(voteWindowS) * 1000,
+    endsAtMs: Number(proposal.as_of_time + voteWindowS) * 1000,
     expected: round.expected,
     votes: round.votes().map((vote) => ({
       name: vote.attester,

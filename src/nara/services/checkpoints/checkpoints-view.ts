@@ -13,7 +13,6 @@ export interface CheckpointsView {
 export interface BallotView {
   readonly round: number;
   readonly proposed: FiguresView;
-  readonly proposedAtMs: number;
   readonly endsAtMs: number;
   /** Number of neighbours that can vote. */
   readonly expected: number;
