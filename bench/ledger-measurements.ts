@@ -113,7 +113,7 @@ function measureFullLedger(events: readonly CheckedEvent[]): FullLedger {
   const ledger = createLedger({ capacity: longLength });
   const begun = fill(ledger, events);
   const timed = events.slice(begun, begun + timedAdditions);
-  const costsMs = timed.map((event) => durationMs(() => ledger.addChecked(event)));
+  const costsMs = timed.map((event) => durationMs(() => ledger.add(event)));
   if (timed.length < shortLength)
     throw new Error(`only ${timed.length} events were left for the measurement`);
   return {
@@ -127,7 +127,7 @@ function measureFullLedger(events: readonly CheckedEvent[]): FullLedger {
 /** Adds events until the ledger is full. Returns the number of events that this took. */
 function fill(ledger: Ledger, events: readonly CheckedEvent[]): number {
   const full = events.findIndex((event) => {
-    ledger.addChecked(event);
+    ledger.add(event);
     return ledger.count() >= ledger.capacity;
   });
   return full + 1;

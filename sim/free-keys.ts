@@ -13,6 +13,7 @@ import {
   type SyncEvent,
   signSyncEvent,
 } from "../src/nara/events/sync-event.ts";
+import { addEvent } from "../src/nara/testing/add-event.ts";
 import { createMeshNara } from "../src/nara/testing/mesh-nara.ts";
 import type { SimulatedNara } from "./simulated-nara.ts";
 import type { World } from "./world.ts";
@@ -106,8 +107,8 @@ export function createFreeKeys(world: World, count: number): FreeKeys {
           restart_num: falseRestarts,
           last_restart: nowNs / 1_000_000_000n,
         });
-        ledger.add(signSyncEvent(lie, me.name, keyPair));
-        ledger.add(checkpoint);
+        addEvent(ledger, signSyncEvent(lie, me.name, keyPair));
+        addEvent(ledger, checkpoint);
       }
     },
   };

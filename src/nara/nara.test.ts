@@ -5,6 +5,7 @@ import { fromUtf8 } from "./codec/utf8.ts";
 import { newSyncEvent } from "./events/sync-event.ts";
 import { memoryProfile } from "./identity/memory-mode.ts";
 import type { Nara } from "./nara.ts";
+import { addEvent } from "./testing/add-event.ts";
 import { createSimulatedCrypto } from "./testing/simulated-crypto.ts";
 import { spanish } from "./texts/es/spanish.ts";
 import { english } from "./texts/texts.ts";
@@ -263,7 +264,7 @@ test("the number of remembered events is sent at most twice a second, and only t
       actor: "ann",
       target: "bob",
     });
-  for (let at = 0; at < 1000; at++) alice.runtime.ledger.add(tease(at));
+  for (let at = 0; at < 1000; at++) addEvent(alice.runtime.ledger, tease(at));
   expect(told).toEqual([]);
   await clock.pass({ seconds: 1 });
   expect(told).toEqual([before + 1000]);
@@ -276,8 +277,8 @@ test("old memories that come back are no news, but are remembered", async () => 
   const chau = (agoS: bigint) =>
     newSyncEvent("chau", clock.nowNs() - agoS * 1_000_000_000n, { From: "ann", PublicKey: "k" });
   const [old, fresh] = [chau(4000n), chau(3000n)];
-  alice.runtime.ledger.add(old);
-  alice.runtime.ledger.add(fresh);
+  addEvent(alice.runtime.ledger, old);
+  addEvent(alice.runtime.ledger, fresh);
   const ids = alice.view().timeline.map(({ id }) => id);
   expect([ids.includes(old.id), ids.includes(fresh.id)]).toEqual([false, true]);
   const query = { kinds: ["chau"], name: "ann", words: "", cursor: "", limit: 9 };
@@ -297,7 +298,8 @@ test("the timeline shows events at the time when they happened, and the same new
       importance: 3n,
       start_time: nowNs / 1_000_000_000n - 3600n,
     });
-  for (const event of [report("bob", 20n), report("carol", 18n)]) alice.runtime.ledger.add(event);
+  for (const event of [report("bob", 20n), report("carol", 18n)])
+    addEvent(alice.runtime.ledger, event);
   const { timeline } = alice.view();
   const aboutZoe = timeline.filter(({ text }) => text.includes("zoe"));
   expect(aboutZoe.map(({ atMs }) => atMs)).toEqual([msOf(nowNs) - 20 * 60_000]);
@@ -322,7 +324,7 @@ test("the timeline says once that a nara has left, however many neighbours notic
     left("bob", "yan"),
     left("zoe", "yan"),
   ];
-  for (const event of [chau, ...reports]) alice.runtime.ledger.add(event);
+  for (const event of [chau, ...reports]) addEvent(alice.runtime.ledger, event);
   const news = alice.view().timeline.filter(({ about }) => about === "zoe" || about === "yan");
   expect(news.map(({ text }) => text)).toEqual(["zoe says chau", "yan has left"]);
 });

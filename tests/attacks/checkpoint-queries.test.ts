@@ -4,6 +4,7 @@ import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
 import { latestCheckpointOf, provenOnly } from "../../src/nara/ledger/queries.ts";
 import { createProjections } from "../../src/nara/projections/projections.ts";
+import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createMeshNara, textOf } from "../../src/nara/testing/mesh-nara.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { restartsOf } from "../support/reference-queries.ts";
@@ -40,7 +41,7 @@ test("a later checkpoint that is only hearsay is not used as the latest, not in 
   const hearsay = eventOf(
     checkpointOf(bob, [], { observation: { ...observation, restarts: 900n } }),
   );
-  expect(nara.ledger.add(hearsay, { tier: "vouched", voucher: "mallory" }).ok).toBe(true);
+  expect(addEvent(nara.ledger, hearsay, { tier: "vouched", voucher: "mallory" }).ok).toBe(true);
   expect(opinion()).toEqual(before);
   expect(latestCheckpointOf(provenOnly(nara.ledger), "bob")?.id).toBe(proven.id);
   expect(restartsOf(provenOnly(nara.ledger), "bob")).toBe(7n);

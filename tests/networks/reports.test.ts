@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { decodeSyncEvent, newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
+import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, type Network } from "../support/network.ts";
@@ -24,7 +25,7 @@ test("nobody is believed to be older than it is, also if it has reported older n
   network.join("bob", { meshIp: "100.64.0.2" });
   const report = { observer: "bob", subject: "alice", type: "status-change", importance: 2n };
   const event = newSyncEvent("observation", reportedNs, { ...report, online_state: "ONLINE" });
-  alice.runtime.ledger.add({ ...event, emitter: "bob" });
+  addEvent(alice.runtime.ledger, { ...event, emitter: "bob" });
   await clock.pass({ minutes: 12 });
   expect(recordOf(alice, "bob")?.startTimeS).toBeGreaterThanOrEqual(bornAtS);
   expect(recordOf(alice, "bob")?.startTimeS).toBeLessThan(bornAtS + 10);
@@ -44,7 +45,7 @@ test("the uptime of a nara that has crashed ends, also if only somebody without 
     await clock.pass({ seconds: 10 });
     const report = { observer: "mallory", subject: "bob", type: "status-change", importance: 2n };
     const event = { ...report, online_state: "MISSING" };
-    alice.runtime.ledger.add(newSyncEvent("observation", clock.nowNs(), event));
+    addEvent(alice.runtime.ledger, newSyncEvent("observation", clock.nowNs(), event));
   }
   expect(alice.runtime.projections.uptimes.isUp("bob")).toBe(false);
 });
@@ -71,7 +72,7 @@ test("what another nara has reported does not count against the limit of reports
       ...report,
       online_state: "MISSING",
     });
-    bob.runtime.ledger.add({ ...event, emitter: "friend" });
+    addEvent(bob.runtime.ledger, { ...event, emitter: "friend" });
   }
   await clock.pass({ seconds: 5 });
   await Promise.all([alice.stop(), clock.pass({ seconds: 1 })]);
@@ -103,7 +104,7 @@ test("a late report of a short absence costs no more uptime than the absence too
   }
   const report = { observer: "alice", subject: "bob", type: "status-change", importance: 2n };
   const event = newSyncEvent("observation", leftNs, { ...report, online_state: "OFFLINE" });
-  alice.runtime.ledger.add({ ...event, emitter: "alice" });
+  addEvent(alice.runtime.ledger, { ...event, emitter: "alice" });
   await clock.pass({ minutes: 1 });
   expect(uptimes.isUp("bob")).toBe(true);
   expect(lostS() - lostBeforeS).toBeLessThan(10);
@@ -124,7 +125,7 @@ test("a nara corrects the number of its own restarts when later reports arrive",
         start_time,
         restart_num,
       });
-      alice.runtime.ledger.add({ ...event, emitter: observer });
+      addEvent(alice.runtime.ledger, { ...event, emitter: observer });
     }
   }
   await clock.pass({ minutes: 6 });

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
+import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createNetwork, type Network, seedOf } from "../support/network.ts";
 import { openTab } from "../support/tab.ts";
@@ -43,7 +44,9 @@ test("a newcomer does not believe a restart that only one of several naras repor
   const report = { observer: "alice", subject: "bob", type: "restart", importance: 3n, start_time };
   const event = newSyncEvent("observation", clock.nowNs(), { ...report, restart_num: 1n });
   const keyPair = crypto.keyPair(seedOf("alice of the seed"));
-  expect(alice?.runtime.ledger.add(signSyncEvent(event, "alice", keyPair)).ok).toBe(true);
+  expect(alice && addEvent(alice.runtime.ledger, signSyncEvent(event, "alice", keyPair)).ok).toBe(
+    true,
+  );
   await clock.pass({ minutes: 2 });
   const newcomer = join("erin", { meshIp: "100.64.0.10" });
   await clock.pass({ minutes: 5 });

@@ -19,6 +19,7 @@ import {
 import type { Attestation } from "../../src/nara/services/checkpoints/messages.ts";
 import { createListening } from "../../src/nara/services/presence/listening.ts";
 import type { OwnState } from "../../src/nara/services/presence/own-state.ts";
+import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
 import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
@@ -105,7 +106,7 @@ export async function createVoter(parts: {
       const as_of_time = startNs / 1_000_000_000n - rememberedAgoS;
       const told = { ...payload, subject, observation, as_of_time };
       const event = newSyncEvent("checkpoint", startNs, told);
-      const added = runtime.ledger.add(event);
+      const added = addEvent(runtime.ledger, event);
       if (!added.ok) throw new Error(`not remembered: ${added.refusal}`);
       return event.id;
     },

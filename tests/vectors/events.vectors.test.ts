@@ -37,6 +37,7 @@ import {
   wireEvent,
 } from "../../src/nara/events/sync-event.ts";
 import { createLedger } from "../../src/nara/ledger/ledger.ts";
+import { addEvent } from "../../src/nara/testing/add-event.ts";
 import {
   importRequestType,
   syncResponseType,
@@ -168,8 +169,8 @@ function checkMeaning(row: GossipEventCase, event: SyncEvent): void {
 /** The reference accepts any id. We accept only the id that matches the event. */
 function checkStored(stored: OrPanic<boolean>, event: SyncEvent): void {
   const id = eventId(event);
-  expect(createLedger({ capacity: 100 }).add({ ...event, id }).ok).toBe(stored);
-  expect(createLedger({ capacity: 100 }).add(event).ok).toBe(stored && event.id === id);
+  expect(addEvent(createLedger({ capacity: 100 }), { ...event, id }).ok).toBe(stored);
+  expect(addEvent(createLedger({ capacity: 100 }), event).ok).toBe(stored && event.id === id);
 }
 
 function checkVotes(row: GossipEventCase, event: SyncEvent): void {

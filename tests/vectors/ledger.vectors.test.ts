@@ -15,6 +15,7 @@ import { backfillOf, type FactReader, latestCheckpointOf } from "../../src/nara/
 import { eventPage } from "../../src/nara/sync/page.ts";
 import { recentEvents } from "../../src/nara/sync/recent.ts";
 import { eventSlice } from "../../src/nara/sync/slices.ts";
+import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { isImportantEnough, keepsSocial } from "../../src/nara/trust/personality-filter.ts";
 import { createSubjectLimiter } from "../../src/nara/trust/subject-limiter.ts";
 import {
@@ -243,8 +244,8 @@ const asModel = (
   ledger: Ledger,
   known: { names: ReadonlySet<string> | undefined },
 ): Omit<LedgerModel, "heard"> => ({
-  add: (event, isOwnObservation = false) => ledger.add(event, { isOwnObservation }).ok,
-  merge: (events) => events.filter((event) => ledger.add(event).ok).length,
+  add: (event, isOwnObservation = false) => addEvent(ledger, event, { isOwnObservation }).ok,
+  merge: (events) => events.filter((event) => addEvent(ledger, event).ok).length,
   prune: () => {},
   remove: (name) => ledger.removeNaras([name]),
   know: (names) => {

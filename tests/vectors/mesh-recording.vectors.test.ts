@@ -17,6 +17,7 @@ import { isFresh, verifyRequest, verifyResponse } from "../../src/nara/mesh/wire
 import { queryValue } from "../../src/nara/mesh/wire/target.ts";
 import { readSyncResponse, syncResponseClaim } from "../../src/nara/sync/sync-response.ts";
 import { readZine, zineClaim } from "../../src/nara/sync/zine.ts";
+import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { runAtOnce } from "../../src/nara/testing/event-lists.ts";
 import {
   createMeshNara,
@@ -143,12 +144,12 @@ function inPlaceOf(exchange: HttpExchange, cast: readonly RecordedNara[]): MeshN
     },
   });
   for (const event of [...eventsIn(read.events), ...eventsIn(read.checkpoints)]) {
-    nara.ledger.add(event);
+    addEvent(nara.ledger, event);
   }
   if (path === "/dm" && said.includes('"success":false')) {
     // The recorded nara ignored the event, because of its personality or because it knew it.
     for (const event of eventsIn([jsonOf(exchange.body)])) {
-      if (passesPersonalityFilter(personality, event)) nara.ledger.add(event);
+      if (passesPersonalityFilter(personality, event)) addEvent(nara.ledger, event);
     }
   }
   return nara;

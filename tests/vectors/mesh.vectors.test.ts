@@ -24,6 +24,7 @@ import {
   verifyResponse,
 } from "../../src/nara/mesh/wire/auth.ts";
 import { parseTarget, queryValue } from "../../src/nara/mesh/wire/target.ts";
+import { addEvent } from "../../src/nara/testing/add-event.ts";
 import {
   createMeshNara,
   headersOf,
@@ -186,7 +187,7 @@ function naraOf(row: HandlerCase): ReturnType<typeof createMeshNara> {
   });
   if (Number(said.total) > 0) {
     for (const event of checkpointsOf(Number(said.total))) {
-      expect(nara.ledger.add(event).ok).toBe(true);
+      expect(addEvent(nara.ledger, event).ok).toBe(true);
     }
   }
   return nara;

@@ -4,24 +4,12 @@
  * done exactly once.
  */
 
-import { accept, type Outcome, refuse } from "../base/outcome.ts";
-import { eventId, kindOf, type SyncEvent, whyInvalid } from "../events/sync-event.ts";
+import type { SyncEvent } from "../events/sync-event.ts";
 
 declare const checked: unique symbol;
 
 /** An event that is well formed, not known to be wrong, and has the correct id. */
 export type CheckedEvent = SyncEvent & { readonly [checked]: true };
 
-/**
- * Checks the id last, because that takes the most time (docs/protocol/events-and-ledger.md §1–§3,
- * §5 Add).
- */
-export function checkEvent(event: SyncEvent): Outcome<CheckedEvent, "invalid" | "id_mismatch"> {
-  const { isKnownWrong } = kindOf(event);
-  if (whyInvalid(event) !== undefined || isKnownWrong?.(event.payload) === true)
-    return refuse("invalid");
-  return event.id === eventId(event) ? accept(alreadyChecked(event)) : refuse("id_mismatch");
-}
-
-/** For callers that have made the same checks as `checkEvent`. */
+/** For the gate, which has checked the event, and for events that this nara has made itself. */
 export const alreadyChecked = (event: SyncEvent): CheckedEvent => event as CheckedEvent;

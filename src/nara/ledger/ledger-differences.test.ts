@@ -1,6 +1,7 @@
-/** One test for each row of docs/differences.md, Ledger. */
+/** Tests for the rows of docs/differences.md, Ledger. */
 import { expect, test } from "vitest";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
+import { addEvent } from "../testing/add-event.ts";
 import { createLedger, type Ledger } from "./ledger.ts";
 import { maxObservationsPerPair, maxRestartsPerPair } from "./retention.ts";
 
@@ -29,25 +30,21 @@ const signed = (event: SyncEvent): SyncEvent => ({ ...event, emitter: "alice", s
 const hearsay = (voucher: string) => ({ tier: "vouched", voucher }) as const;
 const ledgerOf = (capacity: number, ...events: readonly SyncEvent[]): Ledger => {
   const ledger = createLedger({ capacity });
-  for (const event of events) ledger.add(event);
+  for (const event of events) addEvent(ledger, event);
   return ledger;
 };
 const times = (count: number, event: (tsNs: bigint) => SyncEvent): readonly SyncEvent[] =>
   Array.from({ length: count }, (_, index) => event(BigInt(index + 1)));
 
-test("a wrong id and an empty id are refused", () => {
-  const ledger = ledgerOf(10);
-  expect(ledger.add({ ...tease(1n), id: tease(2n).id })).toMatchObject({ refusal: "id_mismatch" });
-  expect(ledger.add({ ...tease(1n), id: "" })).toMatchObject({ refusal: "id_mismatch" });
-  expect(ledger.add(tease(2n)).ok).toBe(true);
-});
-
 test("a signed copy replaces an unsigned one, but not the other way round", () => {
   const ledger = ledgerOf(2, tease(1n), restart(2n));
-  expect(ledger.add(signed(tease(1n)))).toMatchObject({ ok: true, value: { tier: "proven" } });
+  expect(addEvent(ledger, signed(tease(1n)))).toMatchObject({
+    ok: true,
+    value: { tier: "proven" },
+  });
   expect(ledger.get(tease(1n).id)).toEqual(signed(tease(1n)));
-  expect(ledger.add(tease(1n))).toMatchObject({ refusal: "duplicate" });
-  expect(ledger.add({ ...signed(tease(1n)), sig: "b3RoZXI=" })).toMatchObject({
+  expect(addEvent(ledger, tease(1n))).toMatchObject({ refusal: "duplicate" });
+  expect(addEvent(ledger, { ...signed(tease(1n)), sig: "b3RoZXI=" })).toMatchObject({
     refusal: "duplicate",
   });
   expect(ledger.forgotten().social.replaced).toBe(1);
@@ -55,9 +52,7 @@ test("a signed copy replaces an unsigned one, but not the other way round", () =
 
 test("a refused observation displaces no other event", () => {
   const ledger = ledgerOf(100, ...times(maxObservationsPerPair, change));
-  expect(ledger.add(change(1n))).toMatchObject({ refusal: "duplicate" });
-  const invalid = newSyncEvent("observation", 99n, { observer: "alice", subject: "bob" });
-  expect(ledger.add(invalid)).toMatchObject({ refusal: "invalid" });
+  expect(addEvent(ledger, change(1n))).toMatchObject({ refusal: "duplicate" });
   expect(ledger.count()).toBe(maxObservationsPerPair);
   expect(ledger.version()).toBe(0);
 });
@@ -78,9 +73,9 @@ test("events about invented naras never displace events about known naras", () =
   const ledger = createLedger({ capacity: 3, isKnown, hasStanding: isKnown });
   const invented = (tsNs: bigint) => restart(tsNs, "alice", `invented-${tsNs}`);
   for (const event of [invented(1n), invented(2n), tease(3n), ping(4n), ping(5n)]) {
-    expect(ledger.add(event).ok).toBe(true);
+    expect(addEvent(ledger, event).ok).toBe(true);
   }
-  expect(ledger.add(invented(9n))).toMatchObject({ refusal: "ledger_full" });
+  expect(addEvent(ledger, invented(9n))).toMatchObject({ refusal: "ledger_full" });
   expect(ledger.events()).toEqual([tease(3n), ping(4n), ping(5n)]);
 });
 
@@ -89,18 +84,18 @@ test("events that name naras without standing displace others until they are a q
   const ledger = createLedger({ capacity: 100, hasStanding });
   const ofVisitor = (tsNs: bigint) => restart(tsNs, "alice", "visitor");
   const countVisits = () => ledger.targeting("observation", "visitor").length;
-  for (const event of times(100, tease)) ledger.add(event);
-  for (const event of times(200, ofVisitor)) ledger.add(event);
+  for (const event of times(100, tease)) addEvent(ledger, event);
+  for (const event of times(200, ofVisitor)) addEvent(ledger, event);
   expect(countVisits()).toBe(26);
-  for (const event of times(300, tease)) ledger.add(event);
+  for (const event of times(300, tease)) addEvent(ledger, event);
   expect([countVisits(), ledger.count()]).toEqual([25, 100]);
 });
 
 test("reports about naras without standing never keep out a hey_there", () => {
   const ledger = createLedger({ capacity: 3, hasStanding: () => false });
-  for (const event of times(3, restart)) ledger.add(event);
+  for (const event of times(3, restart)) addEvent(ledger, event);
   const heyThere = newSyncEvent("hey-there", 4n, { From: "visitor", PublicKey: "key" });
-  expect(ledger.add(heyThere).ok).toBe(true);
+  expect(addEvent(ledger, heyThere).ok).toBe(true);
   expect(ledger.events()).toEqual([restart(2n), restart(3n), heyThere]);
 });
 
@@ -110,9 +105,9 @@ test("what a newcomer reports about others does not displace what naras with sta
     restart(1n, "resident", "visitor"),
     newSyncEvent("checkpoint", 2n, { subject: "visitor", as_of_time: 1n }),
   ];
-  for (const event of aboutVisitor) ledger.add(event);
+  for (const event of aboutVisitor) addEvent(ledger, event);
   for (const event of times(20, (tsNs) => restart(tsNs + 100n, "visitor", `invented-${tsNs}`))) {
-    ledger.add(event);
+    addEvent(ledger, event);
   }
   expect(aboutVisitor.filter(({ id }) => ledger.has(id))).toEqual(aboutVisitor);
 });
@@ -122,11 +117,11 @@ test("the newcomer that has most events loses one first, whatever their times", 
   const heyThere = (tsNs: bigint, from: string) =>
     newSyncEvent("hey-there", tsNs, { From: from, PublicKey: "key" });
   const first = heyThere(1n, "visitor");
-  ledger.add(first);
-  for (const event of times(20, (tsNs) => heyThere(tsNs + 100n, "flood"))) ledger.add(event);
-  expect(ledger.add(heyThere(99n, "flood"))).toMatchObject({ refusal: "ledger_full" });
+  addEvent(ledger, first);
+  for (const event of times(20, (tsNs) => heyThere(tsNs + 100n, "flood"))) addEvent(ledger, event);
+  expect(addEvent(ledger, heyThere(99n, "flood"))).toMatchObject({ refusal: "ledger_full" });
   const second = heyThere(2n, "another visitor");
-  expect(ledger.add(second)).toMatchObject({ ok: true });
+  expect(addEvent(ledger, second)).toMatchObject({ ok: true });
   expect(ledger.has(first.id)).toBe(true);
 });
 
@@ -139,9 +134,9 @@ test("naras that were invented a moment ago cannot displace newcomers that have 
   const heyThere = (tsNs: bigint, from: string) =>
     newSyncEvent("hey-there", tsNs, { From: from, PublicKey: "key" });
   const visit = [heyThere(1n, "visitor"), heyThere(2n, "visitor")];
-  for (const event of visit) ledger.add(event);
+  for (const event of visit) addEvent(ledger, event);
   for (const event of times(20, (tsNs) => heyThere(tsNs + 100n, `invented-${tsNs}`))) {
-    ledger.add(event);
+    addEvent(ledger, event);
   }
   expect(visit.filter(({ id }) => ledger.has(id))).toEqual(visit);
 });
@@ -153,8 +148,8 @@ test("checkpoints about naras without standing are a quarter of a full ledger", 
   });
   const checkpoint = (tsNs: bigint) =>
     newSyncEvent("checkpoint", tsNs, { subject: `invented-${tsNs % 10n}`, as_of_time: 1n });
-  for (const event of times(100, tease)) ledger.add(event);
-  for (const event of times(200, checkpoint)) ledger.add(event);
+  for (const event of times(100, tease)) addEvent(ledger, event);
+  for (const event of times(200, checkpoint)) addEvent(ledger, event);
   expect(ledger.ofKind("checkpoint").length).toBe(26);
 });
 
@@ -167,8 +162,8 @@ test("an event that would be forgotten immediately is refused", () => {
   const ledger = ledgerOf(2, restart(1n), tease(5n));
   let addedCount = 0;
   ledger.onAdd(() => addedCount++);
-  expect(ledger.add(tease(4n))).toMatchObject({ refusal: "ledger_full" });
-  expect(ledger.add(ping(6n))).toMatchObject({ refusal: "ledger_full" });
+  expect(addEvent(ledger, tease(4n))).toMatchObject({ refusal: "ledger_full" });
+  expect(addEvent(ledger, ping(6n))).toMatchObject({ refusal: "ledger_full" });
   expect(addedCount).toBe(0);
 });
 
@@ -200,9 +195,9 @@ test("the number of restarts of a pair is limited even without a checkpoint", ()
 test("new pings of one observer do not displace those of all others", () => {
   const ledger = ledgerOf(100, ...times(5, (tsNs) => ping(tsNs + 1000n)));
   for (const observer of ["carol", "dave", "erin", "frank"]) {
-    expect(ledger.add(ping(1n, observer)).ok, observer).toBe(true);
+    expect(addEvent(ledger, ping(1n, observer)).ok, observer).toBe(true);
   }
-  for (const ping6 of times(20, (tsNs) => ping(tsNs + 2000n))) ledger.add(ping6);
+  for (const ping6 of times(20, (tsNs) => ping(tsNs + 2000n))) addEvent(ledger, ping6);
   expect(ledger.ofKind("ping").map(({ payload }) => payload.observer)).toEqual([
     "carol",
     "dave",
@@ -216,10 +211,10 @@ test("new pings of one observer do not displace those of all others", () => {
 test("if all observers have one ping, a new ping must be newer than the one that it displaces", () => {
   const observers = ["alice", "carol", "dave", "erin", "frank"];
   const ledger = ledgerOf(100, ...observers.map((name, index) => ping(BigInt(index + 10), name)));
-  expect(ledger.add(ping(9n, "grace"))).toMatchObject({ refusal: "outdated" });
-  expect(ledger.add(ping(20n, "grace"))).toMatchObject({ value: { forgotten: ping(10n) } });
-  expect(ledger.add(ping(12n, "frank"))).toMatchObject({ refusal: "outdated" });
-  expect(ledger.add(ping(21n, "frank"))).toMatchObject({
+  expect(addEvent(ledger, ping(9n, "grace"))).toMatchObject({ refusal: "outdated" });
+  expect(addEvent(ledger, ping(20n, "grace"))).toMatchObject({ value: { forgotten: ping(10n) } });
+  expect(addEvent(ledger, ping(12n, "frank"))).toMatchObject({ refusal: "outdated" });
+  expect(addEvent(ledger, ping(21n, "frank"))).toMatchObject({
     value: { forgotten: ping(14n, "frank") },
   });
 });
@@ -232,10 +227,10 @@ test("removing the nara with the empty name removes nothing", () => {
 
 test("hearsay is forgotten before all proven events, whatever its importance", () => {
   const ledger = ledgerOf(3, ping(1n), tease(2n));
-  ledger.add(restart(9n), hearsay("carol"));
-  ledger.add(ping(3n, "carol", "dave"));
+  addEvent(ledger, restart(9n), hearsay("carol"));
+  addEvent(ledger, ping(3n, "carol", "dave"));
   expect(ledger.events()).toEqual([ping(1n), tease(2n), ping(3n, "carol", "dave")]);
-  expect(ledger.add(restart(9n), hearsay("carol"))).toMatchObject({ refusal: "ledger_full" });
+  expect(addEvent(ledger, restart(9n), hearsay("carol"))).toMatchObject({ refusal: "ledger_full" });
 });
 
 const onlyMalloryLacksStanding = { hasStanding: (name: string) => name !== "mallory" };
@@ -243,32 +238,34 @@ const onlyMalloryLacksStanding = { hasStanding: (name: string) => name !== "mall
 test("a flood of one key does not displace hearsay for which a nara with standing vouches", () => {
   const ledger = createLedger({ capacity: 12, hasStanding: (name) => name.startsWith("old") });
   const reports = [restart(1n, "old-1", "old-2"), restart(2n, "old-1", "visitor")];
-  for (const event of reports) ledger.add(event, hearsay("mallory"));
-  for (const event of reports) ledger.add(event, hearsay("old-1"));
-  for (const event of times(50, (tsNs) => tease(tsNs + 10n, "mallory", "old-1"))) ledger.add(event);
+  for (const event of reports) addEvent(ledger, event, hearsay("mallory"));
+  for (const event of reports) addEvent(ledger, event, hearsay("old-1"));
+  for (const event of times(50, (tsNs) => tease(tsNs + 10n, "mallory", "old-1")))
+    addEvent(ledger, event);
   expect(reports.filter(({ id }) => ledger.has(id))).toEqual(reports);
 });
 
 test("hearsay about a newcomer does not displace what naras with standing have signed about it", () => {
   const ledger = createLedger({ capacity: 4, hasStanding: (name) => name !== "bob" });
-  ledger.add(signed(restart(1n)));
-  for (const event of times(10, (tsNs) => restart(tsNs + 10n))) ledger.add(event, hearsay("carol"));
+  addEvent(ledger, signed(restart(1n)));
+  for (const event of times(10, (tsNs) => restart(tsNs + 10n)))
+    addEvent(ledger, event, hearsay("carol"));
   expect(ledger.has(restart(1n).id)).toBe(true);
 });
 
 test("hearsay of a nara without standing displaces no other hearsay of the same pair", () => {
   const ledger = createLedger({ capacity: 100, ...onlyMalloryLacksStanding });
   const changes = times(maxObservationsPerPair, change);
-  for (const event of changes) ledger.add(event, hearsay("carol"));
-  expect(ledger.add(change(50n), hearsay("mallory"))).toMatchObject({ refusal: "outdated" });
+  for (const event of changes) addEvent(ledger, event, hearsay("carol"));
+  expect(addEvent(ledger, change(50n), hearsay("mallory"))).toMatchObject({ refusal: "outdated" });
   expect(ledger.events()).toEqual(changes);
 });
 
 test("of two reports with the same id, the one that a nara with standing tells is kept", () => {
   const copy = { ...restart(1n, "mallory"), emitter: "mallory", sig: "c2ln" };
   const additions = [
-    (ledger: Ledger) => ledger.add(restart(1n), hearsay("carol")),
-    (ledger: Ledger) => ledger.add(copy),
+    (ledger: Ledger) => addEvent(ledger, restart(1n), hearsay("carol")),
+    (ledger: Ledger) => addEvent(ledger, copy),
   ];
   for (const order of [additions, additions.toReversed()]) {
     const ledger = createLedger({ capacity: 10, ...onlyMalloryLacksStanding });
@@ -282,8 +279,8 @@ test("hearsay displaces neither proven pings nor proven observations", () => {
   const pings = times(5, ping);
   const changes = times(maxObservationsPerPair, change);
   const ledger = ledgerOf(100, ...pings, ...changes);
-  expect(ledger.add(ping(50n), hearsay("carol"))).toMatchObject({ refusal: "outdated" });
-  expect(ledger.add(change(50n), hearsay("carol"))).toMatchObject({ refusal: "outdated" });
+  expect(addEvent(ledger, ping(50n), hearsay("carol"))).toMatchObject({ refusal: "outdated" });
+  expect(addEvent(ledger, change(50n), hearsay("carol"))).toMatchObject({ refusal: "outdated" });
   expect(ledger.events()).toEqual([...pings, ...changes]);
 });
 
@@ -293,15 +290,15 @@ test("proven events displace hearsay first, whatever its age", () => {
     ...times(5, (ts) => ping(ts + 50n)),
     ...times(20, (ts) => restart(ts + 50n)),
   ]) {
-    expect(ledger.add(event, hearsay("carol")).ok).toBe(true);
+    expect(addEvent(ledger, event, hearsay("carol")).ok).toBe(true);
   }
-  expect(ledger.add(ping(1n))).toMatchObject({ value: { forgotten: ping(51n) } });
-  expect(ledger.add(restart(1n))).toMatchObject({ value: { forgotten: restart(51n) } });
+  expect(addEvent(ledger, ping(1n))).toMatchObject({ value: { forgotten: ping(51n) } });
+  expect(addEvent(ledger, restart(1n))).toMatchObject({ value: { forgotten: restart(51n) } });
 });
 
 test("the number of hearsay observations of a pair is limited too", () => {
   const ledger = createLedger({ capacity: 100 });
-  for (const event of times(21, change)) ledger.add(event, hearsay("carol"));
+  for (const event of times(21, change)) addEvent(ledger, event, hearsay("carol"));
   expect(ledger.count()).toBe(maxObservationsPerPair);
   expect(ledger.has(change(1n).id)).toBe(false);
 });
@@ -310,7 +307,7 @@ test("each voucher is listed once, and a proven copy has no vouchers", () => {
   const ledger = createLedger({ capacity: 10 });
   const vouchersHeard: (readonly string[])[] = [];
   ledger.onVouch(({ vouchers }) => vouchersHeard.push(vouchers));
-  for (const voucher of ["carol", "dave", "carol"]) ledger.add(change(1n), hearsay(voucher));
+  for (const voucher of ["carol", "dave", "carol"]) addEvent(ledger, change(1n), hearsay(voucher));
   expect(ledger.trustOf(change(1n).id)).toEqual({
     tier: "vouched",
     vouchers: ["carol", "dave"],
@@ -322,23 +319,23 @@ test("each voucher is listed once, and a proven copy has no vouchers", () => {
   ledger.onForget(({ event, reason, tier, vouchers }) =>
     forgotten.push([event, reason, tier, vouchers]),
   );
-  expect(ledger.add(signed(change(1n))).ok).toBe(true);
+  expect(addEvent(ledger, signed(change(1n))).ok).toBe(true);
   expect(forgotten).toEqual([[change(1n), "replaced", "vouched", ["carol", "dave"]]]);
   expect(ledger.trustOf(change(1n).id)).toEqual({ tier: "proven", vouchers: [] });
-  expect(ledger.add(change(1n), hearsay("erin"))).toMatchObject({ refusal: "duplicate" });
+  expect(addEvent(ledger, change(1n), hearsay("erin"))).toMatchObject({ refusal: "duplicate" });
   expect(ledger.vouchedCount()).toBe(0);
 });
 
 test("at most 64 vouchers are listed for one event", () => {
   const ledger = createLedger({ capacity: 10 });
-  for (const index of Array(100).keys()) ledger.add(change(1n), hearsay(`peer-${index}`));
+  for (const index of Array(100).keys()) addEvent(ledger, change(1n), hearsay(`peer-${index}`));
   expect(ledger.trustOf(change(1n).id)?.vouchers).toHaveLength(64);
 });
 
 test("a voucher with standing is listed also after 64 others", () => {
   const ledger = createLedger({ capacity: 10, hasStanding: (name) => name === "carol" });
-  for (const index of Array(100).keys()) ledger.add(change(1n), hearsay(`peer-${index}`));
-  ledger.add(change(1n), hearsay("carol"));
+  for (const index of Array(100).keys()) addEvent(ledger, change(1n), hearsay(`peer-${index}`));
+  addEvent(ledger, change(1n), hearsay("carol"));
   expect(ledger.reportersOf(change(1n).id)).toContain("carol");
 });
 
@@ -348,10 +345,12 @@ test("an own observation is refused if the fact is proven, but not if it is hear
   const ownRestart = newSyncEvent("observation", 8n, ownPayload);
   const reported = newSyncEvent("observation", 9n, { ...ownPayload, observer: "alice" });
   const ledger = createLedger({ capacity: 10 });
-  ledger.add(reported, hearsay("carol"));
-  expect(ledger.add(ownRestart, ownObservation).ok).toBe(true);
-  expect(ledger.add(newSyncEvent("observation", 10n, ownPayload), ownObservation)).toMatchObject({
+  addEvent(ledger, reported, hearsay("carol"));
+  expect(addEvent(ledger, ownRestart, ownObservation).ok).toBe(true);
+  expect(
+    addEvent(ledger, newSyncEvent("observation", 10n, ownPayload), ownObservation),
+  ).toMatchObject({
     refusal: "known_fact",
   });
-  expect(ledger.add(newSyncEvent("observation", 10n, ownPayload)).ok).toBe(true);
+  expect(addEvent(ledger, newSyncEvent("observation", 10n, ownPayload)).ok).toBe(true);
 });

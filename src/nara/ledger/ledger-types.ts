@@ -83,13 +83,7 @@ export type ForgottenCounts = {
  * | outdated | there are newer pings to the same target, or better proven observations by the same observer about the same subject |
  * | known_fact | this nara observed something that is already proven |
  */
-export type AddRefusal =
-  | "invalid"
-  | "id_mismatch"
-  | "duplicate"
-  | "ledger_full"
-  | "outdated"
-  | "known_fact";
+export type AddRefusal = "duplicate" | "ledger_full" | "outdated" | "known_fact";
 export type AddOutcome = Outcome<AddedEvent, AddRefusal>;
 
 /** Limits a search without looking at every event. */
@@ -166,9 +160,7 @@ export interface Ledger extends LedgerReader {
    * Adds an event. All listeners have been called when it returns. Without options the event is
    * `proven`. Never throws.
    */
-  add(event: SyncEvent, options?: AddOptions): AddOutcome;
-  /** The same for an event whose id has been checked. */
-  addChecked(event: CheckedEvent, options?: AddOptions): AddOutcome;
+  add(event: CheckedEvent, options?: AddOptions): AddOutcome;
   /**
    * Forgets all events that name one of these naras or that are signed with its name. Returns their
    * number. It looks at each event once, however many names there are.

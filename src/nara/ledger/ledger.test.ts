@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { decodeSyncEvent, newSyncEvent, priorityOf, type SyncEvent } from "../events/sync-event.ts";
+import { newSyncEvent, priorityOf, type SyncEvent } from "../events/sync-event.ts";
+import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { createLedger, type Ledger } from "./ledger.ts";
 import { trimInSteps } from "./trim-in-steps.ts";
@@ -21,35 +22,25 @@ const heyThere = (tsNs: bigint, name: string) =>
   newSyncEvent("hey-there", tsNs, { From: name, PublicKey: "key" });
 const ledgerOf = (capacity: number, ...events: readonly SyncEvent[]): Ledger => {
   const ledger = createLedger({ capacity });
-  for (const event of events) ledger.add(event);
+  for (const event of events) addEvent(ledger, event);
   return ledger;
 };
 
 test("an event is added only once", () => {
   const ledger = createLedger({ capacity: 10 });
   const event = tease(1n);
-  expect(ledger.add(event)).toMatchObject({ ok: true, value: { event, tier: "proven" } });
-  expect(ledger.add({ ...event })).toEqual({ ok: false, refusal: "duplicate" });
+  expect(addEvent(ledger, event)).toMatchObject({ ok: true, value: { event, tier: "proven" } });
+  expect(addEvent(ledger, { ...event })).toEqual({ ok: false, refusal: "duplicate" });
   expect(ledger.get(event.id)).toEqual(event);
   expect(ledger.count()).toBe(1);
-});
-
-test("malformed events and the wrong checkpoints of r2d2 are refused", () => {
-  const ledger = createLedger({ capacity: 10 });
-  expect(ledger.add(tease(0n))).toEqual({ ok: false, refusal: "invalid" });
-  expect(ledger.add(tease(1n, "")).ok).toBe(false);
-  const checkpoint = (as_of_time: bigint) =>
-    newSyncEvent("checkpoint", 1n, { subject: "r2d2", as_of_time });
-  expect(ledger.add(checkpoint(1_768_774_453n)).ok).toBe(false);
-  expect(ledger.add(checkpoint(1_768_774_454n)).ok).toBe(true);
 });
 
 test("a full ledger forgets the least important events first, and the oldest of them", () => {
   const kept = [restart(1n), heyThere(2n, "carol"), tease(3n)];
   const ledger = ledgerOf(5, ping(9n), ping(8n), ...kept);
-  expect(ledger.add(tease(10n))).toMatchObject({ ok: true, value: { forgotten: ping(8n) } });
-  expect(ledger.add(tease(11n))).toMatchObject({ ok: true, value: { forgotten: ping(9n) } });
-  expect(ledger.add(tease(12n))).toMatchObject({ ok: true, value: { forgotten: tease(3n) } });
+  expect(addEvent(ledger, tease(10n))).toMatchObject({ ok: true, value: { forgotten: ping(8n) } });
+  expect(addEvent(ledger, tease(11n))).toMatchObject({ ok: true, value: { forgotten: ping(9n) } });
+  expect(addEvent(ledger, tease(12n))).toMatchObject({ ok: true, value: { forgotten: tease(3n) } });
   expect(ledger.count()).toBe(5);
 });
 
@@ -74,11 +65,11 @@ test("listeners are called with added and forgotten events until they are cancel
   const ledger = createLedger({ capacity: 1 });
   const events: (SyncEvent | undefined)[] = [];
   const cancel = ledger.onAdd(({ event, forgotten }) => events.push(event, forgotten));
-  ledger.add(tease(1n));
-  ledger.add(tease(1n));
-  ledger.add(tease(2n));
+  addEvent(ledger, tease(1n));
+  addEvent(ledger, tease(1n));
+  addEvent(ledger, tease(2n));
   cancel();
-  ledger.add(tease(3n));
+  addEvent(ledger, tease(3n));
   expect(events).toEqual([tease(1n), undefined, tease(2n), tease(1n)]);
 });
 
@@ -98,11 +89,11 @@ test("it never exceeds its capacity, and its indexes are consistent", () => {
         const ledger = createLedger({ capacity });
         for (const event of events) {
           const before = ledger.count();
-          const outcome = ledger.add(event);
+          const outcome = addEvent(ledger, event);
           const isMore = outcome.ok && outcome.value.forgotten === undefined;
           expect(ledger.count()).toBe(isMore ? before + 1 : before);
           expect(ledger.count()).toBeLessThanOrEqual(capacity);
-          expect(ledger.add(event).ok).toBe(false);
+          expect(addEvent(ledger, event).ok).toBe(false);
         }
         const kept = ledger.events();
         const byTime = kept.toSorted((left, right) => Number(left.tsNs - right.tsNs));
@@ -140,7 +131,7 @@ test("it forgets events by importance and age, whatever the order of arrival", (
 
 const anyStanding = fc.option(fc.constantFrom("carol", "dave"), { nil: undefined });
 const take = (ledger: Ledger, [event, voucher]: readonly [SyncEvent, string | undefined]) =>
-  ledger.add(event, voucher === undefined ? {} : { tier: "vouched", voucher });
+  addEvent(ledger, event, voucher === undefined ? {} : { tier: "vouched", voucher });
 
 test("with enough capacity, neither the order of arrival nor duplicates matter", () => {
   fc.assert(
@@ -215,7 +206,7 @@ test("it reports every forgotten event, whatever is added or removed", () => {
 
 test("it counts forgotten events by kind and reason", () => {
   const ledger = ledgerOf(8, ping(1n), ping(2n), ping(3n), ping(4n), ping(5n), ping(6n), tease(1n));
-  ledger.add(heyThere(7n, "carol"));
+  addEvent(ledger, heyThere(7n, "carol"));
   ledger.removeNaras(["carol"]);
   ledger.setCapacity(2);
   const { ping: pings, social, "hey-there": greetings } = ledger.forgotten();
@@ -233,7 +224,7 @@ test("after its capacity was reduced and increased, it finds all remaining event
   );
   ledger.setCapacity(10);
   ledger.setCapacity(100);
-  ledger.add(restart(99n));
+  addEvent(ledger, restart(99n));
   expect(ledger.count()).toBe(11);
   expect(ledger.events().every(({ id }) => ledger.has(id))).toBe(true);
   expect(ledger.since(0n)).toEqual(ledger.events());
@@ -242,7 +233,7 @@ test("after its capacity was reduced and increased, it finds all remaining event
 test("a large ledger whose capacity is reduced forgets in steps, and does not grow meanwhile", async () => {
   const ledger = createLedger({ capacity: 3000 });
   for (let index = 1n; index <= 3000n; index++)
-    ledger.add(index > 2990n ? restart(index) : tease(index));
+    addEvent(ledger, index > 2990n ? restart(index) : tease(index));
   const clock = createVirtualClock();
   const sizes = [ledger.count()];
   ledger.setCapacity(10);
@@ -250,7 +241,7 @@ test("a large ledger whose capacity is reduced forgets in steps, and does not gr
   trimInSteps(ledger, {
     after(delayMs, task) {
       const before = ledger.count();
-      expect(ledger.add(tease(5000n + BigInt(before))).ok).toBe(true);
+      expect(addEvent(ledger, tease(5000n + BigInt(before))).ok).toBe(true);
       expect(ledger.count()).toBe(before);
       sizes.push(before);
       return clock.after(delayMs, task);
@@ -271,7 +262,7 @@ test("events are found and counted by the names in them while others are added a
     const [actor = "", target = "", emitter = ""] = [index, index * 3 + 1, index * 7 + 2].map(
       (number) => names[number % names.length],
     );
-    ledger.add({ ...tease(BigInt(index + 1), actor, target), emitter, sig: "c2ln" });
+    addEvent(ledger, { ...tease(BigInt(index + 1), actor, target), emitter, sig: "c2ln" });
     for (const part of ["ann", "bob", "zoe", "nobody"]) {
       const named = (name: string): boolean => name.includes(part);
       const expected = ledger
@@ -292,11 +283,11 @@ test("events that name unknown naras are forgotten first, until these become kno
   const ledger = createLedger({ capacity: 2, isKnown: (name) => known.has(name) });
   const ofStranger = tease(5n, "alice", "stranger");
   const ofNewcomer = tease(6n, "alice", "newcomer");
-  for (const event of [ofStranger, ofNewcomer, ping(1n)]) ledger.add(event);
+  for (const event of [ofStranger, ofNewcomer, ping(1n)]) addEvent(ledger, event);
   expect(ledger.events()).toEqual([ofNewcomer, ping(1n)]);
-  expect(ledger.add(ofStranger)).toMatchObject({ refusal: "ledger_full" });
+  expect(addEvent(ledger, ofStranger)).toMatchObject({ refusal: "ledger_full" });
   known.add("newcomer");
-  ledger.add(tease(8n));
+  addEvent(ledger, tease(8n));
   expect(ledger.events()).toEqual([ofNewcomer, tease(8n)]);
 });
 
@@ -312,22 +303,4 @@ test("a frozen event is added unchanged", () => {
   const event = tease(1n);
   Object.freeze(event.payload);
   expect(ledgerOf(1, Object.freeze(event)).events()).toEqual([event]);
-});
-
-test("add never throws for an event that can be read", () => {
-  fc.assert(
-    fc.property(
-      fc.constantFrom("social", "ping", "checkpoint", "seen"),
-      fc.dictionary(
-        fc.constantFrom("type", "actor", "rtt", "version", "subject", "observation"),
-        fc.jsonValue(),
-      ),
-      (kind, payload) => {
-        const decoded = decodeSyncEvent(
-          JSON.stringify({ id: "x", ts: 1, svc: kind, [kind]: payload }),
-        );
-        if (decoded.ok) expect(createLedger({ capacity: 1 }).add(decoded.value).ok).toBe(false);
-      },
-    ),
-  );
 });

@@ -1,7 +1,7 @@
 /**
  * The ledger: all events that a nara remembers, in memory only, and at most `capacity` of them.
  *
- * It accepts only well-formed events with a correct id. When it is full, it forgets what it
+ * It takes only events that are checked (checked-event.ts). When it is full, it forgets what it
  * trusts least, then the least important events, and among those the oldest
  * (docs/protocol/events-and-ledger.md §5; differences from the reference: docs/differences.md, Ledger).
  *
@@ -22,7 +22,7 @@ import {
   type SyncEvent,
   type SyncEventOf,
 } from "../events/sync-event.ts";
-import { type CheckedEvent, checkEvent } from "./checked-event.ts";
+import type { CheckedEvent } from "./checked-event.ts";
 import { createEventStore, type EventStore, provenTrust } from "./event-store.ts";
 import type { KnownNaras } from "./eviction-queue.ts";
 import { createForgottenCounters } from "./forgotten-counters.ts";
@@ -159,7 +159,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     return admitObservation(newcomer, rivals, () => hasCheckpoint(store, subject));
   };
 
-  const addChecked = (event: CheckedEvent, options = noOptions): AddOutcome => {
+  const add = (event: CheckedEvent, options = noOptions): AddOutcome => {
     const slot = store.find(event.id);
     const trust = trustFor(options);
     if (slot !== noSlot) return addCopy(slot, event, trust);
@@ -196,11 +196,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
       trim();
     },
     trim,
-    add(event, options) {
-      const checked = checkEvent(event);
-      return checked.ok ? addChecked(checked.value, options) : checked;
-    },
-    addChecked,
+    add,
     removeNaras(names) {
       const removed = forgetAll(slotsNaming(store, names), "removed");
       for (const forgotten of removed) forgets.notify(forgotten);

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { newSyncEvent } from "../events/sync-event.ts";
+import { addEvent } from "../testing/add-event.ts";
 import { createLedger } from "./ledger.ts";
 import { createSamplePool } from "./sample-pool.ts";
 
@@ -15,8 +16,8 @@ const heyThere = newSyncEvent("hey-there", 4n, { From: "carol", PublicKey: "key"
 
 test("the sample pool of a ledger is the same as one made from its events", () => {
   const ledger = createLedger({ capacity: 3 });
-  ledger.add(change(1n, 1n));
-  for (const event of [change(3n, 3n), change(2n, 2n), heyThere]) ledger.add(event);
+  addEvent(ledger, change(1n, 1n));
+  for (const event of [change(3n, 3n), change(2n, 2n), heyThere]) addEvent(ledger, event);
   const left = ledger.provenSamplePool();
   expect([...left]).toEqual(ledger.events());
   const { events, times, importances } = createSamplePool(ledger.events());
@@ -26,7 +27,7 @@ test("the sample pool of a ledger is the same as one made from its events", () =
 
 test("the sample pool contains no hearsay", () => {
   const ledger = createLedger({ capacity: 9 });
-  ledger.add(change(1n, 2n), { tier: "vouched", voucher: "dave" });
-  ledger.add(heyThere);
+  addEvent(ledger, change(1n, 2n), { tier: "vouched", voucher: "dave" });
+  addEvent(ledger, heyThere);
   expect(ledger.provenSamplePool().events).toEqual([heyThere]);
 });

@@ -6,6 +6,7 @@ import { encodeBase64 } from "../codec/base64.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../events/sync-event.ts";
 import { cursorAfter } from "../sync/sync-response.ts";
+import { addEvent } from "../testing/add-event.ts";
 import { toPrintedEvent, zineText } from "../testing/event-lists.ts";
 import { createInMemoryMesh, type InMemoryMesh } from "../testing/in-memory-mesh.ts";
 import {
@@ -104,7 +105,7 @@ describe("requests of alice to bob", () => {
 
   test("zines are exchanged, and both are signed", async () => {
     const [hers, his] = [tease(alice), tease(bob)];
-    naraBob.ledger.add(his);
+    addEvent(naraBob.ledger, his);
     const zine = await soon(client.exchangeZine("bob", [toPrintedEvent(hers)]));
     expect(zine.ok && zine.value.events.map(({ id }) => id).sort()).toEqual(
       [his.id, hers.id].sort(),
@@ -117,7 +118,7 @@ describe("requests of alice to bob", () => {
     const said = Array.from({ length: 10 }, (_, index) =>
       tease(bob, clock.nowNs() - BigInt(1000 - index)),
     );
-    for (const event of said) naraBob.ledger.add(event);
+    for (const event of said) addEvent(naraBob.ledger, event);
     const walked: string[] = [];
     let cursorNs: bigint | undefined = 0n;
     for (let pages = 0; cursorNs !== undefined && pages < 9; pages++) {

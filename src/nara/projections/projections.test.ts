@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { createLedger, type Ledger } from "../ledger/ledger.ts";
+import { addEvent } from "../testing/add-event.ts";
 import { createProjections, maxReasons, type Projections } from "./projections.ts";
 import type { CloutGiver } from "./social-weight.ts";
 
@@ -76,7 +77,7 @@ const anyStep = fc.record({
 });
 
 const take = (ledger: Ledger, event: SyncEvent, voucher?: string) =>
-  ledger.add(event, voucher === undefined ? {} : { tier: "vouched", voucher });
+  addEvent(ledger, event, voucher === undefined ? {} : { tier: "vouched", voucher });
 
 const beliefs = ({ online, opinions, uptimes, clout, teases, roundTrips, why }: Projections) => ({
   ofEach: names.map((name) => ({
@@ -130,7 +131,7 @@ const restart = (tsNs: bigint, observer: string, restart_num: bigint) =>
 test("the projections change immediately when the ledger adds or forgets an event", () => {
   const ledger = createLedger({ capacity: 10 });
   const { online, teases } = createProjections(ledger, giver, clock);
-  ledger.add(tease(nowNs));
+  addEvent(ledger, tease(nowNs));
   expect(online.statusOf("alice", nowNs)).toBe("ONLINE");
   expect(teases.given("alice")).toBe(1);
   ledger.removeNaras(["bob"]);
@@ -140,7 +141,7 @@ test("the projections change immediately when the ledger adds or forgets an even
 
 test("events that were in the ledger before count too", () => {
   const ledger = createLedger({ capacity: 10 });
-  ledger.add(tease(nowNs));
+  addEvent(ledger, tease(nowNs));
   expect(createProjections(ledger, giver, clock).teases.given("alice")).toBe(1);
 });
 
@@ -172,7 +173,7 @@ test("the reasons for clout are the events and their points", () => {
   const ledger = createLedger({ capacity: 10 });
   const projections = createProjections(ledger, giver, clock);
   const [older, newer] = [tease(1_000_000_000n), tease(nowNs)];
-  for (const event of [older, newer, tease(nowNs, "bob", "alice")]) ledger.add(event);
+  for (const event of [older, newer, tease(nowNs, "bob", "alice")]) addEvent(ledger, event);
   const reasons = projections.why("alice", "clout");
   expect(reasons.map(({ id }) => id)).toEqual([newer.id, older.id]);
   const sum = reasons.reduce((points, { value }) => points + value, 0);
@@ -182,7 +183,7 @@ test("the reasons for clout are the events and their points", () => {
 test("the number of reasons is limited", () => {
   const ledger = createLedger({ capacity: 1000 });
   const projections = createProjections(ledger, giver, clock);
-  for (let index = 1n; index <= 300n; index++) ledger.add(tease(index));
+  for (let index = 1n; index <= 300n; index++) addEvent(ledger, tease(index));
   expect(projections.why("alice", "online")).toHaveLength(maxReasons);
   expect(projections.why("alice", "clout")).toHaveLength(maxReasons);
 });
@@ -191,6 +192,6 @@ test("after a stop the projections no longer change", () => {
   const ledger = createLedger({ capacity: 10 });
   const projections = createProjections(ledger, giver, clock);
   projections.stop();
-  ledger.add(tease(nowNs));
+  addEvent(ledger, tease(nowNs));
   expect(projections.online.names()).toEqual([]);
 });

@@ -78,7 +78,7 @@ export function createEmitter(parts: EmitterParts): Emitter {
     if (!signed.ok) return signed;
     const event = signed.value as SyncEvent;
     if (remembers(parts.personality, event)) {
-      const added = ledger.addChecked(alreadyChecked(event), { isOwnObservation: true });
+      const added = ledger.add(alreadyChecked(event), { isOwnObservation: true });
       if (!added.ok) {
         drops.count(added.refusal);
         return added;

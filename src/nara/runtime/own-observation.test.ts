@@ -3,6 +3,7 @@ import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { eventKinds } from "../events/event-kinds.ts";
 import { observation } from "../events/observation.ts";
 import { newSyncEvent } from "../events/sync-event.ts";
+import { addEvent } from "../testing/add-event.ts";
 import { createMockRuntime } from "../testing/mock-runtime.ts";
 import { service } from "./service.ts";
 
@@ -29,7 +30,7 @@ test("a restart that a nara with standing has reported is not reported again", (
     crypto: createNobleCrypto(),
   });
   trust(peer("carol").publicKey);
-  runtime.ledger.add(newSyncEvent("observation", 5n, restart("carol", 3n)));
+  addEvent(runtime.ledger, newSyncEvent("observation", 5n, restart("carol", 3n)));
   tell(restart(me.name, 3n));
   tell(restart(me.name, 4n));
   const kept = runtime.ledger.targeting("observation", "bob");

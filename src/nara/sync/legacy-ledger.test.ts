@@ -4,6 +4,7 @@ import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { utf8Length } from "../codec/utf8.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../events/sync-event.ts";
 import { createLedger } from "../ledger/ledger.ts";
+import { addEvent } from "../testing/add-event.ts";
 import {
   answerLedgerRequest,
   fromLegacy,
@@ -64,8 +65,8 @@ test("an unsigned copy does not prevent the signed original from being added", (
   const [copy] = eventsIn(answerLedgerRequest(about("bob"), [tease(5n)], "me"));
   expect(copy).toEqual(tease(5n));
   const ledger = createLedger({ capacity: 9 });
-  if (copy !== undefined) ledger.add(copy, { tier: "vouched", voucher: "me" });
-  expect(ledger.add(original).ok).toBe(true);
+  if (copy !== undefined) addEvent(ledger, copy, { tier: "vouched", voucher: "me" });
+  expect(addEvent(ledger, original).ok).toBe(true);
   expect(ledger.get(original.id)).toEqual(original);
 });
 

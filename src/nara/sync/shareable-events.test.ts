@@ -9,6 +9,7 @@ import {
 } from "../events/sync-event.ts";
 import type { OnlineState } from "../identity/looks.ts";
 import { createLedger } from "../ledger/ledger.ts";
+import { addEvent } from "../testing/add-event.ts";
 import { toPrintedEvent } from "../testing/event-lists.ts";
 import { personNamed } from "../testing/mesh-nara.ts";
 import { createSeededRandom } from "../testing/seeded-random.ts";
@@ -38,7 +39,7 @@ const author: ZineAuthor = {
 
 function ledgerWith(events: readonly SyncEvent[]) {
   const ledger = createLedger({ capacity: 5000 });
-  for (const event of events) ledger.add(event);
+  for (const event of events) addEvent(ledger, event);
   return ledger;
 }
 
@@ -62,7 +63,7 @@ test("the next zine contains all new and recent events", () => {
   const ledger = ledgerWith([first, second]);
   const newsAt = createZineContents(ledger, author);
   expect(newsAt(nowNs)).toEqual([first, second].map(toPrintedEvent));
-  ledger.add(third);
+  addEvent(ledger, third);
   expect(newsAt(nowNs + 20_000_000_000n)).toEqual([second, third].map(toPrintedEvent));
 });
 
@@ -137,7 +138,7 @@ test("an answer from a part of the ledger is the same as one from all events", (
               reason: "comeback",
             },
           });
-    ledger.add(event, randomBelow(4) === 0 ? { tier: "vouched", voucher: "carol" } : {});
+    addEvent(ledger, event, randomBelow(4) === 0 ? { tier: "vouched", voucher: "carol" } : {});
   }
   const proven = ledger.events().filter(({ id }) => ledger.trustOf(id)?.tier === "proven");
   const answerer = { printEvent: encodeSyncEvent, ...bob, nowNs, random };

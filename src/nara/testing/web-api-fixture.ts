@@ -19,6 +19,7 @@ import { createProjections } from "../projections/projections.ts";
 import { createKeyring } from "../trust/keyring.ts";
 import type { WebApiParts } from "../web-api/parts.ts";
 import { createWebApi, type WebApi } from "../web-api/web-api.ts";
+import { addEvent } from "./add-event.ts";
 import { personNamed } from "./mesh-nara.ts";
 import { createVirtualClock, type VirtualClock } from "./virtual-clock.ts";
 
@@ -109,11 +110,12 @@ export function createWebApiFixture(settings: WebApiFixtureSettings = {}): WebAp
       alice.name,
       alice.keyPair,
     );
-    ledger.add(event);
+    addEvent(ledger, event);
     return event.id;
   };
   for (const { name } of neighbours) {
-    ledger.add(
+    addEvent(
+      ledger,
       newSyncEvent("observation", clock.nowNs(), {
         observer: alice.name,
         subject: name,

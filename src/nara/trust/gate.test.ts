@@ -109,3 +109,15 @@ test("the gate never throws, whatever an event contains", async () => {
     ),
   );
 });
+
+test("wrong ids, empty ids and malformed events are refused", async () => {
+  const events = [
+    { ...social("carol"), id: social("dave").id },
+    { ...social("carol"), id: "" },
+    social("carol", 0n),
+    social(""),
+  ];
+  expect(await gateOf().gate.judge(events, { path: "direct" })).toEqual(
+    ["id_mismatch", "id_mismatch", "invalid", "invalid"].map((reason) => ({ reason })),
+  );
+});

@@ -3,6 +3,7 @@ import type { DropReason } from "../base/drops.ts";
 import { createYieldToEventLoop } from "../base/event-loop-turns.ts";
 import { newSyncEvent, signSyncEvent } from "../events/sync-event.ts";
 import { createLedger } from "../ledger/ledger.ts";
+import { addEvent } from "../testing/add-event.ts";
 import { createMeshNara, personNamed } from "../testing/mesh-nara.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import type { EventGate } from "./gate.ts";
@@ -27,7 +28,7 @@ function createTestIntake(eventMs: number, judgement: "taken" | DropReason = "ta
       nowMs += events.length * eventMs;
       return events.map((event) => {
         if (judgement !== "taken") return { reason: judgement };
-        ledger.add(event);
+        addEvent(ledger, event);
         return { reason: "duplicate" };
       });
     },

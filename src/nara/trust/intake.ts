@@ -173,7 +173,7 @@ export function createIntake(parts: IntakeParts): Intake {
     if (whyFalse !== undefined) return whyFalse;
     const options: AddOptions =
       judged.tier === "vouched" ? { tier: "vouched", voucher: judged.voucher } : proven;
-    const outcome = ledger.addChecked(judged.event, options);
+    const outcome = ledger.add(judged.event, options);
     if (!outcome.ok) return outcome.refusal satisfies AddRefusal;
     const claimedId = (judged.tier === "proven" && judged.introduction?.claimedId) || "";
     parts.onTaken?.({ event: judged.event, source, claimedId });

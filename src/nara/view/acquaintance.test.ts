@@ -3,6 +3,7 @@ import { naraObservation } from "../events/checkpoint.ts";
 import { newSyncEvent } from "../events/sync-event.ts";
 import { createLedger } from "../ledger/ledger.ts";
 import { createProjections } from "../projections/projections.ts";
+import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { acquaintance } from "./acquaintance.ts";
 import { lifeOf } from "./life.ts";
@@ -18,7 +19,7 @@ function meetingOf(events: readonly Parameters<typeof newSyncEvent>[]) {
   for (const [svc, minutesAgo, payload] of events) {
     const event = newSyncEvent(svc, nowNs - minutesAgo * minute, payload);
     const { observer = "", From = observer } = { ...payload } as Record<string, string>;
-    ledger.add({ ...event, emitter: From });
+    addEvent(ledger, { ...event, emitter: From });
   }
   const parts = { myName: "ann", clock, ledger, projections, neighbours: () => [] };
   const view = acquaintance("bob", parts);

@@ -5,6 +5,7 @@ import { noLife } from "../neighbours/life-record.ts";
 import type { Neighbour } from "../neighbours/neighbourhood.ts";
 import { zeroStatus } from "../neighbours/status.ts";
 import { createProjections } from "../projections/projections.ts";
+import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { english } from "../texts/texts.ts";
 import { cloutLadder } from "./clout-ladder.ts";
@@ -25,7 +26,7 @@ function ladderAfter(eventsAt: (nowNs: bigint) => readonly SyncEvent[], names: r
   const clock = createVirtualClock();
   const ledger = createLedger({ capacity: 1000 });
   const projections = createProjections(ledger, giver, clock);
-  for (const event of eventsAt(clock.nowNs())) ledger.add(event);
+  for (const event of eventsAt(clock.nowNs())) addEvent(ledger, event);
   const neighbours = () => names.map(online);
   return cloutLadder({ myName: "ann", clock, ledger, projections, neighbours }, english);
 }

@@ -4,6 +4,7 @@ import { createLedger } from "../ledger/ledger.ts";
 import { pastProjections } from "../projections/past-projections.ts";
 import { createProjections } from "../projections/projections.ts";
 import { allReportersCount } from "../projections/reports.ts";
+import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { alwaysEnglish } from "../texts/texts.ts";
 import { createIgnoredTeases } from "../trust/ignored-teases.ts";
@@ -20,7 +21,7 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
   const ledger = createLedger({ capacity });
   const projections = createProjections(ledger, giver, clock);
   const ignoredTeases = createIgnoredTeases("me");
-  for (const event of events) ledger.add(event);
+  for (const event of events) addEvent(ledger, event);
   const recall = createRecall({
     texts: alwaysEnglish,
     ...{ myName: "ann", clock, ledger, projections, ignoredTeases },
@@ -102,7 +103,7 @@ test("events with the same time appear once each, on whatever page", () => {
 test("new events between two requests neither repeat nor hide older ones", () => {
   const { recall, ledger } = memoryOf([1, 2, 3, 4].map((at) => tease(at, "ann", "bob")));
   const first = recall.page({ ...everything, limit: 2 });
-  ledger.add(tease(9, "late", "comer"));
+  addEvent(ledger, tease(9, "late", "comer"));
   const second = recall.page({ ...everything, limit: 2, cursor: first.cursor });
   expect(second.entries.map(({ atMs }) => atMs)).toEqual([2000, 1000]);
   expect(second.cursor).toBe("");
@@ -147,7 +148,7 @@ test("an event that only shows presence has its own text", () => {
 
 test("hearsay is marked as unsigned", () => {
   const { recall, ledger } = memoryOf([]);
-  ledger.add(tease(1, "ann", "bob"), { tier: "vouched", voucher: "carla" });
+  addEvent(ledger, tease(1, "ann", "bob"), { tier: "vouched", voucher: "carla" });
   expect(recall.page(everything).entries[0]?.signed).toBe(false);
   expect(recall.memory("short").hearsay).toBe(1);
 });
@@ -196,7 +197,7 @@ test("for each kind, remembered and forgotten events are counted, with the reaso
     Array.from({ length: 12 }, (_, at) => tease(at + 1, "ann", "bob")),
     10,
   );
-  ledger.add(chau(50, "ann"));
+  addEvent(ledger, chau(50, "ann"));
   ledger.removeNaras(["ann"]);
   expect(recall.memory("medium")).toEqual({
     mode: "medium",
@@ -237,8 +238,11 @@ test("an event says how it arrived, and what the nara believes because of it", (
 test("the nara knows what it believed an hour ago", () => {
   const { clock, ledger, recall } = memoryOf([]);
   const nowS = Number(clock.nowNs() / s);
-  ledger.add(chau(nowS - 60, "bob"));
-  ledger.add(newSyncEvent("hey-there", BigInt(nowS - 7200) * s, { From: "bob", PublicKey: "k" }));
+  addEvent(ledger, chau(nowS - 60, "bob"));
+  addEvent(
+    ledger,
+    newSyncEvent("hey-there", BigInt(nowS - 7200) * s, { From: "bob", PublicKey: "k" }),
+  );
   const onlineBefore = (agoMs: number) => recall.beliefs("bob", agoMs)[0];
   expect(onlineBefore(0)).toMatchObject({ belief: "online", online: "OFFLINE", total: 2 });
   expect(onlineBefore(3_600_000)).toMatchObject({ value: 0, total: 1 });

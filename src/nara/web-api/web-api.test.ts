@@ -5,6 +5,7 @@ import { evidencePayload } from "../events/social.ts";
 import { newSyncEvent } from "../events/sync-event.ts";
 import { newPostcard } from "../services/postcards/chain.ts";
 import type { Note } from "../services/stash/note.ts";
+import { addEvent } from "../testing/add-event.ts";
 import { personNamed, textOf } from "../testing/mesh-nara.ts";
 import { createWebApiFixture } from "../testing/web-api-fixture.ts";
 import type { StashView } from "../view/view.ts";
@@ -18,7 +19,7 @@ const readable = [
 
 test("signs of life are not listed as teases", async () => {
   const { get, ledger, clock } = createWebApiFixture();
-  ledger.add(newSyncEvent("social", clock.nowNs(), evidencePayload("bob")));
+  addEvent(ledger, newSyncEvent("social", clock.nowNs(), evidencePayload("bob")));
   const { events } = JSON.parse(textOf(await get("/social/recent")));
   expect(events.map(({ reason }: { reason: string }) => reason)).not.toContain("still-here");
 });
@@ -97,7 +98,7 @@ test("a profile contains what a neighbour has reported about others, with their 
   ];
   for (const payload of events) {
     await clock.advance(1);
-    ledger.add(newSyncEvent("observation", clock.nowNs(), payload));
+    addEvent(ledger, newSyncEvent("observation", clock.nowNs(), payload));
   }
   const profileOf = async (name: string) => JSON.parse(textOf(await get(`/profile/${name}.json`)));
   expect((await profileOf("bob")).observations).toEqual({
@@ -200,7 +201,8 @@ test("online and offline periods are computed from events, the newest first", as
   const { ledger, get, clock } = createWebApiFixture();
   const startS = secondsOf(clock.nowNs());
   const change = (state: string): void => {
-    ledger.add(
+    addEvent(
+      ledger,
       newSyncEvent("observation", clock.nowNs(), {
         observer: "alice",
         subject: "bob",
@@ -238,10 +240,10 @@ test("the stream has a limited number of listeners, and only contains recent eve
   }
   expect(api.subscribe(() => {})).toBeUndefined();
   const others = { type: "tease", actor: "bob", target: "carol", reason: "random" };
-  ledger.add(newSyncEvent("social", clock.nowNs(), others));
+  addEvent(ledger, newSyncEvent("social", clock.nowNs(), others));
   const old = { ...others, target: "alice" };
-  ledger.add(newSyncEvent("social", clock.nowNs() - 120_000_000_000n, old));
-  ledger.add(newSyncEvent("social", clock.nowNs(), { ...old, reason: "comeback" }), {
+  addEvent(ledger, newSyncEvent("social", clock.nowNs() - 120_000_000_000n, old));
+  addEvent(ledger, newSyncEvent("social", clock.nowNs(), { ...old, reason: "comeback" }), {
     tier: "vouched",
     voucher: "mallory",
   });

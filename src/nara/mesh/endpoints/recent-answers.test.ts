@@ -3,6 +3,7 @@ import type { MeshResponse } from "../../base/mesh-transport.ts";
 import { utf8 } from "../../codec/utf8.ts";
 import { newSyncEvent } from "../../events/sync-event.ts";
 import { createLedger, type Ledger } from "../../ledger/ledger.ts";
+import { addEvent } from "../../testing/add-event.ts";
 import { createVirtualClock, type VirtualClock } from "../../testing/virtual-clock.ts";
 import { createRecentAnswers, type RecentAnswers } from "./recent-answers.ts";
 
@@ -37,7 +38,7 @@ test("the same answer is used for five seconds", async () => {
 
 test("an answer is made again when an event is added or forgotten", () => {
   ask("page 1");
-  ledger.add(newSyncEvent("ping", 1n, { observer: "alice", target: "bob", rtt: 1 }));
+  addEvent(ledger, newSyncEvent("ping", 1n, { observer: "alice", target: "bob", rtt: 1 }));
   ask("page 1");
   ledger.removeNaras(["alice"]);
   ask("page 1");

@@ -4,6 +4,7 @@ import type { Payloads } from "../../events/event-kinds.ts";
 import { newSyncEvent, type SyncEvent } from "../../events/sync-event.ts";
 import { createLedger } from "../../ledger/ledger.ts";
 import { createProjections } from "../../projections/projections.ts";
+import { addEvent } from "../../testing/add-event.ts";
 import { agrees, figuresOf, median } from "./figures.ts";
 
 const nowS = 1_800_000_000n;
@@ -18,7 +19,7 @@ function memory(...trusted: readonly string[]) {
   const projections = createProjections(ledger, giver, { nowNs: () => nowS * second });
   const add = (event: SyncEvent, tier: "proven" | "vouched" = "proven"): void => {
     const options = tier === "proven" ? { tier } : { tier, voucher: "mallory" };
-    expect(ledger.add(event, options).ok).toBe(true);
+    expect(addEvent(ledger, event, options).ok).toBe(true);
   };
   return {
     saw(by: string, seen: Partial<Payloads["observation"]>, agoS = 100n): void {

@@ -3,6 +3,7 @@ import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
 import { fromUtf8, utf8 } from "../../codec/utf8.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../events/sync-event.ts";
 import { answerLedgerRequest, readLedgerResponse } from "../../sync/legacy-ledger.ts";
+import { addEvent } from "../../testing/add-event.ts";
 import { createMockRuntime, type MockPeer } from "../../testing/mock-runtime.ts";
 import { createPlazaExchange } from "./plaza-exchange.ts";
 
@@ -40,8 +41,8 @@ async function stage() {
 test("a request is answered with the signed social events about the named naras", async () => {
   const { runtime, bob, said, inject, published } = await stage();
   const about = said(bob, "carol");
-  runtime.ledger.add(about);
-  runtime.ledger.add(said(bob, "dave"));
+  addEvent(runtime.ledger, about);
+  addEvent(runtime.ledger, said(bob, "dave"));
   await inject("nara/ledger/alice/request", '{"From":"zoe","Subjects":["carol"]}');
   const [text = ""] = published("nara/ledger/zoe/response");
   const read = readLedgerResponse(text);
