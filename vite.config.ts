@@ -20,7 +20,7 @@ const terse: Plugin = {
     const { code: shorter } = await minify(code, {
       module: true,
       ecma: 2020,
-      compress: { passes: 3, pure_getters: true, keep_fargs: false },
+      compress: { passes: 3, pure_getters: true, keep_fargs: false, inline: 1 },
     });
     return shorter === undefined ? null : { code: shorter, map: null };
   },
@@ -94,6 +94,7 @@ export default defineConfig({
     plugins: () => [terse],
     rolldownOptions: {
       checks: { pluginTimings: false },
+      // Writes constants where they are used, which makes the worker a little smaller.
       optimization: { inlineConst: { mode: "all", pass: 2 } },
       // Annotations are for bundlers, and none reads the built worker.
       output: {

@@ -9,7 +9,7 @@
  *                            baseline
  */
 import type { BrowserContext, Page } from "@playwright/test";
-import { freePort } from "../e2e/support/free-port.ts";
+import { firstOfFreePorts, freePort } from "../e2e/support/free-port.ts";
 import { naraNameOn, openView } from "../e2e/support/nara-page.ts";
 import { startProgram } from "../e2e/support/program.ts";
 import { compareBeliefs, type Mistakes, noMistakes, type Presence } from "./belief-mistakes.ts";
@@ -29,7 +29,7 @@ const regularStayMs = 6 * minuteMs;
 const regularAbsenceMs = 3 * minuteMs;
 
 const browser = await launchChromium();
-const firstApi = await freePort();
+const firstApi = await firstOfFreePorts(residentCount);
 const pageUrl = `http://127.0.0.1:${await freePort()}`;
 const server = await startProgram(
   process.execPath,

@@ -166,11 +166,10 @@ function checkMeaning(row: GossipEventCase, event: SyncEvent): void {
   if (row.votes !== undefined) checkVotes(row, event);
 }
 
-/** The reference accepts any id. We accept only the id that matches the event. */
+/** The reference accepts any id. src/nara/trust/gate.test.ts shows that we accept only the right one. */
 function checkStored(stored: OrPanic<boolean>, event: SyncEvent): void {
   const id = eventId(event);
   expect(addEvent(createLedger({ capacity: 100 }), { ...event, id }).ok).toBe(stored);
-  expect(addEvent(createLedger({ capacity: 100 }), event).ok).toBe(stored && event.id === id);
 }
 
 function checkVotes(row: GossipEventCase, event: SyncEvent): void {

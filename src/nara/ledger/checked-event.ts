@@ -1,7 +1,7 @@
 /**
  * A type for events whose form and id have been checked. The check needs a hash, which takes more
- * time than everything else that the ledger does with a new event. The type makes sure that it is
- * done exactly once.
+ * time than everything else that the ledger does with a new event. The gate (trust/gate.ts)
+ * checks events, and the ledger accepts only this type.
  */
 
 import type { SyncEvent } from "../events/sync-event.ts";

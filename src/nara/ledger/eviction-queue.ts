@@ -1,8 +1,12 @@
 /**
  * The order in which a full ledger forgets events (docs/protocol/events-and-ledger.md §5, Prune).
- * First goes hearsay for which nobody with standing vouches, then events that name an unknown nara,
- * then other hearsay, then those of the lowest importance, then the oldest, then those that arrived
- * first.
+ *
+ * 1. Hearsay for which nobody with standing vouches, and events that name an unknown nara.
+ * 2. Events that name a newcomer, if there are too many (see below).
+ * 3. Other hearsay.
+ * 4. All other events.
+ *
+ * Within each group, the least important event goes first, and of those the oldest.
  *
  * Keys cost nothing, so somebody could invent any number of naras, and sign any number of events
  * with each key. So newcomers, which are known but have no standing (docs/decisions/standing.md),
@@ -89,6 +93,7 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
   /** Number of events in each group. */
   const sizes = orderOfGroups.othersFirst.map(() => 0);
 
+  const sizeOf = (index: number): number => sizes[index] ?? 0;
   const ownerAt = (slot: number): string => owners[slot] ?? "";
 
   /** The slots of each rank, sorted by owner and then by time, so that most are added at the end. */
@@ -124,7 +129,7 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
 
   const count = (slot: number, change: 1 | -1): void => {
     const index = groupOfRank(ranks.at(slot));
-    sizes[index] = (sizes[index] ?? 0) + change;
+    sizes[index] = sizeOf(index) + change;
     countsByGroup.get(index)?.count(ownerAt(slot), change);
   };
 
@@ -142,8 +147,10 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
   };
 
   const groupOrder = (): readonly number[] => {
-    const [, , , newcomers = 0, thoseThatStayed = 0, hearsay = 0, rest = 0] = sizes;
-    const places = newcomersShare * (newcomers + thoseThatStayed + hearsay + rest);
+    const newcomers = sizeOf(aboutNewcomers);
+    const thoseThatStayed = sizeOf(aboutNewcomersThatStayed);
+    const rest = sizeOf(group.trustedHearsay) + sizeOf(others);
+    const places = newcomersShare * (newcomers + thoseThatStayed + rest);
     if (newcomers + thoseThatStayed <= places) return orderOfGroups.othersFirst;
     return newcomers > places / 2
       ? orderOfGroups.newcomersFirst

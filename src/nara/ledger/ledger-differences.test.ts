@@ -53,6 +53,7 @@ test("a signed copy replaces an unsigned one, but not the other way round", () =
 test("a refused observation displaces no other event", () => {
   const ledger = ledgerOf(100, ...times(maxObservationsPerPair, change));
   expect(addEvent(ledger, change(1n))).toMatchObject({ refusal: "duplicate" });
+  expect(addEvent(ledger, change(99n), hearsay("carol"))).toMatchObject({ refusal: "outdated" });
   expect(ledger.count()).toBe(maxObservationsPerPair);
   expect(ledger.version()).toBe(0);
 });
@@ -275,6 +276,15 @@ test("of two reports with the same id, the one that a nara with standing tells i
   }
 });
 
+test("a changed copy from a nara without standing does not keep out the true report", () => {
+  const ledger = createLedger({ capacity: 10, hasStanding: (name) => name === "carol" });
+  addEvent(ledger, restart(1n, "invented"), hearsay("mallory"));
+  addEvent(ledger, restart(1n), hearsay("carol"));
+  addEvent(ledger, restart(2n, "invented"), hearsay("mallory"));
+  addEvent(ledger, signed(restart(2n)));
+  expect(ledger.events()).toEqual([restart(1n), signed(restart(2n))]);
+});
+
 test("hearsay displaces neither proven pings nor proven observations", () => {
   const pings = times(5, ping);
   const changes = times(maxObservationsPerPair, change);
@@ -326,14 +336,15 @@ test("each voucher is listed once, and a proven copy has no vouchers", () => {
   expect(ledger.vouchedCount()).toBe(0);
 });
 
-test("at most 64 vouchers are listed for one event", () => {
-  const ledger = createLedger({ capacity: 10 });
+test("at most 64 vouchers without standing are listed for one event", () => {
+  const ledger = createLedger({ capacity: 10, hasStanding: () => false });
   for (const index of Array(100).keys()) addEvent(ledger, change(1n), hearsay(`peer-${index}`));
   expect(ledger.trustOf(change(1n).id)?.vouchers).toHaveLength(64);
 });
 
 test("a voucher with standing is listed also after 64 others", () => {
-  const ledger = createLedger({ capacity: 10, hasStanding: (name) => name === "carol" });
+  const ledger = createLedger({ capacity: 10, hasStanding: (name) => !name.startsWith("peer") });
+  addEvent(ledger, change(1n), hearsay("dave"));
   for (const index of Array(100).keys()) addEvent(ledger, change(1n), hearsay(`peer-${index}`));
   addEvent(ledger, change(1n), hearsay("carol"));
   expect(ledger.reportersOf(change(1n).id)).toContain("carol");

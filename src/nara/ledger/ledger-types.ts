@@ -13,7 +13,7 @@ import type { SamplePool } from "./sample-pool.ts";
  * | tier | meaning |
  * |---|---|
  * | proven | the author signed it, or enough known voters signed the checkpoint |
- * | vouched | hearsay: an unsigned observation in a list that a peer signed. It is kept separately and forgotten first |
+ * | vouched | hearsay: an unsigned observation in a list that a peer signed. It is forgotten before the proven events of naras with standing |
  *
  * (docs/differences.md, Trust)
  */
@@ -57,7 +57,7 @@ export interface AddedEvent extends EventTrust {
  * | ping_retention | there was a newer ping to the same target |
  * | compaction | there were too many observations by the same observer about the same subject |
  * | removed | its nara was removed |
- * | replaced | a proven copy with the same id arrived |
+ * | replaced | a more trusted or better proven copy with the same id arrived |
  */
 export type ForgetReason = "capacity" | "ping_retention" | "compaction" | "removed" | "replaced";
 

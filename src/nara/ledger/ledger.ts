@@ -15,13 +15,7 @@
 import { createListeners } from "../base/listeners.ts";
 import { accept, refuse } from "../base/outcome.ts";
 import { type EventKindName, eventKinds } from "../events/event-kinds.ts";
-import {
-  actorOf,
-  isSigned,
-  mentionsOf,
-  type SyncEvent,
-  type SyncEventOf,
-} from "../events/sync-event.ts";
+import { isSigned, mentionsOf, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
 import type { CheckedEvent } from "./checked-event.ts";
 import { createEventStore, type EventStore, provenTrust } from "./event-store.ts";
 import type { KnownNaras } from "./eviction-queue.ts";
@@ -83,10 +77,13 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
   const vouches = createListeners<VouchedEvent>();
   const { hasStanding = () => true } = naras;
 
-  const reportersAt = (slot: number): readonly string[] =>
-    reportersOf(store.eventAt(slot), store.trustAt(slot));
   /** Whether a nara with standing has signed the event, or vouches for it. */
-  const isTrustedAt = (slot: number): boolean => reportersAt(slot).some(hasStanding);
+  const isTrusted = (event: SyncEvent, trust: EventTrust): boolean =>
+    reportersOf(event, trust).some(hasStanding);
+
+  /** A trusted copy of an event is better than all others. After that, the proof decides. */
+  const rankOfCopy = (event: SyncEvent, trust: EventTrust): number =>
+    (isTrusted(event, trust) ? proofRanks : 0) + proofRankOf(event, trust);
 
   const forgetAll = (slots: Iterable<number>, reason: ForgetReason): readonly ForgottenEvent[] => {
     const forgotten: ForgottenEvent[] = [];
@@ -118,45 +115,38 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
 
   const vouch = (slot: number, voucher: string): void => {
     const { vouchers } = store.trustAt(slot);
-    const hasRoom = vouchers.length < maxVouchers || naras.hasStanding?.(voucher) === true;
+    const hasRoom = vouchers.length < maxVouchers || hasStanding(voucher);
     if (vouchers.includes(voucher) || !hasRoom) return;
     store.setVouchers(slot, [...vouchers, voucher]);
     vouches.notify({ event: store.eventAt(slot), ...store.trustAt(slot) });
   };
 
-  /** Handles an event whose id is already in the ledger. */
+  /**
+   * Handles an event whose id is already in the ledger. The better copy stays. Anybody can make a copy
+   * that differs, because the id of a restart does not even contain the observer.
+   */
   const addCopy = (slot: number, event: SyncEvent, trust: EventTrust): AddOutcome => {
-    const kept = store.eventAt(slot);
-    const isKeptHearsay = store.trustAt(slot).tier === "vouched";
-    const isTrusted = reportersOf(event, trust).some(hasStanding);
-    const replaceIf = (isBetter: boolean): AddOutcome =>
-      isBetter ? remember(event, trust, forget(slot, "replaced")) : refuse("duplicate");
-    // The id of a restart does not contain the observer, so anybody can make a copy in its own name.
-    if (actorOf(event) !== actorOf(kept) && !(isTrusted && isTrustedAt(slot))) {
-      return replaceIf(isTrusted);
+    const keptTrust = store.trustAt(slot);
+    if (rankOfCopy(event, trust) > rankOfCopy(store.eventAt(slot), keptTrust)) {
+      return remember(event, trust, forget(slot, "replaced"));
     }
-    const [voucher] = trust.vouchers;
-    if (voucher === undefined) {
-      return replaceIf(isKeptHearsay || (!provesItself(kept) && provesItself(event)));
-    }
-    if (isKeptHearsay) vouch(slot, voucher);
+    if (keptTrust.tier === "vouched") for (const voucher of trust.vouchers) vouch(slot, voucher);
     return refuse("duplicate");
   };
 
-  /** @param trust of the new event */
   const admit = (event: SyncEvent, trust: EventTrust): AdmissionVerdict => {
-    const isTrusted = reportersOf(event, trust).some(hasStanding);
-    const rivals: readonly Rival[] = Array.from(store.rivalsOf(event), (slot) => ({
-      slot,
-      event: store.eventAt(slot),
-      // For naras without standing, trusted hearsay is as hard to displace as a signed event.
-      isHearsay: store.trustAt(slot).tier === "vouched" && (isTrusted || !isTrustedAt(slot)),
-    }));
-    const newcomer = { event, isHearsay: trust.tier === "vouched" };
-    if (event.kind === "ping") return admitPing(newcomer, rivals);
+    const isIncomingTrusted = isTrusted(event, trust);
+    const rivals = Array.from(store.rivalsOf(event), (slot): Rival => {
+      const [rival, rivalTrust] = [store.eventAt(slot), store.trustAt(slot)];
+      const isUnprotected =
+        rivalTrust.tier === "vouched" && (isIncomingTrusted || !isTrusted(rival, rivalTrust));
+      return { slot, event: rival, isUnprotected };
+    });
+    const incoming = { event, isHearsay: trust.tier === "vouched" };
+    if (event.kind === "ping") return admitPing(incoming, rivals);
     if (event.kind !== "observation") return admitted;
     const { subject } = event.payload;
-    return admitObservation(newcomer, rivals, () => hasCheckpoint(store, subject));
+    return admitObservation(incoming, rivals, () => hasCheckpoint(store, subject));
   };
 
   const add = (event: CheckedEvent, options = noOptions): AddOutcome => {
@@ -213,7 +203,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     },
     reportersOf(id) {
       const slot = store.find(id);
-      return slot === noSlot ? [] : reportersAt(slot);
+      return slot === noSlot ? [] : reportersOf(store.eventAt(slot), store.trustAt(slot));
     },
     events: store.events,
     provenSamplePool: store.provenSamplePool,
@@ -255,8 +245,13 @@ const noOptions: AddOptions = {};
 const trustFor = (options: AddOptions): EventTrust =>
   options.tier === "vouched" ? { tier: "vouched", vouchers: [options.voucher] } : provenTrust;
 
-/** Whether the event contains its own proof, so that other naras will believe it too. */
-const provesItself = (event: SyncEvent): boolean => event.kind === "checkpoint" || isSigned(event);
+const proofRanks = 3;
+
+/** Hearsay is 0. An event is 2 if it contains its own proof, so that other naras will believe it too. */
+function proofRankOf(event: SyncEvent, { tier }: EventTrust): number {
+  if (tier === "vouched") return 0;
+  return event.kind === "checkpoint" || isSigned(event) ? 2 : 1;
+}
 
 const reportersOf = ({ emitter }: SyncEvent, { tier, vouchers }: EventTrust): readonly string[] =>
   tier === "vouched" ? vouchers : [emitter];

@@ -3,7 +3,7 @@
  * observer about the same subject ("pair") (docs/protocol/events-and-ledger.md §5, Ping retention
  * and Add, observation).
  *
- * There are some differences from the reference. Hearsay never displaces proven events, and is
+ * There are some differences from the reference. Here hearsay never displaces proven events, and is
  * displaced before them, whatever its age. The pings of one observer cannot displace those of all
  * others. Status changes do not displace the first-seen of their pair. The number of restarts of a
  * pair is limited even without a checkpoint.
@@ -26,10 +26,14 @@ export const fewestRivals = Math.min(maxPingsPerTarget, maxObservationsPerPair);
 export interface Rival {
   readonly slot: number;
   readonly event: SyncEvent;
-  readonly isHearsay: boolean;
+  /**
+   * True for hearsay. But if a nara with standing vouches for it, it is protected against events for
+   * which none does.
+   */
+  readonly isUnprotected: boolean;
 }
 
-export interface Newcomer {
+export interface IncomingEvent {
   readonly event: SyncEvent;
   readonly isHearsay: boolean;
 }
@@ -53,13 +57,13 @@ export const admitted: Admission = { displaced: undefined };
  * displaced one.
  */
 export function admitPing(
-  { event, isHearsay }: Newcomer,
+  { event, isHearsay }: IncomingEvent,
   pings: readonly Rival[],
 ): AdmissionVerdict {
   if (pings.length < maxPingsPerTarget) return admitted;
-  const hearsay = pings.filter((ping) => ping.isHearsay);
-  if (!isHearsay && hearsay.length > 0) return { displaced: oldestOf(hearsay) };
-  const rivals = isHearsay ? hearsay : pings;
+  const unprotected = pings.filter((ping) => ping.isUnprotected);
+  if (!isHearsay && unprotected.length > 0) return { displaced: oldestOf(unprotected) };
+  const rivals = isHearsay ? unprotected : pings;
   const counts = pingsByObserver([...rivals.map((rival) => rival.event), event]);
   const countOf = (ping: SyncEvent): number => counts.get(actorOf(ping)) ?? 0;
   const most = Math.max(...counts.values());
@@ -87,15 +91,17 @@ function pingsByObserver(pings: readonly SyncEvent[]): ReadonlyMap<string, numbe
  * old restarts
  */
 export function admitObservation(
-  { isHearsay }: Newcomer,
+  { isHearsay }: IncomingEvent,
   pair: readonly Rival[],
   hasCheckpoint: () => boolean,
 ): AdmissionVerdict {
   if (pair.length < maxObservationsPerPair) return admitted;
-  const hearsay = pair.filter((rival) => rival.isHearsay);
+  const unprotected = pair.filter((rival) => rival.isUnprotected);
   if (isHearsay)
-    return hearsay.length === 0 ? "outdated" : displaceLeastImportant(hearsay, pair, hasCheckpoint);
-  const displaced = oldestOf(hearsay.filter(isStatusChange)) ?? oldestOf(hearsay);
+    return unprotected.length === 0
+      ? "outdated"
+      : displaceLeastImportant(unprotected, pair, hasCheckpoint);
+  const displaced = oldestOf(unprotected.filter(isStatusChange)) ?? oldestOf(unprotected);
   return displaced === undefined
     ? displaceLeastImportant(pair, pair, hasCheckpoint)
     : { displaced };

@@ -143,8 +143,8 @@ export function createUptimes(trusted: TrustedReporters = allReportersCount): Up
       }
       if (role !== undefined) history.cachedTotal = undefined;
       const keepsTotal = isCompaction && history.totalOfDroppedChanges !== undefined;
-      // After compaction, a history may have only its total, and no event whose removal would delete it.
-      // So it is deleted when the ledger forgets any observation about the nara, also one without a role.
+      // A history that holds only a total has no events left. It is deleted when the ledger forgets any
+      // other observation about this nara.
       if (isEmpty(history) && !keepsTotal) histories.delete(subject);
     },
     uptimeOf: (subject, nowS) => uptimeAt(totalOf(subject), nowS),

@@ -95,7 +95,7 @@ export function createIntake(parts: IntakeParts): Intake {
   const limiterOfOthers = createSubjectLimiter(observationLimits);
   const reporterLimiter = createSubjectLimiter(reporterLimits);
 
-  /** Reports of a restart by different observers can have the same id. The ledger decides which one stays. */
+  /** True if the report with this id is by another nara that has no standing. The ledger decides then. */
   const mayReplaceReport = ({ id, kind, emitter }: SyncEvent): boolean =>
     kind === "observation" &&
     ledger.reportersOf(id).every((name) => name !== emitter && !parts.standing?.has(name));

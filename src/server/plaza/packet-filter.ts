@@ -21,7 +21,7 @@ import type { PlazaClientLimits } from "../limits.ts";
 import type { VillageRules } from "./client-connection.ts";
 import { stopsGoNaras } from "./harmful-messages.ts";
 import { headerBytes } from "./packet-splitter.ts";
-import { namesOnlySender, senderNamesOf } from "./sender-names.ts";
+import { isOnlyFrom, senderNamesOf } from "./sender-names.ts";
 import { mayPublish, maySubscribe, overlap } from "./topics.ts";
 
 export type PacketVerdict =
@@ -143,7 +143,7 @@ export function createPacketFilter(parts: PacketFilterParts): PacketFilter {
     const payloadAt = headerBytes(packet) + 2 + topic.bytes + messageIdBytes;
     if (payloadAt > packet.length) return disconnect("a PUBLISH that is not MQTT");
     const payload = packet.subarray(payloadAt);
-    if (parts.village && !namesOnlySender(sender, topic.text, payload)) {
+    if (parts.village && !isOnlyFrom(sender, topic.text, payload)) {
       return disconnect("spoke in the name of another nara");
     }
     const names = parts.mayUseAnyName || parts.village ? [] : senderNamesOf(topic.text, payload);

@@ -30,7 +30,7 @@ export function senderNamesOf(topic: string, payload: Buffer): readonly string[]
  * True if every sender that the message names is `name`. Social events count, too, because they
  * keep a known nara online. So do answers with old events, which could contain hey_theres.
  */
-export function namesOnlySender(name: string, topic: string, payload: Buffer): boolean {
+export function isOnlyFrom(name: string, topic: string, payload: Buffer): boolean {
   return [
     ...senderNamesOf(topic, payload),
     ...(topic === "nara/plaza/social" ? findNames(payload, "emitter") : []),
