@@ -366,3 +366,17 @@ test("a guest also appears if the browser forbids the frame to store anything", 
   await page.goto(website.url);
   expect(await ownName(page)).toMatch(/^[a-z]+-[a-z]+-\d{3}$/);
 });
+
+test("a kept guest is also replaced if the browser forbids the frame to store anything", async ({
+  page,
+}) => {
+  await page.goto(website.url);
+  const name = await ownName(page);
+  const home = await keepCreature(page);
+  await home.getByRole("button", { name: `Keep ${name}` }).click();
+  await expect(home.locator("[data-me]").first()).toHaveText(name);
+  await page.bringToFront();
+  await expect(frameOn(page).getByText(`${name} lives on your own page now`)).toBeVisible({
+    timeout: 40_000,
+  });
+});

@@ -99,21 +99,25 @@ const createClock = (page: Window): Accessor<number> => {
   return now;
 };
 
-/** Stored in local storage. If the browser forbids that, every flag is unset on the next visit. */
-const createPageFlags = (page: Window): PageFlags => ({
-  has(flag) {
-    try {
-      return page.localStorage.getItem(`nara-tab:${flag}`) !== null;
-    } catch {
-      return false;
-    }
-  },
-  set(flag, yes) {
-    try {
-      if (yes) page.localStorage.setItem(`nara-tab:${flag}`, "yes");
-      else page.localStorage.removeItem(`nara-tab:${flag}`);
-    } catch {
-      // Private windows may forbid storage. The page works without it.
-    }
-  },
-});
+/** Stored in local storage. If the browser forbids that, flags last until the page closes. */
+function createPageFlags(page: Window): PageFlags {
+  const unstored = new Set<string>();
+  return {
+    has(flag) {
+      try {
+        return page.localStorage.getItem(`nara-tab:${flag}`) !== null;
+      } catch {
+        return unstored.has(flag);
+      }
+    },
+    set(flag, yes) {
+      try {
+        if (yes) page.localStorage.setItem(`nara-tab:${flag}`, "yes");
+        else page.localStorage.removeItem(`nara-tab:${flag}`);
+      } catch {
+        if (yes) unstored.add(flag);
+        else unstored.delete(flag);
+      }
+    },
+  };
+}

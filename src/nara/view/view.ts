@@ -97,14 +97,15 @@ export interface NeighbourView extends NaraLooks {
 export interface EmbeddedNara extends Omit<NaraLooks, "barrio" | "chattiness"> {
   /** Base64. Anybody can claim a name and an id, but not a key. */
   readonly publicKey: string;
-  /** Free text; "" for none. */
-  readonly nickname: string;
   readonly isOnline: boolean;
   /** Null if unknown. */
   readonly lastAction: LastAction | null;
 }
 
-/** What a nara did, as facts. A frame plays them, and puts them into words of its language. */
+/**
+ * What a nara did, as facts. A frame plays them, and puts them into words of its language. The target of a tease
+ * is "" unless it has a generated name.
+ */
 export type LastAction = { readonly atMs: number } & (
   | { readonly action: "hey-there" | "chau" | "wave" }
   | { readonly action: "tease"; readonly reason: TeaseReason; readonly target: string }

@@ -10,7 +10,7 @@ const looks = {
   id: "",
   aura: { primary: "#2FB5A0", secondary: "#0E6E8C" },
   personality: { agreeableness: 50, sociability: 50, chill: 50 },
-  ...{ flair: "", trend: "", trendEmoji: "", nickname: "", lastAction: null, publicKey: "" },
+  ...{ flair: "", trend: "", trendEmoji: "", lastAction: null, publicKey: "" },
 };
 
 /** Cards whose pictures are their texts. */

@@ -17,9 +17,11 @@ test("residents know how a nara looks, whether it is online, and what it did las
   await network.clock.advance(600_000);
   const { id, publicKey, aura, personality } = carol.view().me;
   expect(known.find("carol")).toMatchObject({
-    ...{ name: "carol", id, publicKey, aura, personality, nickname: "<b>Caro</b>" },
+    ...{ name: "carol", id, publicKey, aura, personality },
     ...{ isOnline: true, lastAction: { action: "hey-there" } },
   });
+
+  expect(JSON.stringify(known.find("carol"))).not.toContain("Caro");
 
   const atMs = msOf(network.clock.nowNs());
   await carol.tease("bob");
@@ -27,9 +29,15 @@ test("residents know how a nara looks, whether it is online, and what it did las
   expect(known.find("carol")?.lastAction).toEqual({
     action: "tease",
     reason: "random",
-    target: "bob",
+    target: "",
     atMs,
   });
+
+  network.join("calm-otter-123");
+  await network.clock.advance(60_000);
+  await carol.tease("calm-otter-123");
+  await network.clock.advance(10_000);
+  expect(known.find("carol")?.lastAction).toMatchObject({ target: "calm-otter-123" });
 
   await carol.wave("bob");
   await network.clock.advance(10_000);

@@ -4,6 +4,7 @@ import { msOf } from "../../nara/base/nanoseconds.ts";
 import { hasQuips } from "../../nara/events/quips.ts";
 import { socialAction } from "../../nara/events/social.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
+import { isGeneratedName } from "../../nara/identity/names.ts";
 import type { Ledger } from "../../nara/ledger/ledger.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline, type Neighbour } from "../../nara/neighbours/neighbourhood.ts";
@@ -64,19 +65,17 @@ const lastSeenS = ({ life }: Neighbour): number => life.lastSeenS;
 
 const describeNeighbour = (neighbour: Neighbour, lastActions: LastActions): EmbeddedNara => ({
   ...looksOf({ ...neighbour.status, name: neighbour.name }),
-  nickname: neighbour.status.nickname,
   isOnline: isOnline(neighbour),
   lastAction: lastActions.of(neighbour.name),
 });
 
 const describeResident = (resident: AskedResident, lastActions: LastActions): EmbeddedNara => ({
   ...looksOf(resident.me()),
-  nickname: "",
   isOnline: true,
   lastAction: lastActions.of(resident.name),
 });
 
-type EmbeddedLooks = Omit<EmbeddedNara, "nickname" | "isOnline" | "lastAction">;
+type EmbeddedLooks = Omit<EmbeddedNara, "isOnline" | "lastAction">;
 
 /** Without everything else that is known about the nara. */
 const looksOf = (nara: EmbeddedLooks): EmbeddedLooks => {
@@ -119,5 +118,7 @@ function actionIn(event: SyncEvent): LastAction | null {
   if (action === "wave") return { action, atMs };
   const { reason, target } = event.payload;
   // Others may tease for any reason, but only the known reasons have a quip.
-  return action === "tease" && hasQuips(reason) ? { action, atMs, reason, target } : null;
+  if (action !== "tease" || !hasQuips(reason)) return null;
+  // A name that somebody has chosen is free text, and would appear on the websites of others.
+  return { action, atMs, reason, target: isGeneratedName(target) ? target : "" };
 }

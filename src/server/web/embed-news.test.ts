@@ -9,7 +9,7 @@ import { sourceOfAddress } from "../entry/sources.ts";
 import { createEmbedNews, nameInNewsPath } from "./embed-news.ts";
 
 const alice: EmbeddedNara = {
-  ...{ name: "alice", id: "A1ice", nickname: "</script>\n\ndata: {}", isOnline: true },
+  ...{ name: "alice", id: "A1ice</script>\n\ndata: {}", isOnline: true },
   ...{ aura: { primary: "#6451D0", secondary: "#BE8503" }, flair: "", trend: "", trendEmoji: "" },
   ...{
     personality: { agreeableness: 1, sociability: 2, chill: 3 },

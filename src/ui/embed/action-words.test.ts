@@ -3,8 +3,11 @@ import { wordsOf } from "./action-words.ts";
 
 test("what an embedded nara did is put into words in each language", () => {
   const tease = { action: "tease", reason: "random", target: "bob", atMs: 0 } as const;
-  expect(wordsOf(tease, "en")).toBe("somebody had to say something");
-  expect(wordsOf(tease, "es")).toBe("alguien tenía que decir algo");
-  expect(wordsOf({ action: "hey-there", atMs: 0 }, "en")).toBe("hey there");
-  expect(wordsOf({ action: "chau", atMs: 0 }, "es")).toBe("chau");
+  expect(wordsOf(tease, "en", "my friend")).toBe("somebody had to say something");
+  expect(wordsOf(tease, "es", "my friend")).toBe("alguien tenía que decir algo");
+  expect(wordsOf({ ...tease, reason: "comeback", target: "" }, "en", "my friend")).toContain(
+    "my friend",
+  );
+  expect(wordsOf({ action: "hey-there", atMs: 0 }, "en", "my friend")).toBe("hey there");
+  expect(wordsOf({ action: "chau", atMs: 0 }, "es", "my friend")).toBe("chau");
 });

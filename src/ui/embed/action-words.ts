@@ -16,8 +16,9 @@ const textsIn: Readonly<Record<Language, Pick<Texts, "events" | "quips">>> = {
   es: { events: spanishEvents, quips: spanishQuips },
 };
 
-export function wordsOf(last: LastAction, language: Language): string {
+/** @param unnamedTarget stands for a teased nara whose name the server does not tell */
+export function wordsOf(last: LastAction, language: Language, unnamedTarget: string): string {
   const texts = textsIn[language];
-  if (last.action === "tease") return quip(last.reason, last.target, texts);
+  if (last.action === "tease") return quip(last.reason, last.target || unnamedTarget, texts);
   return last.action === "wave" ? "👋" : texts.events.said[last.action];
 }

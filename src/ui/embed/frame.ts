@@ -71,18 +71,18 @@ function createPlayer() {
       find("#mood").textContent = texts.notMet(name);
       return;
     }
-    const { aura, buzz, isOnline, lastAction, nickname } = latest;
+    const { aura, buzz, isOnline, lastAction } = latest;
     const isNew =
       lastAction !== null &&
       lastAction.atMs !== shownActionAtMs &&
       Date.now() - lastAction.atMs < outdatedAfterMs;
     shownActionAtMs = lastAction?.atMs;
-    const words = lastAction === null ? "" : wordsOf(lastAction, language);
+    const words = lastAction === null ? "" : wordsOf(lastAction, language, texts.unnamedTarget);
     applyAura(document.documentElement.style, aura);
     // A nara that leaves falls asleep after its scene.
     avatar.setLooks(latest, !isOnline && !isNew);
     find("#words").textContent = words && `“${words}”`;
-    find("#name").textContent = nickname === "" ? name : `${name} (${nickname})`;
+    find("#name").textContent = name;
     const mood = isOnline ? moods[buzzLevel(buzz)] : texts.asleep;
     find("#mood").textContent = mood;
     toldNews = words || mood;
@@ -109,7 +109,8 @@ function createPlayer() {
 
   return {
     show(nara: EmbeddedNara | null): void {
-      latest = nara;
+      // A server that has just restarted knows nobody.
+      latest = nara ?? (latest && { ...latest, isOnline: false });
       showLatest();
     },
     wave(): void {

@@ -5,4 +5,5 @@ export const embedTexts = {
   villageTitle: "Naras who read this website",
   notMet: (name: string) => `Nobody here has met ${name} yet.`,
   asleep: "asleep",
+  unnamedTarget: "my friend",
 };

@@ -5,4 +5,5 @@ export const embed: typeof embedTexts = {
   villageTitle: "Naras que leen este sitio",
   notMet: (name) => `Aquí nadie conoce a ${name} todavía.`,
   asleep: "dormido",
+  unnamedTarget: "mi amigo",
 };
