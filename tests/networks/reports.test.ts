@@ -149,3 +149,30 @@ test("the uptime of a nara that returns often includes its first visits", async 
   }
   expect(alice.runtime.ledger.forgotten().observation.compaction).toBeGreaterThan(0);
 });
+
+test("hearsay from a nara with standing cannot change a life that a nara has watched", async () => {
+  const { clock, join } = createFastNetwork();
+  const alice = join("alice");
+  for (const name of ["bob", "carol", "dave"]) join(name);
+  await clock.pass({ minutes: 12 });
+  const { startTimeS = 0 } = recordOf(alice, "bob") ?? {};
+  const hearsay = (subject: string, start_time: number, restart_num: bigint) =>
+    newSyncEvent("observation", clock.nowNs(), {
+      ...{ observer: "carol", subject, type: "restart", importance: 3n },
+      ...{ start_time: BigInt(start_time), restart_num },
+    });
+  const lies = [
+    hearsay("bob", startTimeS - 1_000_000, 0n),
+    hearsay("bob", startTimeS, 700n),
+    hearsay("alice", startTimeS, 300n),
+  ];
+  const truth = hearsay("bob", startTimeS, 0n);
+  for (const from of ["carol", "dave"]) {
+    await alice.runtime.intake.take([...lies, truth], { path: "sync", from });
+  }
+  await clock.pass({ minutes: 2 });
+  expect(recordOf(alice, "bob")).toMatchObject({ startTimeS, restarts: 0 });
+  expect(alice.me().restarts).toBe(0);
+  expect(alice.runtime.drops.of("not_as_observed")).toBe(2 * lies.length);
+  expect(alice.runtime.ledger.has(truth.id)).toBe(true);
+});

@@ -52,6 +52,7 @@ type NormalDrop =
   | "ledger_full"
   | "outdated"
   | "known_fact"
+  | "not_as_observed"
   | "stash_full"
   | "too_many_neighbours"
   | "needless"

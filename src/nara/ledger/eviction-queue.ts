@@ -3,8 +3,7 @@
  *
  * 1. Hearsay for which nobody with standing vouches, and events that name an unknown nara.
  * 2. Events that name a newcomer, if there are too many (see below).
- * 3. Other hearsay.
- * 4. All other events.
+ * 3. All other events.
  *
  * Within each group, the least important event goes first, and of those the oldest.
  *
@@ -18,7 +17,7 @@
  * standing, to the newcomer that it names. So a flood of events displaces only itself. The last event
  * that is forgotten of a newcomer is its latest hey_there or chau. It contains the key, and shows
  * whether the newcomer has left. All reports of Go naras are hearsay. If a nara with standing vouches
- * for one, these rules protect it, too.
+ * for one, it is treated like a signed event, but is never more important than a tease.
  *
  * The reference stops at the first event of the highest importance. Here such events are skipped,
  * and the oldest of them is forgotten when there are no others. Events about unknown naras are
@@ -65,18 +64,16 @@ const group = {
   aboutUnknown: 2,
   aboutNewcomers: 3,
   aboutNewcomersThatStayed: 4,
-  trustedHearsay: 5,
-  others: 6,
+  others: 5,
 } as const;
 const newcomersShare = 1 / 4;
 const notBelieved = [group.hearsayAboutUnknown, group.untrustedHearsay, group.aboutUnknown];
 const { aboutNewcomers, aboutNewcomersThatStayed, others } = group;
-const withStanding = [group.trustedHearsay, others];
 /** The groups in the order in which their events are forgotten. */
 const orderOfGroups = {
-  newcomersFirst: [...notBelieved, aboutNewcomers, aboutNewcomersThatStayed, ...withStanding],
-  thoseThatStayedFirst: [...notBelieved, aboutNewcomersThatStayed, aboutNewcomers, ...withStanding],
-  othersFirst: [...notBelieved, ...withStanding, aboutNewcomers, aboutNewcomersThatStayed],
+  newcomersFirst: [...notBelieved, aboutNewcomers, aboutNewcomersThatStayed, others],
+  thoseThatStayedFirst: [...notBelieved, aboutNewcomersThatStayed, aboutNewcomers, others],
+  othersFirst: [...notBelieved, others, aboutNewcomers, aboutNewcomersThatStayed],
 };
 
 const groupOfRank = (rank: number): number => Math.floor(rank / ranksPerGroup);
@@ -113,14 +110,15 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
       const areKnown = event.kind === "checkpoint" || names.every(isKnown);
       if (!areKnown) return isHearsay ? group.hearsayAboutUnknown : group.aboutUnknown;
       if (isHearsay && !vouchers.some(hasStanding)) return group.untrustedHearsay;
-      if (newcomer === "") return isHearsay ? group.trustedHearsay : others;
+      if (newcomer === "") return others;
       return hasStayed(newcomer) ? aboutNewcomersThatStayed : aboutNewcomers;
     };
     const ownGroup = groupOf();
     const isOfNewcomer = ownGroup === aboutNewcomers || ownGroup === aboutNewcomersThatStayed;
-    const priority = isOfNewcomer
-      ? priorityForNewcomer(event, !isHearsay && names[0] !== newcomer)
+    const ownPriority = isOfNewcomer
+      ? priorityForNewcomer(event, names[0] !== newcomer)
       : priorityOf(event);
+    const priority = isHearsay ? Math.max(unprovenPriority, ownPriority) : ownPriority;
     return {
       rank: ownGroup * ranksPerGroup + ranksPerGroup - 1 - priority,
       owner: isOfNewcomer ? newcomer : "",
@@ -149,8 +147,7 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
   const groupOrder = (): readonly number[] => {
     const newcomers = sizeOf(aboutNewcomers);
     const thoseThatStayed = sizeOf(aboutNewcomersThatStayed);
-    const rest = sizeOf(group.trustedHearsay) + sizeOf(others);
-    const places = newcomersShare * (newcomers + thoseThatStayed + rest);
+    const places = newcomersShare * (newcomers + thoseThatStayed + sizeOf(others));
     if (newcomers + thoseThatStayed <= places) return orderOfGroups.othersFirst;
     return newcomers > places / 2
       ? orderOfGroups.newcomersFirst
@@ -207,8 +204,7 @@ const unprovenPriority = 2;
 
 /**
  * A newcomer's hey_theres and chaus are most important. Then come the reports and checkpoints about it
- * that naras with standing have signed. Its own reports and hearsay come after them, because anybody
- * can invent those.
+ * that naras with standing have signed. Its own reports come after them, because they count for nothing.
  */
 function priorityForNewcomer(event: SyncEvent, isSignedByOther: boolean): number {
   if (bringsKey(event)) return keyPriority;

@@ -28,6 +28,7 @@ const change = (tsNs: bigint, observer = "alice", subject = "bob") =>
   });
 const signed = (event: SyncEvent): SyncEvent => ({ ...event, emitter: "alice", sig: "c2ln" });
 const hearsay = (voucher: string) => ({ tier: "vouched", voucher }) as const;
+const onlyMalloryLacksStanding = { hasStanding: (name: string) => name !== "mallory" };
 const ledgerOf = (capacity: number, ...events: readonly SyncEvent[]): Ledger => {
   const ledger = createLedger({ capacity });
   for (const event of events) addEvent(ledger, event);
@@ -226,15 +227,33 @@ test("removing the nara with the empty name removes nothing", () => {
   expect(ledger.count()).toBe(2);
 });
 
-test("hearsay is forgotten before all proven events, whatever its importance", () => {
-  const ledger = ledgerOf(3, ping(1n), tease(2n));
-  addEvent(ledger, restart(9n), hearsay("carol"));
+test("hearsay of a nara without standing is forgotten before all proven events", () => {
+  const ledger = createLedger({ capacity: 3, ...onlyMalloryLacksStanding });
+  for (const event of [ping(1n), tease(2n)]) addEvent(ledger, event);
+  addEvent(ledger, restart(9n), hearsay("mallory"));
   addEvent(ledger, ping(3n, "carol", "dave"));
   expect(ledger.events()).toEqual([ping(1n), tease(2n), ping(3n, "carol", "dave")]);
-  expect(addEvent(ledger, restart(9n), hearsay("carol"))).toMatchObject({ refusal: "ledger_full" });
+  expect(addEvent(ledger, restart(9n), hearsay("mallory"))).toMatchObject({
+    refusal: "ledger_full",
+  });
 });
 
-const onlyMalloryLacksStanding = { hasStanding: (name: string) => name !== "mallory" };
+test("trusted hearsay about a restart outlives pings, but no signed report", () => {
+  const ledger = ledgerOf(2, ping(8n));
+  addEvent(ledger, restart(5n), hearsay("carol"));
+  expect(addEvent(ledger, change(1n))).toMatchObject({ value: { forgotten: ping(8n) } });
+  expect(addEvent(ledger, change(2n))).toMatchObject({ value: { forgotten: restart(5n) } });
+});
+
+test("trusted hearsay displaces the untrusted hearsay of its pair first", () => {
+  const ledger = createLedger({ capacity: 100, ...onlyMalloryLacksStanding });
+  addEvent(ledger, change(1n), hearsay("carol"));
+  for (const event of times(19, (tsNs) => change(tsNs + 10n)))
+    addEvent(ledger, event, hearsay("mallory"));
+  expect(addEvent(ledger, change(50n), hearsay("carol"))).toMatchObject({
+    value: { forgotten: change(11n) },
+  });
+});
 
 test("a flood of one key does not displace hearsay for which a nara with standing vouches", () => {
   const ledger = createLedger({ capacity: 12, hasStanding: (name) => name.startsWith("old") });

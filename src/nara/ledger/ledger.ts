@@ -135,13 +135,17 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
   };
 
   const admit = (event: SyncEvent, trust: EventTrust): AdmissionVerdict => {
-    const isIncomingTrusted = isTrusted(event, trust);
-    const rivals = Array.from(store.rivalsOf(event), (slot): Rival => {
-      const [rival, rivalTrust] = [store.eventAt(slot), store.trustAt(slot)];
-      const isUnprotected =
-        rivalTrust.tier === "vouched" && (isIncomingTrusted || !isTrusted(rival, rivalTrust));
-      return { slot, event: rival, isUnprotected };
-    });
+    const slots = [...store.rivalsOf(event)];
+    const hearsay = slots.filter((slot) => store.trustAt(slot).tier === "vouched");
+    const untrusted = hearsay.filter(
+      (slot) => !isTrusted(store.eventAt(slot), store.trustAt(slot)),
+    );
+    const unprotected = new Set(
+      untrusted.length === 0 && isTrusted(event, trust) ? hearsay : untrusted,
+    );
+    const rivals = slots.map(
+      (slot): Rival => ({ slot, event: store.eventAt(slot), isUnprotected: unprotected.has(slot) }),
+    );
     const incoming = { event, isHearsay: trust.tier === "vouched" };
     if (event.kind === "ping") return admitPing(incoming, rivals);
     if (event.kind !== "observation") return admitted;

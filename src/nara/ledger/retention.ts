@@ -27,8 +27,8 @@ export interface Rival {
   readonly slot: number;
   readonly event: SyncEvent;
   /**
-   * True for hearsay. But if a nara with standing vouches for it, it is protected against events for
-   * which none does.
+   * True for hearsay. But if a nara with standing vouches for it, only a trusted event can displace it,
+   * and only if no other hearsay is left.
    */
   readonly isUnprotected: boolean;
 }

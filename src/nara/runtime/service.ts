@@ -107,7 +107,7 @@ export interface ServiceContext extends Vault {
   /** Registers a handler for a kind of message. */
   on<Payload>(behaviour: Behaviour<Payload>, handler: Handler<Payload>): void;
   /**
-   * Registers a rule for proven events. If it returns a reason, this nara knows that the event is
+   * Registers a rule for received events. If it returns a reason, this nara knows that the event is
    * false, and does not remember it.
    */
   refuseFalse<Kind extends EventKindName>(

@@ -30,7 +30,7 @@ export interface IntakeParts {
   readonly standing?: Pick<Standing, "has">;
   /** Lets other tasks run while a long list is processed. Without it they have to wait. */
   readonly clock?: Pick<Clock, "yieldToEventLoop">;
-  /** Called for each proven event. Returns a reason if this nara knows that it is false. */
+  /** Called for each event that passed the gate. Returns a reason if this nara knows that it is false. */
   whyFalse?(event: SyncEvent): DropReason | undefined;
   /** Called for each refused event. */
   countDrop(reason: DropReason): void;
@@ -169,7 +169,7 @@ export function createIntake(parts: IntakeParts): Intake {
     if (repeatsCheckpoint(judged)) return "repeated_checkpoint";
     if (mayBeInvented(judged, source)) return "unknown_subject";
     if (exceedsLimits(judged, source)) return "rate_limited";
-    const whyFalse = judged.tier === "proven" ? parts.whyFalse?.(judged.event) : undefined;
+    const whyFalse = parts.whyFalse?.(judged.event);
     if (whyFalse !== undefined) return whyFalse;
     const options: AddOptions =
       judged.tier === "vouched" ? { tier: "vouched", voucher: judged.voucher } : proven;

@@ -22,6 +22,7 @@
 
 import { accept } from "../../base/outcome.ts";
 import { chau } from "../../events/chau.ts";
+import { observation } from "../../events/observation.ts";
 import type { OnlineState } from "../../identity/looks.ts";
 import {
   createNeighbourhood,
@@ -32,6 +33,7 @@ import { forward, type Service, type ServiceContext, service } from "../../runti
 import { averageRtt } from "../coordinates/vivaldi.ts";
 import { adoptOpinions, adoptOpinionsPeriodMs } from "./adopt-opinions.ts";
 import { createAnnouncer } from "./announcer.ts";
+import { contradictsOwnRecord } from "./false-hearsay.ts";
 import { findForgettable, forgettingPeriodMs } from "./forgetting.ts";
 import { createHowdyCoordinator } from "./howdy-coordinator.ts";
 import { createHowdySender } from "./howdy-sender.ts";
@@ -230,6 +232,12 @@ export function createPresence(parts: PresenceParts): Presence {
         handlers.listen();
         nara.refuseFalse(chau, ({ payload, tsNs }) =>
           payload.From === nara.me.name ? announcer.whyChauIsFalse(tsNs) : undefined,
+        );
+        // After a sleep, others know better what has happened.
+        nara.refuseFalse(observation, (report) =>
+          !listening.hasMissedMessages() && contradictsOwnRecord(state, report)
+            ? "not_as_observed"
+            : undefined,
         );
         if (state.gossipsOnly) announcer.plazaOpened();
         nara.after(acquaintedMs, learnRestarts);
