@@ -20,6 +20,7 @@ const terse: Plugin = {
     const { code: shorter } = await minify(code, {
       module: true,
       ecma: 2020,
+      // If terser inlines only simple functions, the result compresses better.
       compress: { passes: 3, pure_getters: true, keep_fargs: false, inline: 1 },
     });
     return shorter === undefined ? null : { code: shorter, map: null };

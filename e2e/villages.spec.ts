@@ -360,11 +360,20 @@ test("a website can show only how many readers are there", async () => {
   await expect(frameOn(page).locator(".things, canvas")).toHaveCount(0);
 });
 
+/** In Playwright's own `page`, unlike in those of `visit`, frames of other sites get no storage. */
+const expectNoStorage = (page: Page): Promise<void> =>
+  expect(
+    frameOn(page)
+      .locator("html")
+      .evaluate(() => localStorage.length),
+  ).rejects.toThrow("Access is denied");
+
 test("a guest also appears if the browser forbids the frame to store anything", async ({
   page,
 }) => {
   await page.goto(website.url);
   expect(await ownName(page)).toMatch(/^[a-z]+-[a-z]+-\d{3}$/);
+  await expectNoStorage(page);
 });
 
 test("a kept guest is also replaced if the browser forbids the frame to store anything", async ({
@@ -379,4 +388,6 @@ test("a kept guest is also replaced if the browser forbids the frame to store an
   await expect(frameOn(page).getByText(`${name} lives on your own page now`)).toBeVisible({
     timeout: 40_000,
   });
+  expect(await ownName(page)).not.toBe(name);
+  await expectNoStorage(page);
 });

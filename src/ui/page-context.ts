@@ -105,18 +105,18 @@ function createPageFlags(page: Window): PageFlags {
   return {
     has(flag) {
       try {
-        return page.localStorage.getItem(`nara-tab:${flag}`) !== null;
+        return unstored.has(flag) || page.localStorage.getItem(`nara-tab:${flag}`) !== null;
       } catch {
-        return unstored.has(flag);
+        return false;
       }
     },
     set(flag, yes) {
+      unstored.delete(flag);
       try {
         if (yes) page.localStorage.setItem(`nara-tab:${flag}`, "yes");
         else page.localStorage.removeItem(`nara-tab:${flag}`);
       } catch {
         if (yes) unstored.add(flag);
-        else unstored.delete(flag);
       }
     },
   };

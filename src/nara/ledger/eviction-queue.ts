@@ -1,9 +1,10 @@
 /**
  * The order in which a full ledger forgets events (docs/protocol/events-and-ledger.md §5, Prune).
  *
- * 1. Hearsay for which nobody with standing vouches, and events that name an unknown nara.
- * 2. Events that name a newcomer, if there are too many (see below).
- * 3. All other events.
+ * 1. Hearsay about an unknown nara.
+ * 2. Hearsay for which nobody with standing vouches.
+ * 3. Signed events that name an unknown nara.
+ * 4. Events that name a newcomer if there are too many (see below), otherwise all other events.
  *
  * Within each group, the least important event goes first, and of those the oldest.
  *
@@ -118,7 +119,8 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
     const ownPriority = isOfNewcomer
       ? priorityForNewcomer(event, names[0] !== newcomer)
       : priorityOf(event);
-    const priority = isHearsay ? Math.max(unprovenPriority, ownPriority) : ownPriority;
+    // 0 is most important, so hearsay is at most as important as a tease.
+    const priority = isHearsay ? Math.max(teasePriority, ownPriority) : ownPriority;
     return {
       rank: ownGroup * ranksPerGroup + ranksPerGroup - 1 - priority,
       owner: isOfNewcomer ? newcomer : "",
@@ -199,17 +201,17 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
 }
 
 const keyPriority = 0;
-const signedByOthersPriority = 1;
-const unprovenPriority = 2;
+const byOthersPriority = 1;
+const teasePriority = 2;
 
 /**
  * A newcomer's hey_theres and chaus are most important. Then come the reports and checkpoints about it
- * that naras with standing have signed. Its own reports come after them, because they count for nothing.
+ * from naras with standing. Its own reports come after them, because they count for nothing.
  */
-function priorityForNewcomer(event: SyncEvent, isSignedByOther: boolean): number {
+function priorityForNewcomer(event: SyncEvent, isByOther: boolean): number {
   if (bringsKey(event)) return keyPriority;
   return Math.max(
-    isSignedByOther || event.kind === "checkpoint" ? signedByOthersPriority : unprovenPriority,
+    isByOther || event.kind === "checkpoint" ? byOthersPriority : teasePriority,
     priorityOf(event),
   );
 }

@@ -304,25 +304,25 @@ test("a changed copy from a nara without standing does not keep out the true rep
   expect(ledger.events()).toEqual([restart(1n), signed(restart(2n))]);
 });
 
-test("hearsay displaces neither proven pings nor proven observations", () => {
-  const pings = times(5, ping);
+test("hearsay displaces no proven observation of its pair", () => {
   const changes = times(maxObservationsPerPair, change);
-  const ledger = ledgerOf(100, ...pings, ...changes);
-  expect(addEvent(ledger, ping(50n), hearsay("carol"))).toMatchObject({ refusal: "outdated" });
+  const ledger = ledgerOf(100, ...changes);
   expect(addEvent(ledger, change(50n), hearsay("carol"))).toMatchObject({ refusal: "outdated" });
-  expect(ledger.events()).toEqual([...pings, ...changes]);
+  expect(ledger.events()).toEqual(changes);
 });
 
-test("proven events displace hearsay first, whatever its age", () => {
+test("proven observations displace hearsay first, whatever its age", () => {
   const ledger = createLedger({ capacity: 100 });
-  for (const event of [
-    ...times(5, (ts) => ping(ts + 50n)),
-    ...times(20, (ts) => restart(ts + 50n)),
-  ]) {
-    expect(addEvent(ledger, event, hearsay("carol")).ok).toBe(true);
-  }
-  expect(addEvent(ledger, ping(1n))).toMatchObject({ value: { forgotten: ping(51n) } });
+  for (const event of times(20, (ts) => restart(ts + 50n)))
+    addEvent(ledger, event, hearsay("carol"));
   expect(addEvent(ledger, restart(1n))).toMatchObject({ value: { forgotten: restart(51n) } });
+});
+
+test("untrusted hearsay of a restart does not lift the limit of its pair", () => {
+  const ledger = createLedger({ capacity: 100, ...onlyMalloryLacksStanding });
+  addEvent(ledger, restart(1n), hearsay("mallory"));
+  for (const event of times(30, change)) addEvent(ledger, event, hearsay("carol"));
+  expect(ledger.count()).toBe(maxObservationsPerPair);
 });
 
 test("the number of hearsay observations of a pair is limited too", () => {

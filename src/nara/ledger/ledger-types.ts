@@ -13,7 +13,7 @@ import type { SamplePool } from "./sample-pool.ts";
  * | tier | meaning |
  * |---|---|
  * | proven | the author signed it, or enough known voters signed the checkpoint |
- * | vouched | hearsay: an unsigned observation in a list that a peer signed. It is forgotten before the proven events of naras with standing |
+ * | vouched | hearsay: an unsigned observation in a list that a peer signed. A full ledger forgets it first, unless a nara with standing vouches for it. Then it is as important as a tease |
  *
  * (docs/differences.md, Trust)
  */

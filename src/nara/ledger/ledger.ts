@@ -36,7 +36,7 @@ import {
   admitPing,
   admitted,
   fewestRivals,
-  type Rival,
+  type IncomingEvent,
 } from "./retention.ts";
 import { noSlot } from "./slot-lists.ts";
 
@@ -83,7 +83,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
 
   /** A trusted copy of an event is better than all others. After that, the proof decides. */
   const rankOfCopy = (event: SyncEvent, trust: EventTrust): number =>
-    (isTrusted(event, trust) ? proofRanks : 0) + proofRankOf(event, trust);
+    (isTrusted(event, trust) ? trustBonus : 0) + proofRankOf(event, trust);
 
   const forgetAll = (slots: Iterable<number>, reason: ForgetReason): readonly ForgottenEvent[] => {
     const forgotten: ForgottenEvent[] = [];
@@ -122,8 +122,8 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
   };
 
   /**
-   * Handles an event whose id is already in the ledger. The better copy stays. Anybody can make a copy
-   * that differs, because the id of a restart does not even contain the observer.
+   * Handles an event whose id is already in the ledger. The better copy stays, and the vouchers of the
+   * other one are dropped. Anybody can make a copy that differs, because the id of a restart does not even contain the observer.
    */
   const addCopy = (slot: number, event: SyncEvent, trust: EventTrust): AddOutcome => {
     const keptTrust = store.trustAt(slot);
@@ -134,23 +134,21 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     return refuse("duplicate");
   };
 
+  const withTrust = (event: SyncEvent, trust: EventTrust): IncomingEvent => ({
+    event,
+    isHearsay: trust.tier === "vouched",
+    isTrusted: isTrusted(event, trust),
+  });
+
   const admit = (event: SyncEvent, trust: EventTrust): AdmissionVerdict => {
-    const slots = [...store.rivalsOf(event)];
-    const hearsay = slots.filter((slot) => store.trustAt(slot).tier === "vouched");
-    const untrusted = hearsay.filter(
-      (slot) => !isTrusted(store.eventAt(slot), store.trustAt(slot)),
-    );
-    const unprotected = new Set(
-      untrusted.length === 0 && isTrusted(event, trust) ? hearsay : untrusted,
-    );
-    const rivals = slots.map(
-      (slot): Rival => ({ slot, event: store.eventAt(slot), isUnprotected: unprotected.has(slot) }),
-    );
-    const incoming = { event, isHearsay: trust.tier === "vouched" };
-    if (event.kind === "ping") return admitPing(incoming, rivals);
+    const rivals = Array.from(store.rivalsOf(event), (slot) => ({
+      slot,
+      ...withTrust(store.eventAt(slot), store.trustAt(slot)),
+    }));
+    if (event.kind === "ping") return admitPing(event, rivals);
     if (event.kind !== "observation") return admitted;
     const { subject } = event.payload;
-    return admitObservation(incoming, rivals, () => hasCheckpoint(store, subject));
+    return admitObservation(withTrust(event, trust), rivals, () => hasCheckpoint(store, subject));
   };
 
   const add = (event: CheckedEvent, options = noOptions): AddOutcome => {
@@ -249,12 +247,14 @@ const noOptions: AddOptions = {};
 const trustFor = (options: AddOptions): EventTrust =>
   options.tier === "vouched" ? { tier: "vouched", vouchers: [options.voucher] } : provenTrust;
 
-const proofRanks = 3;
+const proofRank = { hearsay: 0, unsigned: 1, signed: 2 };
+/** More than the highest rank of a proof. */
+const trustBonus = 3;
 
-/** Hearsay is 0. An event is 2 if it contains its own proof, so that other naras will believe it too. */
+/** A signed event contains its own proof, so other naras will believe it too. Voters sign checkpoints. */
 function proofRankOf(event: SyncEvent, { tier }: EventTrust): number {
-  if (tier === "vouched") return 0;
-  return event.kind === "checkpoint" || isSigned(event) ? 2 : 1;
+  if (tier === "vouched") return proofRank.hearsay;
+  return event.kind === "checkpoint" || isSigned(event) ? proofRank.signed : proofRank.unsigned;
 }
 
 const reportersOf = ({ emitter }: SyncEvent, { tier, vouchers }: EventTrust): readonly string[] =>

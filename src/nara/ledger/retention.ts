@@ -3,10 +3,10 @@
  * observer about the same subject ("pair") (docs/protocol/events-and-ledger.md §5, Ping retention
  * and Add, observation).
  *
- * There are some differences from the reference. Here hearsay never displaces proven events, and is
- * displaced before them, whatever its age. The pings of one observer cannot displace those of all
- * others. Status changes do not displace the first-seen of their pair. The number of restarts of a
- * pair is limited even without a checkpoint.
+ * There are some differences from the reference. Hearsay never displaces a signed observation of its
+ * pair, and a trusted observation displaces hearsay before signed ones. The pings of one observer cannot
+ * displace those of all others. Status changes do not displace the first-seen of their pair. The number
+ * of restarts of a pair is limited even without a checkpoint.
  */
 import { actorOf, type SyncEvent } from "../events/sync-event.ts";
 
@@ -23,19 +23,15 @@ export const maxRestartsPerPair = 1000;
 /** With fewer rivals an event is always added. */
 export const fewestRivals = Math.min(maxPingsPerTarget, maxObservationsPerPair);
 
-export interface Rival {
-  readonly slot: number;
-  readonly event: SyncEvent;
-  /**
-   * True for hearsay. But if a nara with standing vouches for it, only a trusted event can displace it,
-   * and only if no other hearsay is left.
-   */
-  readonly isUnprotected: boolean;
-}
-
 export interface IncomingEvent {
   readonly event: SyncEvent;
   readonly isHearsay: boolean;
+  /** Whether a nara with standing has signed it, or vouches for it. */
+  readonly isTrusted: boolean;
+}
+
+export interface Rival extends IncomingEvent {
+  readonly slot: number;
 }
 
 export interface Admission {
@@ -49,21 +45,15 @@ export type AdmissionVerdict = Admission | "outdated";
 export const admitted: Admission = { displaced: undefined };
 
 /**
- * Decides whether a new ping is added. `pings` are those to the same target, in order of arrival.
+ * Decides whether a new ping is added. `rivals` are the pings to the same target, in order of arrival.
  *
  * It displaces the oldest ping of the observer with the most pings, counting the new one. If
  * several observers have the most, it displaces the oldest ping of its own observer if that is one
  * of them, else the oldest of all of these. In both cases the new ping must be newer than the
  * displaced one.
  */
-export function admitPing(
-  { event, isHearsay }: IncomingEvent,
-  pings: readonly Rival[],
-): AdmissionVerdict {
-  if (pings.length < maxPingsPerTarget) return admitted;
-  const unprotected = pings.filter((ping) => ping.isUnprotected);
-  if (!isHearsay && unprotected.length > 0) return { displaced: oldestOf(unprotected) };
-  const rivals = isHearsay ? unprotected : pings;
+export function admitPing(event: SyncEvent, rivals: readonly Rival[]): AdmissionVerdict {
+  if (rivals.length < maxPingsPerTarget) return admitted;
   const counts = pingsByObserver([...rivals.map((rival) => rival.event), event]);
   const countOf = (ping: SyncEvent): number => counts.get(actorOf(ping)) ?? 0;
   const most = Math.max(...counts.values());
@@ -91,17 +81,21 @@ function pingsByObserver(pings: readonly SyncEvent[]): ReadonlyMap<string, numbe
  * old restarts
  */
 export function admitObservation(
-  { isHearsay }: IncomingEvent,
+  { isHearsay, isTrusted }: IncomingEvent,
   pair: readonly Rival[],
   hasCheckpoint: () => boolean,
 ): AdmissionVerdict {
   if (pair.length < maxObservationsPerPair) return admitted;
-  const unprotected = pair.filter((rival) => rival.isUnprotected);
-  if (isHearsay)
-    return unprotected.length === 0
+  const hearsay = pair.filter((rival) => rival.isHearsay);
+  const untrusted = hearsay.filter((rival) => !rival.isTrusted);
+  if (isTrusted && untrusted.length > 0) return { displaced: oldestOf(untrusted) };
+  const candidates = isTrusted ? hearsay : untrusted;
+  if (isHearsay) {
+    return candidates.length === 0
       ? "outdated"
-      : displaceLeastImportant(unprotected, pair, hasCheckpoint);
-  const displaced = oldestOf(unprotected.filter(isStatusChange)) ?? oldestOf(unprotected);
+      : displaceLeastImportant(candidates, pair, hasCheckpoint);
+  }
+  const displaced = oldestOf(candidates.filter(isStatusChange)) ?? oldestOf(candidates);
   return displaced === undefined
     ? displaceLeastImportant(pair, pair, hasCheckpoint)
     : { displaced };

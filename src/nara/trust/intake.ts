@@ -95,7 +95,7 @@ export function createIntake(parts: IntakeParts): Intake {
   const limiterOfOthers = createSubjectLimiter(observationLimits);
   const reporterLimiter = createSubjectLimiter(reporterLimits);
 
-  /** True if the report with this id is by another nara that has no standing. The ledger decides then. */
+  /** True if the stored report is by another nara without standing. Then the new copy may replace it. */
   const mayReplaceReport = ({ id, kind, emitter }: SyncEvent): boolean =>
     kind === "observation" &&
     ledger.reportersOf(id).every((name) => name !== emitter && !parts.standing?.has(name));

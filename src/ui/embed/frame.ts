@@ -109,7 +109,7 @@ function createPlayer() {
 
   return {
     show(nara: EmbeddedNara | null): void {
-      // A server that has just restarted knows nobody.
+      // A server that has just restarted knows nobody. So keep the last looks, and show the nara asleep.
       latest = nara ?? (latest && { ...latest, isOnline: false });
       showLatest();
     },

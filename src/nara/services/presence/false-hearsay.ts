@@ -1,14 +1,15 @@
 /**
- * Go naras pass on unsigned reports from anybody. So a nara with standing may vouch for what a free key has
+ * Go naras pass on unsigned reports from anybody. So a nara with standing may vouch for what a stranger has
  * invented. Once this nara has watched a neighbour for a while, it believes its own record more than such
  * hearsay (docs/decisions/standing.md, Hearsay).
  */
 import { newForMs } from "../../base/limits.ts";
+import { secondsOf } from "../../base/nanoseconds.ts";
 import { isSigned, type SyncEventOf } from "../../events/sync-event.ts";
 import type { PresenceState } from "./state.ts";
 
 /** Voters tolerate the same difference (docs/protocol/mesh-runtime-checkpoints.md §5). */
-const startToleranceS = 60;
+const maxStartDifferenceS = 60;
 
 /** Whether the report is unsigned, and has another start time or number of restarts than this nara knows. */
 export function contradictsOwnRecord(
@@ -20,8 +21,11 @@ export function contradictsOwnRecord(
   const nowMs = nara.clock.monotonicMs();
   const knownForMs = nowMs - (nara.keyring.pinnedAtMs(subject) ?? nowMs);
   if (isSigned(report) || !life?.startTimeS || knownForMs < newForMs) return false;
+  if (start_time > 0n && Math.abs(Number(start_time) - life.startTimeS) > maxStartDifferenceS)
+    return true;
+  if (restart_num > life.restarts) return true;
+  // Reports of earlier restarts have lower numbers.
   return (
-    (start_time > 0n && Math.abs(Number(start_time) - life.startTimeS) > startToleranceS) ||
-    ((type === "restart" || restart_num > 0n) && Number(restart_num) !== life.restarts)
+    type === "restart" && restart_num < life.restarts && secondsOf(report.tsNs) > life.lastRestartS
   );
 }

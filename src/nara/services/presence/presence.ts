@@ -233,7 +233,7 @@ export function createPresence(parts: PresenceParts): Presence {
         nara.refuseFalse(chau, ({ payload, tsNs }) =>
           payload.From === nara.me.name ? announcer.whyChauIsFalse(tsNs) : undefined,
         );
-        // After a sleep, others know better what has happened.
+        // If this nara has missed messages, its own record may be outdated, so it accepts the hearsay.
         nara.refuseFalse(observation, (report) =>
           !listening.hasMissedMessages() && contradictsOwnRecord(state, report)
             ? "not_as_observed"

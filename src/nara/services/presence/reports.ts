@@ -274,8 +274,8 @@ export function createReports(
       }
       const lastRestartS = BigInt(neighbourhood.get(subject)?.life.lastRestartS ?? nowS(state));
       const delayMs = restartReportDelayMs(random.fraction());
-      // The id does not contain the observer. With different times, the reports of all observers count.
-      // So fractions of a millisecond are kept.
+      // The id does not contain the observer. Keep fractions of a millisecond, so that the report of
+      // each observer gets its own id.
       const atNs = nsOfS(lastRestartS) + BigInt(Math.round(delayMs * 1_000_000));
       nara.after(delayMs, () => {
         // Others take a restart as proof that the nara is online.
