@@ -95,7 +95,8 @@ export default defineConfig({
     plugins: () => [terse],
     rolldownOptions: {
       checks: { pluginTimings: false },
-      // Writes constants where they are used, which makes the worker a little smaller.
+      // These two make the worker a little smaller: unused reads go, and constants stand where they are used.
+      treeshake: { propertyReadSideEffects: false, unknownGlobalSideEffects: false },
       optimization: { inlineConst: { mode: "all", pass: 2 } },
       // Annotations are for bundlers, and none reads the built worker.
       output: {

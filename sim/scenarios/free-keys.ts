@@ -33,6 +33,17 @@ export const freeKeys = scenario("free-keys", {
     }
     await world.pass({ minutes: 20 });
     const before = opinionsOf(honest);
+    // Otherwise the correction of a wrong opinion would look like a success of the attack.
+    for (const { name } of honest) {
+      const opinions = [...before].filter(([pair]) => pair.endsWith(` ${name}`));
+      const [, ofResident] = opinions[0] ?? [];
+      for (const [pair, opinion] of opinions) {
+        expect(
+          ofResident !== undefined && doAgree(opinion, ofResident),
+          `${pair} is ${lifeText(ofResident)} before the attack, not ${lifeText(opinion)}`,
+        );
+      }
+    }
     world.resetCounts();
 
     const liars = createFreeKeys(world, keysPerNara * size.naras);

@@ -198,3 +198,17 @@ test("hearsay from a nara with standing cannot change a life that a nara has wat
   expect(alice.runtime.drops.of("not_as_observed")).toBe(2 * lies.length);
   expect(alice.runtime.ledger.has(truth.id)).toBe(true);
 });
+
+test("a nara without a mesh invents no start time for a stranger that did not arrive with a hey_there", async () => {
+  const crypto = createSimulatedCrypto();
+  const { clock, broker, join } = createNetwork({ crypto });
+  const alice = join("alice");
+  await clock.pass({ minutes: 4 });
+  join("young");
+  for (let minute = 0; minute < 8; minute++) {
+    broker.inject("nara/newspaper/old", inventedNara("old", crypto).newspaper("", 60 * minute));
+    await clock.pass({ minutes: 1 });
+  }
+  expect(recordOf(alice, "old")).toMatchObject({ online: "ONLINE", startTimeS: 0 });
+  expect(recordOf(alice, "young")?.startTimeS).toBeGreaterThan(0);
+});

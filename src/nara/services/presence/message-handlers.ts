@@ -70,10 +70,17 @@ export function createMessageHandlers(
   const { me, clock } = nara;
   const newspaperMemory = createNewspaperMemory();
 
-  const receiverFor = (author: string): Receiver => ({
+  /**
+   * A stranger may be old, unless it arrives with a hey_there. Without a mesh, this nara cannot ask others
+   * about it. So it assumes no start time, as while it is booting.
+   */
+  const cannotKnowAgeOf = (name: string): boolean =>
+    nara.mesh.address() === "" && !neighbourhood.get(name)?.life.online;
+
+  const receiverFor = (author: string, isHeyThere = false): Receiver => ({
     myName: me.name,
     nowS: nowS(state),
-    booting: own.booting(),
+    booting: own.booting() || (!isHeyThere && cannotKnowAgeOf(author)),
     opinion: lifeFactsOf(state, author),
   });
 
@@ -151,7 +158,7 @@ export function createMessageHandlers(
     const known = mayHaveMissedEvidence ? withoutRestart(before) : before;
     const isOld = known?.isMet === true && isReplay(sentAtS, known);
     const received = { from, publicKey, meshIp, id: arrival.claimedId, sentAtS };
-    applyChange(from, receiveHeyThere(known, received, receiverFor(from)));
+    applyChange(from, receiveHeyThere(known, received, receiverFor(from, true)));
     if (!isOld) newspaperMemory.forget(from);
     if (meshIp !== "" && !isOld) nara.mesh.peers.setProven(from, meshIp);
     if (arrival.source.path !== "plaza" || !isRecent(event)) return;
