@@ -41,7 +41,7 @@ test("the note about the time away begins on the first screen, and does not scro
     { width: 390, height: 844 },
   ]) {
     await page.setViewportSize(size);
-    await expect(note.getByRole("listitem").first()).toBeInViewport({ ratio: 0.5 });
+    await expect(note.getByRole("listitem").first()).toBeInViewport({ ratio: 1 });
     expect(await page.evaluate(() => window.scrollY)).toBe(0);
   }
   expect(await complaintsOf(page)).toEqual([]);

@@ -67,7 +67,7 @@ test("only naras that were online before and are gone now have left", () => {
   expect(told(events, ["ann"])).toEqual(["bob left"]);
 });
 
-test("visits and restarts are told, but only in a short list", () => {
+test("visits are always told, and restarts only in a short list", () => {
   const events = [
     ...["guest", "zoe"].flatMap((name) => [chau(9, name), heyThere(8, name)]),
     heyThere(7, "ann"),
@@ -75,7 +75,13 @@ test("visits and restarts are told, but only in a short list", () => {
   ];
   expect(told(events, ["ann"])).toEqual(["guest and zoe came and left again", "ann woke up again"]);
   const news = [tease(5, "ann", "me"), tease(5, "bob", "me"), tease(5, "carl", "me")];
-  expect(told([...events, ...news], ["ann"])).toHaveLength(3);
+  expect(told([...events, ...news], ["ann"]).slice(3)).toEqual([
+    "guest and zoe came and left again",
+  ]);
+});
+
+test("two teases of the same neighbour get one line", () => {
+  expect(told([tease(6, "ann", "bob"), tease(5, "carl", "bob")])).toEqual(["ann teased bob"]);
 });
 
 test("a neighbour that was absent before and is here now is back", () => {

@@ -92,18 +92,20 @@ export function whileAway(
     ...together(newcomers, "🌱", timeline.areNew),
     ...together(returned, "🌤️", timeline.areBack),
     ...together(leavers, "🌙", timeline.left),
+    ...together(visitors, "🐾", timeline.visited),
   ]);
   const amongKnown = teases.filter(
     (event) => known.has(actorOf(event)) && known.has(targetOf(event)),
   );
-  const gossip = [...byName(amongKnown, actorOf)]
+  // Teases of the same nara often have the same words.
+  const gossip = [...byName(amongKnown, targetOf)]
     .slice(0, Math.max(1, enoughLines - mine.length - changes.length))
-    .map(([name, [latest]]) => lineAbout(1, latest, "😈", timeline.teased(name, targetOf(latest))));
+    .map(([name, [latest]]) => lineAbout(1, latest, "😈", timeline.teased(actorOf(latest), name)));
   const lines = [...mine, ...withTopic("village", gossip), ...changes];
-  const passing = withTopic("passing", [
-    ...together(visitors, "🐾", timeline.visited),
-    ...together(restarted, "🌅", timeline.wokeUp),
-  ]).slice(0, Math.max(0, enoughLines - lines.length));
+  const passing = withTopic("passing", together(restarted, "🌅", timeline.wokeUp)).slice(
+    0,
+    Math.max(0, enoughLines - lines.length),
+  );
   return [...lines, ...passing].slice(0, maxLines);
 }
 

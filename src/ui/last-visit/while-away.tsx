@@ -1,5 +1,5 @@
 /** Welcomes a person who returns, and tells in a few lines what happened in the meantime. */
-import { createMemo, createResource, For, Show } from "solid-js";
+import { createEffect, createMemo, createResource, For, onCleanup, Show } from "solid-js";
 import { usePage, useTexts } from "../page-context.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { noticesTexts } from "../texts/en/notices.ts";
@@ -9,7 +9,7 @@ import { withNewLines } from "./with-new-lines.ts";
 import "./last-visit.css";
 
 /** If no news has arrived after this time, the note says so. */
-const waitForNewsMs = 10_000;
+const waitForNewsMs = 20_000;
 
 /** What the note tells about one absence. */
 interface Note {
@@ -64,10 +64,15 @@ export const WhileAway = () => {
     },
     { initialValue: undefined },
   );
+  const isReturn = (): boolean =>
+    note.latest !== undefined && note.latest.returnedAtMs === absence()?.returnedAtMs;
+  // The landscape makes room before the first scene, because speech would not move with it.
+  createEffect(() => document.documentElement.toggleAttribute("data-returned", isReturn()));
+  onCleanup(() => document.documentElement.removeAttribute("data-returned"));
   /** Undefined while there is no note. Without neighbours, nobody could have told any news. */
   const lines = (): readonly NoteLine[] | undefined => {
     const known = note.latest;
-    if (known === undefined || known.returnedAtMs !== absence()?.returnedAtMs) return undefined;
+    if (known === undefined || !isReturn()) return undefined;
     const isQuiet = hasWaited() && client.view.neighbours.length > 0;
     return known.lines.length > 0 || isQuiet ? known.lines : undefined;
   };

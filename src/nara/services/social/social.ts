@@ -65,6 +65,9 @@ const autoTeasePauseMs = 120_000;
 /** Neighbours whose last noticed number is remembered. */
 const maxRemarks = 2_000;
 
+/** A nara that has restarted publishes its first newspaper within this time. */
+const justRestartedS = 20;
+
 export function createSocial(parts: SocialParts): Social {
   const social = service("social", [], (nara) => {
     const { me, clock, random, ledger } = nara;
@@ -89,7 +92,8 @@ export function createSocial(parts: SocialParts): Social {
       online: after.life.online,
       onlineBefore: before.life.online,
       trend: after.status.trend,
-      trendBefore: before.status.trend,
+      // A nara forgets its trend when it stops, so it has not abandoned it.
+      trendBefore: nowS() - after.life.lastRestartS < justRestartedS ? "" : before.status.trend,
       shareOfTrendBefore:
         before.status.trend === after.status.trend
           ? 0

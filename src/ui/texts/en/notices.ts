@@ -32,7 +32,7 @@ export const noticesTexts = {
   lastVisit: (ago: string) => `Your last visit, ${ago}`,
   onlineAtLastVisit: "These neighbours were online then:",
   newsOfLastVisit: "The latest news was:",
-  whileAway: "Welcome back! While you were away…",
+  whileAway: "While you were away…",
   noNewsWhileAway: "Your nara has heard no news from that time.",
   newFashion: (wearer: string, founder: string) =>
     wearer === founder

@@ -26,7 +26,7 @@ export const notices: typeof noticesTexts = {
   lastVisit: (ago) => `Tu última visita, ${ago}`,
   onlineAtLastVisit: "Estos vecinos estaban en línea entonces:",
   newsOfLastVisit: "Las últimas noticias fueron:",
-  whileAway: "¡Hola de nuevo! Mientras no estabas…",
+  whileAway: "Mientras no estabas…",
   noNewsWhileAway: "Tu nara no ha oído ninguna noticia de ese tiempo.",
   newFashion: (wearer, founder) =>
     wearer === founder
