@@ -367,7 +367,7 @@ export const shutdownDeadlineMs = 2_500;
  * Added to the shutdown time when memories must be written. A slow disk writes 100 MB in that time.
  */
 export const dumpDeadlineMs = 20_000;
-/** Time between two updates of the file with the visitors. If the server crashes, later ones are lost. */
+/** Time between two updates of the files with visitors and embedded naras. A crash loses later changes. */
 export const visitorsWrittenEveryMs = 60_000;
 /** Time between two residents that join, so that not all howdys come at the same time. */
 export const residentStaggerMs = 400;

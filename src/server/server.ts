@@ -45,6 +45,7 @@ import { createMetrics } from "./relay/metrics.ts";
 import { createRelayMesh } from "./relay/relay-mesh.ts";
 import { startDailyLife } from "./residents/daily-life.ts";
 import { createEmbeddedNaras } from "./residents/embedded-naras.ts";
+import { createLineFile } from "./residents/line-file.ts";
 import { createMemories } from "./residents/memories.ts";
 import { withOutageLog } from "./residents/outage-log.ts";
 import { type ChosenResidents, chooseResidents } from "./residents/resident-souls.ts";
@@ -216,7 +217,9 @@ async function startWith(
           limits: { ...(parts.meshLimits ?? meshLimits), maxCallersOfAll: connections.mesh },
           egressLimits: { ...egressLimits, maxOpenOfAll: connections.egress },
         });
-  const embeddedNaras = createEmbeddedNaras();
+  const embeddedNaras = createEmbeddedNaras(
+    soulsFile === undefined ? undefined : createLineFile(`${soulsFile}.embedded`, parts.log),
+  );
   const web = createWebServer({
     mesh,
     pages,
@@ -290,7 +293,9 @@ async function startWith(
     options.plaza === undefined && !options.calmResidents
       ? startDailyLife({ clock, random, residents: residents.joined })
       : undefined;
-  const writeVisitors = async (): Promise<void> => visitors?.write(residents.joined());
+  const writeVisitors = async (): Promise<void> => {
+    await Promise.all([visitors?.write(residents.joined()), embeddedNaras.write()]);
+  };
   const visitorsTimer = setInterval(writeVisitors, visitorsWrittenEveryMs);
   const hostText = hostAndPort(options.host, port.value);
   const isTls = certificate.value !== undefined;

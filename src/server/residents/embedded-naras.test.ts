@@ -1,11 +1,15 @@
-import { expect, test, vi } from "vitest";
+import { appendFileSync, existsSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { createNetwork } from "../../../tests/support/network.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { openManners } from "../../nara/identity/manners.ts";
 import { type AskedResident, createEmbeddedNaras } from "./embedded-naras.ts";
+import { createLineFile, type LineFile } from "./line-file.ts";
 
-function knownTo(residents: readonly AskedResident[]) {
-  const known = createEmbeddedNaras();
+function knownTo(residents: readonly AskedResident[], file?: LineFile) {
+  const known = createEmbeddedNaras(file);
   for (const resident of residents) known.add(resident);
   return known;
 }
@@ -57,6 +61,31 @@ test("an embedded nara stays asleep when the residents have forgotten it", async
   expect(known.find("carol")).toMatchObject({ aura, isOnline: true });
   vi.spyOn(alice, "neighbour").mockReturnValue(undefined);
   expect(known.find("carol")).toMatchObject({ aura, isOnline: false });
+});
+
+test("an embedded nara is asleep after a restart, and damaged lines of the file are ignored", async () => {
+  const folder = mkdtempSync(join(tmpdir(), "nara-embedded-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const path = join(folder, "souls.embedded");
+  const logged: string[] = [];
+  const file = createLineFile(path, ({ text }) => logged.push(text));
+  const network = createNetwork();
+  const known = knownTo([network.join("alice")], file);
+  network.join("carol");
+  await network.clock.advance(60_000);
+  const carol = known.find("carol");
+  expect(carol?.isOnline).toBe(true);
+  expect(existsSync(path)).toBe(false);
+  await known.write();
+
+  const asleep = { ...carol, isOnline: false, lastAction: null };
+  expect(knownTo([], file).find("carol")).toEqual(asleep);
+  expect(logged).toEqual([]);
+
+  appendFileSync(path, '{"name":"bob"}\n{"name":');
+  const restarted = knownTo([], file);
+  expect([restarted.find("carol"), restarted.find("bob")]).toEqual([asleep, undefined]);
+  expect(logged).toEqual([`${path} has damaged lines, which are ignored (2)`]);
 });
 
 test("a single resident is known, but no nara that nobody has met", async () => {

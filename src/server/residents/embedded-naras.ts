@@ -1,4 +1,5 @@
 /** What the residents know about a nara, for embeds and pictures on other websites. */
+import * as v from "valibot";
 import { setNewest } from "../../nara/base/bounded-map.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { hasQuips } from "../../nara/events/quips.ts";
@@ -9,6 +10,7 @@ import type { Ledger } from "../../nara/ledger/ledger.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline, type Neighbour } from "../../nara/neighbours/neighbourhood.ts";
 import type { EmbeddedNara, LastAction } from "../../nara/view/view.ts";
+import type { LineFile } from "./line-file.ts";
 
 export type { EmbeddedNara } from "../../nara/view/view.ts";
 
@@ -25,15 +27,23 @@ export interface EmbeddedNaras {
    * @param name any text.
    */
   find(name: string): EmbeddedNara | undefined;
+  /** Writes the looks of the naras that were found into the file, if there is one. Never rejects. */
+  write(): Promise<void>;
 }
 
 /** Residents forget a young nara after a day of absence, but a website may show it for years. */
 const maxRememberedNaras = 2_000;
 
-export function createEmbeddedNaras(): EmbeddedNaras {
+/** @param file keeps the looks of the found naras across restarts, as JSON, one nara in each line */
+export function createEmbeddedNaras(file?: LineFile): EmbeddedNaras {
   /** Each with the last actions of all naras that it remembers. */
   const residents = new Map<AskedResident, LastActions>();
   const lastFound = new Map<string, EmbeddedNara>();
+  const remember = (nara: EmbeddedNara): void =>
+    setNewest(lastFound, nara.name, nara, maxRememberedNaras);
+  for (const looks of file?.read(readLooks) ?? []) {
+    remember({ ...looks, isOnline: false, lastAction: null });
+  }
 
   const askResidents = (name: string): EmbeddedNara | undefined => {
     const [latest] = [...residents]
@@ -55,9 +65,11 @@ export function createEmbeddedNaras(): EmbeddedNaras {
     find(name) {
       const earlier = lastFound.get(name);
       const nara = askResidents(name) ?? (earlier && { ...earlier, isOnline: false });
-      if (nara !== undefined) setNewest(lastFound, nara.name, nara, maxRememberedNaras);
+      if (nara !== undefined) remember(nara);
       return nara;
     },
+    write: async () =>
+      file?.write([...lastFound.values()].map((nara) => JSON.stringify(looksOf(nara)))),
   };
 }
 
@@ -82,6 +94,32 @@ const looksOf = (nara: EmbeddedLooks): EmbeddedLooks => {
   const { name, id, publicKey, aura, personality, flair, trend, trendEmoji, buzz } = nara;
   return { name, id, publicKey, aura, personality, flair, trend, trendEmoji, buzz };
 };
+
+const storedLooks = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({
+    name: v.string(),
+    id: v.string(),
+    publicKey: v.string(),
+    aura: v.object({ primary: v.string(), secondary: v.string() }),
+    personality: v.object({
+      agreeableness: v.number(),
+      sociability: v.number(),
+      chill: v.number(),
+    }),
+    flair: v.string(),
+    trend: v.string(),
+    trendEmoji: v.string(),
+    buzz: v.number(),
+  }),
+);
+
+/** Undefined if the line is damaged. */
+function readLooks(line: string): EmbeddedLooks | undefined {
+  const looks = v.safeParse(storedLooks, line);
+  return looks.success ? looks.output : undefined;
+}
 
 interface LastActions {
   /** Null if the ledger contains none, or has forgotten the last one. */

@@ -4,13 +4,11 @@
  * left. Each line contains for how many minutes a visitor was online, and its latest hey_there or
  * chau, which it has signed together with its key.
  */
-import { existsSync, readFileSync } from "node:fs";
 import type { MemoryOwner } from "../../nara/backup/restore.ts";
 import type { Clock, Log } from "../../nara/base/ports.ts";
 import { decodeSyncEvent, encodeSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
-import { errorCode } from "../error-code.ts";
 import type { AskedResident } from "./embedded-naras.ts";
-import { replaceFile } from "./replace-file.ts";
+import { createLineFile } from "./line-file.ts";
 
 export interface Visitors {
   /** Tells a resident about the visitors. To be called before it joins. Never rejects. */
@@ -40,20 +38,8 @@ const weekNs = 7n * 86_400_000_000_000n;
 const maxVisitors = 2000;
 
 export function createVisitors({ file, clock, log, residentCount }: VisitorsParts): Visitors {
-  const logFailure = (what: string, error: unknown): void =>
-    log({ level: "error", service: "server", text: `${file} ${what} (${errorCode(error)})` });
-
-  const readFile = (): string => {
-    try {
-      return existsSync(file) ? readFileSync(file, "utf8") : "";
-    } catch (error) {
-      logFailure("cannot be read", error);
-      return "";
-    }
-  };
-
-  const visitors = new Map(readFile().split("\n").flatMap(readVisitor));
-  let writing = Promise.resolve();
+  const lineFile = createLineFile(file, log);
+  const visitors = new Map(lineFile.read(readVisitor));
 
   const meet = (event: SyncEvent, onlineMinutes: number): void => {
     const known = visitors.get(event.emitter);
@@ -98,22 +84,18 @@ export function createVisitors({ file, clock, log, residentCount }: VisitorsPart
         if (event.tsNs < oldestNs && !isHere) visitors.delete(name);
       }
       forgetLeastImportant();
-      const lines = [...visitors.values()].map(lineOf);
-      writing = writing
-        .then(() => replaceFile(file, lines))
-        .catch((error) => logFailure("cannot be written", error));
-      await writing;
+      await lineFile.write([...visitors.values()].map(lineOf));
     },
   };
 }
 
 const lineOf = ({ onlineMinutes, event }: Visitor): string =>
-  `${onlineMinutes} ${encodeSyncEvent(event)}\n`;
+  `${onlineMinutes} ${encodeSyncEvent(event)}`;
 
-/** @returns nothing if the line is damaged. Files of earlier versions contain no minutes */
-function readVisitor(line: string): [string, Visitor][] {
+/** @returns undefined if the line is damaged. Files of earlier versions contain no minutes */
+function readVisitor(line: string): [string, Visitor] | undefined {
   const [, minutes = "0", text = ""] = /^(?:(\d+) )?(.*)$/.exec(line) ?? [];
   const event = decodeSyncEvent(text);
-  if (!event.ok) return [];
-  return [[event.value.emitter, { onlineMinutes: Number(minutes), event: event.value }]];
+  if (!event.ok) return undefined;
+  return [event.value.emitter, { onlineMinutes: Number(minutes), event: event.value }];
 }
