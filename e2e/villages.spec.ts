@@ -302,6 +302,32 @@ test("a reader who keeps the creature learns that the website can recognise it, 
   expect(await ownName(page)).not.toBe(name);
 });
 
+test("a kept guest is also replaced on a page that only counts the readers", async () => {
+  const script = website.html;
+  const page = await visit();
+  const name = await ownName(page);
+  const home = await keepCreature(page);
+  const accept = home.getByRole("button", { name: `Keep ${name}` });
+  await expect(accept).toBeVisible();
+  const waitsForMove = () =>
+    frameOn(page)
+      .locator("html")
+      .evaluate(() => localStorage.getItem("nara-tab:guest-kept") !== null);
+  expect(await waitsForMove()).toBe(true);
+  await page.goto("about:blank");
+  await accept.click();
+  await expect(home.locator("[data-me]").first()).toHaveText(name);
+
+  website.html = `<nara-embed count></nara-embed>${script}`;
+  await page.goto(website.url);
+  await expect(page.getByText(/readers? (is|are) here/)).toBeVisible();
+  await expect.poll(waitsForMove).toBe(false);
+  // This frame does not wait for a move any more, so it cannot replace the guest itself.
+  website.html = script;
+  await home.goto(website.url);
+  expect(await ownName(home)).not.toBe(name);
+});
+
 test("a reader brings the nara of this browser, which stays on its own page and goes home again", async () => {
   const profile = await browser.newContext();
   const [page, own] = [await profile.newPage(), await profile.newPage()];

@@ -6,6 +6,7 @@
  * meet it as soon as it lives there. Then this website gets a new guest. Otherwise everybody could see when
  * the nara of that page reads the website.
  */
+import { onCleanup, onMount } from "solid-js";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { newMovingCode } from "../../worker/moving/moving-code.ts";
 import type { CommandAnswer } from "../answer.tsx";
@@ -20,11 +21,12 @@ import { villageTexts } from "../texts/en/village.ts";
 export interface KeptGuest {
   /** Opens the reader's own page. Call it during a click, because browsers allow it only then. */
   keep(): Promise<void>;
-  /** If the reader wanted to keep the guest, waits until it has moved. Stops this while nobody sees the frame. */
-  follow(): void;
-  stopFollowing(): void;
 }
 
+/**
+ * Call it in a component. If the reader wanted to keep the guest, it waits until the guest has moved, and then
+ * replaces it. It does not wait while nobody sees the frame.
+ */
 export function createKeptGuest(
   { client, flags, translation }: Pick<PageContext, "client" | "flags" | "translation">,
   answer: CommandAnswer,
@@ -47,6 +49,12 @@ export function createKeptGuest(
       if (atHome?.publicKey === publicKey) void replaceGuest(name);
     });
   };
+  onMount(follow);
+  document.addEventListener("visibilitychange", follow);
+  onCleanup(() => {
+    document.removeEventListener("visibilitychange", follow);
+    stopFollowing();
+  });
 
   return {
     async keep() {
@@ -58,7 +66,5 @@ export function createKeptGuest(
       answer.show(texts.continueInWindow(client.view.me.name));
       follow();
     },
-    follow,
-    stopFollowing,
   };
 }

@@ -10,8 +10,11 @@ import { applyAura } from "../theme/apply-aura.ts";
 import { Readers } from "./readers.tsx";
 import { hereText, neighboursIn } from "./shown-in-village.ts";
 
-/** The first paint does not need its code. */
+/** The first paint does not need their code. */
 const WhatIsThis = lazyComponent(async () => (await import("./what-is-this.tsx")).WhatIsThis);
+const FollowKeptGuest = lazyComponent(
+  async () => (await import("./follow-kept-guest.ts")).FollowKeptGuest,
+);
 
 /** How long my nara waves if the website wants it. */
 const waveMs = 4000;
@@ -51,7 +54,14 @@ export const Village = (props: VillageProps) => {
     });
   });
   return (
-    <Show when={!props.isCount}>
+    <Show
+      when={!props.isCount}
+      fallback={
+        <Show when={isHere()}>
+          <FollowKeptGuest answer={answer} />
+        </Show>
+      }
+    >
       <main ref={setMain}>
         <Show when={isHere()} fallback={<p role="status">{client.trouble() ?? texts.starting}</p>}>
           <Readers answer={answer} isWaving={isWaving()}>

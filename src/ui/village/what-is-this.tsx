@@ -1,5 +1,4 @@
 /** Explains the village to somebody who has never heard of naras, and offers to keep the guest. */
-import { onCleanup, onMount } from "solid-js";
 import { addressOf } from "../../addresses.ts";
 import type { CommandAnswer } from "../answer.tsx";
 import { usePage, useTexts } from "../page-context.ts";
@@ -19,12 +18,6 @@ export const WhatIsThis = (props: WhatIsThisProps) => {
   const texts = useTexts(villageTexts);
   const common = useTexts(commonTexts);
   const guest = createKeptGuest(page, props.answer);
-  onMount(guest.follow);
-  document.addEventListener("visibilitychange", guest.follow);
-  onCleanup(() => {
-    document.removeEventListener("visibilitychange", guest.follow);
-    guest.stopFollowing();
-  });
   let dialog!: HTMLDialogElement;
   const open = (): void => {
     dialog.showModal();
