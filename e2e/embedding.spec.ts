@@ -1,6 +1,6 @@
 /** A nara on another website (docs/embedding.md). */
 import { expect, type Page, test } from "@playwright/test";
-import type { LastAction } from "../src/nara/view/view.ts";
+import type { EmbeddedNara } from "../src/nara/view/view.ts";
 import { embedLine } from "../src/ui/embed/embed-line.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { startWebsite, type Website } from "./support/website.ts";
@@ -24,6 +24,21 @@ test.afterAll(async () => {
 });
 
 const frameOn = (page: Page) => page.frameLocator("nara-embed iframe");
+
+/** The frame gets the real news about the nara, with these changes. */
+async function replaceNews(page: Page, changes: Partial<EmbeddedNara>): Promise<void> {
+  const news = await fetch(`${server.url}/embed/${name}/news`);
+  const reader = news.body?.pipeThrough(new TextDecoderStream()).getReader();
+  const nara = JSON.parse((await reader?.read())?.value?.replace("data:", "") ?? "");
+  await reader?.cancel();
+  await page.route("**/news", (route) =>
+    route.fulfill({
+      contentType: "text/event-stream",
+      headers: { "access-control-allow-origin": "*" },
+      body: `data: ${JSON.stringify({ ...nara, ...changes })}\n\n`,
+    }),
+  );
+}
 
 test("one line shows a nara on another website, and a click opens its page", async ({ page }) => {
   await page.goto(website.url);
@@ -51,23 +66,9 @@ test("scripts of the website learn when the nara appears and what it says, and c
 test("the nara acts out a new tease, and says it in the language of the website", async ({
   page,
 }) => {
-  const news = await fetch(`${server.url}/embed/${name}/news`);
-  const reader = news.body?.pipeThrough(new TextDecoderStream()).getReader();
-  const nara = JSON.parse((await reader?.read())?.value?.replace("data:", "") ?? "");
-  await reader?.cancel();
-  const lastAction: LastAction = {
-    action: "tease",
-    reason: "random",
-    target: "bob",
-    atMs: Date.now(),
-  };
-  await page.route("**/news", (route) =>
-    route.fulfill({
-      contentType: "text/event-stream",
-      headers: { "access-control-allow-origin": "*" },
-      body: `data: ${JSON.stringify({ ...nara, lastAction })}\n\n`,
-    }),
-  );
+  await replaceNews(page, {
+    lastAction: { action: "tease", reason: "random", target: "bob", atMs: Date.now() },
+  });
   website.html = `<div lang="es">${website.html}</div>`;
   await page.goto(website.url);
   const pebble = frameOn(page).locator(".thing[data-kind=pebble]");
@@ -80,6 +81,19 @@ test("the nara acts out a new tease, and says it in the language of the website"
       scrollHeight - innerHeight,
     ]);
   expect(overflow).toEqual([0, 0]);
+});
+
+test("after its goodbye, a nara says nothing, and the website learns that it is asleep", async ({
+  page,
+}) => {
+  await replaceNews(page, { isOnline: false, lastAction: { action: "chau", atMs: Date.now() } });
+  const listening = `document.querySelector("nara-embed").addEventListener("news", ({ detail }) => {
+    document.title = detail.text;
+  })`;
+  website.html = website.html.replace("<script", `<script>${listening}</script><script`);
+  await page.goto(website.url);
+  await expect(page).toHaveTitle("asleep");
+  await expect(frameOn(page).locator("#words")).toBeEmpty();
 });
 
 test("when the font becomes large, a narrow frame becomes high enough for all texts", async ({

@@ -77,10 +77,12 @@ function createPlayer() {
       lastAction.atMs !== shownActionAtMs &&
       Date.now() - lastAction.atMs < outdatedAfterMs;
     shownActionAtMs = lastAction?.atMs;
-    const words = lastAction === null ? "" : wordsOf(lastAction, language, texts.unnamedTarget);
-    applyAura(document.documentElement.style, aura);
     // A nara that leaves falls asleep after its scene.
-    avatar.setLooks(latest, !isOnline && !isNew);
+    const isAsleep = !isOnline && !isNew;
+    const words =
+      lastAction === null || isAsleep ? "" : wordsOf(lastAction, language, texts.unnamedTarget);
+    applyAura(document.documentElement.style, aura);
+    avatar.setLooks(latest, isAsleep);
     find("#words").textContent = words && `“${words}”`;
     find("#name").textContent = name;
     const mood = isOnline ? moods[buzzLevel(buzz)] : texts.asleep;
@@ -109,7 +111,7 @@ function createPlayer() {
 
   return {
     show(nara: EmbeddedNara | null): void {
-      // A server that has just restarted knows nobody. So keep the last looks, and show the nara asleep.
+      // After a restart, the server may not know the nara. So keep the last looks, and show the nara asleep.
       latest = nara ?? (latest && { ...latest, isOnline: false });
       showLatest();
     },
