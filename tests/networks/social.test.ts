@@ -48,7 +48,7 @@ test("naras tease each other rarely, and each target at most once in five minute
     expect(teases.filter(({ actor }) => actor === nara.name).length).toBeLessThanOrEqual(2 * 30);
   }
   expect(errors).toEqual([]);
-}, 60_000);
+});
 
 test("a nara with automatic teases switched off still teases when its owner asks", async () => {
   const { clock, naras } = startNaras();
