@@ -95,7 +95,7 @@ export default defineConfig({
     plugins: () => [terse],
     rolldownOptions: {
       checks: { pluginTimings: false },
-      // These two make the worker a little smaller: unused reads go, and constants stand where they are used.
+      // Remove unused property reads and inline constants. Both make the worker smaller.
       treeshake: { propertyReadSideEffects: false, unknownGlobalSideEffects: false },
       optimization: { inlineConst: { mode: "all", pass: 2 } },
       // Annotations are for bundlers, and none reads the built worker.

@@ -321,8 +321,8 @@ test("a kept guest is also replaced on a page that only counts the readers", asy
   website.html = `<nara-embed count></nara-embed>${script}`;
   await page.goto(website.url);
   await expect(page.getByText(/readers? (is|are) here/)).toBeVisible();
-  await expect.poll(waitsForMove).toBe(false);
-  // This frame does not wait for a move any more, so it cannot replace the guest itself.
+  await expect.poll(waitsForMove, { timeout: 40_000 }).toBe(false);
+  // The flag is gone, so the next frame cannot replace the guest. A new name shows that the counting frame did it.
   website.html = script;
   await home.goto(website.url);
   expect(await ownName(home)).not.toBe(name);

@@ -33,14 +33,14 @@ export const freeKeys = scenario("free-keys", {
     }
     await world.pass({ minutes: 20 });
     const before = opinionsOf(honest);
-    // Otherwise the correction of a wrong opinion would look like a success of the attack.
+    // All must agree before the attack. Otherwise a later correction would look like a successful attack.
     for (const { name } of honest) {
       const opinions = [...before].filter(([pair]) => pair.endsWith(` ${name}`));
-      const [, ofResident] = opinions[0] ?? [];
+      const [, firstOpinion] = opinions[0] ?? [];
       for (const [pair, opinion] of opinions) {
         expect(
-          ofResident !== undefined && doAgree(opinion, ofResident),
-          `${pair} is ${lifeText(ofResident)} before the attack, not ${lifeText(opinion)}`,
+          firstOpinion !== undefined && doAgree(opinion, firstOpinion),
+          `${pair} is ${lifeText(firstOpinion)} before the attack, not ${lifeText(opinion)}`,
         );
       }
     }

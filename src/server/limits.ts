@@ -368,7 +368,7 @@ export const shutdownDeadlineMs = 2_500;
  */
 export const dumpDeadlineMs = 20_000;
 /** Time between two updates of the files with visitors and embedded naras. A crash loses later changes. */
-export const visitorsWrittenEveryMs = 60_000;
+export const stateFilesWrittenEveryMs = 60_000;
 /** Time between two residents that join, so that not all howdys come at the same time. */
 export const residentStaggerMs = 400;
 /** A vote about a checkpoint needs six neighbours, so seven residents can vote about each of them. */

@@ -30,7 +30,7 @@ import {
   type PlazaClientLimits,
   plazaClientLimits,
   readAheadOfPausedBytes,
-  visitorsWrittenEveryMs,
+  stateFilesWrittenEveryMs,
 } from "./limits.ts";
 import type { Options } from "./options.ts";
 import { type ClientConnection, tcpClient } from "./plaza/client-connection.ts";
@@ -293,10 +293,10 @@ async function startWith(
     options.plaza === undefined && !options.calmResidents
       ? startDailyLife({ clock, random, residents: residents.joined })
       : undefined;
-  const writeVisitors = async (): Promise<void> => {
+  const writeStateFiles = async (): Promise<void> => {
     await Promise.all([visitors?.write(residents.joined()), embeddedNaras.write()]);
   };
-  const visitorsTimer = setInterval(writeVisitors, visitorsWrittenEveryMs);
+  const stateFilesTimer = setInterval(writeStateFiles, stateFilesWrittenEveryMs);
   const hostText = hostAndPort(options.host, port.value);
   const isTls = certificate.value !== undefined;
   return accept({
@@ -309,11 +309,11 @@ async function startWith(
       [plaza, villages].map(({ restart }) => restart(String(error))).includes(true),
     dump: () => memories.write(residents.joined()),
     stop: async () => {
-      clearInterval(visitorsTimer);
+      clearInterval(stateFilesTimer);
       welcome.stop();
       stopDailyLife?.();
       await residents.stop();
-      await writeVisitors();
+      await writeStateFiles();
       await webApis.value?.stop();
       const webStopped = stopListening(web);
       await mesh?.stop();

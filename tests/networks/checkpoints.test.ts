@@ -191,7 +191,7 @@ test("if the plaza is lost during a vote there is no checkpoint, and a later vot
   expect(alice.checkpoints.ask().ok).toBe(true);
   await network.clock.pass({ minutes: 2 });
   for (const nara of all) expect(chain(nara)).toHaveLength(1);
-}, 60_000);
+});
 
 test("a vote with too few voters fails and reports their number", async () => {
   const { network, alice, all } = await joinEight();

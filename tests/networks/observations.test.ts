@@ -176,4 +176,4 @@ test("a nara that is away for more than a day is forgotten with all its events, 
   expect(ana.runtime.ledger.about("brief")).toEqual([]);
   // Otherwise, anybody could take its name.
   expect(ana.runtime.keyring.keyOf("brief")).toBeDefined();
-}, 60_000);
+});

@@ -153,7 +153,7 @@ test("the uptime of a nara that returns often includes its first visits", async 
 const hearsayOfRestart = (atNs: bigint, subject: string, startTimeS: number, restart_num: bigint) =>
   newSyncEvent("observation", atNs, {
     ...{ observer: "carol", subject, type: "restart", importance: 3n },
-    ...{ start_time: BigInt(startTimeS), restart_num },
+    ...{ start_time: BigInt(startTimeS), restart_num, last_restart: atNs / 1_000_000_000n },
   });
 
 test("a new nara believes hearsay about the past, and later refuses a new report with a lower number", async () => {
@@ -173,6 +173,7 @@ test("a new nara believes hearsay about the past, and later refuses a new report
   await clock.pass({ minutes: 11 });
   expect(recordOf(alice, "bob")?.restarts).toBe(40);
   expect(await tell(clock.nowNs(), 1n)).toBe(false);
+  expect(await tell(hourAgoNs - 3_600_000_000_000n, 39n)).toBe(true);
 });
 
 test("hearsay from a nara with standing cannot change a life that a nara has watched", async () => {

@@ -34,7 +34,7 @@ beforeAll(async () => {
   restartedS = Number(clock.nowNs() / 1_000_000_000n);
   naras = [...residentNames.map(join), ...pages];
   await clock.pass({ seconds: 50 });
-}, 60_000);
+});
 
 test("50 seconds later, everybody knows that all are here", () => {
   for (const nara of naras) {

@@ -157,7 +157,7 @@ test("trends start, spread and end, and followers show them in their Status and 
       .map(({ text }) => text.split(" ")[1]),
   );
   expect(steps.length).toBeGreaterThan(0);
-}, 60_000);
+});
 
 test("a nara that becomes read-only publishes a chau and nothing more, and returns without a restart", async () => {
   const { clock, naras, broker, mesh } = startNaras();
@@ -222,6 +222,27 @@ test("an invalid trend is removed and counted", async () => {
   const [seen] = ana.view().neighbours;
   expect(seen).toMatchObject({ name: "eve", trend: "eve-style", trendEmoji: "🕶️" });
   expect(ana.runtime.drops.of("invalid")).toBe(4);
+});
+
+test("a nara that restarts is not teased for leaving its trend", async () => {
+  const { clock, join } = createNetwork({ crypto: createSimulatedCrypto() });
+  const naras = names.map((name) => join(name));
+  const followersOf = (trend: string) => naras.filter((nara) => nara.me().trend === trend);
+  const findFollower = () =>
+    naras.find(({ me }) => me().trend !== "" && followersOf(me().trend).length >= 5);
+  for (let minute = 0; minute < 240 && findFollower() === undefined; minute++) {
+    await clock.pass({ minutes: 1 });
+  }
+  const follower = findFollower() ?? expect.fail("no trend has spread");
+  await Promise.all([follower.stop(), clock.pass({ seconds: 10 })]);
+  const returnedS = Number(clock.nowNs() / 1_000_000_000n);
+  join(follower.name);
+  await clock.pass({ seconds: 30 });
+  const reasons = naras
+    .flatMap(teasesIn)
+    .filter(({ target, atS }) => target === follower.name && atS >= returnedS)
+    .map(({ reason }) => reason);
+  expect(reasons).not.toContain("trend-abandon");
 });
 
 /** A nara whose newspapers have any trend, with a valid signature. */

@@ -35,8 +35,8 @@ import {
   admitObservation,
   admitPing,
   admitted,
+  type EventWithTrust,
   fewestRivals,
-  type IncomingEvent,
 } from "./retention.ts";
 import { noSlot } from "./slot-lists.ts";
 
@@ -123,7 +123,8 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
 
   /**
    * Handles an event whose id is already in the ledger. The better copy stays, and the vouchers of the
-   * other one are dropped. Anybody can make a copy that differs, because the id of a restart does not even contain the observer.
+   * other one are dropped. Anybody can make a copy that differs, because the id of a restart does not
+   * even contain the observer.
    */
   const addCopy = (slot: number, event: SyncEvent, trust: EventTrust): AddOutcome => {
     const keptTrust = store.trustAt(slot);
@@ -134,7 +135,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     return refuse("duplicate");
   };
 
-  const withTrust = (event: SyncEvent, trust: EventTrust): IncomingEvent => ({
+  const withTrust = (event: SyncEvent, trust: EventTrust): EventWithTrust => ({
     event,
     isHearsay: trust.tier === "vouched",
     isTrusted: isTrusted(event, trust),

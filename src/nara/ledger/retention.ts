@@ -23,14 +23,14 @@ export const maxRestartsPerPair = 1000;
 /** With fewer rivals an event is always added. */
 export const fewestRivals = Math.min(maxPingsPerTarget, maxObservationsPerPair);
 
-export interface IncomingEvent {
+export interface EventWithTrust {
   readonly event: SyncEvent;
   readonly isHearsay: boolean;
   /** Whether a nara with standing has signed it, or vouches for it. */
   readonly isTrusted: boolean;
 }
 
-export interface Rival extends IncomingEvent {
+export interface Rival extends EventWithTrust {
   readonly slot: number;
 }
 
@@ -81,11 +81,13 @@ function pingsByObserver(pings: readonly SyncEvent[]): ReadonlyMap<string, numbe
  * old restarts
  */
 export function admitObservation(
-  { isHearsay, isTrusted }: IncomingEvent,
+  { isHearsay, isTrusted }: EventWithTrust,
   pair: readonly Rival[],
   hasCheckpoint: () => boolean,
 ): AdmissionVerdict {
   if (pair.length < maxObservationsPerPair) return admitted;
+  // A trusted observation displaces untrusted hearsay first, then other hearsay. Untrusted hearsay only
+  // displaces untrusted hearsay.
   const hearsay = pair.filter((rival) => rival.isHearsay);
   const untrusted = hearsay.filter((rival) => !rival.isTrusted);
   if (isTrusted && untrusted.length > 0) return { displaced: oldestOf(untrusted) };

@@ -67,7 +67,7 @@ test("only naras that were online before and are gone now have left", () => {
   expect(told(events, ["ann"])).toEqual(["bob left"]);
 });
 
-test("visits are always told, and restarts only in a short list", () => {
+test("visits are also told in a longer list, but restarts are not", () => {
   const events = [
     ...["guest", "zoe"].flatMap((name) => [chau(9, name), heyThere(8, name)]),
     heyThere(7, "ann"),

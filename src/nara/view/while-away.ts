@@ -18,7 +18,7 @@ const maxLines = 7;
 const maxTeasers = 3;
 /** Names in one line. The others are counted. */
 const maxNames = 3;
-/** What has changed nothing is only told if there are fewer lines without it. */
+/** Restarts and further teases are only added while the list is shorter than this. */
 const enoughLines = 3;
 
 export function whileAway(
@@ -97,7 +97,7 @@ export function whileAway(
   const amongKnown = teases.filter(
     (event) => known.has(actorOf(event)) && known.has(targetOf(event)),
   );
-  // Teases of the same nara often have the same words.
+  // One line for each target, because teases with the same target often have the same words.
   const gossip = [...byName(amongKnown, targetOf)]
     .slice(0, Math.max(1, enoughLines - mine.length - changes.length))
     .map(([name, [latest]]) => lineAbout(1, latest, "😈", timeline.teased(actorOf(latest), name)));

@@ -66,7 +66,7 @@ export const WhileAway = () => {
   );
   const isReturn = (): boolean =>
     note.latest !== undefined && note.latest.returnedAtMs === absence()?.returnedAtMs;
-  // The landscape makes room before the first scene, because speech would not move with it.
+  // Shrink the landscape before the first scene starts. Speech bubbles do not move when its height changes.
   createEffect(() => document.documentElement.toggleAttribute("data-returned", isReturn()));
   onCleanup(() => document.documentElement.removeAttribute("data-returned"));
   /** Undefined while there is no note. Without neighbours, nobody could have told any news. */

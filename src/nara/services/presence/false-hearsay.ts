@@ -11,7 +11,10 @@ import type { PresenceState } from "./state.ts";
 /** Voters tolerate the same difference (docs/protocol/mesh-runtime-checkpoints.md §5). */
 const maxStartDifferenceS = 60;
 
-/** Whether the report is unsigned, and has another start time or number of restarts than this nara knows. */
+/**
+ * Whether the report is unsigned, and has another start time or more restarts than this nara knows. A lower
+ * number contradicts only if the report is dated after the last known restart.
+ */
 export function contradictsOwnRecord(
   { nara, neighbourhood, own }: PresenceState,
   report: SyncEventOf<"observation">,
@@ -24,7 +27,6 @@ export function contradictsOwnRecord(
   if (start_time > 0n && Math.abs(Number(start_time) - life.startTimeS) > maxStartDifferenceS)
     return true;
   if (restart_num > life.restarts) return true;
-  // Reports of earlier restarts have lower numbers.
   return (
     type === "restart" && restart_num < life.restarts && secondsOf(report.tsNs) > life.lastRestartS
   );
