@@ -20,9 +20,7 @@ async function openSettings(page: Page, name: string): Promise<Locator> {
   return settings.getByRole("tabpanel", { name });
 }
 
-test("manners change without a restart, and stay after a reload", {
-  tag: "@important",
-}, async ({ page, context }) => {
+test("manners change without a restart, and stay after a reload", async ({ page, context }) => {
   const name = await visitAfterBirth(page, server.url);
   const other = await (await context.browser()?.newContext())?.newPage();
   if (other === undefined) throw new Error("no second profile");
