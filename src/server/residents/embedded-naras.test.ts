@@ -5,6 +5,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { createNetwork } from "../../../tests/support/network.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { openManners } from "../../nara/identity/manners.ts";
+import { zeroStatus } from "../../nara/neighbours/status.ts";
 import { type AskedResident, createEmbeddedNaras } from "./embedded-naras.ts";
 import { createLineFile, type LineFile } from "./line-file.ts";
 
@@ -86,6 +87,19 @@ test("an embedded nara is asleep after a restart, and damaged lines of the file 
   const restarted = knownTo([], file);
   expect([restarted.find("carol"), restarted.find("bob")]).toEqual([asleep, undefined]);
   expect(logged).toEqual([`${path} has damaged lines, which are ignored (2)`]);
+});
+
+test("a nara keeps its looks while the residents have only its hey_there", async () => {
+  const network = createNetwork();
+  const alice = network.join("alice");
+  const known = knownTo([alice]);
+  const carol = network.join("carol");
+  await network.clock.advance(60_000);
+  known.find("carol");
+  const met = alice.neighbour("carol") ?? expect.fail("alice has not met carol");
+  const status = { ...zeroStatus, publicKey: met.status.publicKey };
+  vi.spyOn(alice, "neighbour").mockReturnValue({ ...met, status });
+  expect(known.find("carol")).toMatchObject({ aura: carol.view().me.aura, isOnline: false });
 });
 
 test("a single resident is known, but no nara that nobody has met", async () => {

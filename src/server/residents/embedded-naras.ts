@@ -64,7 +64,11 @@ export function createEmbeddedNaras(file?: LineFile): EmbeddedNaras {
     add: (resident) => void residents.set(resident, followLastActions(resident.runtime.ledger)),
     find(name) {
       const earlier = lastFound.get(name);
-      const nara = askResidents(name) ?? (earlier && { ...earlier, isOnline: false });
+      const known = askResidents(name);
+      // A hey_there contains no looks, and anybody can send it again.
+      const lacksLooks = known?.aura.primary === "" && known.publicKey === earlier?.publicKey;
+      const nara =
+        known === undefined || lacksLooks ? earlier && { ...earlier, isOnline: false } : known;
       if (nara !== undefined) remember(nara);
       return nara;
     },

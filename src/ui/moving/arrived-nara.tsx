@@ -2,6 +2,8 @@
 import { createResource, createSignal, Show } from "solid-js";
 import { Answer, createAnswer } from "../answer.tsx";
 import { Avatar } from "../avatar/Avatar.tsx";
+import { addressOfFrame } from "../embed/embed-line.ts";
+import { followNews } from "../embed/follow-news.ts";
 import { italic } from "../emphasis.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { openAlbum } from "../souvenirs/album.ts";
@@ -17,6 +19,16 @@ interface ArrivedNaraProps extends Arrival {
   /** It comes from a website. */
   readonly isKeptGuest: boolean;
   readonly onDone?: (() => void) | undefined;
+}
+
+/**
+ * The server remembers a nara across restarts once somebody has asked about it. The website asks there whether its
+ * guest has moved, maybe weeks later (village/kept-guest.ts).
+ */
+function letServerRemember(name: string): void {
+  const stop = followNews(addressOfFrame(name), (nara) => {
+    if (nara !== null && nara.aura.primary !== "") stop();
+  });
 }
 
 export const ArrivedNara = (props: ArrivedNaraProps) => {
@@ -42,6 +54,8 @@ export const ArrivedNara = (props: ArrivedNaraProps) => {
     const unpacked = await answer.waitFor(client.ask("unpack-nara", input));
     if (!unpacked.ok) return;
     setDone(true);
+    const name = arrived()?.name;
+    if (props.isKeptGuest && name !== undefined) letServerRemember(name);
     const stored = openAlbum().unpack(unpacked.value);
     stored.catch(() => answer.show(texts.arrived.souvenirsNotStored));
   };
