@@ -99,7 +99,7 @@ test("a nara keeps its looks while the residents have only its hey_there", async
   const met = alice.neighbour("carol") ?? expect.fail("alice has not met carol");
   const status = { ...zeroStatus, publicKey: met.status.publicKey };
   vi.spyOn(alice, "neighbour").mockReturnValue({ ...met, status });
-  expect(known.find("carol")).toMatchObject({ aura: carol.view().me.aura, isOnline: false });
+  expect(known.find("carol")).toMatchObject({ aura: carol.view().me.aura, isOnline: true });
 });
 
 test("a single resident is known, but no nara that nobody has met", async () => {

@@ -63,18 +63,24 @@ export function createEmbeddedNaras(file?: LineFile): EmbeddedNaras {
   return {
     add: (resident) => void residents.set(resident, followLastActions(resident.runtime.ledger)),
     find(name) {
-      const earlier = lastFound.get(name);
-      const known = askResidents(name);
-      // A hey_there contains no looks, and anybody can send it again.
-      const lacksLooks = known?.aura.primary === "" && known.publicKey === earlier?.publicKey;
-      const nara =
-        known === undefined || lacksLooks ? earlier && { ...earlier, isOnline: false } : known;
+      const nara = withEarlierLooks(askResidents(name), lastFound.get(name));
       if (nara !== undefined) remember(nara);
       return nara;
     },
     write: async () =>
       file?.write([...lastFound.values()].map((nara) => JSON.stringify(looksOf(nara)))),
   };
+}
+
+/** Residents that have restarted may know only the hey_there of a nara, which contains no looks. */
+function withEarlierLooks(
+  known: EmbeddedNara | undefined,
+  earlier: EmbeddedNara | undefined,
+): EmbeddedNara | undefined {
+  if (earlier === undefined) return known;
+  if (known === undefined) return { ...earlier, isOnline: false };
+  const lacksLooks = known.aura.primary === "" && known.publicKey === earlier.publicKey;
+  return lacksLooks ? { ...known, ...looksOf(earlier) } : known;
 }
 
 const lastSeenS = ({ life }: Neighbour): number => life.lastSeenS;
