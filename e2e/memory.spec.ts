@@ -67,6 +67,8 @@ async function openWithMemories(
 }
 
 test("all 20 000 events can be scrolled through without long pauses", async ({ page }) => {
+  // It draws hundreds of frames, which takes two minutes on two slow cores.
+  test.setTimeout(360_000);
   const life = await openWithMemories(page, lifetime);
   await page.getByRole("link", { name: "All memories" }).click();
   await expect(memories(page).getByText(/^20\s\d{3} memories$/)).toBeVisible();

@@ -23,8 +23,8 @@ const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const reports = join(root, "test-results", "reports");
 const require = createRequire(import.meta.url);
 
-/** Each part takes less than five minutes on an idle machine with two cores. */
-const maxDurationMs = 15 * 60_000;
+/** The longest part, `more-pages`, takes about 13 minutes on two slow cores. */
+const maxDurationMs = 30 * 60_000;
 /** After SIGTERM a program may report which tests were running. */
 const graceMs = 5000;
 

@@ -100,6 +100,11 @@ test("a nara keeps its looks while the residents have only its hey_there", async
   const status = { ...zeroStatus, publicKey: met.status.publicKey };
   vi.spyOn(alice, "neighbour").mockReturnValue({ ...met, status });
   expect(known.find("carol")).toMatchObject({ aura: carol.view().me.aura, isOnline: true });
+  vi.spyOn(alice, "neighbour").mockReturnValue({
+    ...met,
+    status: { ...status, publicKey: "other" },
+  });
+  expect(known.find("carol")?.aura).toEqual(zeroStatus.aura);
 });
 
 test("a single resident is known, but no nara that nobody has met", async () => {

@@ -22,7 +22,7 @@ interface ArrivedNaraProps extends Arrival {
 }
 
 /**
- * The server remembers a nara across restarts once somebody has asked about it. The website asks there whether its
+ * The server remembers a nara across restarts once somebody has asked about it. The website's frame asks the server whether its
  * guest has moved, maybe weeks later (village/kept-guest.ts).
  */
 function letServerRemember(name: string): void {
