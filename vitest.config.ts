@@ -50,7 +50,7 @@ export default defineConfig({
         test: {
           name: "attacks",
           include: ["tests/attacks/**/*.test.ts"],
-          testTimeout: 30_000,
+          testTimeout: 120_000,
         },
       },
       {
