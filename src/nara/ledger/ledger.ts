@@ -81,7 +81,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
   const isTrusted = (event: SyncEvent, trust: EventTrust): boolean =>
     reportersOf(event, trust).some(hasStanding);
 
-  /** A trusted copy of an event is better than all others. After that, the proof decides. */
+  /** A trusted copy ranks above an untrusted one. If both are equally trusted, the better proof wins. */
   const rankOfCopy = (event: SyncEvent, trust: EventTrust): number =>
     (isTrusted(event, trust) ? trustBonus : 0) + proofRankOf(event, trust);
 

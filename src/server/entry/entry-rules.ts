@@ -102,7 +102,7 @@ export interface EntryRulesParts {
   readonly nowMs?: () => number;
 }
 
-/** This many `Host` headers are remembered, because reading one takes long. Each mesh address has its own. */
+/** Number of parsed `Host` headers that are remembered, because parsing is slow. */
 const recentHosts = 256;
 
 export function createEntryRules(parts: EntryRulesParts = {}): EntryRules {

@@ -2,7 +2,7 @@
 import type { Cancel } from "../../nara/base/ports.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
 
-/** The pause is up to twice as long, so that the readers of a website do not return together. */
+/** Shortest pause after an error. A random time is added, so that not all readers reconnect at once. */
 const minPauseMs = 5000;
 
 /** @param onNews gets null while no resident has met the nara. */

@@ -22,8 +22,8 @@ interface ArrivedNaraProps extends Arrival {
 }
 
 /**
- * The server remembers a nara across restarts once somebody has asked about it. The website's frame asks the server whether its
- * guest has moved, maybe weeks later (village/kept-guest.ts).
+ * The server remembers a nara across restarts only if somebody has asked about it. The website needs this:
+ * it may ask weeks later whether its guest has moved (village/kept-guest.ts).
  */
 function letServerRemember(name: string): void {
   const stop = followNews(addressOfFrame(name), (nara) => {
