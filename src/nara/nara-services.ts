@@ -127,6 +127,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
     neighbours: presence.neighbours,
     booting: () => presence.own.booting(),
     hasMissedMessages: presence.hasMissedMessages,
+    contradictsCheckpoint: presence.contradictsCheckpoint,
     ownStartS: () => presence.own.life().startTimeS,
     onChange: feed.checkpointsChanged,
     onNote: feed.addNote,

@@ -150,56 +150,6 @@ test("the uptime of a nara that returns often includes its first visits", async 
   expect(alice.runtime.ledger.forgotten().observation.compaction).toBeGreaterThan(0);
 });
 
-const hearsayOfRestart = (atNs: bigint, subject: string, startTimeS: number, restart_num: bigint) =>
-  newSyncEvent("observation", atNs, {
-    ...{ observer: "carol", subject, type: "restart", importance: 3n },
-    ...{ start_time: BigInt(startTimeS), restart_num, last_restart: atNs / 1_000_000_000n },
-  });
-
-test("a new nara believes hearsay about the past, and later refuses a new report with a lower number", async () => {
-  const { clock, join } = createFastNetwork();
-  const alice = join("alice");
-  for (const name of ["bob", "carol", "dave"]) join(name);
-  await clock.pass({ minutes: 1 });
-  const startTimeS = Number(clock.nowNs() / 1_000_000_000n) - 100_000;
-  const tell = async (atNs: bigint, restarts: bigint): Promise<boolean> => {
-    const report = hearsayOfRestart(atNs, "bob", startTimeS, restarts);
-    for (const from of ["carol", "dave"])
-      await alice.runtime.intake.take([report], { path: "sync", from });
-    return alice.runtime.ledger.has(report.id);
-  };
-  const hourAgoNs = clock.nowNs() - 3_600_000_000_000n;
-  await tell(hourAgoNs, 40n);
-  await clock.pass({ minutes: 11 });
-  expect(recordOf(alice, "bob")?.restarts).toBe(40);
-  expect(await tell(clock.nowNs(), 1n)).toBe(false);
-  expect(await tell(hourAgoNs - 3_600_000_000_000n, 39n)).toBe(true);
-});
-
-test("hearsay from a nara with standing cannot change a life that a nara has watched", async () => {
-  const { clock, join } = createFastNetwork();
-  const alice = join("alice");
-  for (const name of ["bob", "carol", "dave"]) join(name);
-  await clock.pass({ minutes: 12 });
-  const { startTimeS = 0 } = recordOf(alice, "bob") ?? {};
-  const hearsay = (subject: string, sinceS: number, restarts: bigint) =>
-    hearsayOfRestart(clock.nowNs(), subject, sinceS, restarts);
-  const lies = [
-    hearsay("bob", startTimeS - 1_000_000, 0n),
-    hearsay("bob", startTimeS, 700n),
-    hearsay("alice", startTimeS, 300n),
-  ];
-  const truth = hearsay("bob", startTimeS, 0n);
-  for (const from of ["carol", "dave"]) {
-    await alice.runtime.intake.take([...lies, truth], { path: "sync", from });
-  }
-  await clock.pass({ minutes: 2 });
-  expect(recordOf(alice, "bob")).toMatchObject({ startTimeS, restarts: 0 });
-  expect(alice.me().restarts).toBe(0);
-  expect(alice.runtime.drops.of("not_as_observed")).toBe(2 * lies.length);
-  expect(alice.runtime.ledger.has(truth.id)).toBe(true);
-});
-
 test("a nara without a mesh invents no start time for a stranger that did not arrive with a hey_there", async () => {
   const crypto = createSimulatedCrypto();
   const { clock, broker, join } = createNetwork({ crypto });

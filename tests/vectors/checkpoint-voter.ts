@@ -72,6 +72,7 @@ export async function createVoter(parts: {
     ownStartS: () => secondsOf(startNs) - ageS,
     booting: () => parts.booting === true,
     hasMissedMessages: () => listeningService.running.hasMissedMessages(),
+    contradictsCheckpoint: () => false,
     onChange: () => {},
     onNote: ({ words }) => void notes.push(words(english).text),
   });

@@ -46,6 +46,12 @@ const payload = struct({
 
 export type CheckpointPayload = ValueOf<typeof payload>;
 
+/**
+ * How much a proposal may differ from a voter's figures, inclusive
+ * (docs/protocol/mesh-runtime-checkpoints.md §5).
+ */
+export const voterTolerance = { restarts: 5n, totalUptimeS: 60n, startTimeS: 60n };
+
 /** Allowed difference between clocks, seconds (base/limits.ts). */
 const toleranceS = maxFutureNs / nsPerS;
 /**

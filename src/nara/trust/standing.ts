@@ -27,6 +27,8 @@ export interface Standing {
   has(name: string): boolean;
   /** The same for a key, base64. */
   hasKey(publicKey: string): boolean;
+  /** @param publicKey base64 */
+  isGuide(publicKey: string): boolean;
   /** A number that changes whenever somebody has gained or lost standing. */
   version(): number;
   /** The longest acquaintance that this nara or one of its guides has with a nara. */
@@ -144,6 +146,7 @@ export function createStanding({ me, keyOf }: StandingParts): Standing {
   return {
     has,
     hasKey,
+    isGuide: (publicKey) => guides.has(publicKey),
     version: () => version,
     acquaintanceWith,
     acquaintanceWithKey,

@@ -4,9 +4,9 @@
  * so it is ignored.
  */
 import { canonicalBase64 } from "../../codec/base64.ts";
-import type { CheckpointPayload } from "../../events/checkpoint.ts";
+import { type CheckpointPayload, voterTolerance } from "../../events/checkpoint.ts";
 import { trimmedMean } from "../../projections/trimmed-mean.ts";
-import { type Figures, isNear, median, tolerance } from "./figures.ts";
+import { type Figures, isNear, median } from "./figures.ts";
 import { type Attestation, type Proposal, toCheckpoint, toFigures } from "./messages.ts";
 
 /** Number of votes of others that must agree (§5). */
@@ -69,7 +69,7 @@ export function trimmedMeans(votes: readonly Attestation[]): Figures {
 function meanOf(figuresOfVotes: readonly Figures[], field: keyof Figures): bigint {
   const values = figuresOfVotes.map((figures) => figures[field]);
   const medianValue = median(values);
-  const near = values.filter((value) => isNear(value, medianValue, tolerance[field]));
+  const near = values.filter((value) => isNear(value, medianValue, voterTolerance[field]));
   const counted = near.length >= votesNeeded ? near : values;
   return BigInt(trimmedMean(counted.map(Number)).mean);
 }

@@ -6,7 +6,7 @@
  * |---|---|
  * | a proposal of another nara | votes: it signs the proposed figures if they are close to its own. Otherwise it signs its own, if it has any |
  * | a vote on its own proposal | counts it, one for each nara |
- * | a final checkpoint | the gate verifies its votes, and the ledger keeps it. If it is about this nara, but not the result of its own proposal, it is refused as false |
+ * | a final checkpoint | the gate verifies its votes, and the ledger keeps it. If it is about this nara, but not the result of its own proposal, it is refused as false. So is one that contradicts what this nara has watched |
  *
  * | sent message | when |
  * |---|---|
@@ -23,7 +23,11 @@ import type { DropReason } from "../../base/drops.ts";
 import { nsPerS } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
-import { checkpoint as finalCheckpoint } from "../../events/checkpoint.ts";
+import {
+  type CheckpointPayload,
+  checkpoint as finalCheckpoint,
+  voterTolerance,
+} from "../../events/checkpoint.ts";
 import { newSyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
@@ -33,14 +37,7 @@ import { findAgreement, trimmedMeans, votesNeeded } from "./agreement.ts";
 import { createBallotHistory } from "./ballot-history.ts";
 import { chainOf } from "./chain.ts";
 import type { CheckpointsView, CheckpointView } from "./checkpoints-view.ts";
-import {
-  agrees,
-  type Figures,
-  figuresOf,
-  isUnknown,
-  provenCheckpointOf,
-  tolerance,
-} from "./figures.ts";
+import { agrees, type Figures, figuresOf, isUnknown, provenCheckpointOf } from "./figures.ts";
 import {
   type Attestation,
   attestationVersion,
@@ -66,6 +63,8 @@ export interface CheckpointsParts {
   booting(): boolean;
   /** See `Listening`. */
   hasMissedMessages(): boolean;
+  /** See `OwnRecord`. */
+  contradictsCheckpoint(checkpoint: CheckpointPayload): boolean;
   /** When this nara was first seen, in Unix seconds; 0 if unknown. */
   ownStartS(): number;
   /** The view has changed. */
@@ -152,7 +151,7 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
     const whyFalse = ({ payload }: SyncEventOf<"checkpoint">): DropReason | undefined => {
       const { subject, as_of_time } = payload;
       if (subject !== me.name || as_of_time < startedAtS || proposedAsOfS.has(as_of_time)) {
-        return undefined;
+        return parts.contradictsCheckpoint(payload) ? "not_as_observed" : undefined;
       }
       if (!needsCorrection) parts.onNote(falseCheckpointNote);
       needsCorrection = true;
@@ -190,7 +189,7 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
         restarts: reported.restarts,
         // Voters tolerate small differences.
         totalUptimeS:
-          reported.totalUptimeS + (unreportedS > tolerance.totalUptimeS ? unreportedS : 0n),
+          reported.totalUptimeS + (unreportedS > voterTolerance.totalUptimeS ? unreportedS : 0n),
         startTimeS: reported.startTimeS || BigInt(parts.ownStartS()),
       };
     };

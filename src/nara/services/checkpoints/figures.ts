@@ -8,7 +8,7 @@
  * single liar can change the figures only as much as voters tolerate (docs/decisions/standing.md;
  * docs/differences.md, Checkpoints).
  */
-import type { CheckpointPayload } from "../../events/checkpoint.ts";
+import { type CheckpointPayload, voterTolerance } from "../../events/checkpoint.ts";
 import type { SyncEventOf } from "../../events/sync-event.ts";
 import { latestCheckpointOf, provenOnly } from "../../ledger/queries.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
@@ -24,13 +24,10 @@ export interface FiguresSource extends Pick<ServiceContext, "ledger" | "projecti
   readonly standing: Pick<ServiceContext["standing"], "has">;
 }
 
-/** How much a proposal may differ from a voter's figures, inclusive (§5). */
-export const tolerance: Figures = { restarts: 5n, totalUptimeS: 60n, startTimeS: 60n };
-
 export const agrees = (one: Figures, other: Figures): boolean =>
-  isNear(one.restarts, other.restarts, tolerance.restarts) &&
-  isNear(one.totalUptimeS, other.totalUptimeS, tolerance.totalUptimeS) &&
-  isNear(one.startTimeS, other.startTimeS, tolerance.startTimeS);
+  isNear(one.restarts, other.restarts, voterTolerance.restarts) &&
+  isNear(one.totalUptimeS, other.totalUptimeS, voterTolerance.totalUptimeS) &&
+  isNear(one.startTimeS, other.startTimeS, voterTolerance.startTimeS);
 
 /** Whether nothing is known. */
 export const isUnknown = ({ restarts, totalUptimeS, startTimeS }: Figures): boolean =>
@@ -120,7 +117,7 @@ function restartsAfter(checkpoint: CheckpointPayload, reports: readonly Observer
   const counted =
     checkpoint.observation.restarts + countRestartsSince(reports, checkpoint.as_of_time);
   const secondHighest = sorted(reports.map(({ restarts }) => restarts)).at(-2) ?? 0n;
-  return counted + lesserOf(atLeastZero(secondHighest - counted), tolerance.restarts);
+  return counted + lesserOf(atLeastZero(secondHighest - counted), voterTolerance.restarts);
 }
 
 /**
@@ -141,7 +138,7 @@ function countRestartsSince(reports: readonly ObserverReport[], asOfS: bigint): 
     const onlyHere = BigInt(
       [...starts].filter((start) => reportersByStart.get(start) === 1).length,
     );
-    return sum + lesserOf(onlyHere, tolerance.restarts);
+    return sum + lesserOf(onlyHere, voterTolerance.restarts);
   }, sharedCount);
 }
 

@@ -19,6 +19,8 @@ export interface Listening {
   hasJustReturned(): boolean;
   /** This nara has missed messages in the last five minutes. The time before its start does not count. */
   hasMissedMessages(): boolean;
+  /** When the missed messages begin, Unix nanoseconds; undefined unless `hasMissedMessages`. */
+  missedSinceNs(): bigint | undefined;
   /** This nara has not listened for long enough yet, so the silence of others means nothing. */
   isPaused(): boolean;
   /**
@@ -63,6 +65,8 @@ export function createListening(
   let returnedAtMs = Number.NEGATIVE_INFINITY;
   let missedMessagesAtMs = Number.NEGATIVE_INFINITY;
   let hasBeenOpen = false;
+  /** The last check at which no messages were missed, Unix nanoseconds. */
+  let completeUntilNs = checkedAtNs;
   /** The time from which messages are missing, Unix nanoseconds. */
   let missedFromNs: bigint | undefined;
 
@@ -79,6 +83,9 @@ export function createListening(
   /** Whether the machine slept until now. The next check is still to come. */
   const isWaking = (): boolean => sinceCheckMs() > sleptMs;
 
+  const hasMissedMessages = (): boolean =>
+    isWaking() || clock.monotonicMs() < missedMessagesAtMs + missingAfterS * 1000;
+
   return {
     plazaOpened() {
       listensSinceMs = clock.monotonicMs();
@@ -94,6 +101,7 @@ export function createListening(
       const isCutOff = hasBeenOpen && !canReceive();
       if (hasSlept || !canReceive()) listensSinceMs = checkedAtMs;
       if (hasSlept || isCutOff) returnedAtMs = missedMessagesAtMs = checkedAtMs;
+      if (!hasMissedMessages()) completeUntilNs = checkedAtNs;
       if (elapsedMs >= minSleepToCatchUpMs || isCutOff) missedFromNs ??= lastCheckNs;
       if (hasSlept) onWoke();
       if (missedFromNs === undefined || checkedAtMs < returnedAtMs + connectingMs) return;
@@ -105,8 +113,8 @@ export function createListening(
       return secondsOf(clock.nowNs() - nsOfMs(Math.round(forMs)));
     },
     hasJustReturned: () => isWaking() || clock.monotonicMs() < returnedAtMs + catchingUpMs,
-    hasMissedMessages: () =>
-      isWaking() || clock.monotonicMs() < missedMessagesAtMs + missingAfterS * 1000,
+    hasMissedMessages,
+    missedSinceNs: () => (hasMissedMessages() ? completeUntilNs : undefined),
     isPaused: () => !listensFor(missingAfterS * 1000),
     mayCallSilent: () => listensFor(evidenceSentMs),
   };

@@ -22,6 +22,7 @@
 
 import { accept } from "../../base/outcome.ts";
 import { chau } from "../../events/chau.ts";
+import type { CheckpointPayload } from "../../events/checkpoint.ts";
 import { observation } from "../../events/observation.ts";
 import type { OnlineState } from "../../identity/looks.ts";
 import {
@@ -33,7 +34,6 @@ import { forward, type Service, type ServiceContext, service } from "../../runti
 import { averageRtt } from "../coordinates/vivaldi.ts";
 import { adoptOpinions, adoptOpinionsPeriodMs } from "./adopt-opinions.ts";
 import { createAnnouncer } from "./announcer.ts";
-import { contradictsOwnRecord } from "./false-hearsay.ts";
 import { findForgettable, forgettingPeriodMs } from "./forgetting.ts";
 import { createHowdyCoordinator } from "./howdy-coordinator.ts";
 import { createHowdySender } from "./howdy-sender.ts";
@@ -45,6 +45,7 @@ import { createMessageHandlers } from "./message-handlers.ts";
 import { howdy, newspaper } from "./messages.ts";
 import { countMissedRestarts } from "./missed-restarts.ts";
 import { createMissingDetector } from "./missing-detector.ts";
+import { createOwnRecord } from "./own-record.ts";
 import { createOwnState, type OwnFacts, type OwnState } from "./own-state.ts";
 import { createReportLimit } from "./report-limit.ts";
 import { createReports } from "./reports.ts";
@@ -81,6 +82,8 @@ export interface Presence {
   hasJustReturned(): boolean;
   /** See `Listening`. */
   hasMissedMessages(): boolean;
+  /** See `OwnRecord`. */
+  contradictsCheckpoint(checkpoint: CheckpointPayload): boolean;
   /** Remembers how long a request to a neighbour and its answer took. */
   noteRoundTrip(name: string, rttMs: number): void;
   /** See `Announcer`. */
@@ -154,6 +157,7 @@ export function createPresence(parts: PresenceParts): Presence {
       },
     });
     const { hasJustReturned } = listening;
+    const ownRecord = createOwnRecord(state, listening);
     const missingDetector = createMissingDetector(state, {
       verification,
       listening,
@@ -221,6 +225,7 @@ export function createPresence(parts: PresenceParts): Presence {
       noteRoundTrip,
       hasJustReturned,
       hasMissedMessages: listening.hasMissedMessages,
+      contradictsCheckpoint: ownRecord.contradictsCheckpoint,
       beginReadOnly: () => announcer.sayChau({ forNow: true }),
       publishKeyFor: announcer.publishKeyFor,
       endReadOnly: announcer.endReadOnly,
@@ -233,11 +238,8 @@ export function createPresence(parts: PresenceParts): Presence {
         nara.refuseFalse(chau, ({ payload, tsNs }) =>
           payload.From === nara.me.name ? announcer.whyChauIsFalse(tsNs) : undefined,
         );
-        // If this nara has missed messages, its own record may be outdated, so it accepts the hearsay.
         nara.refuseFalse(observation, (report) =>
-          !listening.hasMissedMessages() && contradictsOwnRecord(state, report)
-            ? "not_as_observed"
-            : undefined,
+          ownRecord.contradictsReport(report) ? "not_as_observed" : undefined,
         );
         if (state.gossipsOnly) announcer.plazaOpened();
         nara.after(acquaintedMs, learnRestarts);
@@ -275,7 +277,7 @@ export function createPresence(parts: PresenceParts): Presence {
     },
     ...forward(presence, "neighbour", "neighbours", "publishKeyFor"),
     ...forward(presence, "signOfLife", "certainPresenceOf", "noteRoundTrip"),
-    ...forward(presence, "hasJustReturned", "hasMissedMessages"),
+    ...forward(presence, "hasJustReturned", "hasMissedMessages", "contradictsCheckpoint"),
     ...forward(presence, "beginReadOnly", "endReadOnly", "omitChau"),
   };
 }

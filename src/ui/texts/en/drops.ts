@@ -43,7 +43,7 @@ export const dropTexts = {
     inbox_full: "more messages came than this nara could read",
     ledger_full: "the memory is full of more important events",
     outdated: "newer or better proven events of the same kind are known already",
-    not_as_observed: "it is not signed, and this nara has observed something else",
+    not_as_observed: "this nara has observed something else",
     known_fact: "another nara already reported the same",
     stash_full: "there is no room for more notes of other naras",
     too_many_neighbours: "this nara knows as many naras as it can remember",

@@ -42,7 +42,7 @@ export const drops: typeof dropTexts = {
     inbox_full: "llegaron más mensajes de los que este nara pudo leer",
     ledger_full: "la memoria está llena de eventos más importantes",
     outdated: "ya se conocen eventos del mismo tipo más nuevos o mejor probados",
-    not_as_observed: "no está firmado, y este nara observó otra cosa",
+    not_as_observed: "este nara observó otra cosa",
     known_fact: "otro nara ya contó lo mismo",
     stash_full: "no hay lugar para más notas de otros naras",
     too_many_neighbours: "este nara ya conoce a todos los naras que puede recordar",

@@ -1,0 +1,164 @@
+/** Lies that Go naras pass on do not change what a nara has watched (docs/decisions/standing.md, Hearsay). */
+import { expect, test } from "vitest";
+import { encodeBase64 } from "../../src/nara/codec/base64.ts";
+import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
+import { attestationText, naraObservation } from "../../src/nara/events/checkpoint.ts";
+import { decodeSyncEvent, newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
+import type { Nara } from "../../src/nara/nara.ts";
+import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { inventedNara } from "../support/invented-nara.ts";
+import { createNetwork, type Network, seedOf } from "../support/network.ts";
+
+const createFastNetwork = (): Network => createNetwork({ crypto: createSimulatedCrypto() });
+
+const recordOf = (nara: Nara, name: string) =>
+  nara.neighbours().find((neighbour) => neighbour.name === name)?.life;
+
+/** Alice has watched bob, carol and dave since their births. All have standing with her. */
+async function createWatchedNetwork() {
+  const network = createFastNetwork();
+  const { clock, crypto, join } = network;
+  const [alice, bob, carol, dave] = [join("alice"), join("bob"), join("carol"), join("dave")];
+  await clock.pass({ minutes: 12 });
+  const { startTimeS = 0 } = recordOf(alice, "bob") ?? {};
+
+  /** Carol and dave pass the event on. Returns whether alice has accepted it. */
+  const tell = async (event: SyncEvent): Promise<boolean> => {
+    for (const from of ["carol", "dave"]) {
+      await alice.runtime.intake.take([event], { path: "sync", from });
+    }
+    return alice.runtime.ledger.has(event.id);
+  };
+
+  const tellRestart = (sinceS: number, restarts: bigint): Promise<boolean> =>
+    tell(hearsayOfRestart(clock.nowNs(), "bob", sinceS, restarts));
+
+  /** A checkpoint about bob. Figures that are not given are true. */
+  const tellCheckpoint = async (
+    figures: { start_time?: bigint; restarts?: bigint; total_uptime?: bigint },
+    voters = [carol, dave],
+  ): Promise<boolean> => {
+    await clock.pass({ seconds: 1 });
+    const { payload } = newSyncEvent("checkpoint", clock.nowNs(), {
+      version: 2n,
+      subject: "bob",
+      subject_id: bob.runtime.me.id,
+      as_of_time: clock.nowNs() / 1_000_000_000n,
+      observation: { ...naraObservation.zero(), start_time: BigInt(startTimeS), ...figures },
+      voter_ids: voters.map(({ runtime }) => runtime.me.id),
+    });
+    const signatures = voters.map(({ runtime: { me } }) => {
+      const keyPair = crypto.keyPair(seedOf(`${me.name} of the seed`));
+      return encodeBase64(keyPair.sign(utf8(attestationText(payload, me.id))));
+    });
+    return tell(newSyncEvent("checkpoint", clock.nowNs(), { ...payload, signatures }));
+  };
+
+  return { ...network, alice, bob, carol, dave, startTimeS, tell, tellRestart, tellCheckpoint };
+}
+
+const hearsayOfRestart = (atNs: bigint, subject: string, startTimeS: number, restart_num: bigint) =>
+  newSyncEvent("observation", atNs, {
+    ...{ observer: "carol", subject, type: "restart", importance: 3n },
+    ...{ start_time: BigInt(startTimeS), restart_num, last_restart: atNs / 1_000_000_000n },
+  });
+
+test("a new nara believes hearsay about the past, and later refuses a new report with a lower number", async () => {
+  const { clock, join } = createFastNetwork();
+  const alice = join("alice");
+  for (const name of ["bob", "carol", "dave"]) join(name);
+  await clock.pass({ minutes: 1 });
+  const startTimeS = Number(clock.nowNs() / 1_000_000_000n) - 100_000;
+  const tell = async (atNs: bigint, restarts: bigint): Promise<boolean> => {
+    const report = hearsayOfRestart(atNs, "bob", startTimeS, restarts);
+    for (const from of ["carol", "dave"])
+      await alice.runtime.intake.take([report], { path: "sync", from });
+    return alice.runtime.ledger.has(report.id);
+  };
+  const hourAgoNs = clock.nowNs() - 3_600_000_000_000n;
+  await tell(hourAgoNs, 40n);
+  await clock.pass({ minutes: 11 });
+  expect(recordOf(alice, "bob")?.restarts).toBe(40);
+  expect(await tell(clock.nowNs(), 1n)).toBe(false);
+  expect(await tell(hourAgoNs - 3_600_000_000_000n, 39n)).toBe(true);
+});
+
+test("hearsay from a nara with standing cannot change a life that a nara has watched", async () => {
+  const { clock, join } = createFastNetwork();
+  const alice = join("alice");
+  for (const name of ["bob", "carol", "dave"]) join(name);
+  await clock.pass({ minutes: 12 });
+  const { startTimeS = 0 } = recordOf(alice, "bob") ?? {};
+  const hearsay = (subject: string, sinceS: number, restarts: bigint) =>
+    hearsayOfRestart(clock.nowNs(), subject, sinceS, restarts);
+  const lies = [
+    hearsay("bob", startTimeS - 1_000_000, 0n),
+    hearsay("bob", startTimeS, 700n),
+    hearsay("alice", startTimeS, 300n),
+  ];
+  const truth = hearsay("bob", startTimeS, 0n);
+  for (const from of ["carol", "dave"]) {
+    await alice.runtime.intake.take([...lies, truth], { path: "sync", from });
+  }
+  await clock.pass({ minutes: 2 });
+  expect(recordOf(alice, "bob")).toMatchObject({ startTimeS, restarts: 0 });
+  expect(alice.me().restarts).toBe(0);
+  expect(alice.runtime.drops.of("not_as_observed")).toBe(2 * lies.length);
+  expect(alice.runtime.ledger.has(truth.id)).toBe(true);
+});
+
+test("hearsay cannot move a start time in small steps", async () => {
+  const { clock, alice, startTimeS, tellRestart } = await createWatchedNetwork();
+  for (let step = 0; step < 20; step++) {
+    await tellRestart((recordOf(alice, "bob")?.startTimeS ?? 0) - 60, 0n);
+    await clock.pass({ minutes: 1 });
+  }
+  expect(recordOf(alice, "bob")?.startTimeS).toBeGreaterThanOrEqual(startTimeS - 60);
+});
+
+test("lies are also refused after a loss of the plaza", async () => {
+  const { clock, broker, startTimeS, tellRestart } = await createWatchedNetwork();
+  broker.cut("alice");
+  await clock.pass({ seconds: 20 });
+  expect(await tellRestart(startTimeS - 1_000_000, 0n)).toBe(false);
+  expect(await tellRestart(startTimeS, 1n)).toBe(false);
+});
+
+test("hearsay adds no more missed restarts than the neighbour has signed hey_theres", async () => {
+  const { clock, broker, crypto, alice, startTimeS, tell, tellRestart } =
+    await createWatchedNetwork();
+  broker.refuseWith("gone");
+  broker.cut("alice");
+  await clock.pass({ seconds: 20 });
+  const text = inventedNara("bob", crypto, "bob of the seed").heyThere(clock.nowNs());
+  const heyThere = decodeSyncEvent(fromUtf8(text));
+  expect(heyThere.ok && (await tell(heyThere.value))).toBe(true);
+  expect(await tellRestart(startTimeS, 1n)).toBe(true);
+  await clock.pass({ minutes: 1 });
+  expect(recordOf(alice, "bob")?.restarts).toBe(1);
+  expect(await tellRestart(startTimeS, 2n)).toBe(false);
+});
+
+test("votes of naras with standing cannot change a life that a nara has watched", async () => {
+  const { startTimeS, tellCheckpoint } = await createWatchedNetwork();
+  expect(await tellCheckpoint({ start_time: BigInt(startTimeS - 1_000_000) })).toBe(false);
+  expect(await tellCheckpoint({ restarts: 6n })).toBe(false);
+  expect(await tellCheckpoint({ total_uptime: 86_400n })).toBe(false);
+  expect(await tellCheckpoint({ restarts: 5n, total_uptime: 720n })).toBe(true);
+});
+
+test("the vote of a guide corrects the record, unless it is about the guide itself", async () => {
+  const { alice, bob, carol, dave, tellCheckpoint } = await createWatchedNetwork();
+  const { standing } = alice.runtime;
+  const { publicKey } = bob.runtime.me;
+  const withStanding = [carol, dave].map(({ runtime }) => ({
+    ...{ publicKey: runtime.me.publicKey, hasStanding: true },
+    ...{ knownMinutes: 12, onlineMinutes: 12 },
+  }));
+  standing.setGuides([publicKey]);
+  standing.setReports(publicKey, withStanding);
+  expect(await tellCheckpoint({ restarts: 40n }, [bob, carol, dave])).toBe(false);
+  expect(alice.runtime.drops.of("not_as_observed")).toBe(2);
+  standing.setGuides([carol.runtime.me.publicKey, dave.runtime.me.publicKey]);
+  expect(await tellCheckpoint({ restarts: 40n })).toBe(true);
+});
