@@ -7,7 +7,7 @@ const page = join("dist", "page");
 const worker = "nara-worker.js";
 const maxFirstPaintKb = 40;
 const maxWorkerKb = 140;
-/** The web API. Only naras whose owners make it public load it. */
+/** The web API and parcels. Only naras that are public or move to another device load them. */
 const maxOptionalKb = 10;
 const maxSpanishKb = 6;
 const maxMqttJsKb = 110;

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { accept, refuse } from "../nara/base/outcome.ts";
+import { english } from "../nara/texts/en/english.ts";
 import { accepted, ask, createTestHost, visit } from "./testing/test-host.ts";
 
 test("the answer to a tease has its words, or says why it failed", async () => {
@@ -9,6 +10,12 @@ test("the answer to a tease has its words, or says why it failed", async () => {
   expect(await ask(host, page, "tease", { name: "fox" })).toEqual(accept(teased));
   const refused = refuse("nobody is not here");
   expect(await ask(host, page, "tease", { name: "nobody" })).toEqual(refused);
+});
+
+test("a command that fails with an error is answered too", async () => {
+  const host = createTestHost();
+  const answer = await ask(host, await visit(host), "wave", { name: "defect" });
+  expect(answer).toEqual(refuse(english.host.error));
 });
 
 test("the answer to a game has its result, or says why there was none", async () => {

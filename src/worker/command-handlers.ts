@@ -9,7 +9,6 @@ import { exportEvents, importEvents } from "./event-files.ts";
 import type { HostedNara } from "./hosted-nara.ts";
 import { isSameIdentity, recentlyReplaced } from "./identities.ts";
 import { importRefusals } from "./import-refusals.ts";
-import { packNara, unpackNara } from "./moving/parcel.ts";
 import type { NaraRunner, NaraRunnerParts } from "./nara-runner.ts";
 
 type CommandOutcome<Result> = Outcome<Result> | Promise<Outcome<Result>>;
@@ -19,6 +18,9 @@ export type CommandHandlers = {
     input: CommandInputs[Name],
   ) => CommandOutcome<CommandResults[Name]>;
 };
+
+/** Loaded on first use, because most naras never move. */
+const loadParcels = () => import("./moving/parcel.ts");
 
 export function createCommandHandlers(
   runner: NaraRunner,
@@ -123,9 +125,11 @@ export function createCommandHandlers(
       const { soulText: soul, name } = identity.value;
       const settings = await store.readSettings();
       const moving = { soul, name, settings, life: nara.life(), souvenirs };
+      const { packNara } = await loadParcels();
       return accept({ parcel: await packNara(moving, nara.memories(), code, { clock, random }) });
     }),
     "inspect-parcel": async ({ parcel, code }) => {
+      const { unpackNara } = await loadParcels();
       const moving = await unpackNara(parcel, code, texts());
       if (!moving.ok) return moving;
       const identity = identityOf(moving.value, texts());
@@ -133,6 +137,7 @@ export function createCommandHandlers(
       return accept({ ...inspected(identity.value), plazaUrl: moving.value.settings.plazaUrl });
     },
     "unpack-nara": inTurn(async ({ parcel, code }) => {
+      const { unpackNara } = await loadParcels();
       const moving = await unpackNara(parcel, code, texts());
       if (!moving.ok) return moving;
       const next = identityOf(moving.value, texts());

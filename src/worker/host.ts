@@ -173,7 +173,14 @@ export function createHost(parts: HostParts): Host {
     page: ConnectedPage,
     id: number,
     { name, input }: CommandCall<Name>,
-  ): Promise<void> => page.port.post({ type: "result", id, result: await handlers[name](input) });
+  ): Promise<void> => {
+    try {
+      page.port.post({ type: "result", id, result: await handlers[name](input) });
+    } catch (error) {
+      page.port.post({ type: "result", id, result: refuse(parts.texts().host.error) });
+      parts.log({ level: "warn", service: "host", text: `${name}: ${String(error)}` });
+    }
+  };
 
   const receive = (page: ConnectedPage, message: unknown): void => {
     const parsed = parseToHost(message, protocolVersion, parts.texts());

@@ -4,7 +4,7 @@ import { maxStringBytes } from "../nara/base/limits.ts";
 import { type Language, loadTexts } from "../nara/texts/languages.ts";
 import type { Texts } from "../nara/texts/texts.ts";
 import { type CommandName, commands, memoryDump } from "./commands.ts";
-import { earlierLife } from "./moving/parcel.ts";
+import { earlierLife } from "./moving/earlier-life.ts";
 import type { CommandCall, ToHost } from "./protocol.ts";
 
 export type ParsedMessage =

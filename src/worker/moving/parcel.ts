@@ -14,6 +14,7 @@ import type { Texts } from "../../nara/texts/texts.ts";
 import { chunksOf, exportEvents } from "../event-files.ts";
 import { parseSettings, type Settings } from "../settings.ts";
 import type { NamedSoul } from "../soul-store.ts";
+import { earlierLife } from "./earlier-life.ts";
 import { parcelKeyOf } from "./moving-code.ts";
 
 export interface MovingNara extends NamedSoul {
@@ -29,12 +30,6 @@ export interface MovingNara extends NamedSoul {
 const maxContentBytes = 16 * maxParcelBytes;
 const lineEnd = 0x0a;
 
-const seconds = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-export const earlierLife = v.object({
-  startTimeS: seconds,
-  restarts: seconds,
-  lastRestartS: seconds,
-});
 const header = v.object({
   version: v.literal(1),
   soul: v.string(),

@@ -148,7 +148,10 @@ function createFakeNara(
           : accept({ words: `teases ${name}`, way: "direct" as const, isKept: true }),
       ),
     answerPostcard: () => Promise.resolve(refuse("Your nara has forgotten this postcard.")),
-    wave: () => Promise.resolve(accept({ way: "direct" as const, isKept: true })),
+    wave: (name) =>
+      name === "defect"
+        ? Promise.reject(new Error("a defect"))
+        : Promise.resolve(accept({ way: "direct" as const, isKept: true })),
     play: (name, mine) =>
       Promise.resolve(
         name === "nobody"
