@@ -20,7 +20,7 @@ export type CommandHandlers = {
 };
 
 /** Loaded on first use, because most naras never move. */
-const loadParcels = () => import("./moving/parcel.ts");
+const loadParcels = () => import("./optional-code.ts");
 
 export function createCommandHandlers(
   runner: NaraRunner,

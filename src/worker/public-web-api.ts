@@ -14,7 +14,7 @@ export function createWebApiSwitch(
   log: Log,
   texts: CurrentTexts,
   load: () => Promise<{ readonly createWebApi: WebApiFactory }> = () =>
-    import("../nara/web-api/web-api.ts"),
+    import("./optional-code.ts"),
 ): (publicWebApi: boolean) => Promise<Outcome<void>> {
   let isWanted = false;
   return async (publicWebApi) => {
