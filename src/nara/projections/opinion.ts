@@ -88,7 +88,7 @@ export function createOpinions(
     if (known?.checkpointId === checkpointId && known.trustedVersion === trustedVersion)
       return known;
     const reports = subject?.reports ?? createSubjectReports(trusted);
-    const combined = { ...combineReports(reports, checkpoint), checkpointId, trustedVersion };
+    const combined = combineReports(reports, checkpoint, trustedVersion);
     if (subject !== undefined) subject.combined = combined;
     return combined;
   };
@@ -135,16 +135,21 @@ type Checkpoint = SyncEventOf<"checkpoint">;
 function combineReports(
   reports: SubjectReports,
   checkpoint: Checkpoint | undefined,
-): Omit<CombinedReports, "checkpointId" | "trustedVersion"> {
+  trustedVersion: number,
+): CombinedReports {
   const reporters = reports.reporters();
-  const sinceCheckpoint = checkpoint && restartsSince(reports, checkpoint);
+  const mean = meanRestarts(reporters);
+  const confirmed = confirmedRestarts(reporters, mean);
+  const sinceCheckpoint = checkpoint && restartsSince(reports, checkpoint, confirmed);
+  const restarts =
+    sinceCheckpoint ?? (isOnlyReporter(reporters) ? mostRestartsOf(reporters) : mean.mean);
   return {
     startTimeS: checkpointStartS(checkpoint) || meanStartTime(reporters).mean,
-    restarts: sinceCheckpoint ?? restartsBy(reporters),
-    confirmedRestarts:
-      sinceCheckpoint ??
-      (reporters.length === 1 ? restartsBy(reporters) : confirmedRestarts(reporters)),
+    restarts,
+    confirmedRestarts: sinceCheckpoint ?? (reporters.length === 1 ? restarts : confirmed),
     lastRestartS: reporters.reduce((latest, { lastRestartS }) => Math.max(latest, lastRestartS), 0),
+    checkpointId: checkpoint?.id ?? "",
+    trustedVersion,
   };
 }
 
@@ -161,11 +166,8 @@ const meanRestarts = (reporters: readonly Reporter[]): TrimmedMean =>
   trimmedMeanPositive(reporters.map(({ restarts }) => restarts));
 
 /** The highest number counts if there is only one reporter, because there is nothing to compare. */
-function restartsBy(reporters: readonly Reporter[]): number {
-  return isOnlyReporter(reporters)
-    ? reporters.reduce((most, { mostRestarts }) => Math.max(most, mostRestarts), 0)
-    : meanRestarts(reporters).mean;
-}
+const mostRestartsOf = (reporters: readonly Reporter[]): number =>
+  reporters.reduce((most, { mostRestarts }) => Math.max(most, mostRestarts), 0);
 
 const isOnlyReporter = (reporters: readonly Reporter[]): boolean =>
   reporters.filter(({ restarts }) => restarts > 0).length < 2;
@@ -175,20 +177,28 @@ const isOnlyReporter = (reporters: readonly Reporter[]): boolean =>
  * least two reporters have counted more, their number counts. They may have done so before the checkpoint,
  * because voters also sign a number that is a little too low.
  */
-function restartsSince(reports: SubjectReports, { payload }: Checkpoint): number {
-  const reported = confirmedRestarts(reports.reporters());
+function restartsSince(
+  reports: SubjectReports,
+  { payload }: Checkpoint,
+  confirmed: number,
+): number {
   const starts = startTimesAfter(reports, Number(payload.as_of_time));
-  return Math.max(Number(payload.observation.restarts) + starts.size, reported);
+  return Math.max(Number(payload.observation.restarts) + starts.size, confirmed);
 }
 
 /**
  * The highest number that at least two reporters have reached; 0 if there are fewer. The number only
  * grows, so those that reported less have missed restarts. Outliers are ignored.
  */
-function confirmedRestarts(reporters: readonly Reporter[]): number {
-  const { highest } = meanRestarts(reporters);
-  const credible = reporters.map(({ restarts }) => restarts).filter((value) => value <= highest);
-  return credible.sort((left, right) => right - left)[1] ?? 0;
+function confirmedRestarts(reporters: readonly Reporter[], { highest }: TrimmedMean): number {
+  let most = 0;
+  let secondMost = 0;
+  for (const { restarts } of reporters) {
+    if (restarts > highest) continue;
+    secondMost = Math.max(secondMost, Math.min(most, restarts));
+    most = Math.max(most, restarts);
+  }
+  return secondMost;
 }
 
 /**
@@ -235,9 +245,9 @@ function whyRestarts(
   checkpoint: Checkpoint | undefined,
 ): readonly Reason[] {
   const reporters = reports.reporters();
+  const mean = meanRestarts(reporters);
   if (checkpoint === undefined) {
-    const mean = meanRestarts(reporters);
-    const highest = isOnlyReporter(reporters) ? restartsBy(reporters) : undefined;
+    const highest = isOnlyReporter(reporters) ? mostRestartsOf(reporters) : undefined;
     return reasonsFrom(reports, (statement, by) => {
       const value = statement.restarts;
       if (highest !== undefined) {
@@ -248,7 +258,7 @@ function whyRestarts(
     });
   }
   const { as_of_time, observation } = checkpoint.payload;
-  const confirmed = confirmedRestarts(reporters);
+  const confirmed = confirmedRestarts(reporters, mean);
   const starts = startTimesAfter(reports, Number(as_of_time));
   const reasons = reasonsFrom(reports, (statement, by) => {
     const value = statement.restarts;
