@@ -26,6 +26,7 @@
  */
 import { bringsKey, mentionsOf, priorityOf, type SyncEvent } from "../events/sync-event.ts";
 import type { Column } from "./columns.ts";
+import { isTrusted } from "./event-trust.ts";
 import type { EventTrust } from "./ledger-types.ts";
 import { createNewcomerCounts, type NewcomerCounts } from "./newcomer-counts.ts";
 import { createSlotOrder } from "./slot-order.ts";
@@ -82,8 +83,8 @@ const groupOfRank = (rank: number): number => Math.floor(rank / ranksPerGroup);
 export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
   const { ranks, isBefore, eventAt, trustAt } = parts;
   const { isKnown = () => true, hasStanding = () => true, hasStayed = () => true } = parts;
-  /** The newcomer to which the event in each slot belongs; "" in all other groups. */
-  const owners: string[] = [];
+  /** The newcomer to which the event in each slot belongs. Slots of other groups have no entry. */
+  const owners = new Map<number, string>();
   const countsByGroup = new Map<number, NewcomerCounts>([
     [aboutNewcomers, createNewcomerCounts()],
     [aboutNewcomersThatStayed, createNewcomerCounts()],
@@ -92,17 +93,19 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
   const sizes = orderOfGroups.othersFirst.map(() => 0);
 
   const sizeOf = (index: number): number => sizes[index] ?? 0;
-  const ownerAt = (slot: number): string => owners[slot] ?? "";
+  const ownerAt = (slot: number): string => owners.get(slot) ?? "";
 
   /** The slots of each rank, sorted by owner and then by time, so that most are added at the end. */
   const orders = Array.from({ length: sizes.length * ranksPerGroup }, () =>
-    createSlotOrder((left, right) =>
-      ownerAt(left) === ownerAt(right) ? isBefore(left, right) : ownerAt(left) < ownerAt(right),
-    ),
+    createSlotOrder((left, right) => {
+      const leftOwner = ownerAt(left);
+      const rightOwner = ownerAt(right);
+      return leftOwner === rightOwner ? isBefore(left, right) : leftOwner < rightOwner;
+    }),
   );
 
-  const placeOf = (event: SyncEvent, { tier, vouchers }: EventTrust) => {
-    const isHearsay = tier === "vouched";
+  const placeOf = (event: SyncEvent, trust: EventTrust) => {
+    const isHearsay = trust.tier === "vouched";
     const names = mentionsOf(event);
     /** The newcomer to which the event belongs. The author is the first one that the event names. */
     const newcomer = names.find((name) => !hasStanding(name)) ?? "";
@@ -110,7 +113,7 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
       // Naras with standing have signed a checkpoint, so its subject is not invented.
       const areKnown = event.kind === "checkpoint" || names.every(isKnown);
       if (!areKnown) return isHearsay ? group.hearsayAboutUnknown : group.aboutUnknown;
-      if (isHearsay && !vouchers.some(hasStanding)) return group.untrustedHearsay;
+      if (isHearsay && !isTrusted(event, trust, hasStanding)) return group.untrustedHearsay;
       if (newcomer === "") return others;
       return hasStayed(newcomer) ? aboutNewcomersThatStayed : aboutNewcomers;
     };
@@ -136,7 +139,7 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
   const add = (slot: number, event: SyncEvent, trust: EventTrust): void => {
     const { rank, owner } = placeOf(event, trust);
     ranks.set(slot, rank);
-    owners[slot] = owner;
+    if (owner !== "") owners.set(slot, owner);
     orders[rank]?.add(slot);
     count(slot, 1);
   };
@@ -144,6 +147,7 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
   const remove = (slot: number): void => {
     orders[ranks.at(slot)]?.remove(slot);
     count(slot, -1);
+    owners.delete(slot);
   };
 
   const groupOrder = (): readonly number[] => {

@@ -105,6 +105,8 @@ export interface LedgerReader {
   trustOf(id: string): EventTrust | undefined;
   /** The vouchers of hearsay, or else the author. Empty if the event is not in the ledger. */
   reportersOf(id: string): readonly string[];
+  /** Whether the event is in the ledger, and one of its reporters has standing. */
+  isTrusted(id: string): boolean;
   events(): readonly SyncEvent[];
   /** All proven events, for drawing a sample. */
   provenSamplePool(): SamplePool;

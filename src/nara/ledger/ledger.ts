@@ -18,6 +18,7 @@ import { type EventKindName, eventKinds } from "../events/event-kinds.ts";
 import { isSigned, mentionsOf, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
 import type { CheckedEvent } from "./checked-event.ts";
 import { createEventStore, type EventStore, provenTrust } from "./event-store.ts";
+import { isTrusted, reportersOf } from "./event-trust.ts";
 import type { KnownNaras } from "./eviction-queue.ts";
 import { createForgottenCounters } from "./forgotten-counters.ts";
 import type {
@@ -77,13 +78,9 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
   const vouches = createListeners<VouchedEvent>();
   const { hasStanding = () => true } = naras;
 
-  /** Whether a nara with standing has signed the event, or vouches for it. */
-  const isTrusted = (event: SyncEvent, trust: EventTrust): boolean =>
-    reportersOf(event, trust).some(hasStanding);
-
   /** A trusted copy ranks above an untrusted one. If both are equally trusted, the better proof wins. */
   const rankOfCopy = (event: SyncEvent, trust: EventTrust): number =>
-    (isTrusted(event, trust) ? trustBonus : 0) + proofRankOf(event, trust);
+    (isTrusted(event, trust, hasStanding) ? trustBonus : 0) + proofRankOf(event, trust);
 
   const forgetAll = (slots: Iterable<number>, reason: ForgetReason): readonly ForgottenEvent[] => {
     const forgotten: ForgottenEvent[] = [];
@@ -138,18 +135,22 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
   const withTrust = (event: SyncEvent, trust: EventTrust): EventWithTrust => ({
     event,
     isHearsay: trust.tier === "vouched",
-    isTrusted: isTrusted(event, trust),
+    isTrusted: isTrusted(event, trust, hasStanding),
   });
 
   const admit = (event: SyncEvent, trust: EventTrust): AdmissionVerdict => {
     const rivals = Array.from(store.rivalsOf(event), (slot) => ({
       slot,
-      ...withTrust(store.eventAt(slot), store.trustAt(slot)),
+      event: store.eventAt(slot),
     }));
     if (event.kind === "ping") return admitPing(event, rivals);
     if (event.kind !== "observation") return admitted;
     const { subject } = event.payload;
-    return admitObservation(withTrust(event, trust), rivals, () => hasCheckpoint(store, subject));
+    const pair = rivals.map(({ slot, event }) => ({
+      slot,
+      ...withTrust(event, store.trustAt(slot)),
+    }));
+    return admitObservation(withTrust(event, trust), pair, () => hasCheckpoint(store, subject));
   };
 
   const add = (event: CheckedEvent, options = noOptions): AddOutcome => {
@@ -208,6 +209,10 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
       const slot = store.find(id);
       return slot === noSlot ? [] : reportersOf(store.eventAt(slot), store.trustAt(slot));
     },
+    isTrusted(id) {
+      const slot = store.find(id);
+      return slot !== noSlot && isTrusted(store.eventAt(slot), store.trustAt(slot), hasStanding);
+    },
     events: store.events,
     provenSamplePool: store.provenSamplePool,
     ofKind: <Kind extends EventKindName>(kind: Kind) =>
@@ -257,9 +262,6 @@ function proofRankOf(event: SyncEvent, { tier }: EventTrust): number {
   if (tier === "vouched") return proofRank.hearsay;
   return event.kind === "checkpoint" || isSigned(event) ? proofRank.signed : proofRank.unsigned;
 }
-
-const reportersOf = ({ emitter }: SyncEvent, { tier, vouchers }: EventTrust): readonly string[] =>
-  tier === "vouched" ? vouchers : [emitter];
 
 function hasCheckpoint(store: EventStore, subject: string): boolean {
   for (const slot of store.checkpointsOf(subject)) {

@@ -30,9 +30,12 @@ export interface EventWithTrust {
   readonly isTrusted: boolean;
 }
 
-export interface Rival extends EventWithTrust {
+export interface Rival {
   readonly slot: number;
+  readonly event: SyncEvent;
 }
+
+type RivalWithTrust = Rival & EventWithTrust;
 
 export interface Admission {
   /** The event that must be forgotten; undefined if there is room. */
@@ -82,7 +85,7 @@ function pingsByObserver(pings: readonly SyncEvent[]): ReadonlyMap<string, numbe
  */
 export function admitObservation(
   { isHearsay, isTrusted }: EventWithTrust,
-  pair: readonly Rival[],
+  pair: readonly RivalWithTrust[],
   hasCheckpoint: () => boolean,
 ): AdmissionVerdict {
   if (pair.length < maxObservationsPerPair) return admitted;

@@ -231,13 +231,11 @@ export function createReports(
     );
   };
 
-  /** Whether somebody with standing reports this. Others could invent restarts in advance. */
-  const isBelieved = ({ id }: SyncEvent): boolean => ledger.reportersOf(id).some(nara.standing.has);
-
+  /** Only trusted reports count, because others could invent restarts in advance. */
   const restartsInLedger = (subject: string): readonly HeardRestart[] =>
     ledger
       .about(subject)
-      .filter(isBelieved)
+      .filter(({ id }) => ledger.isTrusted(id))
       .flatMap(({ kind, payload, tsNs }) =>
         kind === "observation" && payload.type === "restart"
           ? [
