@@ -101,6 +101,8 @@ export default defineConfig({
       // Annotations are for bundlers, and none reads the built worker.
       output: {
         entryFileNames: namesOfWorkers,
+        // Code that the worker shares with scripts that it loads later stays in the worker.
+        codeSplitting: { groups: [{ name: "nara-worker", tags: ["$initial"] }] },
         topLevelVar: true,
         comments: { annotation: false },
       },

@@ -4,6 +4,7 @@ import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import { auraOf } from "../nara/identity/aura.ts";
 import { identityOf, renamedIdentity } from "../nara/identity/given-identity.ts";
 import { type Identity, mintIdentity } from "../nara/identity/identity.ts";
+import type { Details } from "../nara/view/details.ts";
 import type { CommandInputs, CommandName, CommandResults, InspectedSoul } from "./commands.ts";
 import { exportEvents, importEvents } from "./event-files.ts";
 import type { HostedNara } from "./hosted-nara.ts";
@@ -20,7 +21,7 @@ export type CommandHandlers = {
 };
 
 /** Loaded on first use, because most naras never move. */
-const loadParcels = () => import("./optional-code.ts");
+const loadParcels = () => import("./moving/parcel.ts");
 
 export function createCommandHandlers(
   runner: NaraRunner,
@@ -49,6 +50,9 @@ export function createCommandHandlers(
       await runner.inTurn(async () => {});
       return atOnce(work)(input);
     };
+
+  const fromDetails = <Input, Result>(read: (details: Details, input: Input) => Result) =>
+    atOnce(async ({ recall }, input: Input) => accept(read(await recall.details(), input)));
 
   const inspected = (identity: Identity): InspectedSoul => {
     const { name, id, personality, bondValid } = identity;
@@ -185,9 +189,9 @@ export function createCommandHandlers(
     recall: atOnce((nara, query) => accept(nara.recall.page(query))),
     event: atOnce((nara, { id }) => accept(nara.recall.event(id) ?? null)),
     beliefs: atOnce((nara, { name, agoMs }) => accept(nara.recall.beliefs(name, agoMs))),
-    acquaintance: atOnce((nara, { name }) => accept(nara.recall.acquaintance(name))),
-    life: atOnce((nara, { name }) => accept(nara.recall.life(name))),
-    distances: atOnce((nara) => accept(nara.recall.distances())),
-    clout: atOnce((nara) => accept(nara.recall.clout())),
+    acquaintance: fromDetails((details, { name }) => details.acquaintance(name)),
+    life: fromDetails((details, { name }) => details.life(name)),
+    distances: fromDetails((details) => details.distances()),
+    clout: fromDetails((details) => details.clout()),
   };
 }

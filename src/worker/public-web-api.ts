@@ -14,7 +14,7 @@ export function createWebApiSwitch(
   log: Log,
   texts: CurrentTexts,
   load: () => Promise<{ readonly createWebApi: WebApiFactory }> = () =>
-    import("./optional-code.ts"),
+    import("../nara/web-api/web-api.ts"),
 ): (publicWebApi: boolean) => Promise<Outcome<void>> {
   let isWanted = false;
   return async (publicWebApi) => {

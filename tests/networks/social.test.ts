@@ -285,7 +285,8 @@ test("a wave arrives with everybody, and changes nobody's clout", async () => {
   expect(await waitFor(clock, ana.wave("bob"))).toMatchObject({ ok: true });
   const line = bob.view().timeline.find(({ text }) => text === "ana waves at bob");
   expect(line).toMatchObject({ icon: "👋", about: "ana", signed: true });
-  expect(bob.recall.clout().steps.find(({ name }) => name === "ana")?.points ?? 0).toBe(0);
+  const { steps } = (await bob.recall.details()).clout();
+  expect(steps.find(({ name }) => name === "ana")?.points ?? 0).toBe(0);
   await waitFor(clock, ana.wave("bob"));
   expect(await waitFor(clock, ana.wave("bob"))).toEqual({
     ok: false,

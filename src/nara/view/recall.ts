@@ -1,11 +1,10 @@
 /**
  * Answers a page's questions about the memory of a nara: all remembered events, page by page; what
- * the nara believes about another one, with the events behind it; what it thinks of its neighbours
- * (clout), and how far away they are; and how much it remembers and has forgotten.
+ * the nara believes about another one, with the events behind it; and how much it remembers and has
+ * forgotten.
  */
 
 import { msOf, nsOfMs, secondsOf } from "../base/nanoseconds.ts";
-import type { Clock } from "../base/ports.ts";
 import type { EventDescription } from "../events/event-kind.ts";
 import type { EventKindName } from "../events/event-kinds.ts";
 import { isEvidence, isNotice, socialAction } from "../events/social.ts";
@@ -17,28 +16,20 @@ import {
   type SyncEvent,
   targetOf,
 } from "../events/sync-event.ts";
-import type { Coordinate } from "../identity/barrio.ts";
 import type { MemoryMode } from "../identity/memory-mode.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import type { Projections } from "../projections/projections.ts";
 import type { Belief, Reason } from "../projections/reasons.ts";
-import type { CurrentTexts, Texts } from "../texts/texts.ts";
+import type { Texts } from "../texts/texts.ts";
 import type { IgnoredTeases } from "../trust/ignored-teases.ts";
 import type { IntakeSource } from "../trust/judgement.ts";
-import { acquaintance } from "./acquaintance.ts";
-import { cloutLadder } from "./clout-ladder.ts";
-import { distances } from "./distances.ts";
-import { type LifeParts, lifeOf } from "./life.ts";
+import type { Details, DetailsParts } from "./details.ts";
 import {
-  type AcquaintanceView,
   type AwayLine,
   type AwayQuery,
   type BeliefView,
-  type CloutView,
-  type DistanceView,
   type EventEffect,
   type EventView,
-  type LifeView,
   type MemoryOfKind,
   type MemoryPage,
   type MemoryQuery,
@@ -61,24 +52,17 @@ export interface Recall {
    * @param agoMs 0 for the present. Otherwise what it believed so long ago, as far as it remembers
    */
   beliefs(name: string, agoMs: number): readonly BeliefView[];
-  clout(): CloutView;
-  acquaintance(name: string): AcquaintanceView;
-  life(name: string): LifeView;
-  /** The online neighbours, the nearest first. */
-  distances(): readonly DistanceView[];
+  /** Their code is loaded on first use, because a nara does not need it to start. */
+  details(): Promise<Details>;
   memory(mode: MemoryMode): MemoryView;
 }
 
-export interface RecallParts extends Pick<LifeParts, "myName" | "neighbours" | "hasStanding"> {
-  readonly clock: Pick<Clock, "nowNs">;
-  readonly texts: CurrentTexts;
+export interface RecallParts extends Omit<DetailsParts, "ledger"> {
   readonly ledger: Remembered;
   readonly projections: Projections;
   /** See `pastProjections`. */
   projectionsAt(name: string, atNs: bigint): Projections;
   arrivalOf(id: string): IntakeSource | undefined;
-  /** The place of this nara on the map of round trips. */
-  place(): Coordinate | undefined;
   readonly ignoredTeases: Pick<IgnoredTeases, "get" | "all">;
 }
 
@@ -212,10 +196,7 @@ export function createRecall(parts: RecallParts): Recall {
         };
       });
     },
-    clout: () => cloutLadder(parts, texts()),
-    acquaintance: (name) => acquaintance(name, parts),
-    life: (name) => lifeOf(name, parts),
-    distances: () => distances(parts.place(), parts.neighbours()),
+    details: async () => (await import("./details.ts")).createDetails(parts),
     memory: (mode) => ({
       mode,
       capacity: ledger.capacity,
