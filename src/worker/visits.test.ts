@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { createVirtualClock, type VirtualClock } from "../nara/testing/virtual-clock.ts";
-import type { AwayQuery } from "../nara/view/view.ts";
+import type { AwayQuery, TimelineEntry } from "../nara/view/view.ts";
 import type { NaraViewDelta } from "../nara/view/view-parts.ts";
 import { sampleView } from "../ui/testing/sample-view.ts";
 import { createMemoryValues, type MemoryValues } from "./testing/memory-values.ts";
@@ -34,8 +34,10 @@ function openPage(
     watchers.add(watcher);
     return () => watchers.delete(watcher);
   };
-  const addLine = (isMine: boolean): void => {
-    for (const watcher of watchers) watcher({ timeline: [{ ...sample.timeline[0]!, isMine }] });
+  const addLine = (isMine: boolean, more: Partial<TimelineEntry> = {}): void => {
+    const line = { ...sample.timeline[0]!, isMine, isEvent: false, ...more };
+    view.timeline = [...view.timeline, line];
+    for (const watcher of watchers) watcher({ timeline: [line] });
   };
   const nara = { view: () => view, recall, catchUp, watch } as unknown as Parameters<
     typeof createVisits
@@ -87,6 +89,22 @@ test("the next visit does not tell what happened to my nara just before the brow
   const { visits, asked } = openPage(clock, values);
   await visits.whileAway(null);
   expect(asked).toMatchObject([{ fromMs: seenAtMs }]);
+});
+
+test("the next visit does not tell a tease between neighbours that the person saw before leaving", async () => {
+  const clock = createVirtualClock();
+  const values = createMemoryValues();
+  const first = openPage(clock, values);
+  await clock.advance(40_000);
+  const seenAtMs = Number(clock.nowNs() / 1_000_000n);
+  first.addLine(false, { id: "the tease", isEvent: true, action: "tease" });
+  await clock.advance(5000);
+  first.visits.stop();
+  await clock.advance(90 * minuteMs);
+  const { visits, asked } = openPage(clock, values);
+  await visits.whileAway(null);
+  expect(asked).toMatchObject([{ fromMs: seenAtMs }]);
+  expect(asked[0]?.seenIds).toContain("the tease");
 });
 
 test("the greetings of the first seconds do not replace the last visit", async () => {

@@ -8,14 +8,14 @@ import { msOf, nsOfMs } from "../nara/base/nanoseconds.ts";
 import type { Cancel, Clock } from "../nara/base/ports.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { Nara } from "../nara/nara.ts";
-import type { AwayLine } from "../nara/view/view.ts";
+import type { AwayLine, AwayQuery } from "../nara/view/view.ts";
 import { isConnected } from "./is-connected.ts";
 import type { KeyValues } from "./key-values.ts";
 
 export interface Visits {
   /**
    * Reads the last visit, and stores the present one after ten seconds. Then it stores it once a minute
-   * and with each piece of news about my nara, because a browser that closes leaves no time for that.
+   * and with each tease or piece of news about my nara, because a browser that closes leaves no time for that.
    */
   start(): void;
   stop(): void;
@@ -45,6 +45,7 @@ const saveIntervalMs = 60_000;
 const catchUpAfterMs = 4000;
 const maxNeighbours = 60;
 const maxNews = 10;
+const maxSeenIds = 20;
 
 const text = v.string();
 const neighbour = v.object({
@@ -64,6 +65,8 @@ const lastVisit = v.object({
   neighbours: v.array(neighbour),
   /** The latest lines of the timeline, newest first. */
   news: v.array(v.object({ icon: text, text, atMs: v.number() })),
+  /** The latest events of the timeline. Earlier versions did not store them. */
+  seenIds: v.optional(v.array(text)),
 });
 export type LastVisit = v.InferOutput<typeof lastVisit>;
 
@@ -112,6 +115,7 @@ export function createVisits({ nara, identity, values, clock }: VisitsParts): Vi
         .slice(-maxNews)
         .reverse()
         .map(({ icon, text, atMs }) => ({ icon, text, atMs })),
+      seenIds: timeline.flatMap(({ id, isEvent }) => (isEvent ? id : [])).slice(-maxSeenIds),
     };
     // Without storage there is no summary at the next visit. Everything else works.
     values.set(visitKey, visit).catch(() => {});
@@ -122,18 +126,19 @@ export function createVisits({ nara, identity, values, clock }: VisitsParts): Vi
     cancelSaving = clock.after(saveIntervalMs, saveRegularly);
   };
 
-  const saveOnNewsAboutMe = (): Cancel =>
+  const saveOnNews = (): Cancel =>
     nara.watch(({ timeline }) => {
-      if (!timeline?.some(({ isMine }) => isMine)) return;
+      if (!timeline?.some(({ isMine, action }) => isMine || action === "tease")) return;
       // News that arrives together is stored once.
       cancelSaving();
       cancelSaving = clock.after(0, saveRegularly);
     });
 
-  const sinceLastVisit = async (): Promise<HiddenTime | null> => {
+  const sinceLastVisit = async (): Promise<Omit<AwayQuery, "myName"> | null> => {
     const visit = await last;
     if (visit === null || startedAtMs - visit.endedAtMs < minAbsenceMs) return null;
-    return { fromMs: visit.endedAtMs, toMs: startedAtMs, before: visit.neighbours };
+    const { endedAtMs, neighbours, seenIds = [] } = visit;
+    return { fromMs: endedAtMs, toMs: startedAtMs, before: neighbours, seenIds };
   };
 
   const catchUp = async (): Promise<void> => {
@@ -147,7 +152,7 @@ export function createVisits({ nara, identity, values, clock }: VisitsParts): Vi
       last = read();
       cancelSaving = clock.after(firstSaveMs, () => {
         saveRegularly();
-        cancelWatching = saveOnNewsAboutMe();
+        cancelWatching = saveOnNews();
       });
       cancelCatchUp = clock.after(catchUpAfterMs, () => void catchUp());
     },

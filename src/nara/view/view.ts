@@ -245,6 +245,8 @@ export interface AwayQuery {
   readonly toMs: number;
   /** The neighbours that the nara knew at `fromMs`. */
   readonly before: readonly NaraBefore[];
+  /** Events that the person saw before. Their time can be after `fromMs`, because clocks differ. */
+  readonly seenIds?: readonly string[];
 }
 
 export interface NaraBefore {
@@ -258,8 +260,6 @@ export interface AwayLine {
   readonly topic: "me" | "village" | "neighbours" | "passing";
   /** The latest event that it is about. */
   readonly eventId: string;
-  /** How many naras it is about. */
-  readonly naraCount: number;
   readonly icon: string;
   readonly text: string;
   readonly detail: string;
@@ -278,7 +278,7 @@ export interface DistanceView {
 
 /** What my nara and another one have done together. */
 export interface AcquaintanceView {
-  /** The earliest remembered event in which both appear; 0 if there is none. */
+  /** The earliest remembered event in which both appear, without reports; 0 if there is none. */
   readonly sinceMs: number;
   /** Remembered teases between the two. */
   readonly teases: { readonly byMe: number; readonly ofMe: number };

@@ -128,5 +128,17 @@ test("each line names its latest event", () => {
     },
     english,
   );
-  expect(line).toMatchObject({ eventId: latest.id, topic: "me", naraCount: 1 });
+  expect(line).toMatchObject({ eventId: latest.id, topic: "me" });
+});
+
+test("an event that the person has seen is left out, although its time lies in the absence", () => {
+  const seen = tease(6, "ann", "me");
+  const lines = whileAway(
+    {
+      ...{ myName: "me", before: [], isOnline: () => false, seenIds: [seen.id] },
+      events: [tease(8, "ann", "me"), seen],
+    },
+    english,
+  );
+  expect(lines).toMatchObject([{ text: "ann teased you" }]);
 });

@@ -4,7 +4,7 @@ import { actorOf, describeEvent, type SyncEvent, targetOf } from "../events/sync
 import type { Texts } from "../texts/texts.ts";
 import type { AwayLine, AwayQuery } from "./view.ts";
 
-export interface AwayParts extends Pick<AwayQuery, "myName" | "before"> {
+export interface AwayParts extends Pick<AwayQuery, "myName" | "before" | "seenIds"> {
   /** The events of that time, the newest first. */
   readonly events: readonly SyncEvent[];
   /** Whether it is online now. */
@@ -22,13 +22,13 @@ const maxNames = 3;
 const enoughLines = 3;
 
 export function whileAway(
-  { myName, events, before, isOnline }: AwayParts,
+  { myName, events: all, before, seenIds, isOnline }: AwayParts,
   texts: Texts,
 ): readonly AwayLine[] {
   const { timeline } = texts;
-  const lineAbout = (naraCount: number, event: SyncEvent, icon: string, text: string): Line => ({
+  const events = all.filter(({ id }) => !seenIds?.includes(id));
+  const lineAbout = (event: SyncEvent, icon: string, text: string): Line => ({
     eventId: event.id,
-    naraCount,
     icon,
     text,
     detail: isTease(event) ? describeEvent(event, texts).detail : "",
@@ -42,7 +42,7 @@ export function whileAway(
     const [latest] = [...found.values()][0] ?? [];
     if (latest === undefined) return [];
     const names = timeline.list([...found.keys()].slice(0, maxNames), found.size - maxNames);
-    return [lineAbout(found.size, latest, icon, say(names, found.size === 1))];
+    return [lineAbout(latest, icon, say(names, found.size === 1))];
   };
 
   const known = new Set(before.map(({ name }) => name));
@@ -63,12 +63,12 @@ export function whileAway(
   const teasesOfMe = [...didToMe("tease")]
     .slice(0, maxTeasers)
     .map(([name, [latest, ...earlier]]) =>
-      lineAbout(1, latest, "😈", timeline.teasedYou(name, earlier.length + 1)),
+      lineAbout(latest, "😈", timeline.teasedYou(name, earlier.length + 1)),
     );
   const checkpoints = events
     .filter((event) => event.kind === "checkpoint" && targetOf(event) === myName)
     .slice(0, 1)
-    .map((event) => lineAbout(0, event, "📸", timeline.agreed));
+    .map((event) => lineAbout(event, "📸", timeline.agreed));
   const arrivals = byName(
     events.filter((event) => event.kind === "hey-there" && actorOf(event) !== myName),
     actorOf,
@@ -100,7 +100,7 @@ export function whileAway(
   // One line for each target, because teases with the same target often have the same words.
   const gossip = [...byName(amongKnown, targetOf)]
     .slice(0, Math.max(1, enoughLines - mine.length - changes.length))
-    .map(([name, [latest]]) => lineAbout(1, latest, "😈", timeline.teased(actorOf(latest), name)));
+    .map(([name, [latest]]) => lineAbout(latest, "😈", timeline.teased(actorOf(latest), name)));
   const lines = [...mine, ...withTopic("village", gossip), ...changes];
   const passing = withTopic("passing", together(restarted, "🌅", timeline.wokeUp)).slice(
     0,

@@ -1,6 +1,13 @@
 import { expect, test } from "vitest";
+import { jokeTexts } from "../texts/en/jokes.ts";
 import { noticesTexts } from "../texts/en/notices.ts";
-import { fashionLines, postcardLines } from "./note-lines.ts";
+import { fashionLines, postcardLines, rememberedLine } from "./note-lines.ts";
+
+test("a line about several naras opens its latest event", () => {
+  const line = { topic: "me", eventId: "e1", icon: "👋", detail: "" } as const;
+  const { link } = rememberedLine(jokeTexts, { ...line, text: "ann and bob waved at you" });
+  expect(link).toEqual({ view: "event", subject: "e1" });
+});
 
 test("a fashion is only new if it is certain that nobody wore it before", () => {
   const ann = { name: "ann", online: "ONLINE", trend: "bob-style", trendEmoji: "🎸" } as const;

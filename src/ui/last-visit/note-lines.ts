@@ -10,18 +10,17 @@ export interface NoteLine extends Pick<AwayLine, "topic" | "icon" | "text"> {
   readonly key: string;
   /** What somebody said or wrote; "" for nothing. */
   readonly quote: string;
-  readonly link: { readonly view: ViewName; readonly subject?: string };
+  readonly link: { readonly view: ViewName; readonly subject?: string; readonly search?: string };
 }
 
 export const rememberedLine = (
   jokes: typeof jokeTexts,
-  { topic, icon, text, eventId, naraCount, detail }: AwayLine,
+  { topic, icon, text, eventId, detail }: AwayLine,
 ): NoteLine => ({
   ...{ topic, icon, text },
   key: eventId,
   quote: withJoke(jokes, { action: "tease", detail }),
-  // A line about several naras has no event of its own.
-  link: naraCount > 1 ? { view: "neighbours" } : { view: "event", subject: eventId },
+  link: { view: "event", subject: eventId },
 });
 
 /**
@@ -67,6 +66,6 @@ export const postcardLines = (
         icon: "✉️",
         text: texts.newPostcard(from),
         quote: message,
-        link: { view: "post" },
+        link: { view: "post", search: `?answer=${encodeURIComponent(from)}` },
       })),
   );
