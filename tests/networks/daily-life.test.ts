@@ -9,6 +9,7 @@ import { bindSoul } from "../../src/nara/identity/soul.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import type { VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { startDailyLife } from "../../src/server/residents/daily-life.ts";
 import { createWelcome, welcomeMs } from "../../src/server/residents/welcome.ts";
 import { createNewsReader } from "../../src/ui/scene/read-news.ts";
@@ -107,6 +108,27 @@ function nameOf(fits: (personality: Personality) => boolean): string {
 }
 const veryCalm = nameOf(({ chill }) => chill > 85);
 
+/** The scenes that the page of a visitor plays, each with the second in which it begins. */
+async function watchFirstScreen(clock: VirtualClock, visitor: Nara, seconds: number) {
+  const readNews = createNewsReader(jokeTexts);
+  const queue = createSceneQueue(visitor.name, () => 4);
+  const played: (News & { readonly second: number })[] = [];
+  for (let second = 0; second < seconds; second++) {
+    await clock.advance(1000);
+    const nowMs = msOf(clock.nowNs());
+    for (const news of readNews(visitor.view(), nowMs)) queue.add(news);
+    // The page begins a scene as soon as it may, not at full seconds.
+    const startMs = Math.max(nowMs, queue.nextAtMs() ?? 0);
+    const [news] = (startMs < nowMs + 1000 ? queue.next(startMs) : undefined) ?? [];
+    if (news !== undefined) played.push({ ...news, second });
+  }
+  return played;
+}
+
+const isJoke = ({ words }: News): boolean => Object.values(jokeTexts.about).includes(words);
+const jokesIn = (all: readonly News[]) =>
+  all.flatMap((news) => (news.name === "postcard-passes" || isJoke(news) ? news.words : []));
+
 /** A personality decides which events a nara remembers, and so what its page can play. */
 test.each([
   ["sociable", nameOf(({ sociability, chill }) => sociability > 60 && chill < 70)],
@@ -128,32 +150,45 @@ test.each([
     for (const resident of residents) welcome.add(resident);
     await clock.advance(30_000);
     const visitor = join(name);
-    const readNews = createNewsReader(jokeTexts);
-    const queue = createSceneQueue(name, () => 4);
-    const played: (News & { readonly minute: number })[] = [];
-    for (let second = 0; second < 900; second++) {
-      await clock.advance(1000);
-      const nowMs = msOf(clock.nowNs());
-      for (const news of readNews(visitor.view(), nowMs)) queue.add(news);
-      // The page begins a scene as soon as it may, not at full seconds.
-      const startMs = Math.max(nowMs, queue.nextAtMs() ?? 0);
-      const [news] = (startMs < nowMs + 1000 ? queue.next(startMs) : undefined) ?? [];
-      if (news !== undefined) played.push({ ...news, minute: 1 + Math.floor(second / 60) });
-    }
-    const playedIn = (minute: number) => played.filter((news) => news.minute === minute);
+    const played = await watchFirstScreen(clock, visitor, 900);
+    const playedIn = (minute: number) =>
+      played.filter(({ second }) => 1 + Math.floor(second / 60) === minute);
     for (let minute = 1; minute <= 15; minute++) {
       const things = new Set(
         playedIn(minute).map((news) => `${sceneOf(news).play} ${news.isMine}`),
       );
       expect(things.size, `minute ${minute}: ${[...things]}`).toBeGreaterThanOrEqual(6);
     }
-    const jokesIn = (all: readonly News[]) =>
-      all.flatMap(({ words, name }) =>
-        name === "postcard-passes" || Object.values(jokeTexts.about).includes(words) ? words : [],
-      );
     expect(jokesIn(playedIn(5))).not.toEqual([]);
-    const early = jokesIn(played.filter(({ minute }) => minute <= 12));
+    const early = jokesIn(played.filter(({ second }) => second < 720));
     expect(early).toEqual([...new Set(early)]);
+  },
+);
+
+test.each(["vera", veryCalm])(
+  "in the first minute after each return, %s sees a greeting, a joke, a postcard, a wave and a game, without a long pause",
+  async (name) => {
+    const { clock, join, residents } = openServer(["ana", "bob", "cleo", "dan"]);
+    const welcome = createWelcome({ clock, random: createSeededRandom(2) });
+    for (const resident of residents) welcome.add(resident);
+    await clock.advance(30_000);
+    let visitor = join(name);
+    await clock.advance(60_000);
+    for (let count = 0; count < 4; count++) {
+      void visitor.stop();
+      await clock.pass({ minutes: 6 });
+      visitor = join(name);
+      const played = await watchFirstScreen(clock, visitor, 60);
+      const mine = played.filter(({ isMine }) => isMine);
+      expect(mine.map((news) => sceneOf(news).play)).toEqual(
+        expect.arrayContaining(["greet", "tease", "postcard-passes", "wave", "game"]),
+      );
+      expect(mine.filter(isJoke)).not.toEqual([]);
+      const pausesS = played.map(
+        (news, at) => (played[at + 1]?.second ?? 60) - news.second - sceneOf(news).lastsMs / 1000,
+      );
+      expect(Math.max(...pausesS)).toBeLessThanOrEqual(8);
+    }
   },
 );
 

@@ -82,14 +82,37 @@ test("residents do not welcome each other, nor somebody who was here a moment ag
   expect(done).toEqual([]);
 });
 
-test("a visitor that returns gets one wave and one postcard", async () => {
+test("a visitor that returns gets one tease, one postcard, one wave and one game", async () => {
   const { clock, done, arrive } = openServer();
   arrive("dave", 3_600_000);
   arrive("dave");
   await clock.advance(60_000);
   arrive("dave");
   await clock.advance(60_000);
-  expect(done).toEqual(["wave at dave", expect.stringMatching(/^welcome back, dave/)]);
+  expect(done).toEqual(
+    expect.arrayContaining([
+      "game with dave",
+      "wave at dave",
+      expect.stringMatching(/ tease of dave$/),
+      expect.stringMatching(/^welcome back, dave/),
+    ]),
+  );
+  expect(done).toHaveLength(4);
+});
+
+test("each return begins in another way than the one before, and has another joke and postcard", async () => {
+  const { clock, done, arrive } = openServer();
+  arrive("dave", 3_600_000);
+  let before: readonly string[] = [];
+  for (let count = 0; count < 10; count++) {
+    arrive("dave");
+    await clock.advance(600_000);
+    const deeds = done.splice(0);
+    const repeated = deeds.filter((deed) => before.includes(deed));
+    expect(repeated.sort()).toEqual(count === 0 ? [] : ["game with dave", "wave at dave"]);
+    expect(deeds[0]).not.toBe(before[0]);
+    before = deeds;
+  }
 });
 
 test("a newcomer that has left again is not welcomed", async () => {

@@ -1,7 +1,8 @@
 /**
  * Residents welcome a nara that they have never met: one teases it, one sends a postcard, which it
  * stamps, too, one waves at it, and one plays with it. So something happens in its first minute. A nara that
- * returns gets a wave and a postcard. All of this is what every nara can do.
+ * returns gets the same four things, each time in another order and with other words.
+ * All of this is what every nara can do.
  */
 import { setNewest } from "../../nara/base/bounded-map.ts";
 import { minAbsenceMs } from "../../nara/base/limits.ts";
@@ -10,6 +11,7 @@ import { pick } from "../../nara/base/pick.ts";
 import type { Cancel, Clock, Random } from "../../nara/base/ports.ts";
 import { createRateLimit } from "../../nara/base/rate-limit.ts";
 import { shuffled } from "../../nara/base/shuffled.ts";
+import { type TeaseTopic, teaseTopics } from "../../nara/events/tease-topics.ts";
 import type { Ledger } from "../../nara/ledger/ledger-types.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline } from "../../nara/neighbours/neighbourhood.ts";
@@ -32,39 +34,58 @@ export interface Welcome {
   stop(): void;
 }
 
-/** Time after the hey_there. By then, a newcomer has been greeted and its page shows it. */
-const firstDeedAfterMs = 11_000;
-const postcardAfterMs = 18_000;
-const waveAfterMs = 27_000;
-const gameAfterMs = 33_000;
+type Deed = "tease" | "postcard" | "wave" | "game";
+/** Milliseconds after the hey_there. */
+type Times = Readonly<Record<Deed, number>>;
+type Greeting = (name: string) => string;
+
+/** What residents do for one visitor. */
+interface Script {
+  readonly afterMs: Times;
+  readonly reason: "newcomer" | TeaseTopic;
+  readonly greeting: Greeting;
+}
+
+/** By the first of these times, a newcomer has been greeted and its page shows it. */
+const newcomerAfterMs: Times = { tease: 11_000, postcard: 18_000, wave: 27_000, game: 33_000 };
+/** A page that returns shows no birth, so these begin earlier. */
+const returnAfterMs: readonly [Times, ...Times[]] = [
+  { wave: 9000, postcard: 17_000, tease: 26_000, game: 35_000 },
+  { tease: 9000, game: 18_000, postcard: 26_000, wave: 35_000 },
+  { game: 9000, tease: 17_000, wave: 26_000, postcard: 34_000 },
+  { postcard: 9000, wave: 18_000, game: 26_000, tease: 34_000 },
+];
 /** The daily life of the residents includes a visitor from then on (daily-life.ts). */
 export const welcomeMs = 38_000;
 /** A hey_there that is older than this was fetched later. */
 const maxAgeNs = 10_000_000_000n;
 /** Every postcard travels to all naras, so a crowd of newcomers does not get one each. */
-const perMinute = { waves: 20, teases: 20, games: 20, postcards: 3 } as const;
+const perMinute = { wave: 20, tease: 20, game: 20, postcard: 3 } as const;
 /** Visitors whose last welcome is remembered. */
 const maxVisitors = 1000;
 
-type Greeting = (name: string) => string;
-
-const greetings: readonly Greeting[] = [
+const greetings: readonly [Greeting, ...Greeting[]] = [
   (name) => `welcome, ${name}! the moon is free, the umbrellas are not`,
   (name) => `${name} is here. act normal`,
   (name) => `to ${name}: please do not feed the trees after midnight`,
   (name) => `dear ${name}, the loud house is mine. sorry in advance`,
 ];
 
-const greetingsAfterReturn: readonly Greeting[] = [
+const greetingsAfterReturn: readonly [Greeting, ...Greeting[]] = [
   (name) => `welcome back, ${name}! we kept your spot warm`,
   (name) => `welcome back, ${name}. the trees asked about you`,
   (name) => `welcome back, ${name}! nobody touched your things. much`,
   (name) => `welcome back, ${name}. the hill was lopsided without you`,
+  (name) => `welcome back, ${name}! the snail was about to go and look for you`,
+  (name) => `welcome back, ${name}. i watered your stone. no change`,
+  (name) => `welcome back, ${name}! the moths were very bored`,
 ];
 
 export function createWelcome({ clock, random }: WelcomeParts): Welcome {
   const residents: WelcomingResident[] = [];
   const welcomedAtNs = new Map<string, bigint>();
+  /** It grows by one with each return of a visitor, and chooses its script. */
+  const returnTurns = new Map<string, number>();
   const isWithinRate = createRateLimit(clock, Object.keys(perMinute).length);
 
   const waiting = new Set<Cancel>();
@@ -77,28 +98,38 @@ export function createWelcome({ clock, random }: WelcomeParts): Welcome {
   };
 
   /** Each part is done by another resident, if the visitor is still here. */
-  const welcome = (name: string, isNew: boolean): void => {
-    const [first, writer, player, waver = first] = shuffled(residents, random);
+  const welcome = (name: string, { afterMs, reason, greeting }: Script): void => {
+    const [teaser, writer, player, waver = teaser] = shuffled(residents, random);
     const plan = (
-      afterMs: number,
+      kind: Deed,
       resident: WelcomingResident | undefined,
-      kind: keyof typeof perMinute,
       act: (resident: WelcomingResident) => Promise<unknown>,
     ): void =>
-      later(afterMs, () => {
+      later(afterMs[kind], () => {
         const visitor = resident?.neighbour(name);
         if (resident === undefined || visitor === undefined || !isOnline(visitor)) return;
         if (isWithinRate(kind, perMinute[kind])) void act(resident);
       });
-    const greeting = pick(isNew ? greetings : greetingsAfterReturn, random)?.(name) ?? "";
-    plan(postcardAfterMs, writer, "postcards", (one) => one.sendPostcard(greeting));
-    if (!isNew) {
-      plan(firstDeedAfterMs, first, "waves", (one) => one.wave(name));
-      return;
-    }
-    plan(firstDeedAfterMs, first, "teases", (one) => one.tease(name, "newcomer"));
-    plan(waveAfterMs, waver, "waves", (one) => one.wave(name));
-    plan(gameAfterMs, player, "games", (one) => one.play(name, pick(hands, random) ?? "rock"));
+    plan("tease", teaser, (one) => one.tease(name, reason));
+    plan("postcard", writer, (one) => one.sendPostcard(greeting(name)));
+    plan("wave", waver, (one) => one.wave(name));
+    plan("game", player, (one) => one.play(name, pick(hands, random) ?? "rock"));
+  };
+
+  const welcomeNewcomer = (name: string): void => {
+    const greeting = pick(greetings, random) ?? greetings[0];
+    welcome(name, { afterMs: newcomerAfterMs, reason: "newcomer", greeting });
+  };
+
+  const welcomeBack = (name: string): void => {
+    // A random beginning, because a server that restarts forgets these numbers.
+    const turn = (returnTurns.get(name) ?? Math.floor(random.fraction() * 1000)) + 1;
+    setNewest(returnTurns, name, turn, maxVisitors);
+    welcome(name, {
+      afterMs: inTurn(returnAfterMs, turn),
+      reason: inTurn(teaseTopics, turn),
+      greeting: inTurn(greetingsAfterReturn, turn),
+    });
   };
 
   return {
@@ -118,8 +149,12 @@ export function createWelcome({ clock, random }: WelcomeParts): Welcome {
         const earlier = ledger.about(name).filter((other) => other.tsNs < tsNs);
         const wasJustHere = earlier.some((other) => other.emitter === name && isRecent(other.tsNs));
         if (wasJustHere || residents.some((one) => one.name === name)) return;
-        welcome(name, earlier.length === 0 && lastWelcomeNs === undefined);
+        if (earlier.length === 0 && lastWelcomeNs === undefined) welcomeNewcomer(name);
+        else welcomeBack(name);
       });
     },
   };
 }
+
+const inTurn = <Item>(items: readonly [Item, ...Item[]], turn: number): Item =>
+  items[turn % items.length] ?? items[0];
