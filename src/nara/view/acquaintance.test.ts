@@ -48,6 +48,15 @@ test("it counts what two naras did to each other, and not what they did to other
   expect(life.bestFriends.from).toEqual({ name: "ann", count: 2 });
 });
 
+test("two naras do not know each other since the time of a report, which is dated back", () => {
+  const firstSeen = { type: "first-seen", observer: "ann", subject: "bob", start_time: 1n };
+  const { view, minutesAgo } = meetingOf([
+    ["observation", 600n, { ...firstSeen, importance: 3n }],
+    ["social", 2n, { type: "tease", actor: "bob", target: "ann" }],
+  ]);
+  expect(minutesAgo(view.sinceMs)).toBe(2);
+});
+
 test("only a nara with clout has a place", () => {
   const returned = {
     type: "observation",

@@ -24,7 +24,9 @@ export function acquaintance(name: string, parts: AcquaintanceParts): Acquaintan
   const teases = shared.flatMap((event) =>
     event.kind === "social" && event.payload.type === "tease" ? [event.payload] : [],
   );
-  const earliestNs = shared.reduce<bigint | undefined>(
+  // A report has the time of what it reports, which can be before this nara was born.
+  const meetings = shared.filter(({ kind }) => kind !== "observation");
+  const earliestNs = meetings.reduce<bigint | undefined>(
     (earliest, { tsNs }) => (earliest === undefined || tsNs < earliest ? tsNs : earliest),
     undefined,
   );
