@@ -73,7 +73,7 @@ test("shared text becomes a draft without a connection, and is not sent", async 
   await server.stop();
   await page.goto(`${server.url}/post?text=look+at+https%3A%2F%2Fnara.example`);
   await expect(page.getByLabel("Message")).toHaveValue("look at https://nara.example");
-  await expect(page.getByText("No postcard has returned yet.")).toBeVisible();
+  await expect(page.getByText("No postcard of yours has returned yet.")).toBeVisible();
 
   // Another website can cover the page and make the person click "Send" by a double click.
   const send = page.getByRole("button", { name: "Send" });

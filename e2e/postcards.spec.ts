@@ -98,6 +98,6 @@ test("the page says why a postcard cannot be sent", async ({ page }) => {
   await desk.getByLabel("Message").fill("hello?");
   await desk.getByRole("button", { name: "Send" }).click();
   await expect(desk.getByRole("status")).toContainText(/can carry a postcard|could not return/);
-  await expect(desk.getByText("No postcard has returned yet.")).toBeVisible();
+  await expect(desk.getByText("No postcard of yours has returned yet.")).toBeVisible();
   expect(await complaintsOf(page)).toEqual([]);
 });

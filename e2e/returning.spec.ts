@@ -1,10 +1,22 @@
 /** What a person sees after a time away, and on the way from a neighbour to a postcard. */
 import { expect, type Page, test } from "@playwright/test";
+import type { Souvenir } from "../src/ui/souvenirs/souvenir.ts";
 import { complaintsOf } from "./support/axe.ts";
 import { firstNeighbourName, neighbourLink, visit } from "./support/nara-page.ts";
-import { serverForAllTests } from "./support/shared-server.ts";
+import { startServer, type TestServer } from "./support/server.ts";
+import { findTwoSouls, storeSoul, storeValue } from "./support/souls.ts";
 
-const server = serverForAllTests("--residents", "3");
+/** Each test has its own, so that it does not meet the nara of another test. */
+let server: TestServer;
+
+test.beforeEach(async ({ page }) => {
+  server = await startServer("--residents", "3", "--calm-residents");
+  // A very calm nara would not remember every tease.
+  const [soul] = findTwoSouls(({ chill }) => chill < 50);
+  await storeSoul(page, server.url, soul);
+});
+
+test.afterEach(() => server.stop());
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
@@ -35,7 +47,7 @@ test("the note about the time away begins on the first screen, and does not scro
   });
   await returnAfterHiding(page);
   const note = page.getByRole("complementary", { name: "While you were away" });
-  await expect(note.getByRole("listitem").first()).toContainText("you");
+  await expect(note).toContainText("teased you");
   for (const size of [
     { width: 1280, height: 800 },
     { width: 390, height: 844 },
@@ -45,6 +57,24 @@ test("the note about the time away begins on the first screen, and does not scro
     expect(await page.evaluate(() => window.scrollY)).toBe(0);
   }
   expect(await complaintsOf(page)).toEqual([]);
+  await note.getByRole("link", { name: "teased you" }).first().click();
+  await expect(page.getByRole("dialog", { name: "What happened" })).toContainText("teases");
+});
+
+test("the post points to the album if only the album has the postcards of earlier visits", async ({
+  page,
+}) => {
+  const aura = { primary: "#aa3366", secondary: "#3366aa" };
+  const personality = { agreeableness: 50, sociability: 50, chill: 50 };
+  const postcard: Souvenir = {
+    ...{ id: "postcard 1", kind: "postcard", text: "hello", atMs: 2000, sentAtMs: 1000, marks: [] },
+    nara: { name: "fox", id: "id", aura, personality },
+  };
+  await storeValue(page, "souvenirs", [postcard]);
+  await page.goto(`${server.url}/post`);
+  await expect(page.getByRole("region", { name: "Returned" })).toContainText(
+    "Your earlier postcards are in your album.",
+  );
 });
 
 test("a postcard that is begun on the page of a neighbour greets it", async ({ page }) => {

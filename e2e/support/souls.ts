@@ -31,15 +31,20 @@ export function findTwoSouls(
  */
 export async function storeSoul(page: Page, url: string, soul: NamedSoul): Promise<void> {
   await page.goto(`${url}/healthz`);
+  await storeValue(page, "soul", soul);
+}
+
+/** Stores a value where the app looks for it. The page must show an address of the server. */
+export async function storeValue(page: Page, key: string, value: unknown): Promise<void> {
   await page.evaluate(
-    (value) =>
+    ({ key, value }) =>
       new Promise<void>((resolve, reject) => {
         const opening = indexedDB.open("nara");
         opening.onupgradeneeded = () => opening.result.createObjectStore("keep");
         opening.onerror = () => reject(opening.error);
         opening.onsuccess = () => {
           const storing = opening.result.transaction("keep", "readwrite");
-          storing.objectStore("keep").put(value, "soul");
+          storing.objectStore("keep").put(value, key);
           storing.onerror = () => reject(storing.error);
           storing.oncomplete = () => {
             opening.result.close();
@@ -47,6 +52,6 @@ export async function storeSoul(page: Page, url: string, soul: NamedSoul): Promi
           };
         };
       }),
-    soul,
+    { key, value },
   );
 }

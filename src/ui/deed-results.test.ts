@@ -8,7 +8,7 @@ test("a tease says how it travelled", () => {
     "“hey, fox”, you whisper to fox.",
   );
   expect(teaseResult(texts, { ...teased, way: "direct", isKept: false }, "fox")).toMatch(
-    /will not remember it/,
+    /It just shrugs/,
   );
   expect(teaseResult(texts, { ...teased, way: "plaza" }, "fox")).toBe(
     "“hey, fox”, you call to fox.",

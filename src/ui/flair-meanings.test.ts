@@ -4,7 +4,7 @@ import { commonTexts } from "./texts/en/common.ts";
 import { flairTexts } from "./texts/en/flair.ts";
 
 const meaningsIn = (flair: string, trend = "", trendEmoji = "") =>
-  legendOf(flairTexts, commonTexts, { flair, trend, trendEmoji }).map(
+  legendOf(flairTexts, commonTexts, { name: "ann", flair, trend, trendEmoji }).map(
     ({ mark, meaning }) => `${mark} ${meaning}`,
   );
 
@@ -32,6 +32,11 @@ test("an empty flair has no explanations, and a very long one has a limited numb
   expect(meaningsIn("")).toEqual([]);
   expect(meaningsIn("<b>x</b>")[0]).toMatch(/^</);
   expect(
-    legendOf(flairTexts, commonTexts, { flair: "🍕🍔🍦".repeat(500), trend: "", trendEmoji: "" }),
+    legendOf(flairTexts, commonTexts, {
+      name: "ann",
+      flair: "🍕🍔🍦".repeat(500),
+      trend: "",
+      trendEmoji: "",
+    }),
   ).toHaveLength(3);
 });

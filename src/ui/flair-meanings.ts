@@ -16,6 +16,7 @@ export function legendOf(
   texts: typeof flairTexts,
   common: typeof commonTexts,
   nara: {
+    readonly name: string;
     readonly flair: string;
     readonly trend: string;
     readonly trendEmoji: string;
@@ -30,7 +31,7 @@ export function legendOf(
     const known = meanings.get(mark);
     if (known !== undefined) return known;
     if (at === 0) return texts.gemstone;
-    if (nara.trend !== "" && mark === nara.trendEmoji) return common.trend(nara.trend);
+    if (nara.trend !== "" && mark === nara.trendEmoji) return common.trend(nara.trend, nara.name);
     return texts.liking;
   }
 }

@@ -24,8 +24,10 @@ export function acquaintance(name: string, parts: AcquaintanceParts): Acquaintan
   const teases = shared.flatMap((event) =>
     event.kind === "social" && event.payload.type === "tease" ? [event.payload] : [],
   );
-  // A report has the time of what it reports, which can be before this nara was born.
-  const meetings = shared.filter(({ kind }) => kind !== "observation");
+  // A report about the other nara is dated back, perhaps to a time before this nara was born.
+  const meetings = shared.filter(
+    ({ kind, payload }) => kind !== "observation" || payload.subject === myName,
+  );
   const earliestNs = meetings.reduce<bigint | undefined>(
     (earliest, { tsNs }) => (earliest === undefined || tsNs < earliest ? tsNs : earliest),
     undefined,

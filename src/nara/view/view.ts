@@ -278,7 +278,7 @@ export interface DistanceView {
 
 /** What my nara and another one have done together. */
 export interface AcquaintanceView {
-  /** The earliest remembered event in which both appear, without reports; 0 if there is none. */
+  /** The earliest remembered event in which both appear, except reports about the other; 0 if there is none. */
   readonly sinceMs: number;
   /** Remembered teases between the two. */
   readonly teases: { readonly byMe: number; readonly ofMe: number };

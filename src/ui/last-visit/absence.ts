@@ -41,6 +41,7 @@ export const watchHiddenTime = (
       onReturn({ hidden: { ...left, toMs }, trendsBefore, returnedAtMs: toMs });
     left = undefined;
   };
-  page.addEventListener("visibilitychange", check);
-  onCleanup(() => page.removeEventListener("visibilitychange", check));
+  // It runs before the listener that starts the next scene, which needs the final layout.
+  page.addEventListener("visibilitychange", check, { capture: true });
+  onCleanup(() => page.removeEventListener("visibilitychange", check, { capture: true }));
 };

@@ -67,7 +67,10 @@ export const WhileAway = () => {
   const isReturn = (): boolean =>
     note.latest !== undefined && note.latest.returnedAtMs === absence()?.returnedAtMs;
   // Shrink the landscape before the first scene starts. Speech bubbles do not move when its height changes.
-  createEffect(() => document.documentElement.toggleAttribute("data-returned", isReturn()));
+  createEffect(() => {
+    const wasHidden = Boolean(absence()?.hidden);
+    document.documentElement.toggleAttribute("data-returned", wasHidden || isReturn());
+  });
   onCleanup(() => document.documentElement.removeAttribute("data-returned"));
   /** Undefined while there is no note. Without neighbours, nobody could have told any news. */
   const lines = (): readonly NoteLine[] | undefined => {

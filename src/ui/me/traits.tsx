@@ -29,7 +29,7 @@ export const Traits = () => {
       </Show>
       <Show when={me.trend !== ""}>
         <li class="chip">
-          {me.trendEmoji} <bdi>{common.trend(me.trend)}</bdi>
+          {me.trendEmoji} <bdi>{common.trend(me.trend, me.name)}</bdi>
         </li>
       </Show>
       <Show when={!me.bondValid}>

@@ -3,6 +3,7 @@
 import { useLocation } from "@solidjs/router";
 import { createEffect, createMemo, createResource, For, on, Show } from "solid-js";
 import { usePage, useTexts } from "../page-context.ts";
+import { openAlbum } from "../souvenirs/album.ts";
 import { postcardTexts } from "../texts/en/postcards.ts";
 import { Link } from "../views/navigation.tsx";
 import { Page } from "../views/page.tsx";
@@ -25,6 +26,16 @@ export const Postcards = () => {
     const answer = await client.ask("waiting-postcards", {});
     return answer.ok ? answer.value : [];
   });
+  const [souvenirs] = createResource(
+    () =>
+      openAlbum()
+        .read()
+        .catch(() => []),
+    { initialValue: [] },
+  );
+  /** The nara forgets its postcards when it stops, and the album does not. */
+  const hasPostcardsInAlbum = (): boolean =>
+    souvenirs.latest.some(({ kind }) => kind === "postcard");
   let returned: HTMLUListElement | undefined;
   const latestId = createMemo(() => cards.postcards.home[0]?.id);
   /** Most postcards return within seconds, while the person who sent them still looks at the form. */
@@ -79,7 +90,10 @@ export const Postcards = () => {
       </Show>
       <section aria-labelledby="home-title" class="journeys">
         <h2 id="home-title">
-          {texts.returnedTitle} <span class="count">{cards.postcards.home.length}</span>
+          {texts.returnedTitle}{" "}
+          <Show when={cards.postcards.home.length > 0}>
+            <span class="count">{cards.postcards.home.length}</span>
+          </Show>
         </h2>
         <p class="help">
           {texts.keptInAlbum((words) => (
@@ -94,7 +108,13 @@ export const Postcards = () => {
           fallback={
             <p class="empty">
               <span aria-hidden="true">📮</span>
-              {texts.noneReturned}
+              <Show when={hasPostcardsInAlbum()} fallback={texts.noneReturned}>
+                <bdi>
+                  {texts.onlyInAlbum((words) => (
+                    <Link view="album">{words}</Link>
+                  ))}
+                </bdi>
+              </Show>
             </p>
           }
         >

@@ -85,9 +85,9 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
   const online = () => shownOnline(neighbour(), client.view);
   /** "all abuzz, copies bob's style". */
   const mood = (): string => {
-    const { buzz, trend } = neighbour();
+    const { name, buzz, trend } = neighbour();
     const word = common.buzz[buzzLevel(buzz)];
-    return trend === "" ? word : `${word}, ${common.trend(trend)}`;
+    return trend === "" ? word : `${word}, ${common.trend(trend, name)}`;
   };
   return (
     <Dialog id="profile" class="profile" title={<bdi>{neighbour().name}</bdi>}>

@@ -193,7 +193,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
     if (mine === undefined) return;
     const others = route.map(({ nara }) => nara).filter((name) => name !== me);
     const hereMs = travel(stage, [actor, ...others, me], route, 2000);
-    const card = { words, caption: spoken.onlyCarried(actor), stamp: route.at(-1)?.stamp ?? "" };
+    const card = { words, caption: spoken.writtenBy(actor), stamp: route.at(-1)?.stamp ?? "" };
     stage.openPostcard(mine, card, { atMs: hereMs, lastsMs: 4300 });
   },
 

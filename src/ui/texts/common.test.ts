@@ -21,6 +21,11 @@ test("a character has three words, also at the ends of the scale", () => {
   ]);
 });
 
+test("the founder of a trend does not copy it", () => {
+  expect(commonTexts.trend("bob-style", "ann")).toBe("copies bob's style");
+  expect(commonTexts.trend("bob-style", "bob")).toBe("has started a fashion");
+});
+
 test("times are shown in their largest unit", () => {
   expect(timeAgo(60_000, 1_000)).toBe("just now");
   expect(timeAgo(200_000, 20_000)).toBe("3 min ago");

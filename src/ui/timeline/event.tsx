@@ -17,6 +17,7 @@ import { Link } from "../views/navigation.tsx";
 import { withJoke } from "../with-joke.ts";
 import "./event.css";
 import { arrivalText, proofText } from "./event-origin.ts";
+import { thoughtsOf } from "./event-thoughts.ts";
 
 /** @param props.id any text, because it comes from the address. */
 export const Event = (props: { readonly id: string }) => {
@@ -40,11 +41,13 @@ export const Event = (props: { readonly id: string }) => {
 };
 
 const Story = (props: { readonly event: EventView }) => {
-  const { now } = usePage();
+  const { client, now } = usePage();
   const texts = useTexts(eventTexts);
   const jokes = useTexts(jokeTexts);
   const { timeAgo } = useTexts(commonTexts);
   const { dateAndTime } = useTexts(dateTexts);
+  const thoughts = () =>
+    thoughtsOf(texts, props.event.effects, client.view.me.name, (atMs) => timeAgo(now(), atMs));
   return (
     <>
       <article class="event-story" aria-labelledby="event-text">
@@ -77,16 +80,19 @@ const Story = (props: { readonly event: EventView }) => {
           {proofText(texts, props.event)} {arrivalText(texts, props.event.arrival)}
         </p>
       </section>
-      <Show when={props.event.effects.length > 0}>
+      <Show when={thoughts().length > 0}>
         <section aria-labelledby="event-effects-title">
           <h3 id="event-effects-title">{texts.effectsTitle}</h3>
-          <ul class="effects">
-            <For each={props.event.effects}>{(effect) => <Effect effect={effect} />}</For>
-          </ul>
+          <p>{thoughts().join(" ")}</p>
         </section>
       </Show>
       <details class="event-source">
         <summary class="button">{texts.details}</summary>
+        <Show when={props.event.effects.length > 0}>
+          <ul class="effects">
+            <For each={props.event.effects}>{(effect) => <Effect effect={effect} />}</For>
+          </ul>
+        </Show>
         <dl class="facts">
           <div>
             <dt>{texts.id}</dt>

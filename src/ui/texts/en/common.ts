@@ -31,8 +31,11 @@ export const commonTexts = {
     fifthOf(chill, ["a live wire", "restless", "steady", "calm", "unbothered"]),
   ],
   buzz: { quiet: "quiet", humming: "humming", buzzing: "buzzing", allAbuzz: "all abuzz" },
-  /** "copies bob's style" for the trend `bob-style`. */
-  trend: (trend: string): string => `copies ${trend.replace(/-style$/, "'s style")}`,
+  /** "copies bob's style" for the trend `bob-style`, unless bob wears it. */
+  trend: (trend: string, wearer: string): string =>
+    trend === `${wearer}-style`
+      ? "has started a fashion"
+      : `copies ${trend.replace(/-style$/, "'s style")}`,
   online: {
     ONLINE: "online",
     OFFLINE: "offline",

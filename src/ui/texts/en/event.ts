@@ -14,7 +14,7 @@ export const eventTexts = {
   arrival: {
     forgotten: "Your nara has forgotten how it heard of it.",
     own: "Your nara said it itself.",
-    plaza: "It was said on the plaza, where all naras listen.",
+    plaza: "It was said aloud, for all naras to hear.",
     direct: "Your nara was told in person.",
     "ledger-response": "A neighbour told it when your nara asked for news.",
     zine: (from: string) => `It was in the news that ${from} brought.`,
@@ -22,6 +22,14 @@ export const eventTexts = {
     import: "It comes from a file or another device.",
   },
   effectsTitle: "What your nara thinks now",
+  thoughts: {
+    isOnline: (name: string) => `${name} is online.`,
+    isAway: (name: string) => `${name} is away.`,
+    firstSeen: (name: string, ago: string) => `${name} was first seen ${ago}.`,
+    wokeUp: (name: string, ago: string) => `${name} last woke up ${ago}.`,
+    likesMore: (name: string) => `Your nara likes ${name} a little more.`,
+    likesLess: (name: string) => `Your nara likes ${name} a little less.`,
+  },
   details: "Details",
   id: "Id",
   source: "The event with its signature, as naras send it:",

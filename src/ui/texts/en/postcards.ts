@@ -53,7 +53,12 @@ export const postcardTexts = {
     cloutLink("clout"),
     " with sociable naras.",
   ],
-  noneReturned: "No postcard has returned yet.",
+  noneReturned: "No postcard of yours has returned yet.",
+  onlyInAlbum: <Part>(albumLink: (words: string) => Part) => [
+    "Your earlier postcards are in your ",
+    albumLink("album"),
+    ".",
+  ],
   returnedList: "Returned postcards, latest first",
   /** "4 stops in 12 s". @param tookMs undefined if it is unknown */
   journey: (hops: number, tookMs: number | undefined) => {

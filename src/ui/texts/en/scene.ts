@@ -132,7 +132,7 @@ export const sceneTexts = {
     },
     parting: { calm: "chau.", shy: "…chau", proud: "you will miss me", lively: "chau! chau!" },
     /** Below the message of a postcard that my nara passes on. */
-    onlyCarried: (writer: string) => `${writer}'s postcard, just passing through`,
+    writtenBy: (writer: string) => `from ${writer}`,
     waking: "…what day is it?",
     habits: {
       doze: "zzz",

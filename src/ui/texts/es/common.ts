@@ -46,7 +46,10 @@ export const common: typeof commonTexts = {
     fifthOf(chill, ["un torbellino", "inquieto", "estable", "tranquilo", "imperturbable"]),
   ],
   buzz: { quiet: "en calma", humming: "animado", buzzing: "muy animado", allAbuzz: "alborotado" },
-  trend: (trend) => `copia el estilo de ${trend.replace(/-style$/, "")}`,
+  trend: (trend, wearer) =>
+    trend === `${wearer}-style`
+      ? "ha lanzado una moda"
+      : `copia el estilo de ${trend.replace(/-style$/, "")}`,
   online: {
     ONLINE: "en línea",
     OFFLINE: "desconectado",

@@ -14,7 +14,7 @@ export const event: typeof eventTexts = {
   arrival: {
     forgotten: "Tu nara olvidó cómo se enteró.",
     own: "Lo dijo tu propio nara.",
-    plaza: "Se dijo en la plaza, donde escuchan todos los naras.",
+    plaza: "Se dijo en voz alta, para todos los naras.",
     direct: "A tu nara se lo dijeron en persona.",
     "ledger-response": "Un vecino lo contó cuando tu nara pidió noticias.",
     zine: (from) => `Venía en las noticias que trajo ${from}.`,
@@ -22,6 +22,14 @@ export const event: typeof eventTexts = {
     import: "Viene de un archivo o de otro dispositivo.",
   },
   effectsTitle: "Qué piensa ahora tu nara",
+  thoughts: {
+    isOnline: (name) => `${name} está en línea.`,
+    isAway: (name) => `${name} no está.`,
+    firstSeen: (name, ago) => `A ${name} lo vieron por primera vez ${ago}.`,
+    wokeUp: (name, ago) => `${name} se despertó por última vez ${ago}.`,
+    likesMore: (name) => `A tu nara, ${name} le cae un poco mejor.`,
+    likesLess: (name) => `A tu nara, ${name} le cae un poco peor.`,
+  },
   details: "Detalles",
   id: "Id",
   source: "El evento con su firma, tal como lo envían los naras:",

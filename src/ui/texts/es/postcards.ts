@@ -49,7 +49,8 @@ export const postcards: typeof postcardTexts = {
     cloutLink("fama"),
     " a tu nara entre los naras sociables.",
   ],
-  noneReturned: "Todavía no ha vuelto ninguna postal.",
+  noneReturned: "Todavía no ha vuelto ninguna postal tuya.",
+  onlyInAlbum: (albumLink) => ["Tus postales anteriores están en tu ", albumLink("álbum"), "."],
   returnedList: "Postales que volvieron, la más reciente primero",
   journey: (hops, tookMs) => {
     const count = hops === 1 ? "1 parada" : `${hops} paradas`;

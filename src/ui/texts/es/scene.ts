@@ -125,7 +125,7 @@ export const scene: typeof sceneTexts = {
     drawn: ["deja de copiarme", "pensamos igual", "¿ganamos los dos?"],
     return: { calm: "ahí estás.", shy: "…volviste", proud: "por fin.", lively: "¡tú! ¡eres tú!" },
     parting: { calm: "chau.", shy: "…chau", proud: "me vas a extrañar", lively: "¡chau! ¡chau!" },
-    onlyCarried: (writer) => `postal de ${writer}, solo de paso`,
+    writtenBy: (writer) => `de ${writer}`,
     waking: "…¿qué día es hoy?",
     habits: {
       doze: "zzz",
