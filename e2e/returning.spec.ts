@@ -18,12 +18,25 @@ test.beforeEach(async ({ page }) => {
 
 test.afterEach(() => server.stop());
 
+// The time includes the start of the server, which is long on a busy machine.
+test.describe.configure({ timeout: 180_000 });
+
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
 /** While the page is hidden, its clock is six minutes behind. So it seems to be hidden for that long. */
 const prepareClock = (): void => {
   const { now } = Date;
   Date.now = () => now() - (document.visibilityState === "hidden" ? 360_000 : 0);
+};
+
+/** The code that notices an absence is loaded late. Only its listener uses the capture phase. */
+const markWhenAbsenceIsWatched = (): void => {
+  const add = document.addEventListener.bind(document);
+  document.addEventListener = (...[type, listener, options]: Parameters<typeof add>): void => {
+    add(type, listener, options);
+    if (type === "visibilitychange" && typeof options === "object" && options.capture)
+      document.documentElement.dataset.watchesAbsence = "";
+  };
 };
 
 const returnAfterHiding = (page: Page): Promise<void> =>
@@ -40,11 +53,13 @@ test("the note about the time away begins on the first screen, and does not scro
   page,
 }) => {
   await page.addInitScript(prepareClock);
+  await page.addInitScript(markWhenAbsenceIsWatched);
   await visit(page, server.url);
   // A resident teases every newcomer.
   await expect(page.getByRole("region", { name: "Diary" })).toContainText("teases you", {
     timeout: 40_000,
   });
+  await expect(page.locator("html")).toHaveAttribute("data-watches-absence");
   await returnAfterHiding(page);
   const note = page.getByRole("complementary", { name: "While you were away" });
   await expect(note).toContainText("teased you");
