@@ -1,10 +1,25 @@
 /** What a person sees after a time away, and on the way from a neighbour to a postcard. */
 import { expect, type Page, test } from "@playwright/test";
+import type { Souvenir } from "../src/ui/souvenirs/souvenir.ts";
 import { complaintsOf } from "./support/axe.ts";
 import { firstNeighbourName, neighbourLink, visit } from "./support/nara-page.ts";
-import { serverForAllTests } from "./support/shared-server.ts";
+import { startServer, type TestServer } from "./support/server.ts";
+import { findTwoSouls, storeSoul, storeValue } from "./support/souls.ts";
 
-const server = serverForAllTests("--residents", "3");
+/** Each test has its own, so that it does not meet the nara of another test. */
+let server: TestServer;
+
+test.beforeEach(async ({ page }) => {
+  server = await startServer("--residents", "3", "--calm-residents");
+  // A very calm nara would not remember every tease.
+  const [soul] = findTwoSouls(({ chill }) => chill < 50);
+  await storeSoul(page, server.url, soul);
+});
+
+test.afterEach(() => server.stop());
+
+// The time includes the start of the server, which is long on a busy machine.
+test.describe.configure({ timeout: 180_000 });
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
@@ -12,6 +27,16 @@ test.use({ contextOptions: { reducedMotion: "reduce" } });
 const prepareClock = (): void => {
   const { now } = Date;
   Date.now = () => now() - (document.visibilityState === "hidden" ? 360_000 : 0);
+};
+
+/** The code that notices an absence is loaded late. Only its listener uses the capture phase. */
+const markWhenAbsenceIsWatched = (): void => {
+  const add = document.addEventListener.bind(document);
+  document.addEventListener = (...[type, listener, options]: Parameters<typeof add>): void => {
+    add(type, listener, options);
+    if (type === "visibilitychange" && typeof options === "object" && options.capture)
+      document.documentElement.dataset.watchesAbsence = "";
+  };
 };
 
 const returnAfterHiding = (page: Page): Promise<void> =>
@@ -28,14 +53,16 @@ test("the note about the time away begins on the first screen, and does not scro
   page,
 }) => {
   await page.addInitScript(prepareClock);
+  await page.addInitScript(markWhenAbsenceIsWatched);
   await visit(page, server.url);
   // A resident teases every newcomer.
   await expect(page.getByRole("region", { name: "Diary" })).toContainText("teases you", {
     timeout: 40_000,
   });
+  await expect(page.locator("html")).toHaveAttribute("data-watches-absence");
   await returnAfterHiding(page);
   const note = page.getByRole("complementary", { name: "While you were away" });
-  await expect(note.getByRole("listitem").first()).toContainText("you");
+  await expect(note).toContainText("teased you");
   for (const size of [
     { width: 1280, height: 800 },
     { width: 390, height: 844 },
@@ -45,6 +72,24 @@ test("the note about the time away begins on the first screen, and does not scro
     expect(await page.evaluate(() => window.scrollY)).toBe(0);
   }
   expect(await complaintsOf(page)).toEqual([]);
+  await note.getByRole("link", { name: "teased you" }).first().click();
+  await expect(page.getByRole("dialog", { name: "What happened" })).toContainText("teases");
+});
+
+test("the post points to the album if only the album has the postcards of earlier visits", async ({
+  page,
+}) => {
+  const aura = { primary: "#aa3366", secondary: "#3366aa" };
+  const personality = { agreeableness: 50, sociability: 50, chill: 50 };
+  const postcard: Souvenir = {
+    ...{ id: "postcard 1", kind: "postcard", text: "hello", atMs: 2000, sentAtMs: 1000, marks: [] },
+    nara: { name: "fox", id: "id", aura, personality },
+  };
+  await storeValue(page, "souvenirs", [postcard]);
+  await page.goto(`${server.url}/post`);
+  await expect(page.getByRole("region", { name: "Returned" })).toContainText(
+    "Your earlier postcards are in your album.",
+  );
 });
 
 test("a postcard that is begun on the page of a neighbour greets it", async ({ page }) => {

@@ -24,7 +24,11 @@ export function acquaintance(name: string, parts: AcquaintanceParts): Acquaintan
   const teases = shared.flatMap((event) =>
     event.kind === "social" && event.payload.type === "tease" ? [event.payload] : [],
   );
-  const earliestNs = shared.reduce<bigint | undefined>(
+  // A report about the other nara is dated back, perhaps to a time before this nara was born.
+  const meetings = shared.filter(
+    ({ kind, payload }) => kind !== "observation" || payload.subject === myName,
+  );
+  const earliestNs = meetings.reduce<bigint | undefined>(
     (earliest, { tsNs }) => (earliest === undefined || tsNs < earliest ? tsNs : earliest),
     undefined,
   );
