@@ -18,8 +18,9 @@ export default defineConfig({
   testDir: "e2e",
   outputDir: "test-results/e2e",
   globalSetup: "./e2e/support/build-if-needed.ts",
-  timeout: 90_000,
-  expect: { timeout: 20_000 },
+  // On two slow cores, a test takes up to three times as long as it does alone.
+  timeout: 180_000,
+  expect: { timeout: 30_000 },
   retries: 0,
   forbidOnly: true,
   // One more than the cores of the slowest machine: most of a test is waiting for naras.
@@ -45,6 +46,8 @@ export default defineConfig({
     },
     // Each test has a new profile, and would store the whole app in it.
     serviceWorkers: "block",
+    // Without a graphics card, an animated page uses a third of a core. Tests of motion switch it on.
+    reducedMotion: "reduce",
     viewport: { width: 1280, height: 800 },
     screenshot: "only-on-failure",
   },

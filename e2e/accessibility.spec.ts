@@ -12,11 +12,13 @@ import { serverForAllTests } from "./support/shared-server.ts";
 
 test.describe.configure({ mode: "default" });
 
-const server = serverForAllTests();
+const server = serverForAllTests("--calm-residents");
+
+test.use({ reducedMotion: "no-preference" });
 
 /** Opens the page and waits for a neighbour. */
-async function openWithNeighbours(page: Page): Promise<void> {
-  await visitAfterBirth(page, server.url);
+async function openWithNeighbours(page: Page, url = server.url): Promise<void> {
+  await visitAfterBirth(page, url);
   await expect(neighbours(page).first()).toBeVisible();
 }
 
@@ -89,35 +91,40 @@ test("nothing scrolls sideways at any width, nor with text of twice the size", a
   }
 });
 
-test("the keyboard reaches every control, and a closed dialog returns the focus", async ({
-  page,
-}) => {
-  await openWithNeighbours(page);
-  await page.evaluate(() => {
-    (document.activeElement as HTMLElement | null)?.blur();
-    document.addEventListener("focusin", ({ target }) => {
-      (target as HTMLElement).dataset.reached = "";
-    });
-  });
-  // New events add controls, so the test waits for a moment in which every control had the focus.
-  let unreached = await unreachedControls(page);
-  const stepsAtMost = 20 * unreached.length;
-  for (let step = 0; step < stepsAtMost && unreached.length > 0; step++) {
-    await page.keyboard.press("Tab");
-    unreached = await unreachedControls(page);
-  }
-  expect(unreached).toEqual([]);
+test.describe("with one neighbour", () => {
+  // If the order of several neighbours changes, the browser takes the focus from the one that moves.
+  const small = serverForAllTests("--residents", "1", "--calm-residents");
 
-  const link = neighbourLink(page, await firstNeighbourName(page));
-  await link.focus();
-  await page.keyboard.press("Enter");
-  await expect(page.getByRole("dialog")).toBeVisible();
-  await page.keyboard.press("Escape");
-  await expect(link).toBeFocused();
+  test("the keyboard reaches every control, and a closed dialog returns the focus", async ({
+    page,
+  }) => {
+    await openWithNeighbours(page, small.url);
+    await page.evaluate(() => {
+      (document.activeElement as HTMLElement | null)?.blur();
+      document.addEventListener("focusin", ({ target }) => {
+        (target as HTMLElement).dataset.reached = "";
+      });
+    });
+    // New events add controls, so the test waits for a moment in which every control had the focus.
+    let unreached = await unreachedControls(page);
+    const stepsAtMost = 20 * unreached.length;
+    for (let step = 0; step < stepsAtMost && unreached.length > 0; step++) {
+      await page.keyboard.press("Tab");
+      unreached = await unreachedControls(page);
+    }
+    expect(unreached).toEqual([]);
+
+    const link = neighbourLink(page, await firstNeighbourName(page));
+    await link.focus();
+    await page.keyboard.press("Enter");
+    await expect(page.getByRole("dialog")).toBeVisible();
+    await page.keyboard.press("Escape");
+    await expect(link).toBeFocused();
+  });
 });
 
 test.describe("for people who want no animations", () => {
-  test.use({ contextOptions: { reducedMotion: "reduce" } });
+  test.use({ reducedMotion: "reduce" });
 
   test("there is no birth animation, and nothing moves", async ({ page }) => {
     await visit(page, server.url);

@@ -5,6 +5,8 @@ import { serverForAllTests } from "./support/shared-server.ts";
 
 const server = serverForAllTests("--residents", "1");
 
+test.use({ reducedMotion: "no-preference" });
+
 const pathOf = (page: Page): string => new URL(page.url()).pathname;
 const sheet = (page: Page) => page.getByRole("dialog");
 

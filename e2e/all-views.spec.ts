@@ -12,9 +12,8 @@ import {
 } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 
-const server = serverForAllTests("--residents", "3");
+const server = serverForAllTests("--residents", "3", "--calm-residents");
 
-test.use({ contextOptions: { reducedMotion: "reduce" } });
 /** Each test runs axe up to fifty times. */
 test.describe.configure({ timeout: 240_000 });
 
@@ -84,8 +83,13 @@ test("axe finds no violation in the sheets that show memories", async ({ page })
   await expectNoComplaints(page, "memory settings");
   await closeSheet(page);
 
-  await checkSheet(page, addressOf("memories"), "citizen-");
-  await sheet(page).getByRole("combobox", { name: "Search" }).fill("nobody-at-all");
+  await openView(page, addressOf("memories"));
+  const search = sheet(page).getByRole("combobox", { name: "Search" });
+  // The list renders only its first rows, and the imported events are the oldest.
+  await search.fill("citizen-");
+  await expect(sheet(page).getByRole("listitem").first()).toContainText("citizen-");
+  await expectNoComplaints(page, "memories");
+  await search.fill("nobody-at-all");
   await expect(sheet(page)).toContainText("No memories found.");
   await expectNoComplaints(page, "no memories");
   await closeSheet(page);

@@ -31,7 +31,6 @@ const chain = (page: Page): Locator =>
 test("seven residents and a page agree on a checkpoint about the page's nara @ten-minutes", async ({
   page,
 }) => {
-  await page.emulateMedia({ reducedMotion: "reduce" });
   const name = await visitAfterBirth(page, server.url);
   await expect(neighbours(page)).toHaveCount(7, { timeout: 60_000 });
 

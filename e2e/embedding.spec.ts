@@ -9,6 +9,8 @@ let server: TestServer;
 let website: Website;
 let name: string;
 
+test.use({ reducedMotion: "no-preference" });
+
 test.beforeAll(async () => {
   server = await startServer("--residents", "1", "--mesh-ports", "off");
   name = /residents +(\S+)/.exec(server.output())?.[1] ?? "";

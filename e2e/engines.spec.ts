@@ -16,7 +16,8 @@ const engines: Readonly<Record<string, (options: LaunchOptions) => Promise<Engin
 };
 
 /** One after the other, because a second WebKit does not start while another one runs. */
-test.describe.configure({ mode: "default", timeout: 180_000 });
+test.describe.configure({ mode: "default" });
+test.use({ reducedMotion: "no-preference" });
 
 for (const [engineName, startEngine] of Object.entries(engines)) {
   test(`a nara lives in ${engineName}`, { tag: "@engines" }, async ({ launchOptions }) => {

@@ -5,6 +5,8 @@ import { startServer, type TestServer } from "./support/server.ts";
 
 let server: TestServer;
 
+test.use({ reducedMotion: "no-preference" });
+
 test.beforeEach(async () => {
   server = await startServer();
 });

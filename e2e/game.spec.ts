@@ -1,28 +1,19 @@
 import { expect, test } from "@playwright/test";
 import { complaintsOf } from "./support/axe.ts";
-import { freePort } from "./support/free-port.ts";
 import { neighbours, timeline, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 let server: TestServer;
 
 test.beforeEach(async () => {
-  const first = Math.min(await freePort(), 65_000);
   // The test counts games, so the resident must not begin one.
-  server = await startServer(
-    "--residents",
-    "1",
-    "--calm-residents",
-    "--mesh-ports",
-    `${first}-${first + 40}`,
-  );
+  server = await startServer("--residents", "1", "--calm-residents");
 });
 test.afterEach(async () => {
   await server.stop();
 });
 
 test("a page plays rock-paper-scissors with a resident, by keyboard alone", async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: "reduce" });
   await visitAfterBirth(page, server.url);
   await expect(neighbours(page)).toHaveCount(1, { timeout: 60_000 });
   await neighbours(page).getByRole("link").press("Enter");

@@ -21,7 +21,7 @@ const withScript = (html: string): string =>
   `${html}<script src="${server.url}/embed.js" async></script>`;
 
 test.describe("in a Spanish browser", () => {
-  test.use({ locale: "es-AR", reducedMotion: "reduce" });
+  test.use({ locale: "es-AR" });
 
   test("the page is Spanish until the person chooses English, and the nara stays the same", async ({
     page,
@@ -78,8 +78,9 @@ test("a village follows a dark website, also if its translation arrives late", a
 });
 
 test("frames on a Spanish website are Spanish, also in an English browser", async ({ page }) => {
+  // These frames have no storage. In the same village, each of them would count as a reader.
   website.html = withScript(`<html lang="es"><nara-embed nara="fox"></nara-embed>
-    <nara-embed village="blog"></nara-embed><nara-embed village="blog" count></nara-embed>`);
+    <nara-embed village="blog"></nara-embed><nara-embed village="shop" count></nara-embed>`);
   await page.goto(website.url);
   const nara = page.frameLocator("[nara] iframe");
   await expect(nara.getByText("Aquí nadie conoce a fox")).toBeAttached();

@@ -12,8 +12,6 @@ const asInNode22 = [
 ];
 
 test("the program in the docs meets the residents of a server", async () => {
-  // The test builds and installs the library while other tests run.
-  test.setTimeout(180_000);
   const project = test.info().outputPath("project");
   const npm = (...arguments_: readonly string[]) =>
     execFileSync("npm", arguments_, { encoding: "utf8" }).trim();

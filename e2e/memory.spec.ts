@@ -6,9 +6,9 @@ import { createMemoryDump, liar, type MemoryDump } from "./support/memory-dump.t
 import {
   firstNeighbourName,
   importMemories,
+  missedEventsAreFetched,
   neighbours,
   openView,
-  timeline,
   visitAfterBirth,
 } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
@@ -19,11 +19,8 @@ const youth = 3000;
 
 let server: TestServer;
 
-/** The tests create and verify up to twenty thousand signatures. */
-test.describe.configure({ timeout: 180_000 });
-
 test.beforeEach(async () => {
-  // A lively resident would push its own arrival out of the diary.
+  // The tests count events, so the resident must not add many.
   server = await startServer("--residents", "1", "--calm-residents");
 });
 
@@ -61,7 +58,7 @@ async function openWithMemories(
   await page.keyboard.press("Escape");
   await importEvents(page, life.dump);
   const account = `${length / 1000} 000 remembered, 0 known already, 0 rejected.`;
-  await expect(panel.getByText(account)).toBeVisible({ timeout: 60_000 });
+  await expect(panel.getByText(account)).toBeVisible({ timeout: 120_000 });
   await page.keyboard.press("Escape");
   return { ...life, neighbour };
 }
@@ -157,8 +154,7 @@ test("an empty list shows the first event that arrives", async ({ page, context 
 test("an opinion names its witnesses, and the ones that are ignored", async ({ page }) => {
   const { neighbour } = await openWithMemories(page, youth);
   // Before the page has fetched missed events, it only knows from a howdy that the neighbour is online.
-  const arrival = timeline(page).filter({ hasText: `${neighbour} says hey there` });
-  await expect(arrival.first()).toBeVisible({ timeout: 60_000 });
+  await missedEventsAreFetched(page);
   await neighbours(page).filter({ hasText: neighbour }).getByRole("link").click();
   const profile = page.getByRole("dialog", { name: neighbour });
   await profile.getByText("Details", { exact: true }).click();
@@ -220,7 +216,8 @@ test("exported events are imported by another nara, which knows them already the
   const yours = await browser.newContext();
   const there = await yours.newPage();
   await visitAfterBirth(there, server.url);
-  await expect(neighbours(there).first()).toBeVisible();
+  // If a key became known between the two imports, the second one would add the events of its owner.
+  await expect(neighbours(there)).toHaveCount(2);
   const other = await openMemorySettings(there);
   for (const expected of [/^3\d\d remembered, \d+ known already/, /^0 remembered, 3\d\d known/]) {
     await other.getByLabel("Import memories").setInputFiles(await download.path());

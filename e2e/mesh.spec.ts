@@ -1,18 +1,24 @@
 /** Pages use the mesh through the relay (docs/server.md, The mesh). */
-import { expect, type Page, test } from "@playwright/test";
+import { type Browser, expect, type Page, test } from "@playwright/test";
 import { addressIsAnnounced } from "./support/announced-address.ts";
-import { freePort } from "./support/free-port.ts";
-import { neighbours, openView, timeline, visitAfterBirth } from "./support/nara-page.ts";
+import { createMemoryDump } from "./support/memory-dump.ts";
+import {
+  importMemories,
+  missedEventsAreFetched,
+  neighbours,
+  openView,
+  timeline,
+  visitAfterBirth,
+} from "./support/nara-page.ts";
 import { listenToPlaza, type PlazaListener } from "./support/plaza-listener.ts";
 import { startServer, type TestServer } from "./support/server.ts";
-import { findTwoSouls, storeSoul } from "./support/souls.ts";
+import { findSoul, storeSoul } from "./support/souls.ts";
 
 let server: TestServer;
 let plaza: PlazaListener;
 
 test.beforeEach(async () => {
-  const first = Math.min(await freePort(), 65_000);
-  server = await startServer("--residents", "3", "--mesh-ports", `${first}-${first + 40}`);
+  server = await startServer("--residents", "3", "--calm-residents");
   plaza = await listenToPlaza(server.plazaUrl);
 });
 
@@ -21,16 +27,16 @@ test.afterEach(async () => {
   await server.stop();
 });
 
-/** Sociable naras that are not too calm remember every tease. */
-const [goodSport, lateSport] = findTwoSouls(
-  ({ sociability, chill }) => sociability > 40 && chill < 50,
-);
-
-/** A round of zines comes every 30 to 300 seconds, by mood. */
+/** A nara sends its first zines a minute after its start, and then every 30 s while it boots. */
 const zineRoundMs = 170_000;
 
-async function openMesh(page: Page): Promise<void> {
-  await openView(page, "/settings/connection");
+/** Opens a page in a new browser profile. Its nara is sociable and not too calm, so it remembers every tease. */
+async function moveIn(browser: Browser, name: string): Promise<Page> {
+  const page = await browser.newPage();
+  const soul = findSoul(name, ({ sociability, chill }) => sociability > 40 && chill < 50);
+  await storeSoul(page, server.url, soul);
+  expect(await visitAfterBirth(page, server.url)).toBe(name);
+  return page;
 }
 
 const zines = async (page: Page, way: "sent" | "received"): Promise<number> =>
@@ -40,13 +46,8 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
   browser,
 }) => {
   test.setTimeout(300_000);
-  const profiles = [await browser.newContext(), await browser.newContext()];
-  const [here, there] = [await profiles[0]!.newPage(), await profiles[1]!.newPage()];
-  await storeSoul(there, server.url, goodSport);
-  const [me, you] = [
-    await visitAfterBirth(here, server.url),
-    await visitAfterBirth(there, server.url),
-  ];
+  const [me, you] = ["guest-1", "guest-2"];
+  const [here, there] = [await moveIn(browser, me), await moveIn(browser, you)];
   for (const name of [me, you]) await addressIsAnnounced(plaza.messages, name);
   await expect(neighbours(here).filter({ hasText: you })).toHaveCount(1);
   await expect(neighbours(there).filter({ hasText: me })).toHaveCount(1);
@@ -71,31 +72,36 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
     await expect(desk.getByRole("listitem").filter({ hasText: you })).not.toHaveCount(0);
   });
 
-  await test.step("both pages send and receive zines", async () => {
-    await Promise.all([openMesh(here), openMesh(there)]);
+  const late = await test.step("a third page fetches missed events", async () => {
+    // Zines contain no old events, so these can only be fetched. A nara with a short memory asks only
+    // four of its five neighbours, so both pages get them.
+    const { dump } = createMemoryDump(40, "citizen-1", Date.now());
     for (const page of [here, there]) {
+      await openView(page, "/settings/memory");
+      await importMemories(page, dump);
+      await expect(page.getByText("40 remembered")).toBeVisible();
+      await page.keyboard.press("Escape");
+    }
+    const page = await moveIn(browser, "guest-3");
+    await missedEventsAreFetched(page);
+    await page.getByRole("link", { name: "All memories" }).click();
+    const memories = page.getByRole("dialog");
+    // The list renders only its first rows, so the test searches for the whole text.
+    for (const text of [`${me} teases ${you}`, "citizen-7 says hey there"]) {
+      await memories.getByLabel("Search").fill(text);
+      await expect(memories.getByRole("listitem").first()).toContainText(text);
+    }
+    return page;
+  });
+
+  await test.step("both pages send and receive zines", async () => {
+    for (const page of [here, there]) {
+      await openView(page, "/settings/connection");
       for (const way of ["sent", "received"] as const) {
         await expect.poll(() => zines(page, way), { timeout: zineRoundMs }).toBeGreaterThan(0);
       }
     }
   });
 
-  await test.step("a third page fetches missed events", async () => {
-    const late = await (await browser.newContext()).newPage();
-    await storeSoul(late, server.url, lateSport);
-    await visitAfterBirth(late, server.url);
-    await openMesh(late);
-    await expect(late.getByText(/fetched \d+ missed events?/)).toHaveCount(1, {
-      timeout: 120_000,
-    });
-    await late.keyboard.press("Escape");
-    await late.getByRole("link", { name: "All memories" }).click();
-    const memories = late.getByRole("dialog");
-    await memories.getByLabel("Search").fill(you);
-    await memories.getByRole("button", { name: /^Teases, waves and post/ }).click();
-    await expect(memories.getByText(`${me} teases ${you}`)).not.toHaveCount(0);
-    await late.context().close();
-  });
-
-  await Promise.all(profiles.map((profile) => profile.close()));
+  await Promise.all([here, there, late].map((page) => page.close()));
 });

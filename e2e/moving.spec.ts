@@ -1,7 +1,7 @@
 /** A nara moves between two devices: two browser profiles (docs/decisions/one-device.md). */
 import { type Browser, chromium, expect, type Locator, type Page, test } from "@playwright/test";
 import { startBroker, type TestBroker } from "./support/broker.ts";
-import { freePort } from "./support/free-port.ts";
+import { firstOfFreePorts } from "./support/free-port.ts";
 import { createMemoryDump } from "./support/memory-dump.ts";
 import { importMemories, neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { pixelsOf, showToCamera } from "./support/qr-codes.ts";
@@ -15,7 +15,7 @@ let cameraFile: string;
 
 test.beforeEach(async ({ launchOptions }, testInfo) => {
   broker = await startBroker();
-  const port = String(await freePort());
+  const port = String(await firstOfFreePorts(1));
   residentUrl = `http://127.0.0.1:${port}`;
   server = await startServer("--residents", "1", "--plaza", broker.url, "--api", port);
   cameraFile = testInfo.outputPath("camera.y4m");
@@ -40,7 +40,7 @@ test("a nara moves to a phone and back, twice, with its memories, and nobody cou
   page: laptop,
 }) => {
   // Two browsers start, and the nara moves four times.
-  test.slow();
+  test.setTimeout(300_000);
   const name = await visitAfterBirth(laptop, server.url);
   await expect(neighbours(laptop)).toHaveCount(1);
   await expect.poll(() => lifeOf(name)).toMatchObject({ online: "ONLINE", restarts: 0 });

@@ -11,6 +11,7 @@ const styleOf = (element: Locator, property: string): Promise<string> =>
 test("from right to left, navigation and tabs are mirrored, and nothing scrolls sideways", async ({
   page,
 }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
   await visitAfterBirth(page, server.url);
   await page.evaluate(() => document.documentElement.setAttribute("dir", "rtl"));
   const links = page.getByRole("navigation").getByRole("link");
@@ -37,7 +38,7 @@ for (const [wish, media] of [
   ["more contrast", { contrast: "more" }],
 ] as const) {
   test(`with ${wish}, speech has a border and the chosen tab is filled`, async ({ page }) => {
-    await page.emulateMedia({ ...media, reducedMotion: "reduce" });
+    await page.emulateMedia(media);
     await visitAfterBirth(page, server.url);
     await expect(page.locator(".latest")).toBeVisible();
     await page.getByRole("button", { name: /^Pat / }).click();

@@ -10,16 +10,13 @@ import {
   type Page,
   test,
 } from "@playwright/test";
-import { freePort } from "./support/free-port.ts";
+import { firstOfFreePorts } from "./support/free-port.ts";
 import { naraNameOn, neighbours, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { copyAsNextBuild } from "./support/next-build.ts";
 import { startServer, startServerOf } from "./support/server.ts";
 
 let profile: string;
 let browser: BrowserContext;
-
-/** The tests of updates start two servers and store the app twice. */
-test.describe.configure({ timeout: 180_000 });
 
 // Chromium installs no apps in the private windows of the other tests.
 test.beforeEach(async ({ launchOptions }) => {
@@ -141,7 +138,7 @@ test("a waiting update is installed when the only page starts", async () => {
   await stop();
 });
 
-/** Waits until the browser has stored what the nara knows (src/worker/visits.ts). */
+/** Waits until the browser has stored what the nara knows: after 10 s, or a minute later (src/worker/visits.ts). */
 async function visitIsStored(page: Page): Promise<void> {
   const isStored = () =>
     new Promise((resolve) => {
@@ -151,14 +148,14 @@ async function visitIsStored(page: Page): Promise<void> {
         stored.onsuccess = () => resolve(stored.result !== undefined);
       };
     });
-  await expect.poll(() => page.evaluate(isStored), { timeout: 60_000 }).toBe(true);
+  await expect.poll(() => page.evaluate(isStored), { timeout: 90_000 }).toBe(true);
 }
 
 const notice = "There is a new version.";
 
 /** Opens a page, and waits until it says that the server has a new version. */
 async function openBeforeUpdate() {
-  const port = ["--port", String(await freePort())];
+  const port = ["--port", String(await firstOfFreePorts(1))];
   const server = await startServer(...port, "--residents", "1");
   const page = await browser.newPage();
   const name = await visitAfterBirth(page, server.url);
@@ -169,7 +166,8 @@ async function openBeforeUpdate() {
   const nextBuild = copyAsNextBuild();
   const nextServer = await startServerOf(nextBuild, ...port, "--residents", "0");
   await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
-  await expect(page.getByText(notice)).toBeVisible();
+  // The browser first stores all files of the new version.
+  await expect(page.getByText(notice)).toBeVisible({ timeout: 60_000 });
   const stop = async (): Promise<void> => {
     await nextServer.stop();
     rmSync(nextBuild, { recursive: true });

@@ -6,14 +6,19 @@ import { listenToPlaza, type PlazaListener } from "./support/plaza-listener.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 /** Naras learn each other's keys from newspapers, which appear every 30 s at first. */
-test.describe.configure({ timeout: 150_000 });
 const acquaintanceMs = 60_000;
 
 let server: TestServer;
 let plaza: PlazaListener;
 
 async function open(residents: number): Promise<void> {
-  server = await startServer("--residents", String(residents), "--mesh-host", "127.0.0.1");
+  server = await startServer(
+    "--residents",
+    String(residents),
+    "--calm-residents",
+    "--mesh-host",
+    "127.0.0.1",
+  );
   plaza = await listenToPlaza(server.plazaUrl);
 }
 
@@ -39,7 +44,7 @@ async function write(page: Page, message: string): Promise<void> {
 
 /** Opens a page in a new browser profile, so it has its own nara. */
 async function moveIn(browser: Browser): Promise<{ page: Page; name: string }> {
-  const profile = await browser.newContext({ reducedMotion: "reduce" });
+  const profile = await browser.newContext();
   const page = await profile.newPage();
   return { page, name: await visitAfterBirth(page, server.url) };
 }

@@ -6,6 +6,8 @@ import { serverForAllTests } from "./support/shared-server.ts";
 
 const server = serverForAllTests("--residents", "1");
 
+test.use({ reducedMotion: "no-preference" });
+
 test("no sheet with settings begins above a phone's screen", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await visitAfterBirth(page, server.url);

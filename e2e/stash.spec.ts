@@ -7,7 +7,7 @@ import { startServer, type TestServer } from "./support/server.ts";
 let server: TestServer;
 
 test.beforeEach(async () => {
-  server = await startServer("--residents", "3", "--mesh-host", "127.0.0.1");
+  server = await startServer("--residents", "3", "--calm-residents", "--mesh-host", "127.0.0.1");
 });
 
 test.afterEach(async () => {
@@ -21,7 +21,7 @@ const friendsMs = 100_000;
 const words = "the key is under the third stone\n– not the second";
 
 async function profileIn(browser: Browser) {
-  const context = await browser.newContext({ reducedMotion: "reduce" });
+  const context = await browser.newContext();
   const page = await context.newPage();
   return { context, page, name: await visitAfterBirth(page, server.url) };
 }

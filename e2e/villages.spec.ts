@@ -17,6 +17,8 @@ let server: TestServer;
 let website: Website;
 let browser: Browser;
 
+test.use({ reducedMotion: "no-preference" });
+
 test.beforeAll(async ({ launchOptions }) => {
   website = await startWebsite();
   // Playwright switches off that each website has its own storage. This replaces its list.
@@ -69,10 +71,13 @@ test("readers of a website are neighbours, and those of another website are not"
   const elsewhere = await visit(website.url.replace("localhost", "news.localhost"));
   const [name, stranger] = [await choose(one, other), await ownName(elsewhere)];
   const size = await one.locator("nara-embed").boundingBox();
-  await frameOn(other).getByRole("button", { name: "Tease" }).click();
-  await expect(frameOn(other).getByRole("status")).toContainText(`you call to ${name}`);
-  await expect(frameOn(one).getByRole("status")).toContainText("teases you");
-  await expect(frameOn(one).locator(".thing[data-kind=pebble]")).toBeAttached();
+  // The scene lasts a few seconds, so the test looks for all its parts at the same time.
+  await Promise.all([
+    expect(frameOn(other).getByRole("status")).toContainText(`you call to ${name}`),
+    expect(frameOn(one).getByRole("status")).toContainText("teases you"),
+    expect(frameOn(one).locator(".thing[data-kind=pebble]")).toBeAttached(),
+    frameOn(other).getByRole("button", { name: "Tease" }).click(),
+  ]);
   expect(await one.locator("nara-embed").boundingBox()).toEqual(size);
   const stage = await frameOn(one).locator(".things").boundingBox();
   const buttons = await frameOn(one).locator("footer").boundingBox();
@@ -124,8 +129,8 @@ test("a choice ends with Escape, or when the chosen reader leaves, and the focus
 });
 
 test("a reader whose browser dies is not counted for long", async () => {
-  test.slow();
   const [one, other] = [await visit(), await visit()];
+  await other.emulateMedia({ reducedMotion: "reduce" });
   await choose(one, other);
   await one.context().close();
   await expect(frameOn(other).getByText("1 reader is here")).toBeVisible({ timeout: 70_000 });

@@ -48,6 +48,13 @@ export const importMemories = (page: Page, dump: string): Promise<void> =>
     buffer: Buffer.from(dump),
   });
 
+/** Waits until the nara has fetched missed events. It begins 30 s after its start. */
+export async function missedEventsAreFetched(page: Page): Promise<void> {
+  await openView(page, "/settings/connection");
+  await expect(page.getByText(/fetched .* missed events?/)).toBeVisible({ timeout: 120_000 });
+  await page.keyboard.press("Escape");
+}
+
 /** The name of the page's own nara. */
 export async function naraNameOn(page: Page): Promise<string> {
   const me = page.locator("[data-me]").first();

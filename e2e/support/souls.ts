@@ -9,20 +9,14 @@ export interface NamedSoul {
   readonly name: string;
 }
 
-/** Two souls whose personality matches. The result is always the same. */
-export function findTwoSouls(
-  matches: (personality: Personality) => boolean,
-): readonly [NamedSoul, NamedSoul] {
-  let first: NamedSoul | undefined;
-  for (let at = 0; ; at++) {
-    const name = `guest-${at}`;
-    const seed = new Uint8Array(32).fill(7);
-    seed[0] = at;
+/** A soul for this name whose personality matches. The result is always the same. */
+export function findSoul(name: string, matches: (personality: Personality) => boolean): NamedSoul {
+  for (let at = 0; at < 256; at++) {
+    const seed = new Uint8Array(32).fill(at);
     const { personality, soulText } = createIdentity(bindSoul(seed, name), name);
-    if (!matches(personality)) continue;
-    if (first !== undefined) return [first, { soul: soulText, name }];
-    first = { soul: soulText, name };
+    if (matches(personality)) return { soul: soulText, name };
   }
+  throw new Error(`Found no soul for ${name} with such a personality.`);
 }
 
 /**

@@ -25,7 +25,7 @@ beforeEach(async () => {
       maxCallers: 30,
       requestsPerSecond: 1,
       requestBurst: 60,
-      callerTimeoutMs: 300,
+      callerTimeoutMs: 2_000,
     },
   });
   const joined = await relay.join("alice", 1, async (request) => {

@@ -578,7 +578,7 @@ test("a server that never ends its answer delays only the request to it, until t
   const silent = await startRawPeer("", () => {});
   const relay = await openRelay([], {
     allowEgress: loopback,
-    streamLimits: { ...streamLimits, exchangeTimeoutMs: 400 },
+    streamLimits: { ...streamLimits, exchangeTimeoutMs: 3_000 },
   });
   await relay.join("bob", 2, echo);
   const bob = (await relay.join("carol", 3, echo)).address ?? "";

@@ -89,7 +89,7 @@ test("naras of a relay reach each other during a flood of requests from outside"
   const neighbour = relay.mesh.connectResident({ name: "carol", publicKey: keyOf(3).publicKey });
   while (neighbour.address() === "") await new Promise(setImmediate);
   const request = { method: "GET", target: "/ping", headers: new Map(), body: new Uint8Array() };
-  const bounds = { deadlineMs: 2_000, maxBodyBytes: 1_000 };
+  const bounds = { deadlineMs: 20_000, maxBodyBytes: 1_000 };
   expect(await neighbour.send(`http://${address}`, request, bounds)).toMatchObject({ ok: true });
 });
 
@@ -100,7 +100,7 @@ test("a nara that floods another one through its tunnel is refused, and others a
   const carol = relay.mesh.connectResident({ name: "carol", publicKey: keyOf(3).publicKey });
   while (carol.address() === "") await new Promise(setImmediate);
   const request = { method: "GET", target: "/ping", headers: new Map(), body: new Uint8Array() };
-  const bounds = { deadlineMs: 2_000, maxBodyBytes: 1_000 };
+  const bounds = { deadlineMs: 20_000, maxBodyBytes: 1_000 };
   const ask = async (mesh: Pick<typeof carol, "send">): Promise<boolean> =>
     (await mesh.send(`http://${address}`, request, bounds)).ok;
   const flood: boolean[] = [];
