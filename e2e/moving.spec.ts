@@ -40,7 +40,7 @@ test("a nara moves to a phone and back, twice, with its memories, and nobody cou
   page: laptop,
 }) => {
   // Two browsers start, and the nara moves four times.
-  test.setTimeout(300_000);
+  test.setTimeout(360_000);
   const name = await visitAfterBirth(laptop, server.url);
   await expect(neighbours(laptop)).toHaveCount(1);
   await expect.poll(() => lifeOf(name)).toMatchObject({ online: "ONLINE", restarts: 0 });

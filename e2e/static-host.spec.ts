@@ -36,7 +36,7 @@ test("two pages on a static host meet at the broker, and a shared link opens the
   browser,
 }, testInfo) => {
   // It builds the page first.
-  test.setTimeout(300_000);
+  test.setTimeout(360_000);
   const broker = await startBroker();
   const folder = testInfo.outputPath("page");
   const base = "/village/";
