@@ -53,10 +53,13 @@ const everywhere = "everywhere";
 
 export function createClientCounter(limits: ClientCountLimits): ClientCounter {
   const { maxClients, maxClientsPerAddress } = limits;
-  /** Only those with clients. */
+  /** Those with clients, and `everywhere` once it had one, because most clients stay only briefly. */
   const networks = new Map<string, Network>();
-  /** The keys of the networks that contain the source. The smallest is first. */
-  const networksOf = ({ keys }: NetworkSource): readonly string[] => [...keys, everywhere];
+  /**
+   * The keys of the networks that contain the source. The smallest is first. Each client keeps this list,
+   * and a spread would reserve room for 16 more keys.
+   */
+  const networksOf = ({ keys }: NetworkSource): readonly string[] => keys.concat(everywhere);
   const countIn = (key: string): number => networks.get(key)?.clients.size ?? 0;
   const isFull = (key: string, sizeIndex = 0): boolean =>
     countIn(key) >=
@@ -92,6 +95,7 @@ export function createClientCounter(limits: ClientCountLimits): ClientCounter {
         for (const [index, key] of keys.entries()) {
           const network = networks.get(key);
           if (network?.clients.delete(client) !== true || network.clients.size > 0) continue;
+          if (key === everywhere) return;
           networks.delete(key);
           networks.get(keys[index + 1] ?? "")?.parts.delete(network);
         }

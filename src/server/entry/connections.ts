@@ -83,6 +83,26 @@ export interface ConnectionLimitParts {
  * @returns adds a server.
  */
 export function createConnectionLimit(parts: ConnectionLimitParts): (server: Server) => void {
+  // Each mesh address has a limit of its own, which takes little memory until somebody calls.
+  let created: ConnectionCounter | undefined;
+  const counter = (): ConnectionCounter => (created ??= createConnectionCounter(parts));
+  const countConnection = (socket: Socket): void => counter().countConnection(socket);
+  const countProxyClient = (request: IncomingMessage): void => counter().countProxyClient(request);
+  return (server) => {
+    // These run before the server's own listeners, so that the server sees a closed connection.
+    server.prependListener("connection", countConnection);
+    server.prependListener("request", countProxyClient);
+    // Otherwise Node answers upgrades itself, but only while there is no listener.
+    if (server.listenerCount("upgrade") > 0) server.prependListener("upgrade", countProxyClient);
+  };
+}
+
+interface ConnectionCounter {
+  countConnection(socket: Socket): void;
+  countProxyClient(request: IncomingMessage): void;
+}
+
+function createConnectionCounter(parts: ConnectionLimitParts): ConnectionCounter {
   const { limits, sourceOf, onRefused, nowMs = () => performance.now() } = parts;
   const newConnections = limits.newPerAddress && createSourceBudgets(limits.newPerAddress, nowMs);
   const connections = createClientCounter(limits);
@@ -113,22 +133,17 @@ export function createConnectionLimit(parts: ConnectionLimitParts): (server: Ser
     releaseEarlier?.();
     releaseProxyClient.set(socket, add(proxyClients, sourceOf(request), socket));
   };
-  return (server) => {
-    // These run before the server's own listeners, so that the server sees a closed connection.
-    server.prependListener("connection", (socket: Socket) => {
-      // Another limit has already closed it.
-      if (socket.destroyed) return;
-      const source = sourceOf({ socket });
-      if (newConnections?.take(source) === false) {
-        onRefused("too many from one source");
-        return void socket.destroy();
-      }
-      socket.once("close", add(connections, source, socket));
-    });
-    server.prependListener("request", countProxyClient);
-    // Otherwise Node answers upgrades itself, but only while there is no listener.
-    if (server.listenerCount("upgrade") > 0) server.prependListener("upgrade", countProxyClient);
+  const countConnection = (socket: Socket): void => {
+    // Another limit has already closed it.
+    if (socket.destroyed) return;
+    const source = sourceOf({ socket });
+    if (newConnections?.take(source) === false) {
+      onRefused("too many from one source");
+      return void socket.destroy();
+    }
+    socket.on("close", add(connections, source, socket));
   };
+  return { countConnection, countProxyClient };
 }
 
 /** Logs refused connections at the first one and then once a minute at most. */

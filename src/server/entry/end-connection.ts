@@ -1,8 +1,7 @@
 /** Ends connections, also when the other end does not read or close. */
-import { type Server, type ServerResponse, STATUS_CODES } from "node:http";
+import { type IncomingMessage, type Server, type ServerResponse, STATUS_CODES } from "node:http";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
-import { requestConnectionEvent } from "./https-server.ts";
 import { tcpConnectionOf } from "./tls-handshakes.ts";
 
 /** How long the other end may take to read the last bytes and to close. */
@@ -55,17 +54,22 @@ export function endUnreadAnswer(answer: ServerResponse, timeoutMs: number): void
  * keep their timers, streams and memory.
  */
 export function closeWaitingAnswers(server: Server): void {
-  const openAnswers = new WeakMap<Socket, Set<ServerResponse>>();
-  server.on(requestConnectionEvent(server), (socket: Socket) => {
-    const answers = new Set<ServerResponse>();
-    openAnswers.set(socket, answers);
-    socket.once("close", () => {
-      for (const answer of answers) if (answer.socket === null) answer.destroy().emit("close");
-    });
+  server.on("request", addOpenAnswer);
+}
+
+const openAnswers = new WeakMap<Socket, Set<ServerResponse>>();
+
+function addOpenAnswer({ socket }: IncomingMessage, answer: ServerResponse): void {
+  const answers = openAnswers.get(socket) ?? watchAnswersOf(socket);
+  answers.add(answer);
+  answer.on("close", () => answers.delete(answer));
+}
+
+function watchAnswersOf(socket: Socket): Set<ServerResponse> {
+  const answers = new Set<ServerResponse>();
+  openAnswers.set(socket, answers);
+  socket.on("close", () => {
+    for (const answer of answers) if (answer.socket === null) answer.destroy().emit("close");
   });
-  server.on("request", ({ socket }, answer) => {
-    const answers = openAnswers.get(socket);
-    answers?.add(answer);
-    answer.once("close", () => answers?.delete(answer));
-  });
+  return answers;
 }

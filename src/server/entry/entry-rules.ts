@@ -238,7 +238,7 @@ export function createEntryRules(parts: EntryRulesParts = {}): EntryRules {
       };
     },
     limitConnections: (limits, tooMany) => {
-      const logRefusal = createRefusalLogger(log, tooMany);
+      let logRefusal: (() => void) | undefined;
       return createConnectionLimit({
         limits,
         sourceOf,
@@ -248,6 +248,7 @@ export function createEntryRules(parts: EntryRulesParts = {}): EntryRules {
             return count("too many connections from one source");
           }
           count(tooMany);
+          logRefusal ??= createRefusalLogger(log, tooMany);
           logRefusal();
         },
       });

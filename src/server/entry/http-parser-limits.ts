@@ -27,6 +27,9 @@ interface RequestParser {
 /** The parser treats the following bytes as another protocol, and does not read them. */
 const stopParsing = 2;
 
+const unanswered = new WeakMap<Socket, number>();
+const countOf = (socket: Socket): number => unanswered.get(socket) ?? 0;
+
 /**
  * @param onRefused called when a connection is closed.
  * @param isForStream whether the answer to a request has no end. Other answers would wait behind it for
@@ -35,13 +38,11 @@ const stopParsing = 2;
 export function limitParser(
   server: Server,
   onRefused: (reason: string) => void,
-  isForStream: (request: IncomingMessage) => boolean = () => false,
+  isForStream?: (request: IncomingMessage) => boolean,
 ): void {
   server.maxHeadersCount = maxRequestHeaders;
-  const unanswered = new WeakMap<Socket, number>();
-  const countOf = (socket: Socket): number => unanswered.get(socket) ?? 0;
   const placesFor = (request: IncomingMessage): number =>
-    isForStream(request) ? maxUnansweredRequests : 1;
+    isForStream?.(request) ? maxUnansweredRequests : 1;
   type RequestSocket = Socket & { readonly parser?: RequestParser | null };
   server.on(requestConnectionEvent(server), (socket: RequestSocket) => {
     const { parser } = socket;
@@ -77,6 +78,6 @@ export function limitParser(
   });
   server.on("request", (request, response) => {
     const { socket } = request;
-    response.once("close", () => unanswered.set(socket, countOf(socket) - placesFor(request)));
+    response.on("close", () => unanswered.set(socket, countOf(socket) - placesFor(request)));
   });
 }

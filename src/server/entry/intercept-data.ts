@@ -18,7 +18,9 @@ export function interceptData(
   connection.removeAllListeners("data");
   connection.on("data", (bytes: Buffer) => intercept(bytes, passOn));
   // Otherwise `ws` would read what still waits in a paused connection.
-  connection.prependOnceListener("close", () => {
-    if (connection.readableLength > 0) connection.read(connection.readableLength);
-  });
+  connection.prependListener("close", readWaitingBytes);
+}
+
+function readWaitingBytes(this: Duplex): void {
+  if (this.readableLength > 0) this.read(this.readableLength);
 }

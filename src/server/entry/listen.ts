@@ -13,16 +13,19 @@ export interface ListenOptions {
 /** Resolves with the port. */
 export function listenOn(server: Server, options: ListenOptions): Promise<Outcome<number>> {
   return new Promise((resolve) => {
-    // This listener stays. Without it, a later error while accepting a connection would end the
-    // process.
-    server.on("error", (error: NodeJS.ErrnoException) =>
-      resolve(refuse(listenErrorText(error, options))),
-    );
+    const onError = (error: NodeJS.ErrnoException): void =>
+      resolve(refuse(listenErrorText(error, options)));
+    server.on("error", onError);
     server.listen(options.port, options.host, () => {
+      server.off("error", onError);
+      // Without a listener, a later error while accepting a connection would end the process.
+      server.on("error", ignoreError);
       resolve(accept((server.address() as AddressInfo).port));
     });
   });
 }
+
+const ignoreError = (): void => {};
 
 export function stopListening(server: Server): Promise<void> {
   return new Promise((resolve) => {

@@ -54,16 +54,27 @@ const maxProxies = 20;
  */
 export function createSourceOf(trustedProxies: readonly IpRange[]): SourceOf {
   const isTrusted = createRanges(trustedProxies);
+  /** The source of each connection is read once, because every request needs it several times. */
+  const peers = new WeakMap<IncomingConnection["socket"], NetworkSource>();
+  const peerOf = (socket: IncomingConnection["socket"]): NetworkSource => {
+    const known = peers.get(socket);
+    if (known !== undefined) return known;
+    const address = plainAddress(withoutZone(socket.remoteAddress ?? "")) ?? "";
+    const peer = isTrusted(address) ? { address, keys: [] } : sourceOfAddress(address);
+    peers.set(socket, peer);
+    return peer;
+  };
   return ({ socket, headers }) => {
-    const forwardedFor = String(headers?.["x-forwarded-for"] ?? "")
+    const peer = peerOf(socket);
+    const isProxy = peer.keys.length === 0;
+    if (!isProxy || headers === undefined) return peer;
+    const forwardedFor = String(headers["x-forwarded-for"] ?? "")
       .split(",")
       .slice(-maxProxies);
-    let address = plainAddress(withoutZone(socket.remoteAddress ?? "")) ?? "";
+    let { address } = peer;
     while (isTrusted(address)) {
       const next = readForwardedAddress(forwardedFor.pop() ?? "");
-      if (next === undefined) {
-        return headers === undefined ? { address, keys: [] } : sourceOfAddress(address);
-      }
+      if (next === undefined) break;
       address = next;
     }
     return sourceOfAddress(address);

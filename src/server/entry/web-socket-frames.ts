@@ -81,7 +81,7 @@ export function createFrameLimit(
       onClosed("too slow a reader");
       resetConnection(connection);
     }, limits.progressTimeoutMs);
-    connection.once("close", () => {
+    connection.on("close", () => {
       clearInterval(progressCheck);
       countUnfinished(0);
     });
@@ -107,15 +107,17 @@ interface Pings {
  * before it can answer. Browsers do so without the page.
  */
 function createPings(socket: WebSocket): Pings {
-  let text = randomBytes(8);
+  /** The bytes of the last ping in hex, which takes less memory than a buffer. */
+  let text: string | undefined;
   let answered = 0;
   socket.on("pong", (answer: Buffer) => {
-    if (answer.equals(text)) answered += 1;
+    if (answer.toString("hex") === text) answered += 1;
   });
   return {
     send: () => {
-      text = randomBytes(8);
-      socket.ping(text);
+      const bytes = randomBytes(8);
+      text = bytes.toString("hex");
+      socket.ping(bytes);
     },
     answered: () => answered,
   };
@@ -137,9 +139,11 @@ interface FrameReader {
 
 /** Reads the heads of frames (RFC 6455 §5.2). */
 function createFrameReader(): FrameReader {
-  /** The first two bytes of a frame, and its length if that takes 2 or 8 more. */
-  const head = Buffer.alloc(10);
+  /** Bytes that were read of the head: two, and then the length if that takes 2 or 8 more. */
   let headBytes = 0;
+  let firstByte = 0;
+  let extendedBytes = 0;
+  let payloadBytes = 0;
   let bytesToSkip = 0;
   let isInMessage = false;
   let messageBytes = 0;
@@ -163,19 +167,20 @@ function createFrameReader(): FrameReader {
         messageBytes = 0;
       }
       isInMessage = true;
-      head[headBytes] = bytes[at] ?? 0;
+      const byte = bytes[at] ?? 0;
       headBytes += 1;
       at += 1;
-      const length = (head[1] ?? 0) & 0x7f;
-      const extendedBytes = length === 127 ? 8 : length === 126 ? 2 : 0;
-      if (headBytes < 2 || headBytes < 2 + extendedBytes) continue;
-      // `ws` refuses lengths that do not fit into 6 bytes.
-      const payloadBytes =
-        length === 127 ? head.readUIntBE(4, 6) : length === 126 ? head.readUInt16BE(2) : length;
+      if (headBytes === 1) firstByte = byte;
+      else if (headBytes === 2) {
+        const length = byte & 0x7f;
+        extendedBytes = length === 127 ? 8 : length === 126 ? 2 : 0;
+        payloadBytes = extendedBytes === 0 ? length : 0;
+      } else payloadBytes = payloadBytes * 256 + byte;
+      if (headBytes < 2 + extendedBytes) continue;
       bytesToSkip = maskBytes + payloadBytes;
       headBytes = 0;
       frames += 1;
-      const [isControl, isLast] = [(head[0] ?? 0) & 0x08, (head[0] ?? 0) & 0x80];
+      const [isControl, isLast] = [firstByte & 0x08, firstByte & 0x80];
       if (isControl === 0) isFragmented = isLast === 0;
     }
     return frames;

@@ -73,6 +73,8 @@ interface SlotLease {
   stopExpiry: Cancel;
 }
 
+const noExpiry: Cancel = () => {};
+
 export function createSlotAddresses(parts: SlotAddressesParts): Addresses {
   const { slots, names, clock } = parts;
   const leases = new Map<string, SlotLease>();
@@ -170,7 +172,7 @@ export function createSlotAddresses(parts: SlotAddressesParts): Addresses {
         server,
         targetNara,
         leaveCounter,
-        stopExpiry: () => {},
+        stopExpiry: noExpiry,
       };
       leases.set(name, lease);
       for (const key of keys) byAuthority.set(key, lease);

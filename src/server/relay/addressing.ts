@@ -55,10 +55,11 @@ export function createAddresses(parts: AddressingParts): Addresses {
   );
   const openIngress = (
     callers: ClientCountLimits,
-    ingress: Pick<IngressParts, "naraAt" | "refusalOf">,
+    { naraAt, refusalOf }: Pick<IngressParts, "naraAt" | "refusalOf">,
   ): Server => {
     const server = createIngress({
-      ...ingress,
+      naraAt,
+      refusalOf,
       limits,
       metrics,
       nowMs,
@@ -90,16 +91,17 @@ export function createAddresses(parts: AddressingParts): Addresses {
     addressing.mode === "ports"
       ? portSlots(addressing.range, host, parts.meshHost ?? hostOfListening(host))
       : prefixSlots(addressing.prefix, addressing.port);
+  const callers = {
+    maxClients: limits.maxCallers,
+    maxClientsPerAddress: limits.maxCallersPerAddress,
+  };
   return createSlotAddresses({
     slots,
     clock,
     names,
     onAddressLost: parts.onAddressLost,
     createIngress: (targetNara) =>
-      openIngress(
-        { maxClients: limits.maxCallers, maxClientsPerAddress: limits.maxCallersPerAddress },
-        { naraAt: () => targetNara, refusalOf: entries.refusalOf },
-      ),
+      openIngress(callers, { naraAt: () => targetNara, refusalOf: entries.refusalOf }),
   });
 }
 

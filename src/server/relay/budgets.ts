@@ -21,18 +21,27 @@ export interface BudgetsParts<Budget> {
 
 export function createBudgets<Budget>(parts: BudgetsParts<Budget>): Budgets<Budget> {
   // Ordered by last use, the oldest first.
-  const kept = new Map<string, { readonly budget: Budget; readonly usedAtMs: number }>();
+  const kept = new Map<string, { readonly budget: Budget; usedAtMs: number }>();
+  /** No budget was last used before this time. */
+  let oldestUseMs = Number.NEGATIVE_INFINITY;
+  const mayKeep = (usedAtMs: number, now: number): boolean =>
+    kept.size <= parts.maxKept && now - usedAtMs <= parts.fullAfterMs;
+  const forgetOldest = (now: number): void => {
+    for (const [key, { usedAtMs }] of kept) {
+      oldestUseMs = usedAtMs;
+      if (mayKeep(usedAtMs, now)) return;
+      kept.delete(key);
+    }
+  };
   return {
     of: (key) => {
       const now = parts.nowMs();
-      const budget = kept.get(key)?.budget ?? parts.create();
+      const entry = kept.get(key) ?? { budget: parts.create(), usedAtMs: now };
+      entry.usedAtMs = now;
       kept.delete(key);
-      kept.set(key, { budget, usedAtMs: now });
-      for (const [oldest, { usedAtMs }] of kept) {
-        if (kept.size <= parts.maxKept && now - usedAtMs <= parts.fullAfterMs) break;
-        kept.delete(oldest);
-      }
-      return budget;
+      kept.set(key, entry);
+      if (!mayKeep(oldestUseMs, now)) forgetOldest(now);
+      return entry.budget;
     },
     has: (key) => {
       const entry = kept.get(key);
@@ -108,7 +117,7 @@ export const partOfNetwork = (ofAddress: number, factor: number, ofAll: number):
 
 /** Makes keys for a separate budget, so that the source has one budget for each purpose. */
 export const sourceFor = (purpose: string, source: NetworkSource): NetworkSource => ({
-  ...source,
+  address: source.address,
   keys: source.keys.map((key) => `${purpose} ${key}`),
 });
 

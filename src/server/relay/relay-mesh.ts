@@ -317,7 +317,11 @@ function openVisitorTunnel(
   const tunnel = openTunnel(name, source, {
     isOfResident: false,
     limits: streamLimits,
-    transport: { ...sender, close: (code, reason) => closeWebSocket(socket, code, reason) },
+    transport: {
+      send: sender.send,
+      unsentBytes: sender.unsentBytes,
+      close: (code, reason) => closeWebSocket(socket, code, reason),
+    },
     sendWelcome: (address) => socket.send(welcomeText({ address, guides })),
   });
   const { streams } = tunnel;
@@ -325,7 +329,7 @@ function openVisitorTunnel(
     if (!binary) return streams.close("text in a tunnel");
     streams.receive(data);
   });
-  socket.once("close", () => {
+  socket.on("close", () => {
     sender.stop();
     streams.connectionLost("the connection ended");
   });

@@ -57,8 +57,8 @@ export function takeChannel(
 /** Adds the header to each request, and removes the one that the caller may have sent. */
 const withSourceHeader = (channel: NaraChannel, code: string): NaraChannel => ({
   open: (head, listener, options) => {
-    const others = head.fields.filter(([name]) => name !== sourceHeader);
-    const fields = [...others, [sourceHeader, code] as const];
+    const fields = head.fields.filter(([name]) => name !== sourceHeader);
+    fields.push([sourceHeader, code]);
     return channel.open({ ...head, fields }, listener, options);
   },
 });
@@ -101,7 +101,9 @@ export function reserveExchange(
       };
       let written = 0;
       return {
-        ...exchange,
+        respond: exchange.respond,
+        cancel: exchange.cancel,
+        consumed: exchange.consumed,
         // Naras may send a wrong `Content-Length` through their tunnels, so the bytes are counted.
         write: (bytes) => {
           const wasShort = written <= shortRequestBytes;

@@ -63,65 +63,76 @@ export function createTunnelHandshakes(parts: TunnelHandshakesParts): TunnelHand
   const handshakeBudgets = createSourceBudgets(handshakes, nowMs);
   let isClosed = false;
 
+  const refuse = (socket: WebSocket, code: number, counted: string, reason = counted): void => {
+    metrics.refuse(counted);
+    closeWebSocket(socket, code, reason);
+  };
+  const countError = (): void => metrics.refuse("not a WebSocket message");
+
+  /** Removes all its listeners again, so that nothing of the handshake stays in memory. */
+  const sendChallenge = (
+    { source, socket, connection }: Pick<ProvenNara, "source" | "socket" | "connection">,
+    host: string,
+  ): void => {
+    const stopWaiting = clock.after(handshakeTimeoutMs, () =>
+      refuse(socket, closeCode.policy, "no answer to the challenge in time"),
+    );
+    socket.on("close", stopWaiting);
+    const wallMs = (): number => msOf(clock.nowNs());
+    const challenge: Challenge = { nonce: parts.random.bytes(32), host, timeMs: wallMs() };
+    socket.once("message", (data: Buffer, binary: boolean) => {
+      stopWaiting();
+      socket.off("close", stopWaiting);
+      if (binary || data.length > maxHandshakeBytes) {
+        return refuse(socket, closeCode.policy, "not an answer");
+      }
+      // Naras must not send frames before the welcome.
+      const refuseEarlyFrame = (): void =>
+        refuse(socket, closeCode.policy, "frames before the welcome");
+      socket.once("message", refuseEarlyFrame);
+      const answer = readAnswer(data.toString("utf8"), challenge, wallMs());
+      if (!answer.ok) return refuse(socket, closeCode.policy, answer.refusal);
+      const { name, id, publicKey, claim } = answer.value;
+      if (!isNameWeAccept(name)) return refuse(socket, closeCode.policy, "not a name");
+      if (isCornerCase(publicKey)) {
+        return refuse(socket, closeCode.policy, "a key with which anybody can sign");
+      }
+      void parts.crypto.verify([claim]).then(([proven]) => {
+        socket.off("message", refuseEarlyFrame);
+        if (socket.readyState !== socket.OPEN) return;
+        if (isClosed) return refuse(socket, closeCode.goingAway, goingAwayText);
+        if (proven !== true)
+          return refuse(socket, closeCode.policy, "a signature that does not hold");
+        const key = Buffer.from(publicKey).toString("base64");
+        parts.onProven({ name, id, key, source, socket, connection });
+      });
+    });
+    socket.send(challengeText(challenge));
+  };
+
   return {
     admit: (socket, request) => {
       // The listeners below must not use the request, or it would stay in memory as long as the tunnel.
-      const connection = request.socket;
-      socket.on("error", () => metrics.refuse("not a WebSocket message"));
-      const refuse = (code: number, counted: string, reason = counted) => {
-        metrics.refuse(counted);
-        closeWebSocket(socket, code, reason);
-      };
-      if (isClosed) return refuse(closeCode.goingAway, goingAwayText);
+      socket.on("error", countError);
+      if (isClosed) return refuse(socket, closeCode.goingAway, goingAwayText);
       const called = parts.entries.calledHost(request.headers);
       if (!called.ok) {
-        return refuse(closeCode.policy, "not a host of ours", called.refusal.sentence);
+        return refuse(socket, closeCode.policy, "not a host of ours", called.refusal.sentence);
       }
-      const host = called.value;
       const source = parts.entries.sourceOf(request);
       if (!handshakeBudgets.take(source)) {
-        return refuse(closeCode.tryLater, "too many tunnels at once");
+        return refuse(socket, closeCode.tryLater, "too many tunnels at once");
       }
       const refuseForLackOfRoom = (): void =>
-        refuse(closeCode.tryLater, "no room for another tunnel");
+        refuse(socket, closeCode.tryLater, "no room for another tunnel");
       const release = counter.add(source, refuseForLackOfRoom);
       if (release === undefined) return refuseForLackOfRoom();
       sockets.add(socket);
-      const stopWaiting = clock.after(handshakeTimeoutMs, () =>
-        refuse(closeCode.policy, "no answer to the challenge in time"),
-      );
-      socket.once("close", () => {
-        stopWaiting();
+      socket.on("close", () => {
         sockets.delete(socket);
         release();
       });
-      const wallMs = (): number => msOf(clock.nowNs());
-      const challenge: Challenge = { nonce: parts.random.bytes(32), host, timeMs: wallMs() };
-      socket.once("message", (data: Buffer, binary: boolean) => {
-        stopWaiting();
-        if (binary || data.length > maxHandshakeBytes) {
-          return refuse(closeCode.policy, "not an answer");
-        }
-        // Naras must not send frames before the welcome.
-        const refuseEarlyFrame = (): void => refuse(closeCode.policy, "frames before the welcome");
-        socket.once("message", refuseEarlyFrame);
-        const answer = readAnswer(data.toString("utf8"), challenge, wallMs());
-        if (!answer.ok) return refuse(closeCode.policy, answer.refusal);
-        const { name, id, publicKey, claim } = answer.value;
-        if (!isNameWeAccept(name)) return refuse(closeCode.policy, "not a name");
-        if (isCornerCase(publicKey)) {
-          return refuse(closeCode.policy, "a key with which anybody can sign");
-        }
-        void parts.crypto.verify([claim]).then(([proven]) => {
-          socket.off("message", refuseEarlyFrame);
-          if (socket.readyState !== socket.OPEN) return;
-          if (isClosed) return refuse(closeCode.goingAway, goingAwayText);
-          if (proven !== true) return refuse(closeCode.policy, "a signature that does not hold");
-          const key = Buffer.from(publicKey).toString("base64");
-          parts.onProven({ name, id, key, source, socket, connection });
-        });
-      });
-      socket.send(challengeText(challenge));
+      sendChallenge({ source, socket, connection: request.socket }, called.value);
     },
     refuseNew: () => {
       isClosed = true;

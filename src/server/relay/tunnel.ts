@@ -50,7 +50,11 @@ export function createTunnel(parts: TunnelParts): Tunnel {
     clock,
     limits,
     serve,
-    transport: { ...transport, close: (reason) => transport.close(code, reason) },
+    transport: {
+      send: transport.send,
+      unsentBytes: transport.unsentBytes,
+      close: (reason) => transport.close(code, reason),
+    },
     onClosed: (reason, by) => {
       for (const registration of tunnel.registrations) registration.release();
       parts.onEnded(tunnel, reason, by === "us" && !isClosedByRelay);

@@ -139,13 +139,17 @@ export function createWebServer(parts: WebServerParts): Server {
   return server;
 }
 
-const ignoreErrors = (emitter: EventEmitter): void => void emitter.on("error", () => {});
+const ignore = (): void => {};
+const ignoreErrors = (emitter: EventEmitter): void => void emitter.on("error", ignore);
 
 /** The HTTP server's timeouts do not apply to a connection that asks for an upgrade. */
 function limitHandshakeTime(connection: Duplex): Cancel {
   const deadline = setTimeout(() => connection.destroy(), httpRequestTimeoutMs);
-  const cancel = (): void => clearTimeout(deadline);
-  connection.once("close", cancel);
+  const cancel = (): void => {
+    clearTimeout(deadline);
+    connection.off("close", cancel);
+  };
+  connection.on("close", cancel);
   return cancel;
 }
 
