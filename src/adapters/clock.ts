@@ -69,14 +69,13 @@ const systemTime: TimeSource = {
 
 /** `Clock.after` alone, for code that needs no other part of a clock. */
 export function after(delayMs: number, task: () => void): Cancel {
-  let timer: ReturnType<typeof setTimeout>;
-  const wait = (remainingMs: number) => {
-    timer =
-      remainingMs > longestTimeoutMs
-        ? setTimeout(() => wait(remainingMs - longestTimeoutMs), longestTimeoutMs)
-        : setTimeout(task, remainingMs);
-  };
-  wait(Math.max(0, delayMs));
+  if (delayMs > longestTimeoutMs) {
+    let cancel = after(longestTimeoutMs, () => {
+      cancel = after(delayMs - longestTimeoutMs, task);
+    });
+    return () => cancel();
+  }
+  const timer = setTimeout(task, Math.max(0, delayMs));
   return () => clearTimeout(timer);
 }
 

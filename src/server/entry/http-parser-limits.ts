@@ -29,6 +29,7 @@ const stopParsing = 2;
 
 const unanswered = new WeakMap<Socket, number>();
 const countOf = (socket: Socket): number => unanswered.get(socket) ?? 0;
+const placesFor = (isStream = false): number => (isStream ? maxUnansweredRequests : 1);
 
 /**
  * @param onRefused called when a connection is closed.
@@ -41,8 +42,6 @@ export function limitParser(
   isForStream?: (request: IncomingMessage) => boolean,
 ): void {
   server.maxHeadersCount = maxRequestHeaders;
-  const placesFor = (request: IncomingMessage): number =>
-    isForStream?.(request) ? maxUnansweredRequests : 1;
   type RequestSocket = Socket & { readonly parser?: RequestParser | null };
   server.on(requestConnectionEvent(server), (socket: RequestSocket) => {
     const { parser } = socket;
@@ -72,12 +71,13 @@ export function limitParser(
       }
       // Node answers some faulty requests itself, without an event. They count until the end of the
       // connection.
-      unanswered.set(socket, countOf(socket) + placesFor(request));
+      unanswered.set(socket, countOf(socket) + placesFor(isForStream?.(request)));
       return deliver(request, keepAlive);
     };
   });
   server.on("request", (request, response) => {
     const { socket } = request;
-    response.on("close", () => unanswered.set(socket, countOf(socket) - placesFor(request)));
+    const places = placesFor(isForStream?.(request));
+    response.on("close", () => unanswered.set(socket, countOf(socket) - places));
   });
 }
