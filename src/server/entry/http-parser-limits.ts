@@ -27,6 +27,10 @@ interface RequestParser {
 /** The parser treats the following bytes as another protocol, and does not read them. */
 const stopParsing = 2;
 
+const unanswered = new WeakMap<Socket, number>();
+const countOf = (socket: Socket): number => unanswered.get(socket) ?? 0;
+const placesFor = (isStream = false): number => (isStream ? maxUnansweredRequests : 1);
+
 /**
  * @param onRefused called when a connection is closed.
  * @param isForStream whether the answer to a request has no end. Other answers would wait behind it for
@@ -35,13 +39,9 @@ const stopParsing = 2;
 export function limitParser(
   server: Server,
   onRefused: (reason: string) => void,
-  isForStream: (request: IncomingMessage) => boolean = () => false,
+  isForStream?: (request: IncomingMessage) => boolean,
 ): void {
   server.maxHeadersCount = maxRequestHeaders;
-  const unanswered = new WeakMap<Socket, number>();
-  const countOf = (socket: Socket): number => unanswered.get(socket) ?? 0;
-  const placesFor = (request: IncomingMessage): number =>
-    isForStream(request) ? maxUnansweredRequests : 1;
   type RequestSocket = Socket & { readonly parser?: RequestParser | null };
   server.on(requestConnectionEvent(server), (socket: RequestSocket) => {
     const { parser } = socket;
@@ -71,12 +71,13 @@ export function limitParser(
       }
       // Node answers some faulty requests itself, without an event. They count until the end of the
       // connection.
-      unanswered.set(socket, countOf(socket) + placesFor(request));
+      unanswered.set(socket, countOf(socket) + placesFor(isForStream?.(request)));
       return deliver(request, keepAlive);
     };
   });
   server.on("request", (request, response) => {
     const { socket } = request;
-    response.once("close", () => unanswered.set(socket, countOf(socket) - placesFor(request)));
+    const places = placesFor(isForStream?.(request));
+    response.on("close", () => unanswered.set(socket, countOf(socket) - places));
   });
 }
