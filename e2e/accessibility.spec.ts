@@ -5,10 +5,12 @@ import {
   navigateTo,
   neighbourLink,
   neighbours,
+  openView,
   visit,
   visitAfterBirth,
 } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { findSoul, storeSoul } from "./support/souls.ts";
 
 test.describe.configure({ mode: "default" });
 
@@ -17,8 +19,8 @@ const server = serverForAllTests("--calm-residents");
 test.use({ reducedMotion: "no-preference" });
 
 /** Opens the page and waits for a neighbour. */
-async function openWithNeighbours(page: Page, url = server.url): Promise<void> {
-  await visitAfterBirth(page, url);
+async function openWithNeighbours(page: Page): Promise<void> {
+  await visitAfterBirth(page, server.url);
   await expect(neighbours(page).first()).toBeVisible();
 }
 
@@ -91,35 +93,69 @@ test("nothing scrolls sideways at any width, nor with text of twice the size", a
   }
 });
 
-test.describe("with one neighbour", () => {
-  // If the order of several neighbours changes, the browser takes the focus from the one that moves.
-  const small = serverForAllTests("--residents", "1", "--calm-residents");
+test("the keyboard reaches every control, and a closed dialog returns the focus", async ({
+  page,
+}) => {
+  await openWithNeighbours(page);
+  await page.evaluate(() => {
+    (document.activeElement as HTMLElement | null)?.blur();
+    document.addEventListener("focusin", ({ target }) => {
+      (target as HTMLElement).dataset.reached = "";
+    });
+  });
+  // New events add controls, so the test waits for a moment in which every control had the focus.
+  let unreached = await unreachedControls(page);
+  const stepsAtMost = 20 * unreached.length;
+  for (let step = 0; step < stepsAtMost && unreached.length > 0; step++) {
+    await page.keyboard.press("Tab");
+    unreached = await unreachedControls(page);
+  }
+  expect(unreached).toEqual([]);
 
-  test("the keyboard reaches every control, and a closed dialog returns the focus", async ({
+  const link = neighbourLink(page, await firstNeighbourName(page));
+  await link.focus();
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("dialog")).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(link).toBeFocused();
+});
+
+test.describe("with one resident", () => {
+  const small = serverForAllTests("--residents", "1", "--calm-residents");
+  test.use({ reducedMotion: "reduce" });
+
+  test("a neighbour keeps the focus when the order of the list changes", async ({
+    browser,
     page,
   }) => {
-    await openWithNeighbours(page, small.url);
-    await page.evaluate(() => {
-      (document.activeElement as HTMLElement | null)?.blur();
-      document.addEventListener("focusin", ({ target }) => {
-        (target as HTMLElement).dataset.reached = "";
-      });
-    });
-    // New events add controls, so the test waits for a moment in which every control had the focus.
-    let unreached = await unreachedControls(page);
-    const stepsAtMost = 20 * unreached.length;
-    for (let step = 0; step < stepsAtMost && unreached.length > 0; step++) {
-      await page.keyboard.press("Tab");
-      unreached = await unreachedControls(page);
-    }
-    expect(unreached).toEqual([]);
+    await visit(page, small.url);
+    await openView(page, "/neighbours");
+    // It is the first by its name, and the last of "Online first" when it has left.
+    const leaver = "0-guest";
+    const other = await browser.newPage();
+    await storeSoul(
+      other,
+      small.url,
+      findSoul(leaver, () => true),
+    );
+    await visit(other, small.url);
+    await expect(neighbours(page)).toHaveCount(2);
+    await expect(neighbourLink(page, leaver)).toBeVisible();
+    await other.goto("about:blank");
+    await expect(neighbours(page).last()).toContainText(leaver, { timeout: 90_000 });
 
-    const link = neighbourLink(page, await firstNeighbourName(page));
-    await link.focus();
-    await page.keyboard.press("Enter");
-    await expect(page.getByRole("dialog")).toBeVisible();
-    await page.keyboard.press("Escape");
-    await expect(link).toBeFocused();
+    for (const name of [leaver, await firstNeighbourName(page)]) {
+      await neighbourLink(page, name).focus();
+      for (const [order, place] of [
+        ["name", 0],
+        ["online", 1],
+      ] as const) {
+        await page.getByRole("combobox", { name: "Order" }).selectOption(order);
+        await expect(neighbours(page).nth(place)).toContainText(leaver);
+        await expect(neighbourLink(page, name)).toBeFocused();
+      }
+    }
+    await other.close();
   });
 });
 

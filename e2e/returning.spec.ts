@@ -4,7 +4,7 @@ import type { Souvenir } from "../src/ui/souvenirs/souvenir.ts";
 import { complaintsOf } from "./support/axe.ts";
 import { firstNeighbourName, neighbourLink, visit } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
-import { findTwoSouls, storeSoul, storeValue } from "./support/souls.ts";
+import { findSoul, storeSoul, storeValue } from "./support/souls.ts";
 
 /** Each test has its own, so that it does not meet the nara of another test. */
 let server: TestServer;
@@ -12,16 +12,11 @@ let server: TestServer;
 test.beforeEach(async ({ page }) => {
   server = await startServer("--residents", "3", "--calm-residents");
   // A very calm nara would not remember every tease.
-  const [soul] = findTwoSouls(({ chill }) => chill < 50);
+  const soul = findSoul("guest-1", ({ chill }) => chill < 50);
   await storeSoul(page, server.url, soul);
 });
 
 test.afterEach(() => server.stop());
-
-// The time includes the start of the server, which is long on a busy machine.
-test.describe.configure({ timeout: 180_000 });
-
-test.use({ contextOptions: { reducedMotion: "reduce" } });
 
 /** While the page is hidden, its clock is six minutes behind. So it seems to be hidden for that long. */
 const prepareClock = (): void => {

@@ -127,7 +127,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
     neighbours: presence.neighbours,
     booting: () => presence.own.booting(),
     hasMissedMessages: presence.hasMissedMessages,
-    contradictsCheckpoint: presence.contradictsCheckpoint,
+    refusesCheckpoint: presence.refusesCheckpoint,
     ownStartS: () => presence.own.life().startTimeS,
     onChange: feed.checkpointsChanged,
     onNote: feed.addNote,

@@ -22,7 +22,7 @@ import type { Outcome } from "../nara/base/outcome.ts";
 import type { LogLine, Random } from "../nara/base/ports.ts";
 import { createIdentity } from "../nara/identity/identity.ts";
 import { nameFromSeed } from "../nara/identity/names.ts";
-import { formatSoul, mintNamelessSoul } from "../nara/identity/soul.ts";
+import { formatSoul, mintSoulWithGeneratedName } from "../nara/identity/soul.ts";
 import { createNara } from "../nara/nara.ts";
 import { createWebApi } from "../nara/web-api/web-api.ts";
 import { writeTestCertificate } from "./entry/test-certificate.ts";
@@ -293,8 +293,8 @@ test("residents at a plaza elsewhere use the operator's credentials", async () =
 });
 
 test("souls from a file become residents with their names", async () => {
-  const first = mintNamelessSoul(new Uint8Array(32).fill(1));
-  const second = mintNamelessSoul(new Uint8Array(32).fill(2));
+  const first = mintSoulWithGeneratedName(new Uint8Array(32).fill(1));
+  const second = mintSoulWithGeneratedName(new Uint8Array(32).fill(2));
   const file = join(page.folder, "souls.txt");
   const text = `# who lives here\n\n${formatSoul(first)}\r\nmaria-luisa ${formatSoul(second)}\n`;
   writeFileSync(file, text);
@@ -303,7 +303,7 @@ test("souls from a file become residents with their names", async () => {
 });
 
 test("a wrong souls file is refused with file and line, without showing the soul", async () => {
-  const soul = formatSoul(createIdentity(mintNamelessSoul(new Uint8Array(32)), "x").soul);
+  const soul = formatSoul(createIdentity(mintSoulWithGeneratedName(new Uint8Array(32)), "x").soul);
   const file = join(page.folder, "souls.txt");
   const refusalFor = (text: string): Promise<string> => {
     writeFileSync(file, text);

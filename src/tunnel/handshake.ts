@@ -10,6 +10,8 @@ import type { KeyPair, SignatureClaim } from "../nara/base/ports.ts";
 import { decodeBase64, encodeBase64 } from "../nara/codec/base64.ts";
 import { utf8 } from "../nara/codec/utf8.ts";
 
+const base58Id = /^[1-9A-HJ-NP-Za-km-z]{1,64}$/;
+
 /** The WebSocket subprotocol. */
 export const tunnelProtocol = "nara-tunnel";
 /** The frames of docs/tunnel.md §3. */
@@ -70,7 +72,8 @@ export const welcomeText = ({ address, guides }: Welcome): string =>
 /**
  * Answers a challenge, or refuses one that must not be answered.
  *
- * @param calledHost the host that the nara called. A relay in between would send a different one.
+ * @param calledHost the host that the nara called. If a relay forwards the challenge of another
+ * relay, the hosts differ.
  * @param nowMs the nara's own time, Unix milliseconds.
  */
 export function answerChallenge(
@@ -115,8 +118,7 @@ export function readAnswer(
   challenge: Challenge,
   nowMs: number,
 ): Outcome<ChallengeAnswer> {
-  const said = readObject(text);
-  const { version, name, id, key, signature } = said ?? {};
+  const { version, name, id, key, signature } = readObject(text) ?? {};
   if (version !== tunnelVersion) return refuse(`this relay speaks version ${tunnelVersion}`);
   if (
     typeof name !== "string" ||
@@ -124,7 +126,7 @@ export function readAnswer(
     typeof key !== "string" ||
     typeof signature !== "string" ||
     /[\n\r]/.test(name + key) ||
-    !/^[1-9A-HJ-NP-Za-km-z]{1,64}$/.test(id)
+    !base58Id.test(id)
   ) {
     return refuse("not an answer");
   }

@@ -84,27 +84,15 @@ test("a new nara believes hearsay about the past, and later refuses a new report
 });
 
 test("hearsay from a nara with standing cannot change a life that a nara has watched", async () => {
-  const { clock, join } = createFastNetwork();
-  const alice = join("alice");
-  for (const name of ["bob", "carol", "dave"]) join(name);
-  await clock.pass({ minutes: 12 });
-  const { startTimeS = 0 } = recordOf(alice, "bob") ?? {};
-  const hearsay = (subject: string, sinceS: number, restarts: bigint) =>
-    hearsayOfRestart(clock.nowNs(), subject, sinceS, restarts);
-  const lies = [
-    hearsay("bob", startTimeS - 1_000_000, 0n),
-    hearsay("bob", startTimeS, 700n),
-    hearsay("alice", startTimeS, 300n),
-  ];
-  const truth = hearsay("bob", startTimeS, 0n);
-  for (const from of ["carol", "dave"]) {
-    await alice.runtime.intake.take([...lies, truth], { path: "sync", from });
-  }
+  const { clock, alice, startTimeS, tell, tellRestart } = await createWatchedNetwork();
+  expect(await tellRestart(startTimeS - 1_000_000, 0n)).toBe(false);
+  expect(await tellRestart(startTimeS, 700n)).toBe(false);
+  expect(await tell(hearsayOfRestart(clock.nowNs(), "alice", startTimeS, 300n))).toBe(false);
+  expect(await tellRestart(startTimeS, 0n)).toBe(true);
   await clock.pass({ minutes: 2 });
   expect(recordOf(alice, "bob")).toMatchObject({ startTimeS, restarts: 0 });
   expect(alice.me().restarts).toBe(0);
-  expect(alice.runtime.drops.of("not_as_observed")).toBe(2 * lies.length);
-  expect(alice.runtime.ledger.has(truth.id)).toBe(true);
+  expect(alice.runtime.drops.of("not_as_observed")).toBe(6);
 });
 
 test("hearsay cannot move a start time in small steps", async () => {
@@ -116,27 +104,47 @@ test("hearsay cannot move a start time in small steps", async () => {
   expect(recordOf(alice, "bob")?.startTimeS).toBeGreaterThanOrEqual(startTimeS - 60);
 });
 
-test("lies are also refused after a loss of the plaza", async () => {
-  const { clock, broker, startTimeS, tellRestart } = await createWatchedNetwork();
-  broker.cut("alice");
-  await clock.pass({ seconds: 20 });
+test("lies are also refused after all naras have lost the plaza and sent a hey_there again", async () => {
+  const { clock, broker, alice, startTimeS, tell, tellRestart } = await createWatchedNetwork();
+  broker.down();
+  await clock.pass({ seconds: 10 });
+  broker.up();
+  await clock.pass({ seconds: 60 });
+  expect(alice.runtime.ledger.targeting("hey-there", "bob")).toHaveLength(2);
   expect(await tellRestart(startTimeS - 1_000_000, 0n)).toBe(false);
   expect(await tellRestart(startTimeS, 1n)).toBe(false);
+  expect(await tell(hearsayOfRestart(clock.nowNs(), "alice", startTimeS, 1n))).toBe(false);
 });
 
-test("hearsay adds no more missed restarts than the neighbour has signed hey_theres", async () => {
+test("hearsay adds no more missed restarts than the neighbour has signed", async () => {
   const { clock, broker, crypto, alice, startTimeS, tell, tellRestart } =
     await createWatchedNetwork();
   broker.refuseWith("gone");
   broker.cut("alice");
-  await clock.pass({ seconds: 20 });
-  const text = inventedNara("bob", crypto, "bob of the seed").heyThere(clock.nowNs());
-  const heyThere = decodeSyncEvent(fromUtf8(text));
-  expect(heyThere.ok && (await tell(heyThere.value))).toBe(true);
-  expect(await tellRestart(startTimeS, 1n)).toBe(true);
+  const bob = inventedNara("bob", crypto, "bob of the seed");
+  const signed: Uint8Array[] = [];
+  for (const say of [bob.chau, bob.heyThere, bob.chau, bob.heyThere]) {
+    await clock.pass({ seconds: 10 });
+    signed.push(say(clock.nowNs()));
+  }
+  for (const text of signed.reverse()) {
+    const event = decodeSyncEvent(fromUtf8(text));
+    expect(event.ok && (await tell(event.value))).toBe(true);
+  }
+  expect(await tellRestart(startTimeS, 2n)).toBe(true);
   await clock.pass({ minutes: 1 });
-  expect(recordOf(alice, "bob")?.restarts).toBe(1);
-  expect(await tellRestart(startTimeS, 2n)).toBe(false);
+  expect(recordOf(alice, "bob")?.restarts).toBe(2);
+  expect(await tellRestart(startTimeS, 3n)).toBe(false);
+});
+
+test("checkpoints cannot add restarts in small steps", async () => {
+  const { clock, alice, tellCheckpoint } = await createWatchedNetwork();
+  for (const restarts of [3n, 5n, 6n, 10n]) {
+    await tellCheckpoint({ restarts });
+    await clock.pass({ minutes: 1 });
+  }
+  expect(recordOf(alice, "bob")?.restarts).toBe(5);
+  expect(await tellCheckpoint({ restarts: 5n })).toBe(true);
 });
 
 test("votes of naras with standing cannot change a life that a nara has watched", async () => {

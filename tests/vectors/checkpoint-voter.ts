@@ -72,7 +72,7 @@ export async function createVoter(parts: {
     ownStartS: () => secondsOf(startNs) - ageS,
     booting: () => parts.booting === true,
     hasMissedMessages: () => listeningService.running.hasMissedMessages(),
-    contradictsCheckpoint: () => false,
+    refusesCheckpoint: () => false,
     onChange: () => {},
     onNote: ({ words }) => void notes.push(words(english).text),
   });

@@ -19,7 +19,7 @@ import {
   memoryModeForRam,
   memoryProfile,
 } from "../../src/nara/identity/memory-mode.ts";
-import { bondHolds, parseSoul } from "../../src/nara/identity/soul.ts";
+import { isBoundTo, parseSoul } from "../../src/nara/identity/soul.ts";
 import { barrios } from "../../src/nara/identity/words.ts";
 import {
   type BuzzPeer,
@@ -219,7 +219,7 @@ function checkFlair(vector: FlairVector): void {
   const barrios = new Map(vector.peers.map((peer) => [peer.name, barrioIn(peer.observation)]));
   const flair = flairOf({
     name,
-    bondValid: soul.ok && bondHolds(soul.value, name),
+    bondValid: soul.ok && isBoundTo(soul.value, name),
     gemstone: gemstoneOf(name, soulText),
     personalFlair: personalFlair(name, sociability),
     host: {

@@ -8,7 +8,7 @@ import { auraOf } from "../../src/nara/identity/aura.ts";
 import { flairOf } from "../../src/nara/identity/flair.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { isGenericName, nameFromSeed } from "../../src/nara/identity/names.ts";
-import { formatSoul, mintNamelessSoul, parseSoul } from "../../src/nara/identity/soul.ts";
+import { formatSoul, mintSoulWithGeneratedName, parseSoul } from "../../src/nara/identity/soul.ts";
 import { mintSoul } from "../../src/nara/testing/mint-soul.ts";
 import { publicKeyText, signText } from "./signing.ts";
 import { coverSections, testCases, vectors } from "./support.ts";
@@ -55,7 +55,7 @@ function checkResolution({ nameArg, soulArg, hostname, ...expected }: SoulResolu
   const wantedName = nameArg || hostname;
   const isGeneric = isGenericName(wantedName);
   const minted = formatSoul(
-    isGeneric ? mintNamelessSoul(fingerprint) : mintSoul(fingerprint, wantedName),
+    isGeneric ? mintSoulWithGeneratedName(fingerprint) : mintSoul(fingerprint, wantedName),
   );
   const soul = parseSoul(soulArg || minted);
   if (!soul.ok) {
@@ -80,7 +80,7 @@ function checkSoul(vector: NamedSoulVector): void {
   expect(bytesToHex(soul.tag)).toBe(vector.tagHex);
   const fingerprint = hexToBytes(vector.fingerprintHex);
   if (vector.kind === "generated") {
-    expect(mintNamelessSoul(fingerprint)).toEqual(soul);
+    expect(mintSoulWithGeneratedName(fingerprint)).toEqual(soul);
   } else if (vector.kind === "custom") {
     expect(mintSoul(fingerprint, name)).toEqual(soul);
   }

@@ -2,7 +2,7 @@
  * Sets an entry of a map with limited size. It becomes the newest one. If there are more than `max`
  * entries, the oldest are deleted.
  *
- * @param max at most some thousand. Finding the oldest entry takes 10 µs in a map of 5000, because
+ * @param max should be a few thousand at most. Finding the oldest entry takes 10 µs in a map of 5000, because
  * the engine skips the entries that were deleted before it. See `createBoundedSet` for larger sizes.
  */
 export function setNewest<Key, Value>(
@@ -23,7 +23,7 @@ export function setNewest<Key, Value>(
 /**
  * Remembers the newest results of a function that takes long.
  *
- * @param compute gets the same arguments. Its result must depend on nothing else.
+ * @param compute gets the same arguments, which must be JSON values. Its result must depend on nothing else.
  */
 export function rememberResults<Arguments extends readonly unknown[], Result>(
   max: number,

@@ -3,7 +3,7 @@
  * buckets, the least recently used one is deleted.
  *
  * A call is allowed if at least one token is left. It may cost more tokens than are left. Then the
- * next call has to wait longer.
+ * next call has to wait longer. The returned function tells whether the call is allowed.
  */
 import { setNewest } from "./bounded-map.ts";
 import type { Clock } from "./ports.ts";

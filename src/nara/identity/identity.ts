@@ -5,7 +5,7 @@ import { gemstoneOf } from "./gemstone.ts";
 import type { Personality } from "./looks.ts";
 import { isGenericName, isNameWeAccept, isNameWeGive, nameFromSeed } from "./names.ts";
 import { personalityOf } from "./personality.ts";
-import { bondHolds, formatSoul, mintNamelessSoul, naraId, type Soul } from "./soul.ts";
+import { formatSoul, isBoundTo, mintSoulWithGeneratedName, naraId, type Soul } from "./soul.ts";
 
 export interface Identity {
   readonly name: string;
@@ -34,7 +34,7 @@ export function createIdentity(soul: Soul, name: string): Identity {
     soul,
     soulText,
     id: naraId(soul, name),
-    bondValid: bondHolds(soul, name),
+    bondValid: isBoundTo(soul, name),
     personality,
     gemstone: gemstoneOf(name, soulText),
     personalFlair: personalFlair(name, personality.sociability),
@@ -48,7 +48,7 @@ export function createIdentity(soul: Soul, name: string): Identity {
  * @param fingerprint 32 random bytes
  */
 export function mintIdentity(fingerprint: Uint8Array): Identity {
-  const soul = mintNamelessSoul(fingerprint);
+  const soul = mintSoulWithGeneratedName(fingerprint);
   return { ...createIdentity(soul, nameFromSeed(soul.seed)), isNewborn: true };
 }
 
@@ -62,6 +62,6 @@ export function identityNamed(soul: Soul, givenName: string): Identity | undefin
     return createIdentity(soul, nameFromSeed(soul.seed));
   }
   const isName =
-    isNameWeGive(givenName) || (isNameWeAccept(givenName) && bondHolds(soul, givenName));
+    isNameWeGive(givenName) || (isNameWeAccept(givenName) && isBoundTo(soul, givenName));
   return isName ? createIdentity(soul, givenName) : undefined;
 }

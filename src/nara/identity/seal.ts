@@ -10,7 +10,7 @@ import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { Random } from "../base/ports.ts";
 import { utf8 } from "../codec/utf8.ts";
 
-/** The texts of the reference, because a stash sends them to others. */
+/** These are the exact error texts of the reference, because they are sent to other naras. */
 export type UnsealRefusal =
   | "invalid nonce size"
   | "decryption failed: invalid ciphertext or wrong key";

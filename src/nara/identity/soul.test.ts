@@ -4,9 +4,9 @@ import { mintSoul } from "../testing/mint-soul.ts";
 import { nameFromSeed } from "./names.ts";
 import {
   bindSoul,
-  bondHolds,
   formatSoul,
-  mintNamelessSoul,
+  isBoundTo,
+  mintSoulWithGeneratedName,
   naraId,
   parseSoul,
   type Soul,
@@ -71,32 +71,34 @@ test("white space around a soul text is refused", () => {
 
 test("a bond is valid for the name of the soul, and for no other", () => {
   const soul = mintSoul(fingerprint, "alice");
-  expect(bondHolds(soul, "alice")).toBe(true);
-  expect(bondHolds(soul, "Alice")).toBe(false);
-  expect(bondHolds(soul, "")).toBe(false);
-  expect(bondHolds(bindSoul(soul.seed, ""), "")).toBe(false);
-  expect(bondHolds({ ...soul, tag: soul.tag.slice(0, 7) }, "alice")).toBe(false);
+  expect(isBoundTo(soul, "alice")).toBe(true);
+  expect(isBoundTo(soul, "Alice")).toBe(false);
+  expect(isBoundTo(soul, "")).toBe(false);
+  expect(isBoundTo(bindSoul(soul.seed, ""), "")).toBe(false);
+  expect(isBoundTo({ ...soul, tag: soul.tag.slice(0, 7) }, "alice")).toBe(false);
 });
 
 test("a renamed nara keeps its seed and gets a new bond and id", () => {
   const soul = mintSoul(fingerprint, "alice");
   const renamed = bindSoul(soul.seed, "carol");
   expect(renamed.seed).toEqual(soul.seed);
-  expect(bondHolds(renamed, "carol")).toBe(true);
-  expect(bondHolds(renamed, "alice")).toBe(false);
+  expect(isBoundTo(renamed, "carol")).toBe(true);
+  expect(isBoundTo(renamed, "alice")).toBe(false);
   expect(naraId(renamed, "carol")).not.toBe(naraId(soul, "alice"));
 });
 
 test("a soul without a chosen name is bound to the name from its seed", () => {
-  const soul = mintNamelessSoul(fingerprint);
-  expect(bondHolds(soul, nameFromSeed(soul.seed))).toBe(true);
+  const soul = mintSoulWithGeneratedName(fingerprint);
+  expect(isBoundTo(soul, nameFromSeed(soul.seed))).toBe(true);
 });
 
 test("the same fingerprint and name always give the same soul, others give another one", () => {
   expect(mintSoul(fingerprint, "alice")).toEqual(mintSoul(fingerprint, "alice"));
   expect(mintSoul(fingerprint, "alice").seed).not.toEqual(mintSoul(fingerprint, "bob").seed);
   expect(mintSoul(fingerprint, "alice").seed).not.toEqual(mintSoul(otherFingerprint, "alice").seed);
-  expect(mintNamelessSoul(fingerprint)).not.toEqual(mintNamelessSoul(otherFingerprint));
+  expect(mintSoulWithGeneratedName(fingerprint)).not.toEqual(
+    mintSoulWithGeneratedName(otherFingerprint),
+  );
 });
 
 test("an id depends on the soul and on the name", () => {

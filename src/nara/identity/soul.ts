@@ -6,6 +6,7 @@
 import { equalBytes } from "@noble/ciphers/utils.js";
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { hmac } from "@noble/hashes/hmac.js";
+// HKDF and HMAC need the hash of noble. `#sha256` is faster, but has another interface.
 import { sha256 as nobleSha256 } from "@noble/hashes/sha2.js";
 import { concatBytes } from "@noble/hashes/utils.js";
 import { sha256 } from "#sha256";
@@ -49,12 +50,12 @@ export function formatSoul(soul: Soul): string {
 
 /** Binds a seed to a name. This is also how a nara gets a new name. */
 export function bindSoul(seed: Uint8Array, name: string): Soul {
-  return { seed, tag: bond(seed, name) };
+  return { seed, tag: nameTag(seed, name) };
 }
 
 /** Whether the soul was made for this name. Only the owner of the soul can know this (§1). */
-export function bondHolds(soul: Soul, name: string): boolean {
-  return name !== "" && equalBytes(soul.tag, bond(soul.seed, name));
+export function isBoundTo(soul: Soul, name: string): boolean {
+  return name !== "" && equalBytes(soul.tag, nameTag(soul.seed, name));
 }
 
 /**
@@ -63,7 +64,7 @@ export function bondHolds(soul: Soul, name: string): boolean {
  *
  * @param fingerprint 32 random bytes
  */
-export function mintNamelessSoul(fingerprint: Uint8Array): Soul {
+export function mintSoulWithGeneratedName(fingerprint: Uint8Array): Soul {
   const info = utf8("seed:generated");
   const seed = hkdf(nobleSha256, fingerprint, utf8("nara:soul:v2"), info, seedLength);
   return bindSoul(seed, nameFromSeed(seed));
@@ -76,7 +77,7 @@ export function naraId(soul: Soul, name: string): string {
   return encodeBase58(sha256(soulBytes(soul), name));
 }
 
-function bond(seed: Uint8Array, name: string): Uint8Array {
+function nameTag(seed: Uint8Array, name: string): Uint8Array {
   return hmac(nobleSha256, seed, utf8(`nara:name:v2:${name}`)).slice(0, tagLength);
 }
 

@@ -146,11 +146,13 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     if (event.kind === "ping") return admitPing(event, rivals);
     if (event.kind !== "observation") return admitted;
     const { subject } = event.payload;
-    const pair = rivals.map(({ slot, event }) => ({
+    const rivalsWithTrust = rivals.map(({ slot, event }) => ({
       slot,
       ...withTrust(event, store.trustAt(slot)),
     }));
-    return admitObservation(withTrust(event, trust), pair, () => hasCheckpoint(store, subject));
+    return admitObservation(withTrust(event, trust), rivalsWithTrust, () =>
+      hasCheckpoint(store, subject),
+    );
   };
 
   const add = (event: CheckedEvent, options = noOptions): AddOutcome => {

@@ -53,7 +53,7 @@ const everywhere = "everywhere";
 
 export function createClientCounter(limits: ClientCountLimits): ClientCounter {
   const { maxClients, maxClientsPerAddress } = limits;
-  /** Those with clients, and `everywhere` once it had one, because most clients stay only briefly. */
+  /** Networks that have clients. `everywhere` is never deleted, so it need not be created again. */
   const networks = new Map<string, Network>();
   /**
    * The keys of the networks that contain the source. The smallest is first. Each client keeps this list,

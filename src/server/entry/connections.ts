@@ -83,7 +83,7 @@ export interface ConnectionLimitParts {
  * @returns adds a server.
  */
 export function createConnectionLimit(parts: ConnectionLimitParts): (server: Server) => void {
-  // Each mesh address has a limit of its own, which takes little memory until somebody calls.
+  // The counter is created at the first connection, because most mesh addresses are idle.
   let created: ConnectionCounter | undefined;
   const counter = (): ConnectionCounter => (created ??= createConnectionCounter(parts));
   const countConnection = (socket: Socket): void => counter().countConnection(socket);

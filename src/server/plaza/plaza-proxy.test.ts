@@ -165,7 +165,7 @@ test("when the plaza is down, a page gets CONNACK 3 and the reason", async () =>
   expect(await reasonAt(page)).toMatch(
     /^the server cannot reach its broker: nobody answers at mqtt:/,
   );
-  expect(lines[0]?.text).toMatch(/^alice's way to the plaza ended: nobody answers/);
+  expect(lines[0]?.text).toMatch(/^alice lost its connection to the broker: nobody answers/);
 });
 
 test("when the connection to the plaza is lost, a page is told so", async () => {

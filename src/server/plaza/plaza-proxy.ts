@@ -1,5 +1,5 @@
 /**
- * Connects pages to a plaza elsewhere. The server logs in at that broker with the operator's user
+ * Connects pages to an external MQTT broker. The server logs in at that broker with the operator's user
  * and password. They never appear in a page or in the log.
  */
 import { openBrokerStream } from "../../adapters/plaza/broker-stream.ts";
@@ -72,7 +72,7 @@ export function createPlazaProxy(parts: PlazaProxyParts): Outcome<PlazaProxy> {
         log({
           level,
           service: "plaza",
-          text: `${clientId}'s way to the plaza ended: ${why}`,
+          text: `${clientId} lost its connection to the broker: ${why}`,
         });
         if (answered) return { closeReason: { code: closeCode.restart, reason: why } };
         return {

@@ -126,9 +126,9 @@ export function createWelcome({ clock, random }: WelcomeParts): Welcome {
     const turn = (returnTurns.get(name) ?? Math.floor(random.fraction() * 1000)) + 1;
     setNewest(returnTurns, name, turn, maxVisitors);
     welcome(name, {
-      afterMs: inTurn(returnAfterMs, turn),
-      reason: inTurn(teaseTopics, turn),
-      greeting: inTurn(greetingsAfterReturn, turn),
+      afterMs: itemForTurn(returnAfterMs, turn),
+      reason: itemForTurn(teaseTopics, turn),
+      greeting: itemForTurn(greetingsAfterReturn, turn),
     });
   };
 
@@ -156,5 +156,5 @@ export function createWelcome({ clock, random }: WelcomeParts): Welcome {
   };
 }
 
-const inTurn = <Item>(items: readonly [Item, ...Item[]], turn: number): Item =>
+const itemForTurn = <Item>(items: readonly [Item, ...Item[]], turn: number): Item =>
   items[turn % items.length] ?? items[0];

@@ -9,6 +9,7 @@ import { buzzLevel } from "../texts/amounts.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { neighbourTexts } from "../texts/en/neighbours.ts";
 import { Link } from "../views/navigation.tsx";
+import { keepFocus } from "./keep-focus.ts";
 import { OnlineStatus } from "./online-status.tsx";
 
 export const NeighbourTable = (props: { readonly neighbours: readonly NeighbourView[] }) => {
@@ -31,7 +32,7 @@ export const NeighbourTable = (props: { readonly neighbours: readonly NeighbourV
             </th>
           </tr>
         </thead>
-        <tbody>
+        <tbody ref={keepFocus(() => props.neighbours)}>
           <For each={props.neighbours}>{(neighbour) => <Row neighbour={neighbour} />}</For>
         </tbody>
       </table>

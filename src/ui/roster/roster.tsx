@@ -11,6 +11,7 @@ import { isCutOff, shownOnline } from "../shown-online.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { rosterTexts } from "../texts/en/roster.ts";
 import { Link } from "../views/navigation.tsx";
+import { keepFocus } from "./keep-focus.ts";
 import { OnlineStatus } from "./online-status.tsx";
 import { sortNeighbours } from "./sort-neighbours.ts";
 
@@ -38,7 +39,7 @@ export const Roster = () => {
 export const Windows = (props: { readonly neighbours: readonly NeighbourView[] }) => {
   const texts = useTexts(rosterTexts);
   return (
-    <ul class="windows" aria-label={texts.list}>
+    <ul class="windows" aria-label={texts.list} ref={keepFocus(() => props.neighbours)}>
       <For each={props.neighbours}>{(neighbour) => <NeighbourCard neighbour={neighbour} />}</For>
     </ul>
   );

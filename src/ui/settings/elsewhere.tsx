@@ -1,4 +1,4 @@
-/** Shown while another host of this browser profile runs the nara. */
+/** Shown while another tab or worker in this browser runs the nara. */
 
 import { useTexts } from "../page-context.ts";
 import { movingTexts } from "../texts/en/moving.ts";

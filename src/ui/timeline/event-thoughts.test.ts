@@ -12,6 +12,6 @@ test("an event says in sentences what my nara now believes about others", () => 
   ];
   expect(thoughtsOf(eventTexts, effects, "me", String)).toEqual([
     "bob is online.",
-    "Your nara likes bob a little less.",
+    "Your nara thinks a little less of bob.",
   ]);
 });

@@ -16,6 +16,6 @@ export const thoughtsOf = (
     if (belief === "start-time") return thoughts.firstSeen(about, timeAgo(value * 1000));
     if (belief === "last-restart") return thoughts.wokeUp(about, timeAgo(value * 1000));
     if (belief === "clout")
-      return value > 0 ? thoughts.likesMore(about) : thoughts.likesLess(about);
+      return value > 0 ? thoughts.thinksMoreOf(about) : thoughts.thinksLessOf(about);
     return [];
   });

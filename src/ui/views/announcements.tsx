@@ -1,4 +1,7 @@
-/** Short notices beside the navigation bar. At most one of them asks the person for a favour. */
+/**
+ * Short notices beside the navigation bar. The soul reminder and the install offer are never shown together.
+ * This component also starts to notice absences and to store souvenirs.
+ */
 import { createSignal, onMount, Show } from "solid-js";
 import type { PageName } from "../../addresses.ts";
 import { UpdateNotice } from "../home/update-notice.tsx";

@@ -64,7 +64,7 @@ export interface CheckpointsParts {
   /** See `Listening`. */
   hasMissedMessages(): boolean;
   /** See `OwnRecord`. */
-  contradictsCheckpoint(checkpoint: CheckpointPayload): boolean;
+  refusesCheckpoint(checkpoint: CheckpointPayload): boolean;
   /** When this nara was first seen, in Unix seconds; 0 if unknown. */
   ownStartS(): number;
   /** The view has changed. */
@@ -151,7 +151,7 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
     const whyFalse = ({ payload }: SyncEventOf<"checkpoint">): DropReason | undefined => {
       const { subject, as_of_time } = payload;
       if (subject !== me.name || as_of_time < startedAtS || proposedAsOfS.has(as_of_time)) {
-        return parts.contradictsCheckpoint(payload) ? "not_as_observed" : undefined;
+        return parts.refusesCheckpoint(payload) ? "not_as_observed" : undefined;
       }
       if (!needsCorrection) parts.onNote(falseCheckpointNote);
       needsCorrection = true;

@@ -19,7 +19,7 @@ export interface Listening {
   hasJustReturned(): boolean;
   /** This nara has missed messages in the last five minutes. The time before its start does not count. */
   hasMissedMessages(): boolean;
-  /** When the missed messages begin, Unix nanoseconds; undefined unless `hasMissedMessages`. */
+  /** The time since which messages may be missing, Unix nanoseconds; undefined unless `hasMissedMessages`. */
   missedSinceNs(): bigint | undefined;
   /** This nara has not listened for long enough yet, so the silence of others means nothing. */
   isPaused(): boolean;

@@ -15,32 +15,32 @@ import type { PresenceState } from "./state.ts";
 
 export interface OwnRecord {
   /** Whether the report is unsigned, and has another start time or number of restarts than this nara knows. */
-  contradictsReport(report: SyncEventOf<"observation">): boolean;
+  refusesReport(report: SyncEventOf<"observation">): boolean;
   /**
    * Whether the figures differ from the record by more than voters tolerate, and no guide has voted for them.
    * Guides refuse hearsay too, and may have watched for longer.
    */
-  contradictsCheckpoint(checkpoint: CheckpointPayload): boolean;
+  refusesCheckpoint(checkpoint: CheckpointPayload): boolean;
 }
 
-/** Values that stay fixed while hearsay changes the record. Otherwise many small lies would add up. */
-interface FixedValues {
-  readonly startTimeS: number;
-  /** The number before this nara missed messages. */
-  readonly restarts: number;
-  /** See `Listening`. */
-  readonly missedSinceNs: bigint | undefined;
+/** Values that claims cannot change, unlike those of the record. Otherwise many small lies would add up. */
+interface Baseline {
+  startTimeS: number;
+  /** Restarts that only checkpoints have counted. */
+  toleratedRestarts: number;
+  /** The last time for which this nara has missed messages, and its record when it first compared a claim then. */
+  gap?: { readonly sinceNs: bigint; readonly life: LifeRecord };
 }
 
 /** What others say about the life of a nara. */
 interface Claim {
   readonly subject: string;
   /** 0 if it says nothing about the start. */
-  readonly startTimeS: bigint;
-  readonly restarts: bigint;
+  readonly startTimeS: number;
+  readonly restarts: number;
   /** When the number of restarts was valid, Unix seconds; 0 if it may be older than the last restart. */
   readonly countedAtS: number;
-  readonly restartTolerance: bigint;
+  readonly restartTolerance: number;
 }
 
 const isNearStart = (oneS: number, otherS: number): boolean =>
@@ -51,7 +51,7 @@ export function createOwnRecord(
   listening: Pick<Listening, "missedSinceNs">,
 ): OwnRecord {
   const { clock, keyring, ledger, standing } = nara;
-  const fixedValues = new Map<string, FixedValues>();
+  const baselines = new Map<string, Baseline>();
 
   /** Undefined while this nara must still learn the past of the subject from others. */
   const watchedLifeOf = (subject: string): LifeRecord | undefined => {
@@ -61,35 +61,42 @@ export function createOwnRecord(
     return life?.startTimeS && knownForMs >= newForMs ? life : undefined;
   };
 
-  const contradicts = (claim: Claim): boolean => {
+  const baselineOf = (subject: string, { startTimeS }: LifeRecord): Baseline => {
+    const baseline = baselines.get(subject) ?? { startTimeS, toleratedRestarts: 0 };
+    // Only signed events can move the start time further than the tolerance.
+    if (!isNearStart(baseline.startTimeS, startTimeS)) baseline.startTimeS = startTimeS;
+    setNewest(baselines, subject, baseline, maxNeighbours);
+    return baseline;
+  };
+
+  /** The known restarts, and those that the subject has signed while this nara missed messages. */
+  const possibleRestarts = (subject: string, life: LifeRecord, baseline: Baseline): number => {
+    const sinceNs = listening.missedSinceNs();
+    if (sinceNs === undefined) return life.restarts;
+    if (baseline.gap?.sinceNs !== sinceNs) baseline.gap = { sinceNs, life };
+    const { restarts, lastRestartS } = baseline.gap.life;
+    const countNew = (kind: "chau" | "hey-there"): number =>
+      ledger
+        .targeting(kind, subject)
+        .filter(({ tsNs }) => tsNs > sinceNs && secondsOf(tsNs) > lastRestartS).length;
+    // A hey_there alone is no restart, because a nara also sends one when it reconnects.
+    return Math.max(life.restarts, restarts + Math.min(countNew("chau"), countNew("hey-there")));
+  };
+
+  /** If the claim is accepted with too many restarts, later claims get less tolerance. */
+  const isRefused = (claim: Claim): boolean => {
     const { subject, startTimeS, restarts, countedAtS, restartTolerance } = claim;
     const life = watchedLifeOf(subject);
     if (life === undefined) return false;
-    const fixed = fixValues(subject, life);
-    const maxRestarts = Math.max(life.restarts, fixed.restarts + missedStarts(subject));
-    return (
-      (startTimeS > 0n && !isNearStart(Number(startTimeS), fixed.startTimeS)) ||
-      restarts - restartTolerance > maxRestarts ||
-      (restarts + restartTolerance < life.restarts && countedAtS > life.lastRestartS)
-    );
-  };
-
-  const fixValues = (subject: string, life: LifeRecord): FixedValues => {
-    const missedSinceNs = listening.missedSinceNs();
-    const before = fixedValues.get(subject) ?? { ...life, missedSinceNs };
-    const isSameGap = missedSinceNs !== undefined && missedSinceNs === before.missedSinceNs;
-    // Only signed events can move the start time further than the tolerance.
-    const { startTimeS } = isNearStart(before.startTimeS, life.startTimeS) ? before : life;
-    const fixed = { startTimeS, restarts: (isSameGap ? before : life).restarts, missedSinceNs };
-    setNewest(fixedValues, subject, fixed, maxNeighbours);
-    return fixed;
-  };
-
-  /** How often the subject may have started while this nara missed messages. Each start has a hey_there. */
-  const missedStarts = (subject: string): number => {
-    const sinceNs = listening.missedSinceNs();
-    if (sinceNs === undefined) return 0;
-    return ledger.targeting("hey-there", subject).filter(({ tsNs }) => tsNs > sinceNs).length;
+    const baseline = baselineOf(subject, life);
+    if (startTimeS > 0 && !isNearStart(startTimeS, baseline.startTimeS)) return true;
+    const extra = restarts - possibleRestarts(subject, life, baseline);
+    if (extra <= 0) {
+      return restarts + restartTolerance < life.restarts && countedAtS > life.lastRestartS;
+    }
+    if (baseline.toleratedRestarts + extra > restartTolerance) return true;
+    baseline.toleratedRestarts += extra;
+    return false;
   };
 
   /** The gate has verified the votes of all guides. */
@@ -99,32 +106,32 @@ export function createOwnRecord(
     );
 
   return {
-    contradictsReport(report) {
+    refusesReport(report) {
       const { subject, type, start_time, restart_num } = report.payload;
       return (
         !isSigned(report) &&
-        contradicts({
+        isRefused({
           subject,
-          startTimeS: start_time,
-          restarts: restart_num,
+          startTimeS: Number(start_time),
+          restarts: Number(restart_num),
           countedAtS: type === "restart" ? secondsOf(report.tsNs) : 0,
-          restartTolerance: 0n,
+          restartTolerance: 0,
         })
       );
     },
-    contradictsCheckpoint(checkpoint) {
+    refusesCheckpoint(checkpoint) {
       if (hasVoteOfGuide(checkpoint)) return false;
       const { subject, as_of_time, observation } = checkpoint;
       const ageS = Number(as_of_time) - (watchedLifeOf(subject)?.startTimeS ?? 0);
       const toleranceS = voterTolerance.startTimeS + voterTolerance.totalUptimeS;
       return (
         observation.total_uptime - toleranceS > ageS ||
-        contradicts({
+        isRefused({
           subject,
-          startTimeS: observation.start_time,
-          restarts: observation.restarts,
+          startTimeS: Number(observation.start_time),
+          restarts: Number(observation.restarts),
           countedAtS: Number(as_of_time),
-          restartTolerance: voterTolerance.restarts,
+          restartTolerance: Number(voterTolerance.restarts),
         })
       );
     },

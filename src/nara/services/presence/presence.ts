@@ -83,7 +83,7 @@ export interface Presence {
   /** See `Listening`. */
   hasMissedMessages(): boolean;
   /** See `OwnRecord`. */
-  contradictsCheckpoint(checkpoint: CheckpointPayload): boolean;
+  refusesCheckpoint(checkpoint: CheckpointPayload): boolean;
   /** Remembers how long a request to a neighbour and its answer took. */
   noteRoundTrip(name: string, rttMs: number): void;
   /** See `Announcer`. */
@@ -225,7 +225,7 @@ export function createPresence(parts: PresenceParts): Presence {
       noteRoundTrip,
       hasJustReturned,
       hasMissedMessages: listening.hasMissedMessages,
-      contradictsCheckpoint: ownRecord.contradictsCheckpoint,
+      refusesCheckpoint: ownRecord.refusesCheckpoint,
       beginReadOnly: () => announcer.sayChau({ forNow: true }),
       publishKeyFor: announcer.publishKeyFor,
       endReadOnly: announcer.endReadOnly,
@@ -239,7 +239,7 @@ export function createPresence(parts: PresenceParts): Presence {
           payload.From === nara.me.name ? announcer.whyChauIsFalse(tsNs) : undefined,
         );
         nara.refuseFalse(observation, (report) =>
-          ownRecord.contradictsReport(report) ? "not_as_observed" : undefined,
+          ownRecord.refusesReport(report) ? "not_as_observed" : undefined,
         );
         if (state.gossipsOnly) announcer.plazaOpened();
         nara.after(acquaintedMs, learnRestarts);
@@ -277,7 +277,7 @@ export function createPresence(parts: PresenceParts): Presence {
     },
     ...forward(presence, "neighbour", "neighbours", "publishKeyFor"),
     ...forward(presence, "signOfLife", "certainPresenceOf", "noteRoundTrip"),
-    ...forward(presence, "hasJustReturned", "hasMissedMessages", "contradictsCheckpoint"),
+    ...forward(presence, "hasJustReturned", "hasMissedMessages", "refusesCheckpoint"),
     ...forward(presence, "beginReadOnly", "endReadOnly", "omitChau"),
   };
 }
