@@ -11,7 +11,10 @@ import { lifeOf } from "./life.ts";
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
 const minute = 60_000_000_000n;
 
-function meetingOf(events: readonly Parameters<typeof newSyncEvent>[]) {
+type Happenings = readonly Parameters<typeof newSyncEvent>[];
+
+/** @param ignored teases that the personality of ann ignores */
+function meetingOf(events: Happenings, ignored: Happenings = []) {
   const clock = createVirtualClock();
   const nowNs = clock.nowNs();
   const ledger = createLedger({ capacity: 1000 });
@@ -21,7 +24,13 @@ function meetingOf(events: readonly Parameters<typeof newSyncEvent>[]) {
     const { observer = "", From = observer } = { ...payload } as Record<string, string>;
     addEvent(ledger, { ...event, emitter: From });
   }
-  const parts = { myName: "ann", clock, ledger, projections, neighbours: () => [] };
+  const ignoredTeases = {
+    all: () =>
+      ignored.map(([svc, minutesAgo, payload]) =>
+        newSyncEvent(svc, nowNs - minutesAgo * minute, payload),
+      ),
+  };
+  const parts = { myName: "ann", clock, ledger, projections, ignoredTeases, neighbours: () => [] };
   const view = acquaintance("bob", parts);
   const lifeOfNara = (name: string) =>
     lifeOf(name, { ...parts, hasStanding: (witness) => witness === "carol" });
@@ -48,10 +57,24 @@ test("it counts what two naras did to each other, and not what they did to other
   expect(life.bestFriends.from).toEqual({ name: "ann", count: 2 });
 });
 
+test("teases count also if the personality ignores them", () => {
+  const tease = (actor: string, target: string) => ({ type: "tease", actor, target });
+  const { view } = meetingOf(
+    [],
+    [
+      ["social", 3n, tease("bob", "ann")],
+      ["social", 2n, tease("ann", "bob")],
+      ["social", 1n, tease("carol", "ann")],
+    ],
+  );
+  expect(view.teases).toEqual({ byMe: 1, ofMe: 1 });
+});
+
 test("two naras do not know each other since the time of a report, which is dated back", () => {
   const firstSeen = { type: "first-seen", observer: "ann", subject: "bob", start_time: 1n };
   const { view, minutesAgo } = meetingOf([
     ["observation", 600n, { ...firstSeen, importance: 3n }],
+    ["observation", 500n, { ...firstSeen, observer: "bob", subject: "ann", importance: 3n }],
     ["social", 2n, { type: "tease", actor: "bob", target: "ann" }],
   ]);
   expect(minutesAgo(view.sinceMs)).toBe(2);

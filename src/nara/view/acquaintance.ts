@@ -6,28 +6,29 @@ import type { Ledger } from "../ledger/ledger-types.ts";
 import { type FactReader, provenOnly } from "../ledger/queries.ts";
 import type { Neighbour } from "../neighbours/neighbourhood.ts";
 import { expectedClout } from "../projections/expected-clout.ts";
+import type { IgnoredTeases } from "../trust/ignored-teases.ts";
 import type { AcquaintanceView } from "./view.ts";
 
 export interface AcquaintanceParts {
   readonly myName: string;
   readonly clock: Pick<Clock, "nowNs">;
   readonly ledger: FactReader & Pick<Ledger, "trustOf">;
+  readonly ignoredTeases: Pick<IgnoredTeases, "all">;
   neighbours(): readonly Neighbour[];
 }
 
 export function acquaintance(name: string, parts: AcquaintanceParts): AcquaintanceView {
   const { myName, clock } = parts;
   const proven = provenOnly(parts.ledger);
-  const shared = proven
-    .about(name)
-    .filter((event) => event.emitter === myName || mentionsOf(event).includes(myName));
+  const ignored = parts.ignoredTeases.all().filter((tease) => mentionsOf(tease).includes(name));
+  const shared = [...proven.about(name), ...ignored].filter(
+    (event) => event.emitter === myName || mentionsOf(event).includes(myName),
+  );
   const teases = shared.flatMap((event) =>
     event.kind === "social" && event.payload.type === "tease" ? [event.payload] : [],
   );
-  // A report about the other nara is dated back, perhaps to a time before this nara was born.
-  const meetings = shared.filter(
-    ({ kind, payload }) => kind !== "observation" || payload.subject === myName,
-  );
+  // Reports are dated back, perhaps to a time before their author was born.
+  const meetings = shared.filter(({ kind }) => kind !== "observation");
   const earliestNs = meetings.reduce<bigint | undefined>(
     (earliest, { tsNs }) => (earliest === undefined || tsNs < earliest ? tsNs : earliest),
     undefined,

@@ -86,6 +86,8 @@ export interface NeighbourView extends NaraLooks {
   readonly memoryMode: string;
   /** It has sent this nara a howdy since its start. */
   readonly greetedMe: boolean;
+  /** It is a resident of the server of this nara (docs/decisions/standing.md, Guides). */
+  readonly isGuide: boolean;
   /** How often somebody has used this name or id with another key. These messages were refused. */
   readonly keyConflicts: number;
 }
@@ -278,7 +280,7 @@ export interface DistanceView {
 
 /** What my nara and another one have done together. */
 export interface AcquaintanceView {
-  /** The earliest remembered event in which both appear, except reports about the other; 0 if there is none. */
+  /** The earliest remembered event in which both appear, except reports; 0 if there is none. */
   readonly sinceMs: number;
   /** Remembered teases between the two. */
   readonly teases: { readonly byMe: number; readonly ofMe: number };

@@ -159,7 +159,10 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
 const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean }) => {
   const { client, now } = usePage();
   const texts = useTexts(profileTexts);
-  const acquaintance = askNara("acquaintance", () => ({ name: props.name }), { everyMs: 15_000 });
+  const acquaintance = askNara("acquaintance", () => ({ name: props.name }), {
+    again: () => client.view.timeline.findLast(({ isMine }) => isMine)?.id,
+    everyMs: 15_000,
+  });
   const album = openAlbum();
   const [souvenirs] = createResource(() => album.read().catch(() => []));
   const games = () =>

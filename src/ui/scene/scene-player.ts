@@ -34,6 +34,8 @@ export interface ScenePlayerParts {
   shownPartOf?(news: News): News | undefined;
   /** Such news is played at once. */
   isAwaited?(news: News): boolean;
+  /** See `createSceneQueue`. */
+  mayBePerson?(name: string): boolean;
   onScene(news: readonly News[]): void;
   /** What is played while nothing happens. News ends it. */
   readonly idleAnimation?: {
@@ -60,7 +62,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
   const { view } = client;
   const { places, idleAnimation, shownPartOf = (news) => news } = parts;
   const me = view.me.name;
-  const queue = createSceneQueue(me, places);
+  const queue = createSceneQueue(me, places, parts.mayBePerson);
   const readNews = createNewsReader(jokes);
   const regulars = createMemo(parts.regulars);
   const [cast, setCast] = createSignal<readonly PlacedNara[]>([]);

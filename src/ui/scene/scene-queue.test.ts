@@ -91,3 +91,21 @@ test("what a nara did before its goodbye is not played after it", () => {
   expect(queue.next(startMs + 10_000)).toMatchObject([{ name: "hey-there" }]);
   expect(queue.nextAtMs()).toBeUndefined();
 });
+
+test("after a tease of a person, there is time to reply before residents are shown again", () => {
+  const queue = createSceneQueue(
+    "me",
+    () => 6,
+    (name) => name === "owl",
+  );
+  queue.add(news("social tease", "fox", "me"));
+  queue.add(news("social tease", "owl", "me"));
+  expect(actors(queue.next(startMs))).toEqual(["owl"]);
+  expect(queue.nextAtMs()).toBeGreaterThan(startMs + 15_000);
+
+  queue.add(news("social wave", "owl", "me"));
+  expect(actors(queue.next(startMs + 8000))).toEqual(["owl"]);
+  queue.add(news("social wave", "me", "owl"), true);
+  expect(actors(queue.next(startMs + 9000))).toEqual(["me"]);
+  expect(actors(queue.next(startMs + 16_000))).toEqual(["fox"]);
+});

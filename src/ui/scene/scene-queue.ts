@@ -21,26 +21,40 @@ export const outdatedAfterMs = 60_000;
 const pauseMs = { mine: 1000, others: 1500 } as const;
 /** Neighbours answer a hey_there one after the other. The later ones come to the hill without a scene. */
 const greetingPauseMs = 60_000;
+/** After the scene of a person, only news of people is played for this time. */
+const replyPauseMs = 10_000;
 const maxWaiting = 50;
 
-/** @param maxCrowd how many neighbours fit on the hill */
-export const createSceneQueue = (myName: string, maxCrowd: () => number): SceneQueue => {
+/**
+ * @param maxCrowd how many neighbours fit on the hill
+ * @param mayBePerson whether a person may control this neighbour. Its teases and waves are rare, so they
+ * come first, and leave time for a reply
+ */
+export const createSceneQueue = (
+  myName: string,
+  maxCrowd: () => number,
+  mayBePerson: (name: string) => boolean = () => false,
+): SceneQueue => {
   let waiting: readonly News[] = [];
   /** The goodbyes that were played. News from before them may still arrive. */
   let goodbyes: readonly News[] = [];
   let awaited: News | undefined;
   let endedAtMs = 0;
   let greetedAtMs = 0;
+  let waitsForReplyUntilMs = 0;
   let mayBeInterrupted = true;
 
+  const isOfPerson = (news: News): boolean => isUrgent(news, myName) && mayBePerson(news.actor);
   const startsAtMs = (news: News): number => {
     if (news === awaited || (isUrgent(news, myName) && mayBeInterrupted)) return 0;
-    return endedAtMs + (news.isMine ? pauseMs.mine : pauseMs.others);
+    const afterPauseMs = endedAtMs + (news.isMine ? pauseMs.mine : pauseMs.others);
+    return isOfPerson(news) ? afterPauseMs : Math.max(afterPauseMs, waitsForReplyUntilMs);
   };
   const isBeforeGoodbye = ({ actor, target, atMs }: News): boolean =>
     goodbyes.some((chau) => [actor, target].includes(chau.actor) && atMs <= chau.atMs);
   const first = (): News | undefined =>
     waiting.find((news) => news === awaited) ??
+    waiting.find(isOfPerson) ??
     waiting.find((news) => isUrgent(news, myName)) ??
     waiting.find(({ isMine }) => isMine) ??
     waiting[0];
@@ -69,6 +83,7 @@ export const createSceneQueue = (myName: string, maxCrowd: () => number): SceneQ
       if (news.name === "howdy") greetedAtMs = nowMs;
       if (news.name === "chau") goodbyes = [...goodbyes.filter(isRecent), ...played];
       endedAtMs = nowMs + lastsMs;
+      waitsForReplyUntilMs = isOfPerson(news) ? endedAtMs + replyPauseMs : 0;
       mayBeInterrupted = !news.isMine || news.name === "zine";
       return played;
     },

@@ -116,6 +116,7 @@ export const Scene = (props: SceneProps) => {
     regulars: () => view.neighbours.filter(({ greetedMe }) => greetedMe),
     waitsForOwnScene: true,
     isAwaited,
+    mayBePerson: (name) => view.neighbours.some((one) => one.name === name && !one.isGuide),
     onScene,
     idleAnimation: { atMs: () => habitAtMs, lastsMs: habitLastsMs, play: startHabit },
   });

@@ -150,7 +150,7 @@ test("the latest news of my nara joins what several neighbours did", () => {
     { ...view, timeline: [] },
   );
   expect(sentenceOf(sceneTexts, latestNews(greeted), view.me.name)).toBe(
-    "three neighbours come to see you",
+    "the neighbours come to see you",
   );
   const teased = withDelta(greeted, sampleNews("social tease", greeted, nowMs + 9000));
   expect(sentenceOf(sceneTexts, latestNews(teased), view.me.name)).toMatch(/^\S+ teases you$/);

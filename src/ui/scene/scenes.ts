@@ -78,6 +78,7 @@ const takeOff: Scene = {
 const game = (sentence: Scene["sentence"]): Scene => ({
   play: "game",
   lastsMs: 5500,
+  opening: { sentence: "gameBegins", lastsMs: 3000 },
   sentence,
 });
 

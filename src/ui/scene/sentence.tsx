@@ -69,7 +69,9 @@ export const Sentence = (props: SentenceProps) => {
   const reply = createMemo(
     () => {
       const one = news();
-      return one === undefined || isOffline() ? undefined : replyTo(one, client.view);
+      if (one === undefined || isOffline()) return undefined;
+      // The button would give the ending away.
+      return isOpening() && sceneOf(one).opening ? undefined : replyTo(one, client.view);
     },
     undefined,
     // The button keeps the focus while it offers the same.

@@ -104,6 +104,7 @@ export const sampleNeighbour = (seed: number, nowMs: number): NeighbourView => {
     version: "0.2.0",
     memoryMode: "short",
     greetedMe: seed < 4,
+    isGuide: true,
     keyConflicts: seed === 3 ? 2 : 0,
   };
 };

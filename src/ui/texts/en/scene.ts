@@ -27,7 +27,7 @@ export const sceneTexts = {
   replies: {
     tease: "Tease back",
     wave: "Wave back",
-    game: "Play again",
+    game: "Choose the next hand",
     post: "Answer with a stamp",
   },
   replySent: "Sent",
@@ -52,6 +52,7 @@ export const sceneTexts = {
     isMissing: ({ target }) => `nobody has heard of ${named(target)} for a while`,
     checkpoint: ({ target }) =>
       `the neighbours agree how old ${target === null ? "you are" : `${target} is`}`,
+    gameBegins: ({ actor }) => `your nara and ${named(actor)} play rock-paper-scissors…`,
     gameWon: ({ actor }) => `you win rock-paper-scissors against ${named(actor)}`,
     gameLost: ({ actor }) => `${says(actor, "win")} rock-paper-scissors against you`,
     gameDrawn: ({ actor }) => `you and ${named(actor)} draw at rock-paper-scissors`,
@@ -61,7 +62,8 @@ export const sceneTexts = {
   } satisfies Readonly<Record<string, (roles: Roles) => string>>,
   /** Two or more neighbours do the same. */
   crowds: {
-    greet: (count: number) => `${neighbours(count)} come to see you`,
+    // Others greet a moment later without a scene, so a number would be too low.
+    greet: (_count: number): string => "the neighbours come to see you",
     arrive: (count: number) => `${neighbours(count)} come online`,
     leave: (count: number) => `${neighbours(count)} say goodbye and leave`,
     answerPostcard: (count: number) => `${neighbours(count)} answer a postcard`,

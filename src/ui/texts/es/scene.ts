@@ -16,7 +16,7 @@ export const scene: typeof sceneTexts = {
   replies: {
     tease: "Devolver la broma",
     wave: "Devolver el saludo",
-    game: "Jugar otra vez",
+    game: "Elegir la próxima mano",
     post: "Responder con un sello",
   },
   replySent: "Enviado",
@@ -47,6 +47,7 @@ export const scene: typeof sceneTexts = {
     isMissing: ({ target }) => `hace rato que nadie sabe de ${target ?? "ti"}`,
     checkpoint: ({ target }) =>
       `los vecinos acuerdan qué edad ${target === null ? "tienes" : `tiene ${target}`}`,
+    gameBegins: ({ actor }) => `tu nara y ${actor ?? "otro"} juegan piedra, papel o tijera…`,
     gameWon: ({ actor }) => `vences a ${actor ?? "otro"} en piedra, papel o tijera`,
     gameLost: ({ actor }) => `${says(actor, "te vence")} en piedra, papel o tijera`,
     gameDrawn: ({ actor }) => `${says(actor, "empata")} contigo en piedra, papel o tijera`,
@@ -55,7 +56,7 @@ export const scene: typeof sceneTexts = {
     bringsZine: ({ actor }) => `${says(actor, "te trae")} noticias`,
   },
   crowds: {
-    greet: (count) => `${neighbours(count)} vienen a verte`,
+    greet: () => "los vecinos vienen a verte",
     arrive: (count) => `${neighbours(count)} se conectan`,
     leave: (count) => `${neighbours(count)} dicen chau y se van`,
     answerPostcard: (count) => `${neighbours(count)} responden a una postal`,
