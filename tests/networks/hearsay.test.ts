@@ -5,6 +5,7 @@ import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { attestationText, naraObservation } from "../../src/nara/events/checkpoint.ts";
 import { decodeSyncEvent, newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
+import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, type Network, seedOf } from "../support/network.ts";
@@ -22,9 +23,9 @@ async function createWatchedNetwork() {
   await clock.pass({ minutes: 12 });
   const { startTimeS = 0 } = recordOf(alice, "bob") ?? {};
 
-  /** Carol and dave pass the event on. Returns whether alice has accepted it. */
-  const tell = async (event: SyncEvent): Promise<boolean> => {
-    for (const from of ["carol", "dave"]) {
+  /** Returns whether alice has accepted the event. */
+  const tell = async (event: SyncEvent, senders = ["carol", "dave"]): Promise<boolean> => {
+    for (const from of senders) {
       await alice.runtime.intake.take([event], { path: "sync", from });
     }
     return alice.runtime.ledger.has(event.id);
@@ -36,7 +37,8 @@ async function createWatchedNetwork() {
   /** A checkpoint about bob. Figures that are not given are true. */
   const tellCheckpoint = async (
     figures: { start_time?: bigint; restarts?: bigint; total_uptime?: bigint },
-    voters = [carol, dave],
+    voters = [bob, carol, dave],
+    { from = "carol", forged = "" } = {},
   ): Promise<boolean> => {
     await clock.pass({ seconds: 1 });
     const { payload } = newSyncEvent("checkpoint", clock.nowNs(), {
@@ -44,14 +46,21 @@ async function createWatchedNetwork() {
       subject: "bob",
       subject_id: bob.runtime.me.id,
       as_of_time: clock.nowNs() / 1_000_000_000n,
-      observation: { ...naraObservation.zero(), start_time: BigInt(startTimeS), ...figures },
+      observation: {
+        ...naraObservation.zero(),
+        start_time: BigInt(startTimeS),
+        total_uptime: 720n,
+        ...figures,
+      },
       voter_ids: voters.map(({ runtime }) => runtime.me.id),
     });
     const signatures = voters.map(({ runtime: { me } }) => {
-      const keyPair = crypto.keyPair(seedOf(`${me.name} of the seed`));
+      const keyPair = crypto.keyPair(
+        seedOf(me.name === forged ? "mallory" : `${me.name} of the seed`),
+      );
       return encodeBase64(keyPair.sign(utf8(attestationText(payload, me.id))));
     });
-    return tell(newSyncEvent("checkpoint", clock.nowNs(), { ...payload, signatures }));
+    return tell(newSyncEvent("checkpoint", clock.nowNs(), { ...payload, signatures }), [from]);
   };
 
   return { ...network, alice, bob, carol, dave, startTimeS, tell, tellRestart, tellCheckpoint };
@@ -137,36 +146,75 @@ test("hearsay adds no more missed restarts than the neighbour has signed", async
   expect(await tellRestart(startTimeS, 3n)).toBe(false);
 });
 
-test("checkpoints cannot add restarts in small steps", async () => {
-  const { clock, alice, tellCheckpoint } = await createWatchedNetwork();
-  for (const restarts of [3n, 5n, 6n, 10n]) {
-    await tellCheckpoint({ restarts });
-    await clock.pass({ minutes: 1 });
-  }
-  expect(recordOf(alice, "bob")?.restarts).toBe(5);
-  expect(await tellCheckpoint({ restarts: 5n })).toBe(true);
+test("a checkpoint about a watched nara counts only if that nara has signed it", async () => {
+  const { clock, alice, bob, carol, dave, tellCheckpoint } = await createWatchedNetwork();
+  expect(await tellCheckpoint({ restarts: 1n }, [carol, dave])).toBe(false);
+  expect(await tellCheckpoint({ restarts: 1n }, [bob, carol, dave])).toBe(true);
+  await clock.pass({ minutes: 1 });
+  expect(recordOf(alice, "bob")?.restarts).toBe(1);
 });
 
-test("votes of naras with standing cannot change a life that a nara has watched", async () => {
+test("the signature of the subject is verified, also if it has no standing", async () => {
+  const { alice, bob, carol, dave, tellCheckpoint } = await createWatchedNetwork();
+  alice.runtime.standing.setGuides([carol, dave].map(({ runtime }) => runtime.me.publicKey));
+  const options = { from: "bob" };
+  expect(await tellCheckpoint({}, [bob, carol], options)).toBe(false);
+  expect(await tellCheckpoint({}, [bob, carol, dave], { ...options, forged: "bob" })).toBe(false);
+  expect(await tellCheckpoint({}, [bob, carol, dave], options)).toBe(true);
+});
+
+test("not even the subject and its voters can change a life that a nara has watched", async () => {
   const { startTimeS, tellCheckpoint } = await createWatchedNetwork();
   expect(await tellCheckpoint({ start_time: BigInt(startTimeS - 1_000_000) })).toBe(false);
   expect(await tellCheckpoint({ restarts: 6n })).toBe(false);
   expect(await tellCheckpoint({ total_uptime: 86_400n })).toBe(false);
-  expect(await tellCheckpoint({ restarts: 5n, total_uptime: 720n })).toBe(true);
+  expect(await tellCheckpoint({ total_uptime: 300n })).toBe(false);
+  expect(await tellCheckpoint({ restarts: 5n })).toBe(true);
 });
 
-test("the vote of a guide corrects the record, unless it is about the guide itself", async () => {
-  const { alice, bob, carol, dave, tellCheckpoint } = await createWatchedNetwork();
-  const { standing } = alice.runtime;
-  const { publicKey } = bob.runtime.me;
-  const withStanding = [carol, dave].map(({ runtime }) => ({
-    ...{ publicKey: runtime.me.publicKey, hasStanding: true },
-    ...{ knownMinutes: 12, onlineMinutes: 12 },
-  }));
-  standing.setGuides([publicKey]);
-  standing.setReports(publicKey, withStanding);
-  expect(await tellCheckpoint({ restarts: 40n }, [bob, carol, dave])).toBe(false);
-  expect(alice.runtime.drops.of("not_as_observed")).toBe(2);
-  standing.setGuides([carol.runtime.me.publicKey, dave.runtime.me.publicKey]);
-  expect(await tellCheckpoint({ restarts: 40n })).toBe(true);
+test("a checkpoint that a guide passes on corrects the record", async () => {
+  const { alice, carol, dave, tellCheckpoint } = await createWatchedNetwork();
+  alice.runtime.standing.setGuides([carol, dave].map(({ runtime }) => runtime.me.publicKey));
+  expect(await tellCheckpoint({ restarts: 40n }, [carol, dave], { from: "bob" })).toBe(false);
+  expect(await tellCheckpoint({ restarts: 40n }, [carol, dave], { from: "carol" })).toBe(true);
+});
+
+test("a new nara compares hearsay with the record of its guides, and waits for it", async () => {
+  const { clock, join } = createFastNetwork();
+  const guide = join("guide", { meshIp: "100.64.0.1" });
+  for (const name of ["bob", "carol"]) join(name);
+  await clock.pass({ minutes: 12 });
+  const { startTimeS = 0 } = recordOf(guide, "bob") ?? {};
+  const { runtime } = join("page", { meshIp: "100.64.0.2", guides: [guide.runtime.me] });
+  const tell = async (sinceS: number, restarts: bigint): Promise<boolean> => {
+    const report = hearsayOfRestart(clock.nowNs(), "bob", sinceS, restarts);
+    return (await runtime.intake.take([report], { path: "sync", from: "guide" })).added > 0;
+  };
+  await clock.pass({ seconds: 7 });
+  expect(await tell(startTimeS, 500n)).toBe(false);
+  await clock.pass({ minutes: 1 });
+  expect(await tell(startTimeS, 500n)).toBe(false);
+  expect(await tell(startTimeS - 1_000_000, 0n)).toBe(false);
+  expect(await tell(startTimeS, 0n)).toBe(true);
+});
+
+test("a nara signs no figures of its voters that contradict its own life", async () => {
+  const { clock, join, published } = createFastNetwork();
+  const bornAtS = clock.nowNs() / 1_000_000_000n;
+  const alice = join("alice");
+  const voters = Array.from({ length: 6 }, (_, at) => join(`voter-${at}`));
+  await clock.pass({ minutes: 30 });
+  // Like Go naras, the voters have believed a false checkpoint.
+  const lie = newSyncEvent("checkpoint", clock.nowNs(), {
+    ...{ version: 2n, subject: "alice", subject_id: alice.runtime.me.id },
+    as_of_time: clock.nowNs() / 1_000_000_000n - 600n,
+    observation: { ...naraObservation.zero(), start_time: bornAtS, restarts: 5n },
+  });
+  for (const { runtime } of voters) addEvent(runtime.ledger, lie);
+  expect(alice.checkpoints.ask().ok).toBe(true);
+  await clock.pass({ minutes: 3 });
+  expect(published("nara/checkpoint/vote")).not.toHaveLength(0);
+  expect(published("nara/checkpoint/propose")).toHaveLength(1);
+  expect(published("nara/checkpoint/final")).toEqual([]);
+  expect(alice.me().restarts).toBe(0);
 });

@@ -163,7 +163,10 @@ export function createRuntime(parts: RuntimeParts): Runtime {
   const arrivals = new Map<string, IntakeSource>();
   const noteArrival = ({ id }: SyncEvent, source: IntakeSource): void =>
     setNewest(arrivals, id, source, maxArrivals);
-  const whyFalse = new Map<EventKindName, (event: never) => DropReason | undefined>();
+  const whyFalse = new Map<
+    EventKindName,
+    (event: never, source: IntakeSource) => DropReason | undefined
+  >();
   const ignoredTeases = createIgnoredTeases(me.name, parts.onIgnoredTease);
   const intake = createIntake({
     gate,
@@ -175,7 +178,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     ignoredTeases,
     countDrop: drops.count,
     // Each rule is called with events of its own kind only.
-    whyFalse: (event) => whyFalse.get(event.kind)?.(event as never),
+    whyFalse: (event, source) => whyFalse.get(event.kind)?.(event as never, source),
     onIgnored: noteArrival,
     onTaken({ event, source, claimedId }) {
       if ("from" in source && source.from !== event.emitter) secondHand.add(event.id);

@@ -112,7 +112,7 @@ export interface ServiceContext extends Vault {
    */
   refuseFalse<Kind extends EventKindName>(
     behaviour: EventBehaviour<Kind>,
-    whyFalse: (event: SyncEventOf<Kind>) => DropReason | undefined,
+    whyFalse: (event: SyncEventOf<Kind>, source: IntakeSource) => DropReason | undefined,
   ): void;
   /** Registers a preview for one kind of message on the plaza. */
   preview(behaviour: Pick<AnyBehaviour, "kind">, preview: Preview): void;

@@ -1,6 +1,7 @@
 /**
  * Finds the votes that can prove a checkpoint: those of naras with standing. Two of them must be
- * valid. All other votes are ignored, because anybody can invent them. The name of the subject must
+ * valid. The signature of the subject is verified too. All other votes are ignored, because anybody can invent
+ * them. The name of the subject must
  * belong to its id (docs/decisions/standing.md; docs/differences.md, Trust;
  * docs/protocol/mesh-runtime-checkpoints.md §5, Weaknesses 1).
  */
@@ -22,12 +23,13 @@ export const minCheckpointVotes = 2;
  */
 const cutoffS = 1_768_271_051n;
 
-/** The signature of a voter with standing. */
+/** The signature of a voter with standing, or of the subject. */
 export interface VoteClaim extends SignatureClaim {
   readonly voterId: string;
   readonly voter: IdOwner;
   /** This nara knows that the id belongs to the key. So a wrong signature is a forgery. */
   readonly isCertain: boolean;
+  readonly hasStanding: boolean;
 }
 
 export interface CheckpointProofParts {
@@ -56,17 +58,26 @@ export function votesToVerify(
     const owners = keyring.ownersOfId(voterId);
     if (owners.length === 0) missingId ??= voterId;
     const knownKey = keyring.keyOfId(voterId);
-    const isCertain = knownKey !== undefined && hasStanding(knownKey);
+    const isSubject = voterId === checkpoint.subject_id;
+    const isCertain = knownKey !== undefined && (isSubject || hasStanding(knownKey));
     // Somebody could invent several ids for one key, so keys are compared.
     if (isCertain && certainKeys.has(knownKey)) return refuse({ reason: "repeated_voter" });
     if (isCertain) certainKeys.add(knownKey);
     const signature = decodeBase64(checkpoint.signatures?.[index] ?? "");
     const message = utf8(attestationText(checkpoint, voterId));
-    const possible = owners.filter(({ publicKey }) => hasStanding(publicKey));
+    const possible = owners.filter(({ publicKey }) => isSubject || hasStanding(publicKey));
     for (const voter of isCertain ? possible.slice(0, 1) : possible) {
       const publicKey = keyBytes(voter.publicKey);
       if (publicKey !== undefined && signature?.length === 64) {
-        claims.push({ publicKey, signature, message, voterId, voter, isCertain });
+        claims.push({
+          publicKey,
+          signature,
+          message,
+          voterId,
+          voter,
+          isCertain,
+          hasStanding: hasStanding(voter.publicKey),
+        });
       } else if (isCertain) return refuse({ reason: "invalid_signature" });
     }
   }
@@ -87,7 +98,7 @@ export const provesCheckpoint = (
   countVoters(valid) >= minCheckpointVotes;
 
 const countVoters = (claims: readonly VoteClaim[]): number =>
-  new Set(claims.map(({ voter }) => voter.publicKey)).size;
+  new Set(claims.filter(({ hasStanding }) => hasStanding).map(({ voter }) => voter.publicKey)).size;
 
 /** Voters sign only the id of the subject, so the name must be compared with the keyring. */
 function whySubjectNotKnown(

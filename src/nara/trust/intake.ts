@@ -31,7 +31,7 @@ export interface IntakeParts {
   /** Lets other tasks run while a long list is processed. Without it they have to wait. */
   readonly clock?: Pick<Clock, "yieldToEventLoop">;
   /** Called for each event that passed the gate. Returns a reason if this nara knows that it is false. */
-  whyFalse?(event: SyncEvent): DropReason | undefined;
+  whyFalse?(event: SyncEvent, source: IntakeSource): DropReason | undefined;
   /** Called for each refused event. */
   countDrop(reason: DropReason): void;
   /** Called for each event that was added to the ledger. */
@@ -169,7 +169,7 @@ export function createIntake(parts: IntakeParts): Intake {
     if (repeatsCheckpoint(judged)) return "repeated_checkpoint";
     if (mayBeInvented(judged, source)) return "unknown_subject";
     if (exceedsLimits(judged, source)) return "rate_limited";
-    const whyFalse = parts.whyFalse?.(judged.event);
+    const whyFalse = parts.whyFalse?.(judged.event, source);
     if (whyFalse !== undefined) return whyFalse;
     const options: AddOptions =
       judged.tier === "vouched" ? { tier: "vouched", voucher: judged.voucher } : proven;

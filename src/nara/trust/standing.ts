@@ -10,11 +10,20 @@ export interface Acquaintance {
   readonly onlineMinutes: number;
 }
 
+/** Times are Unix seconds. */
+export interface KnownLife {
+  readonly startTimeS: number;
+  readonly restarts: number;
+  readonly lastRestartS: number;
+}
+
 /** What a guide says about a nara that it knows. */
 export interface GuideReport extends Acquaintance {
   /** Base64. */
   readonly publicKey: string;
   readonly hasStanding: boolean;
+  /** Undefined if the guide does not know when the nara started. */
+  readonly life?: KnownLife | undefined;
 }
 
 export interface EarlierAcquaintance extends Pick<Acquaintance, "onlineMinutes"> {
@@ -29,6 +38,10 @@ export interface Standing {
   hasKey(publicKey: string): boolean;
   /** @param publicKey base64 */
   isGuide(publicKey: string): boolean;
+  /** This nara has guides, but none of them has answered yet. */
+  waitsForGuides(): boolean;
+  /** What the guide that has known a nara for longest says about its life. */
+  lifeByGuides(name: string): KnownLife | undefined;
   /** A number that changes whenever somebody has gained or lost standing. */
   version(): number;
   /** The longest acquaintance that this nara or one of its guides has with a nara. */
@@ -78,6 +91,7 @@ export function createStanding({ me, keyOf }: StandingParts): Standing {
   /** Keys to which more than half of the guides give standing. */
   let recommended: ReadonlySet<string> = new Set();
   let reported: ReadonlyMap<string, Acquaintance> = new Map();
+  let reportsWithLife: ReadonlyMap<string, GuideReport> = new Map();
   const metAtStart = new Set<string>();
   let minutesWithNeighbours = 0;
   const admittedByAge = new Set<string>();
@@ -110,7 +124,8 @@ export function createStanding({ me, keyOf }: StandingParts): Standing {
   const readReports = (): void => {
     const counts = new Map<string, number>();
     const longest = new Map<string, Acquaintance>();
-    for (const report of [...reportsByGuide.values()].flat()) {
+    const all = [...reportsByGuide.values()].flat();
+    for (const report of all) {
       const { publicKey, hasStanding } = report;
       if (hasStanding) counts.set(publicKey, (counts.get(publicKey) ?? 0) + 1);
       longest.set(publicKey, longer(report, longest.get(publicKey)));
@@ -118,6 +133,12 @@ export function createStanding({ me, keyOf }: StandingParts): Standing {
     const most = [...counts].filter(([, count]) => 2 * count > guides.size);
     recommended = new Set(most.map(([publicKey]) => publicKey));
     reported = longest;
+    reportsWithLife = new Map(
+      all
+        .filter(({ life }) => life !== undefined)
+        .sort((one, other) => one.knownMinutes - other.knownMinutes)
+        .map((report) => [report.publicKey, report]),
+    );
     version += 1;
   };
 
@@ -147,6 +168,8 @@ export function createStanding({ me, keyOf }: StandingParts): Standing {
     has,
     hasKey,
     isGuide: (publicKey) => guides.has(publicKey),
+    waitsForGuides: () => guides.size > 0 && reportsByGuide.size === 0,
+    lifeByGuides: (name) => reportsWithLife.get(keyOf(name) ?? "")?.life,
     version: () => version,
     acquaintanceWith,
     acquaintanceWithKey,

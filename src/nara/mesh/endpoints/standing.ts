@@ -1,5 +1,5 @@
 /**
- * `/standing`: whom this nara believes, and the ids and keys of those that voted for checkpoints. A
+ * `/standing`: whom this nara believes, how its neighbours have lived, and the ids and keys of those that voted for checkpoints. A
  * newcomer asks its guides for it (docs/decisions/standing.md). The reference has no such request.
  */
 import { convertedType } from "../../codec/converted-type.ts";
@@ -16,6 +16,10 @@ const guideEntry = convertedType(
     has_standing: bool,
     known_minutes: safeInt,
     online_minutes: safeInt,
+    /** Unix seconds; 0 if it is unknown. */
+    start_time: safeInt,
+    restarts: safeInt,
+    last_restart: safeInt,
   }),
   (wire): GuideEntry => ({
     name: wire.name,
@@ -24,6 +28,10 @@ const guideEntry = convertedType(
     hasStanding: wire.has_standing,
     knownMinutes: wire.known_minutes,
     onlineMinutes: wire.online_minutes,
+    life:
+      wire.start_time > 0
+        ? { startTimeS: wire.start_time, restarts: wire.restarts, lastRestartS: wire.last_restart }
+        : undefined,
   }),
   (ours) => ({
     name: ours.name,
@@ -32,6 +40,9 @@ const guideEntry = convertedType(
     has_standing: ours.hasStanding,
     known_minutes: ours.knownMinutes,
     online_minutes: ours.onlineMinutes,
+    start_time: ours.life?.startTimeS ?? 0,
+    restarts: ours.life?.restarts ?? 0,
+    last_restart: ours.life?.lastRestartS ?? 0,
   }),
 );
 
@@ -39,7 +50,7 @@ export const standingAnswer = struct({ naras: list(guideEntry) });
 
 /** Naras in one answer. Twice the largest planned network (500 naras), because some have left. */
 export const maxGuideEntries = 1000;
-/** Names and ids have up to 256 bytes. The rest of an entry has 200, and most have less in all. */
+/** Names and ids have up to 256 bytes. The rest of an entry has 270, and most have less in all. */
 export const maxStandingBytes = 512 * 1024;
 
 export const standingEndpoint = ({

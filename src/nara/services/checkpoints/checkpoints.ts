@@ -11,7 +11,7 @@
  * | sent message | when |
  * |---|---|
  * | a proposal about itself | as its {@link CheckpointSchedule} says, when its owner asks, or after a false checkpoint, if at least six neighbours are online |
- * | the proposal of a second round | with the means of the votes, if the first round ended without agreement |
+ * | the proposal of a second round | with the means of the votes, if the first round ended without agreement, and the means do not contradict its own life |
  * | a final checkpoint | when at least five voters have signed the same |
  *
  * After the machine slept, or while the plaza is closed, a nara neither proposes nor votes for some
@@ -33,6 +33,7 @@ import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
 import type { TimelineNote } from "../../runtime/timeline-note.ts";
 import type { Texts } from "../../texts/texts.ts";
+import type { IntakeSource } from "../../trust/judgement.ts";
 import { findAgreement, trimmedMeans, votesNeeded } from "./agreement.ts";
 import { createBallotHistory } from "./ballot-history.ts";
 import { chainOf } from "./chain.ts";
@@ -64,7 +65,13 @@ export interface CheckpointsParts {
   /** See `Listening`. */
   hasMissedMessages(): boolean;
   /** See `OwnRecord`. */
-  refusesCheckpoint(checkpoint: CheckpointPayload): boolean;
+  refusesCheckpoint(
+    checkpoint: Pick<
+      CheckpointPayload,
+      "subject" | "subject_id" | "as_of_time" | "observation" | "voter_ids"
+    >,
+    source?: IntakeSource,
+  ): boolean;
   /** When this nara was first seen, in Unix seconds; 0 if unknown. */
   ownStartS(): number;
   /** The view has changed. */
@@ -148,10 +155,13 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
      * Since its start, this nara knows all votes about itself, because it has proposed them
      * (docs/decisions/standing.md).
      */
-    const whyFalse = ({ payload }: SyncEventOf<"checkpoint">): DropReason | undefined => {
+    const whyFalse = (
+      { payload }: SyncEventOf<"checkpoint">,
+      source: IntakeSource,
+    ): DropReason | undefined => {
       const { subject, as_of_time } = payload;
       if (subject !== me.name || as_of_time < startedAtS || proposedAsOfS.has(as_of_time)) {
-        return parts.refusesCheckpoint(payload) ? "not_as_observed" : undefined;
+        return parts.refusesCheckpoint(payload, source) ? "not_as_observed" : undefined;
       }
       if (!needsCorrection) parts.onNote(falseCheckpointNote);
       needsCorrection = true;
@@ -240,19 +250,27 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
         BigInt(nara.projections.uptimes.uptimeOf(name, Number(nowS()))),
       );
       round = undefined;
-      if (payload !== undefined) return publishCheckpoint(payload);
+      if (payload !== undefined && !parts.refusesCheckpoint(payload))
+        return publishCheckpoint(payload);
       if (votes.length === 0) return endWithoutAgreement((texts) => texts.noVotes);
-      if (closing.proposal.round === 1n) {
-        const again = propose(2, trimmedMeans(counted));
-        if (!again.ok) endWithoutAgreement((texts) => texts.notProposedAgain);
-        return;
-      }
+      if (closing.proposal.round === 1n)
+        return proposeAgain(closing.proposal, trimmedMeans(counted));
       endedAtS = nowS();
       endWithoutAgreement((texts) =>
         votes.length < votesNeeded
           ? texts.tooFewVotes(votes.length, votesNeeded)
           : texts.noAgreement(votes.length, votesNeeded),
       );
+    };
+
+    const proposeAgain = (first: Proposal, means: Figures): void => {
+      // The voters may have believed a lie, and this nara must not sign it.
+      if (
+        parts.refusesCheckpoint({ ...first, observation: toObservation(means), voter_ids: [me.id] })
+      ) {
+        endedAtS = nowS();
+        endWithoutAgreement((texts) => texts.votersRememberOtherwise);
+      } else if (!propose(2, means).ok) endWithoutAgreement((texts) => texts.notProposedAgain);
     };
 
     const publishCheckpoint = async (

@@ -24,9 +24,11 @@ export function guideEntries(
   // Ids of neighbours are proven, so they replace those that were only claimed.
   const withId = met.filter(({ id }) => id !== "");
   const byKey = new Map([...met, ...voters, ...withId].map((nara) => [nara.publicKey, nara]));
+  const lives = new Map(neighbours.map(({ name, life }) => [keyring.keyOf(name), life]));
   const ownKeys = standing.ownKeys();
   return [...new Set([...ownKeys, ...byKey.keys()])].map((publicKey) => ({
     ...(byKey.get(publicKey) ?? { name: "", id: "", publicKey }),
+    life: lives.get(publicKey),
     hasStanding: ownKeys.has(publicKey),
     ...standing.acquaintanceWithKey(publicKey),
   }));

@@ -1,35 +1,39 @@
 /**
  * Go naras believe unsigned reports from anybody. They pass them on, and sign the figures in their votes. So
- * a nara with standing may vouch or vote for what a stranger has invented. Once this nara has watched a
- * neighbour for a while, it believes its own record more (docs/decisions/standing.md, Hearsay).
+ * a nara with standing may vouch or vote for what a stranger has invented. Once this nara or one of its guides
+ * has watched a neighbour, it believes that record more (docs/decisions/standing.md, Hearsay).
  */
 import { setNewest } from "../../base/bounded-map.ts";
 import { newForMs } from "../../base/limits.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { type CheckpointPayload, voterTolerance } from "../../events/checkpoint.ts";
 import { isSigned, type SyncEventOf } from "../../events/sync-event.ts";
-import type { LifeRecord } from "../../neighbours/life-record.ts";
 import { maxNeighbours } from "../../neighbours/neighbourhood.ts";
+import type { IntakeSource } from "../../trust/judgement.ts";
+import type { KnownLife } from "../../trust/standing.ts";
 import type { Listening } from "./listening.ts";
-import type { PresenceState } from "./state.ts";
+import { nowS, type PresenceState } from "./state.ts";
 
 export interface OwnRecord {
-  /** Whether the report is unsigned, and has another start time or number of restarts than this nara knows. */
-  refusesReport(report: SyncEventOf<"observation">): boolean;
+  /** Whether the report is unsigned, and differs from the record. */
+  refusesReport(report: SyncEventOf<"observation">, source: IntakeSource): boolean;
   /**
-   * Whether the figures differ from the record by more than voters tolerate, and no guide has voted for them.
-   * Guides refuse hearsay too, and may have watched for longer.
+   * Whether there is a record, and the checkpoint differs from it, or neither the subject nor this nara has
+   * signed it. A guide that passes a checkpoint on has checked this already, and may have watched for longer.
    */
-  refusesCheckpoint(checkpoint: CheckpointPayload): boolean;
+  refusesCheckpoint(checkpoint: SignedFigures, source?: IntakeSource): boolean;
 }
 
-/** Values that claims cannot change, unlike those of the record. Otherwise many small lies would add up. */
+type SignedFigures = Pick<
+  CheckpointPayload,
+  "subject" | "subject_id" | "as_of_time" | "observation" | "voter_ids"
+>;
+
+/** Values that hearsay cannot change, unlike those of the record. Otherwise many small lies would add up. */
 interface Baseline {
   startTimeS: number;
-  /** Restarts that only checkpoints have counted. */
-  toleratedRestarts: number;
   /** The last time for which this nara has missed messages, and its record when it first compared a claim then. */
-  gap?: { readonly sinceNs: bigint; readonly life: LifeRecord };
+  gap?: { readonly sinceNs: bigint; readonly life: KnownLife };
 }
 
 /** What others say about the life of a nara. */
@@ -43,26 +47,37 @@ interface Claim {
   readonly restartTolerance: number;
 }
 
+/** This nara may have counted too much uptime, because it notices a crash only after five minutes. */
+const minShareOfUptime = 0.8;
+const uptimeToleranceS = Number(voterTolerance.startTimeS + voterTolerance.totalUptimeS);
+
 const isNearStart = (oneS: number, otherS: number): boolean =>
   Math.abs(oneS - otherS) <= voterTolerance.startTimeS;
 
 export function createOwnRecord(
-  { nara, neighbourhood, own }: PresenceState,
-  listening: Pick<Listening, "missedSinceNs">,
+  state: PresenceState,
+  listening: Pick<Listening, "missedSinceNs" | "sinceS">,
 ): OwnRecord {
-  const { clock, keyring, ledger, standing } = nara;
+  const { nara, neighbourhood, own } = state;
+  const { clock, keyring, ledger, me, standing } = nara;
   const baselines = new Map<string, Baseline>();
 
-  /** Undefined while this nara must still learn the past of the subject from others. */
-  const watchedLifeOf = (subject: string): LifeRecord | undefined => {
-    const life = subject === nara.me.name ? own.life() : neighbourhood.get(subject)?.life;
+  /** Undefined while this nara must still learn the past of the subject from anybody. */
+  const recordOf = (subject: string): KnownLife | undefined => {
+    const life = subject === me.name ? own.life() : neighbourhood.get(subject)?.life;
+    const byGuides = standing.lifeByGuides(subject);
+    // The answer of the guides may be older than the last restart.
+    if (byGuides)
+      return life && life.restarts > byGuides.restarts
+        ? { ...life, startTimeS: byGuides.startTimeS }
+        : byGuides;
     const nowMs = clock.monotonicMs();
     const knownForMs = nowMs - (keyring.pinnedAtMs(subject) ?? nowMs);
     return life?.startTimeS && knownForMs >= newForMs ? life : undefined;
   };
 
-  const baselineOf = (subject: string, { startTimeS }: LifeRecord): Baseline => {
-    const baseline = baselines.get(subject) ?? { startTimeS, toleratedRestarts: 0 };
+  const baselineOf = (subject: string, { startTimeS }: KnownLife): Baseline => {
+    const baseline = baselines.get(subject) ?? { startTimeS };
     // Only signed events can move the start time further than the tolerance.
     if (!isNearStart(baseline.startTimeS, startTimeS)) baseline.startTimeS = startTimeS;
     setNewest(baselines, subject, baseline, maxNeighbours);
@@ -70,7 +85,7 @@ export function createOwnRecord(
   };
 
   /** The known restarts, and those that the subject has signed while this nara missed messages. */
-  const possibleRestarts = (subject: string, life: LifeRecord, baseline: Baseline): number => {
+  const possibleRestarts = (subject: string, life: KnownLife, baseline: Baseline): number => {
     const sinceNs = listening.missedSinceNs();
     if (sinceNs === undefined) return life.restarts;
     if (baseline.gap?.sinceNs !== sinceNs) baseline.gap = { sinceNs, life };
@@ -83,57 +98,61 @@ export function createOwnRecord(
     return Math.max(life.restarts, restarts + Math.min(countNew("chau"), countNew("hey-there")));
   };
 
-  /** If the claim is accepted with too many restarts, later claims get less tolerance. */
-  const isRefused = (claim: Claim): boolean => {
+  const contradicts = (claim: Claim, life: KnownLife): boolean => {
     const { subject, startTimeS, restarts, countedAtS, restartTolerance } = claim;
-    const life = watchedLifeOf(subject);
-    if (life === undefined) return false;
     const baseline = baselineOf(subject, life);
-    if (startTimeS > 0 && !isNearStart(startTimeS, baseline.startTimeS)) return true;
-    const extra = restarts - possibleRestarts(subject, life, baseline);
-    if (extra <= 0) {
-      return restarts + restartTolerance < life.restarts && countedAtS > life.lastRestartS;
-    }
-    if (baseline.toleratedRestarts + extra > restartTolerance) return true;
-    baseline.toleratedRestarts += extra;
-    return false;
+    return (
+      (startTimeS > 0 && !isNearStart(startTimeS, baseline.startTimeS)) ||
+      restarts - restartTolerance > possibleRestarts(subject, life, baseline) ||
+      (restarts + restartTolerance < life.restarts && countedAtS > life.lastRestartS)
+    );
   };
 
-  /** The gate has verified the votes of all guides. */
-  const hasVoteOfGuide = ({ voter_ids, subject_id }: CheckpointPayload): boolean =>
-    (voter_ids ?? []).some(
-      (id) => id !== subject_id && standing.isGuide(keyring.keyOfId(id) ?? ""),
+  /** Whether the uptime is longer than the life, or much shorter than what this nara has counted. */
+  const contradictsUptime = (checkpoint: SignedFigures, life: KnownLife): boolean => {
+    const asOfS = Number(checkpoint.as_of_time);
+    const uptimeS = Number(checkpoint.observation.total_uptime);
+    const untilNowS = nara.projections.uptimes.uptimeOf(checkpoint.subject, nowS(state));
+    // Reports about this nara may not have reached it.
+    const ownS = checkpoint.subject === me.name ? asOfS - listening.sinceS() : 0;
+    const countedS = Math.max(ownS, untilNowS - (nowS(state) - asOfS));
+    return (
+      uptimeS - uptimeToleranceS > asOfS - life.startTimeS ||
+      uptimeS + uptimeToleranceS < minShareOfUptime * countedS
     );
+  };
 
   return {
-    refusesReport(report) {
+    refusesReport(report, { path }) {
+      if (isSigned(report)) return false;
       const { subject, type, start_time, restart_num } = report.payload;
-      return (
-        !isSigned(report) &&
-        isRefused({
-          subject,
-          startTimeS: Number(start_time),
-          restarts: Number(restart_num),
-          countedAtS: type === "restart" ? secondsOf(report.tsNs) : 0,
-          restartTolerance: 0,
-        })
-      );
+      const life = recordOf(subject);
+      // Memories that the owner imports may come before the guides have answered.
+      if (life === undefined) return standing.waitsForGuides() && path !== "import";
+      const claim = {
+        subject,
+        startTimeS: Number(start_time),
+        restarts: Number(restart_num),
+        countedAtS: type === "restart" ? secondsOf(report.tsNs) : 0,
+        restartTolerance: 0,
+      };
+      return contradicts(claim, life);
     },
-    refusesCheckpoint(checkpoint) {
-      if (hasVoteOfGuide(checkpoint)) return false;
-      const { subject, as_of_time, observation } = checkpoint;
-      const ageS = Number(as_of_time) - (watchedLifeOf(subject)?.startTimeS ?? 0);
-      const toleranceS = voterTolerance.startTimeS + voterTolerance.totalUptimeS;
-      return (
-        observation.total_uptime - toleranceS > ageS ||
-        isRefused({
-          subject,
-          startTimeS: Number(observation.start_time),
-          restarts: Number(observation.restarts),
-          countedAtS: Number(as_of_time),
-          restartTolerance: Number(voterTolerance.restarts),
-        })
-      );
+    refusesCheckpoint(checkpoint, source) {
+      const { subject, subject_id, as_of_time, observation, voter_ids } = checkpoint;
+      const life = recordOf(subject);
+      const sender = source && "from" in source ? keyring.keyOf(source.from) : undefined;
+      if (life === undefined || standing.isGuide(sender ?? "")) return false;
+      // The gate has verified these two votes. Anybody can make Go naras vote about another nara's id.
+      if (!voter_ids?.some((id) => id === subject_id || id === me.id)) return true;
+      const claim = {
+        subject,
+        startTimeS: Number(observation.start_time),
+        restarts: Number(observation.restarts),
+        countedAtS: Number(as_of_time),
+        restartTolerance: Number(voterTolerance.restarts),
+      };
+      return contradicts(claim, life) || contradictsUptime(checkpoint, life);
     },
   };
 }

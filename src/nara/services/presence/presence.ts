@@ -22,7 +22,6 @@
 
 import { accept } from "../../base/outcome.ts";
 import { chau } from "../../events/chau.ts";
-import type { CheckpointPayload } from "../../events/checkpoint.ts";
 import { observation } from "../../events/observation.ts";
 import type { OnlineState } from "../../identity/looks.ts";
 import {
@@ -45,7 +44,7 @@ import { createMessageHandlers } from "./message-handlers.ts";
 import { howdy, newspaper } from "./messages.ts";
 import { countMissedRestarts } from "./missed-restarts.ts";
 import { createMissingDetector } from "./missing-detector.ts";
-import { createOwnRecord } from "./own-record.ts";
+import { createOwnRecord, type OwnRecord } from "./own-record.ts";
 import { createOwnState, type OwnFacts, type OwnState } from "./own-state.ts";
 import { createReportLimit } from "./report-limit.ts";
 import { createReports } from "./reports.ts";
@@ -83,7 +82,7 @@ export interface Presence {
   /** See `Listening`. */
   hasMissedMessages(): boolean;
   /** See `OwnRecord`. */
-  refusesCheckpoint(checkpoint: CheckpointPayload): boolean;
+  readonly refusesCheckpoint: OwnRecord["refusesCheckpoint"];
   /** Remembers how long a request to a neighbour and its answer took. */
   noteRoundTrip(name: string, rttMs: number): void;
   /** See `Announcer`. */
@@ -238,8 +237,8 @@ export function createPresence(parts: PresenceParts): Presence {
         nara.refuseFalse(chau, ({ payload, tsNs }) =>
           payload.From === nara.me.name ? announcer.whyChauIsFalse(tsNs) : undefined,
         );
-        nara.refuseFalse(observation, (report) =>
-          ownRecord.refusesReport(report) ? "not_as_observed" : undefined,
+        nara.refuseFalse(observation, (report, source) =>
+          ownRecord.refusesReport(report, source) ? "not_as_observed" : undefined,
         );
         if (state.gossipsOnly) announcer.plazaOpened();
         nara.after(acquaintedMs, learnRestarts);

@@ -43,5 +43,6 @@ export const refusalTexts = {
   tooFewVotes: (votes: number, needed: number) =>
     `only ${votes} neighbours voted, but ${needed} are needed`,
   noAgreement: (votes: number, needed: number) => `fewer than ${needed} of ${votes} agreed, twice`,
+  votersRememberOtherwise: "the voters remember another life than your nara",
   invalidResult: "the agreed result is not valid",
 };

@@ -41,5 +41,6 @@ export const refusals: typeof refusalTexts = {
   noVotes: "nadie votó",
   tooFewVotes: (votes, needed) => `solo hubo ${votes} de los ${needed} votos necesarios`,
   noAgreement: (votes, needed) => `dos veces estuvieron de acuerdo menos de ${needed} de ${votes}`,
+  votersRememberOtherwise: "los votantes recuerdan otra vida que tu nara",
   invalidResult: "el resultado acordado no es válido",
 };
