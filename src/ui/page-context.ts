@@ -12,10 +12,11 @@ import { createInstaller, type Installer } from "./install/installer.ts";
 import { createLandscapeMotion } from "./landscape-motion.ts";
 import type { Absence } from "./last-visit/absence.ts";
 import { type Connection, createNaraClient, type NaraClient } from "./nara-client.ts";
-import { afterNextFrame, createStartQueue, type StartQueue } from "./start-queue.ts";
+import { betweenFrames, createStartQueue, type StartQueue } from "./start-queue.ts";
 import { clientTexts } from "./texts/en/client.ts";
 import type { Translation } from "./texts/languages.ts";
 import type { Topic } from "./texts/topic.ts";
+import { readLastLooks } from "./theme/last-looks.ts";
 
 export interface PageContext {
   readonly client: NaraClient;
@@ -63,7 +64,8 @@ export const createPageContext = (host: Connection, translation: Translation): P
   client: createNaraClient(host, translation.of(clientTexts)),
   translation,
   avatars: createAvatarRenderer(window, createLandscapeMotion(document)),
-  startQueue: createStartQueue((run) => afterNextFrame(window, run)),
+  // A nara that was here before gets its colours at once.
+  startQueue: createStartQueue(betweenFrames(window, readLastLooks(window) === undefined)),
   now: createClock(window),
   reducedMotion: window.matchMedia("(prefers-reduced-motion: reduce)").matches,
   flags: createPageFlags(window),

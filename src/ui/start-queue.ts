@@ -53,8 +53,24 @@ export const createStartQueue = (later: (run: () => void) => void): StartQueue =
 /** A hidden page draws no frames. */
 const longestWaitMs = 100;
 
+/** For this time after its first answer, the worker loads mqtt.js and sends its hey_there. */
+const workerBusyMs = 400;
+
+/**
+ * Runs each task after the next frame. With only two cores, the first task waits for the worker, because
+ * both would be slow together.
+ */
+export const betweenFrames = (page: Window, mayWait: boolean): ((run: () => void) => void) => {
+  let waitsForWorker = mayWait && page.navigator.hardwareConcurrency <= 2;
+  return (run) => {
+    if (waitsForWorker) page.setTimeout(run, workerBusyMs);
+    else afterNextFrame(page, run);
+    waitsForWorker = false;
+  };
+};
+
 /** Calls `run` when the browser has drawn what was built so far. */
-export const afterNextFrame = (page: Window, run: () => void): void => {
+const afterNextFrame = (page: Window, run: () => void): void => {
   const frame = page.requestAnimationFrame(() => {
     page.clearTimeout(timer);
     page.setTimeout(run);

@@ -129,8 +129,14 @@ export const createAvatarRenderer = (
         if (avatar.body === undefined) loop.drawAllFramesFor(paintingMs);
         continue;
       }
-      if (avatar.options.live && avatar.body === undefined) void showArrival(avatar);
+      const isArriving = avatar.options.live && avatar.body === undefined;
       paintSprites(avatar);
+      if (isArriving) void showArrival(avatar);
+      // The first painting takes long, so the next frame draws it.
+      if (isArriving && isAnimated(avatar)) {
+        loop.drawAllFramesFor(paintingMs);
+        return true;
+      }
       draw(avatar, nowMs, isAnimated(avatar) ? pointerOf(avatar) : noPointer);
     }
 
