@@ -68,7 +68,11 @@ export function createFrameLimit(
       closeWebSocket(socket, closeCode.policy, reason);
     };
     const countUnfinished = limitUnfinished(source, () => close("too many unfinished messages"));
-    const pings = createPings(socket);
+    let lastPing: string | undefined;
+    let answeredPings = 0;
+    socket.on("pong", (answer: Buffer) => {
+      if (answer.toString("hex") === lastPing) answeredPings += 1;
+    });
     const isMessageStuck = createStuckCheck();
     const isReaderStuck = createStuckCheck();
     const progressCheck = setInterval(() => {
@@ -77,7 +81,10 @@ export function createFrameLimit(
       if (isMessageStuck(isReading && frames.isInMessage(), frames.messagesBegun())) {
         return close("too slow a message");
       }
-      if (!isReaderStuck(isReading, pings.answered())) return pings.send();
+      if (!isReaderStuck(isReading, answeredPings)) {
+        lastPing = sendPing(socket);
+        return;
+      }
       onClosed("too slow a reader");
       resetConnection(connection);
     }, limits.progressTimeoutMs);
@@ -96,31 +103,17 @@ export function createFrameLimit(
   };
 }
 
-interface Pings {
-  send(): void;
-  answered(): number;
-}
-
 /**
- * Finds out whether the other end reads what the server sends. Otherwise that would fill the memory of the
+ * Pings show whether the other end reads what the server sends. Otherwise that would fill the memory of the
  * system, which Node does not report. Each ping has a new text, so only a client that has read everything
  * before it can answer. Browsers do so without the page.
+ *
+ * @returns the text of the ping in hex, which takes less memory than a buffer
  */
-function createPings(socket: WebSocket): Pings {
-  /** The bytes of the last ping in hex, which takes less memory than a buffer. */
-  let text: string | undefined;
-  let answered = 0;
-  socket.on("pong", (answer: Buffer) => {
-    if (answer.toString("hex") === text) answered += 1;
-  });
-  return {
-    send: () => {
-      const bytes = randomBytes(8);
-      text = bytes.toString("hex");
-      socket.ping(bytes);
-    },
-    answered: () => answered,
-  };
+function sendPing(socket: WebSocket): string {
+  const bytes = randomBytes(8);
+  socket.ping(bytes);
+  return bytes.toString("hex");
 }
 
 /** All frames of clients have a mask (RFC 6455 §5.1). `ws` refuses others. */
