@@ -24,7 +24,7 @@ import type { CommandInputs, CommandName } from "./commands.ts";
 import type { MovingNara } from "./moving/parcel.ts";
 import type { Settings } from "./settings.ts";
 
-export { minAbsenceMs } from "../nara/base/limits.ts";
+export { minAbsenceMs, teaseCooldownS } from "../nara/base/limits.ts";
 export { stamps } from "../nara/events/stamps.ts";
 export { maxMemoryEvents, minMemoryEvents } from "../nara/identity/memory-bounds.ts";
 export { maxNicknameCharacters } from "../nara/identity/nickname.ts";

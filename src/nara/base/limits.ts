@@ -106,3 +106,6 @@ export const maxParcelBytes = 1024 * 1024;
  * A page that is reloaded gets neither.
  */
 export const minAbsenceMs = 300_000;
+
+/** A nara teases the same neighbour at most once in this time (docs/protocol/tables/tease-reasons.json). */
+export const teaseCooldownS = 300;

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { english } from "../texts/en/english.ts";
 import type { EventKindName, Payloads } from "./event-kinds.ts";
 import { quip } from "./quips.ts";
 import { describeEvent, newSyncEvent, type SyncEvent } from "./sync-event.ts";
@@ -16,7 +17,7 @@ test("a tease is described with a quip about its target, or with its reason if t
   expect(describeNew("social", { ...tease, reason: "comeback" })).toEqual({
     icon: "😈",
     text: "alice teases bob",
-    detail: quip("comeback", "bob"),
+    detail: quip("comeback", "bob", english, "alice"),
   });
   expect(describeNew("social", { ...tease, reason: "because" }).detail).toBe("because");
   expect(describeNew("social", { ...tease, reason: "toString" }).detail).toBe("toString");
@@ -33,11 +34,14 @@ test("a report says what happened, and then who noticed it", () => {
   });
 });
 
-test("the quip depends on the code points of the target, not on who teases", () => {
+test("the quip depends on the code points of the target, and of the teaser if it is given", () => {
   const four = ["a", "b", "c", "d"].map((target) => quip("random", target));
   expect(new Set(four).size).toBe(4);
   expect(quip("random", "e")).toBe(four[0]);
   expect(quip("random", "🦊")).toBe(quip("random", String.fromCodePoint(0x1f98a + 4)));
+  expect(
+    new Set(["a", "b", "c", "d"].map((teaser) => quip("random", "e", english, teaser))).size,
+  ).toBe(4);
   expect(quip("comeback", "$&")).toContain("$&");
 });
 

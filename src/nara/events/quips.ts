@@ -14,15 +14,17 @@ export const hasQuips = (reason: string): reason is TeaseReason =>
   Object.hasOwn(englishQuips, reason);
 
 /**
- * The quip for a reason and a target. It does not depend on who teases. "" for reasons without
- * quips.
+ * The quip for a reason and a target; "" for reasons without quips.
+ *
+ * @param teaser lets different naras say different things. Without it, the choice is that of the reference
  */
 export function quip(
   reason: string,
   target: string,
   { quips }: Pick<Texts, "quips"> = { quips: englishQuips },
+  teaser = "",
 ): string {
-  const index = quipIndex(reason, target);
+  const index = quipIndex(reason, target + teaser);
   if (index === undefined) return "";
   return (quips[reason as TeaseReason][index] ?? "").replace("{}", () => target);
 }

@@ -133,7 +133,7 @@ export const social = eventKind("social", {
     const icon =
       (type === "observation" && wavesAndStamps.get(reason)?.icon) || icons.get(type) || "💬";
     if (action === "tease" || action === "other")
-      return { icon, text, detail: quip(reason, target, texts) || reason };
+      return { icon, text, detail: quip(reason, target, texts, actor) || reason };
     return {
       icon,
       text,

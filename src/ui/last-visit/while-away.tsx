@@ -4,17 +4,17 @@ import { usePage, useTexts } from "../page-context.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { noticesTexts } from "../texts/en/notices.ts";
 import { Link } from "../views/navigation.tsx";
+import { hasHeardAll } from "./has-heard-all.ts";
 import { fashionLines, type NoteLine, postcardLines, rememberedLine } from "./note-lines.ts";
 import { withNewLines } from "./with-new-lines.ts";
 import "./last-visit.css";
-
-/** If no news has arrived after this time, the note says so. */
-const waitForNewsMs = 20_000;
 
 /** What the note tells about one absence. */
 interface Note {
   readonly returnedAtMs: number | undefined;
   readonly lines: readonly NoteLine[];
+  /** No more news was expected when the lines were read. */
+  readonly isComplete: boolean;
 }
 
 export const WhileAway = () => {
@@ -23,7 +23,10 @@ export const WhileAway = () => {
   const texts = useTexts(noticesTexts);
   const jokes = useTexts(jokeTexts);
   const [absence, setAbsence] = page.absence;
-  const hasWaited = createMemo(() => now() - (absence()?.returnedAtMs ?? 0) >= waitForNewsMs);
+  const hasWaited = createMemo(() => {
+    const last = absence();
+    return last !== undefined && hasHeardAll(last, client.view.mesh, now());
+  });
   /** Changes when the nara may know more: neighbours have told it what it missed. */
   const refetchKey = createMemo((): string | undefined => {
     const { caughtUpAtMs, lastRecovery } = client.view.mesh;
@@ -52,6 +55,7 @@ export const WhileAway = () => {
     refetchKey,
     async (_, { value: before }) => {
       const returnedAtMs = absence()?.returnedAtMs;
+      const isComplete = hasWaited();
       const answer = await client.ask("while-away", { hidden: absence()?.hidden ?? null });
       if (!answer.ok) return before;
       if (answer.value === null) {
@@ -60,7 +64,11 @@ export const WhileAway = () => {
       }
       const shown = before?.returnedAtMs === returnedAtMs ? (before?.lines ?? []) : [];
       const remembered = answer.value.map((line) => rememberedLine(jokes, line));
-      return { returnedAtMs, lines: withNewLines(shown, [...(await seenLines()), ...remembered]) };
+      return {
+        returnedAtMs,
+        isComplete,
+        lines: withNewLines(shown, [...(await seenLines()), ...remembered]),
+      };
     },
     { initialValue: undefined },
   );
@@ -76,7 +84,7 @@ export const WhileAway = () => {
   const lines = (): readonly NoteLine[] | undefined => {
     const known = note.latest;
     if (known === undefined || !isReturn()) return undefined;
-    const isQuiet = hasWaited() && client.view.neighbours.length > 0;
+    const isQuiet = known.isComplete && client.view.neighbours.length > 0;
     return known.lines.length > 0 || isQuiet ? known.lines : undefined;
   };
   const close = (): void => {

@@ -23,6 +23,16 @@ test("the person can reply to what a neighbour did to their nara", () => {
   expect(names.map((name) => offered(name))).toEqual(["tease", "wave", "game", "post"]);
 });
 
+test("a wave is offered if my nara has just teased this neighbour, and may not do so again", () => {
+  const afterMyTease = (agoMs: number) => (view: NaraView) => {
+    const theirs = view.timeline.at(-1)!;
+    const mine = { ...theirs, actor: view.me.name, target: theirs.actor!, atMs: nowMs - agoMs };
+    return { ...view, timeline: [mine, ...view.timeline] };
+  };
+  expect(offered("social tease", true, afterMyTease(180_000))).toBe("wave");
+  expect(offered("social tease", true, afterMyTease(400_000))).toBe("tease");
+});
+
 test("nothing is offered after a victory, or after what others did to each other", () => {
   expect(offered("game won")).toBeUndefined();
   expect(offered("social tease", false)).toBeUndefined();

@@ -1,5 +1,6 @@
 /** The one thing that the person is offered to do after a scene. */
 import type { NaraView } from "../../nara/view/view-parts.ts";
+import { teaseCooldownS } from "../../worker/protocol.ts";
 import { shownOnline } from "../shown-online.ts";
 import type { sceneTexts } from "../texts/en/scene.ts";
 import type { News, SceneName } from "./scenes.ts";
@@ -19,8 +20,9 @@ const kinds: Readonly<Partial<Record<SceneName, Reply["kind"]>>> = {
 };
 
 /** Only for what a neighbour did to my nara, and while that neighbour is online. */
-export const replyTo = ({ name, actor, isMine }: News, view: NaraView): Reply | undefined => {
-  const kind = kinds[name];
+export const replyTo = (news: News, view: NaraView): Reply | undefined => {
+  const { name, actor, isMine } = news;
+  const kind = name === "social tease" && answersMyTease(news, view) ? "wave" : kinds[name];
   const neighbour = view.neighbours.find((one) => one.name === actor);
   if (kind === undefined || !isMine || neighbour === undefined) return undefined;
   const isAnswered =
@@ -30,3 +32,14 @@ export const replyTo = ({ name, actor, isMine }: News, view: NaraView): Reply | 
     ? { kind, name: actor }
     : undefined;
 };
+
+/** Then my nara may not tease this neighbour again yet. */
+const answersMyTease = ({ actor, atMs }: News, { me, timeline }: NaraView): boolean =>
+  timeline.some(
+    (mine) =>
+      mine.action === "tease" &&
+      mine.actor === me.name &&
+      mine.target === actor &&
+      mine.atMs < atMs &&
+      atMs - mine.atMs <= teaseCooldownS * 1000,
+  );

@@ -244,7 +244,9 @@ export const sentenceOf = (
   const who = (name: string): Who => (name === myName ? null : name);
   const stamps = news.route?.length ?? 0;
   const { sentence } = (isOpening && scene.opening) || scene;
-  return texts.sentences[sentence]({
+  // A postcard has no address, but its words may name my nara.
+  const namesMe = scene.play === "postcard-passes" && news.words.includes(myName);
+  return texts.sentences[namesMe ? "postcardNamesMe" : sentence]({
     actor: who(news.actor),
     target: who(news.target),
     stamps,

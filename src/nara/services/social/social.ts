@@ -117,7 +117,7 @@ export function createSocial(parts: SocialParts): Social {
       cooldown.forgetOld();
       cooldown.record(me.name, target);
       parts.addBuzz(buzzOfTease);
-      return accept({ ...delivery.value, words: quip(reason, target, nara.texts()) });
+      return accept({ ...delivery.value, words: quip(reason, target, nara.texts(), nara.me.name) });
     };
 
     const mayTease = (target: string): boolean =>

@@ -2,6 +2,7 @@
  * Makes sure that a nara teases the same neighbour at most once in five minutes
  * (presence-and-life.md §7).
  */
+import { teaseCooldownS } from "../../base/limits.ts";
 
 export interface TeaseCooldown {
   mayTease(actor: string, target: string): boolean;
@@ -11,8 +12,7 @@ export interface TeaseCooldown {
   readonly size: number;
 }
 
-/** `cooldown` and `cooldown_forget` of docs/protocol/tables/tease-reasons.json. */
-const cooldownS = 300;
+/** `cooldown_forget` of docs/protocol/tables/tease-reasons.json. */
 const forgetAfterS = 600;
 
 /** @param nowS Unix seconds. */
@@ -24,7 +24,7 @@ export function createTeaseCooldown(nowS: () => number): TeaseCooldown {
   return {
     mayTease(actor, target) {
       const lastS = teasedAtS.get(keyOf(actor, target));
-      return lastS === undefined || nowS() - lastS > cooldownS;
+      return lastS === undefined || nowS() - lastS > teaseCooldownS;
     },
     record: (actor, target) => void teasedAtS.set(keyOf(actor, target), nowS()),
     forgetOld() {

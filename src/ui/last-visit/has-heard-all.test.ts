@@ -1,0 +1,14 @@
+import { expect, test } from "vitest";
+import { hasHeardAll } from "./has-heard-all.ts";
+
+const absence = { hidden: null, returnedAtMs: 1000 };
+
+test("a page that was closed waits for the answers of its neighbours, also if they are slow", () => {
+  expect(hasHeardAll(absence, { caughtUpAtMs: 0 }, 40_000)).toBe(false);
+  expect(hasHeardAll(absence, { caughtUpAtMs: 40_000 }, 41_000)).toBe(false);
+  expect(hasHeardAll(absence, { caughtUpAtMs: 40_000 }, 50_000)).toBe(true);
+});
+
+test("it does not wait for ever", () => {
+  expect(hasHeardAll(absence, { caughtUpAtMs: 0 }, 100_000)).toBe(true);
+});
