@@ -107,7 +107,10 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
       onNote: feed.addNote,
     },
   });
-  const guides = createGuides({ neighbours: presence.neighbours });
+  const guides = createGuides({
+    neighbours: presence.neighbours,
+    ownLife: () => presence.own.life(),
+  });
   const coordinates = createCoordinates({
     neighbours: neighboursToCall.neighbours,
     noteRoundTrip: presence.noteRoundTrip,

@@ -186,8 +186,8 @@ test("a new nara compares hearsay with the record of its guides, and waits for i
   await clock.pass({ minutes: 12 });
   const { startTimeS = 0 } = recordOf(guide, "bob") ?? {};
   const { runtime } = join("page", { meshIp: "100.64.0.2", guides: [guide.runtime.me] });
-  const tell = async (sinceS: number, restarts: bigint): Promise<boolean> => {
-    const report = hearsayOfRestart(clock.nowNs(), "bob", sinceS, restarts);
+  const tell = async (sinceS: number, restarts: bigint, subject = "bob"): Promise<boolean> => {
+    const report = hearsayOfRestart(clock.nowNs(), subject, sinceS, restarts);
     return (await runtime.intake.take([report], { path: "sync", from: "guide" })).added > 0;
   };
   await clock.pass({ seconds: 7 });
@@ -195,6 +195,9 @@ test("a new nara compares hearsay with the record of its guides, and waits for i
   await clock.pass({ minutes: 1 });
   expect(await tell(startTimeS, 500n)).toBe(false);
   expect(await tell(startTimeS - 1_000_000, 0n)).toBe(false);
+  expect(await tell(startTimeS, 500n, "guide")).toBe(false);
+  runtime.keyring.forget("carol");
+  expect(await tell(startTimeS, 500n, "carol")).toBe(false);
   expect(await tell(startTimeS, 0n)).toBe(true);
 });
 

@@ -163,3 +163,20 @@ test("a nara without a mesh invents no start time for a stranger that did not ar
   expect(recordOf(alice, "old")).toMatchObject({ online: "ONLINE", startTimeS: 0 });
   expect(recordOf(alice, "young")?.startTimeS).toBeGreaterThan(0);
 });
+
+test("a nara does not count a restart from before its own start, which others have counted already", async () => {
+  const crypto = createSimulatedCrypto();
+  const { clock, join } = createNetwork({ crypto });
+  const bob = inventedNara("bob", crypto);
+  const texts = [bob.heyThere, bob.chau, bob.heyThere].map((say, at) =>
+    say(clock.nowNs() - BigInt(10 - at) * 1_000_000_000n),
+  );
+  const alice = join("alice");
+  join("carol");
+  await clock.pass({ seconds: 20 });
+  for (const text of texts) {
+    const event = decodeSyncEvent(fromUtf8(text));
+    if (event.ok) await alice.runtime.intake.take([event.value], { path: "zine", from: "carol" });
+  }
+  expect(recordOf(alice, "bob")).toMatchObject({ online: "ONLINE", restarts: 0 });
+});

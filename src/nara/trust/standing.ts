@@ -24,6 +24,8 @@ export interface GuideReport extends Acquaintance {
   readonly hasStanding: boolean;
   /** Undefined if the guide does not know when the nara started. */
   readonly life?: KnownLife | undefined;
+  /** The nara that gets the report may not know the key yet. */
+  readonly name?: string;
 }
 
 export interface EarlierAcquaintance extends Pick<Acquaintance, "onlineMinutes"> {
@@ -91,7 +93,7 @@ export function createStanding({ me, keyOf }: StandingParts): Standing {
   /** Keys to which more than half of the guides give standing. */
   let recommended: ReadonlySet<string> = new Set();
   let reported: ReadonlyMap<string, Acquaintance> = new Map();
-  let reportsWithLife: ReadonlyMap<string, GuideReport> = new Map();
+  let reportsWithLife: ReadonlyMap<string | undefined, GuideReport> = new Map();
   const metAtStart = new Set<string>();
   let minutesWithNeighbours = 0;
   const admittedByAge = new Set<string>();
@@ -137,7 +139,7 @@ export function createStanding({ me, keyOf }: StandingParts): Standing {
       all
         .filter(({ life }) => life !== undefined)
         .sort((one, other) => one.knownMinutes - other.knownMinutes)
-        .map((report) => [report.publicKey, report]),
+        .map((report) => [report.name, report]),
     );
     version += 1;
   };
@@ -169,7 +171,11 @@ export function createStanding({ me, keyOf }: StandingParts): Standing {
     hasKey,
     isGuide: (publicKey) => guides.has(publicKey),
     waitsForGuides: () => guides.size > 0 && reportsByGuide.size === 0,
-    lifeByGuides: (name) => reportsWithLife.get(keyOf(name) ?? "")?.life,
+    lifeByGuides(name) {
+      const report = reportsWithLife.get(name);
+      const publicKey = keyOf(name);
+      return publicKey === undefined || publicKey === report?.publicKey ? report?.life : undefined;
+    },
     version: () => version,
     acquaintanceWith,
     acquaintanceWithKey,

@@ -62,7 +62,7 @@ export interface MeshNeighbour {
 }
 
 /** What a guide tells about another nara. */
-export interface GuideEntry extends GuideReport, IdOwner {
+export interface GuideEntry extends Omit<GuideReport, "name">, IdOwner {
   /** "" if it is unknown, like the name. */
   readonly id: string;
 }

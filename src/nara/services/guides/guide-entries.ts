@@ -1,5 +1,6 @@
 /** What this nara tells newcomers about others (docs/decisions/standing.md). */
 import type { GuideEntry } from "../../mesh/endpoints/endpoint.ts";
+import type { LifeRecord } from "../../neighbours/life-record.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 
@@ -10,6 +11,7 @@ import type { ServiceContext } from "../../runtime/service.ts";
 export function guideEntries(
   { me, keyring, ledger, standing }: ServiceContext,
   neighbours: readonly Neighbour[],
+  ownLife: LifeRecord,
 ): readonly GuideEntry[] {
   const met = [me.name, ...neighbours.map(({ name }) => name)].flatMap((name) => {
     const publicKey = keyring.keyOf(name);
@@ -24,7 +26,10 @@ export function guideEntries(
   // Ids of neighbours are proven, so they replace those that were only claimed.
   const withId = met.filter(({ id }) => id !== "");
   const byKey = new Map([...met, ...voters, ...withId].map((nara) => [nara.publicKey, nara]));
-  const lives = new Map(neighbours.map(({ name, life }) => [keyring.keyOf(name), life]));
+  const lives = new Map(neighbours.map(({ name, life }) => [keyring.keyOf(name), life])).set(
+    me.publicKey,
+    ownLife,
+  );
   const ownKeys = standing.ownKeys();
   return [...new Set([...ownKeys, ...byKey.keys()])].map((publicKey) => ({
     ...(byKey.get(publicKey) ?? { name: "", id: "", publicKey }),

@@ -6,6 +6,7 @@
 import type { Guide } from "../../base/mesh-transport.ts";
 import { accept } from "../../base/outcome.ts";
 import type { GuideEntry } from "../../mesh/endpoints/endpoint.ts";
+import type { LifeRecord } from "../../neighbours/life-record.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import { canCall } from "../../neighbours/reachable.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
@@ -26,7 +27,10 @@ const firstQuestionMs = 8_000;
  */
 const pauseMs = { first: 30_000, longest: 600_000 };
 
-export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Guides {
+export function createGuides(parts: {
+  neighbours(): readonly Neighbour[];
+  ownLife(): LifeRecord;
+}): Guides {
   const guideService = service("guides", [], (nara) => {
     const { mesh, keyring, standing, me } = nara;
     const guides = (): readonly Guide[] => mesh.guides().filter(({ name }) => name !== me.name);
@@ -71,7 +75,7 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Gui
       );
 
     return {
-      guideEntries: () => guideEntries(nara, parts.neighbours()),
+      guideEntries: () => guideEntries(nara, parts.neighbours(), parts.ownLife()),
       start() {
         nara.every(() => minuteMs, countMinute);
         nara.after(firstQuestionMs, () => askAll(pauseMs.first));

@@ -69,6 +69,7 @@ export function createMessageHandlers(
   const { nara, own, neighbourhood, coordinator, startTimeVotes, listener } = state;
   const { me, clock } = nara;
   const newspaperMemory = createNewspaperMemory();
+  const startedAtNs = clock.nowNs();
 
   /**
    * A stranger may be old, unless it arrives with a hey_there. Without a mesh, this nara cannot ask others
@@ -154,9 +155,11 @@ export function createMessageHandlers(
     const before = neighbourhood.get(from);
     // Naras send evidence before a hey_there that is no restart. A nara that has just
     // returned may have missed that evidence.
-    const mayHaveMissedEvidence = before !== undefined && listening.hasJustReturned();
-    const known = mayHaveMissedEvidence ? withoutRestart(before) : before;
+    let known = before && listening.hasJustReturned() ? withoutRestart(before) : before;
     const isOld = known?.isMet === true && isReplay(sentAtS, known);
+    // The number of restarts that others have told this nara contains those from before its start.
+    const isCounted = arrival.source.path !== "plaza" && event.tsNs < startedAtNs;
+    if (known && isCounted && !isOld) known = { ...known, life: onlineWithoutRestart(known.life) };
     const received = { from, publicKey, meshIp, id: arrival.claimedId, sentAtS };
     applyChange(from, receiveHeyThere(known, received, receiverFor(from, true)));
     if (!isOld) newspaperMemory.forget(from);
