@@ -60,8 +60,8 @@ const workerBusyMs = 400;
  * Runs each task after the next frame. With only two cores, the first task waits for the worker, because
  * both would be slow together.
  */
-export const betweenFrames = (page: Window, mayWait: boolean): ((run: () => void) => void) => {
-  let waitsForWorker = mayWait && page.navigator.hardwareConcurrency <= 2;
+export const betweenFrames = (page: Window, isFirstVisit: boolean): ((run: () => void) => void) => {
+  let waitsForWorker = isFirstVisit && page.navigator.hardwareConcurrency <= 2;
   return (run) => {
     if (waitsForWorker) page.setTimeout(run, workerBusyMs);
     else afterNextFrame(page, run);

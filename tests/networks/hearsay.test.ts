@@ -172,6 +172,31 @@ test("not even the subject and its voters can change a life that a nara has watc
   expect(await tellCheckpoint({ restarts: 5n })).toBe(true);
 });
 
+test("a checkpoint may have too few restarts, because voters add at most five to the last one", async () => {
+  const { clock, alice, startTimeS, tellCheckpoint } = await createWatchedNetwork();
+  for (const observer of ["carol", "dave"]) {
+    const report = hearsayOfRestart(clock.nowNs(), "bob", startTimeS, 11n);
+    addEvent(
+      alice.runtime.ledger,
+      newSyncEvent("observation", clock.nowNs(), { ...report.payload, observer }),
+    );
+    await clock.pass({ seconds: 1 });
+  }
+  await clock.pass({ minutes: 1 });
+  expect(recordOf(alice, "bob")?.restarts).toBe(11);
+  expect(await tellCheckpoint({ restarts: 5n })).toBe(true);
+});
+
+test("a guide that has just met a nara does not replace a longer record", async () => {
+  const { alice, bob, carol, startTimeS, tellRestart } = await createWatchedNetwork();
+  const guide = carol.runtime.me.publicKey;
+  const life = { startTimeS, restarts: 500, lastRestartS: 0 };
+  const report = { ...bob.runtime.me, hasStanding: true, knownMinutes: 1, onlineMinutes: 1, life };
+  alice.runtime.standing.setGuides([guide]);
+  alice.runtime.standing.setReports(guide, [report]);
+  expect(await tellRestart(startTimeS, 500n)).toBe(false);
+});
+
 test("a checkpoint that a guide passes on corrects the record", async () => {
   const { alice, carol, dave, tellCheckpoint } = await createWatchedNetwork();
   alice.runtime.standing.setGuides([carol, dave].map(({ runtime }) => runtime.me.publicKey));
@@ -207,11 +232,11 @@ test("a nara signs no figures of its voters that contradict its own life", async
   const alice = join("alice");
   const voters = Array.from({ length: 6 }, (_, at) => join(`voter-${at}`));
   await clock.pass({ minutes: 30 });
-  // Like Go naras, the voters have believed a false checkpoint.
+  // Like Go naras, the voters have believed a false checkpoint, which erases twenty minutes of uptime.
   const lie = newSyncEvent("checkpoint", clock.nowNs(), {
     ...{ version: 2n, subject: "alice", subject_id: alice.runtime.me.id },
     as_of_time: clock.nowNs() / 1_000_000_000n - 600n,
-    observation: { ...naraObservation.zero(), start_time: bornAtS, restarts: 5n },
+    observation: { ...naraObservation.zero(), start_time: bornAtS, total_uptime: 0n },
   });
   for (const { runtime } of voters) addEvent(runtime.ledger, lie);
   expect(alice.checkpoints.ask().ok).toBe(true);

@@ -46,6 +46,12 @@ const payload = struct({
 
 export type CheckpointPayload = ValueOf<typeof payload>;
 
+/** What a checkpoint or a proposal says, and who has signed it. */
+export type SignedFigures = Pick<
+  CheckpointPayload,
+  "subject" | "subject_id" | "as_of_time" | "observation" | "voter_ids"
+>;
+
 /**
  * How much a proposal may differ from a voter's figures, inclusive
  * (docs/protocol/mesh-runtime-checkpoints.md §5).

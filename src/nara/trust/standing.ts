@@ -42,8 +42,8 @@ export interface Standing {
   isGuide(publicKey: string): boolean;
   /** This nara has guides, but none of them has answered yet. */
   waitsForGuides(): boolean;
-  /** What the guide that has known a nara for longest says about its life. */
-  lifeByGuides(name: string): KnownLife | undefined;
+  /** Of the guides that know the life of a nara, the report of the one that has known it for longest. */
+  reportWithLifeOf(name: string): GuideReport | undefined;
   /** A number that changes whenever somebody has gained or lost standing. */
   version(): number;
   /** The longest acquaintance that this nara or one of its guides has with a nara. */
@@ -171,10 +171,10 @@ export function createStanding({ me, keyOf }: StandingParts): Standing {
     hasKey,
     isGuide: (publicKey) => guides.has(publicKey),
     waitsForGuides: () => guides.size > 0 && reportsByGuide.size === 0,
-    lifeByGuides(name) {
+    reportWithLifeOf(name) {
       const report = reportsWithLife.get(name);
       const publicKey = keyOf(name);
-      return publicKey === undefined || publicKey === report?.publicKey ? report?.life : undefined;
+      return publicKey === undefined || publicKey === report?.publicKey ? report : undefined;
     },
     version: () => version,
     acquaintanceWith,

@@ -86,7 +86,7 @@ export interface NeighbourView extends NaraLooks {
   readonly memoryMode: string;
   /** It has sent this nara a howdy since its start. */
   readonly greetedMe: boolean;
-  /** It is a resident of the server of this nara (docs/decisions/standing.md, Guides). */
+  /** It is one of the up to eight residents that guide this nara (docs/decisions/standing.md, Guides). */
   readonly isGuide: boolean;
   /** How often somebody has used this name or id with another key. These messages were refused. */
   readonly keyConflicts: number;

@@ -11,4 +11,6 @@ test("a page that was closed waits for the answers of its neighbours, also if th
 
 test("it does not wait for ever", () => {
   expect(hasHeardAll(absence, { caughtUpAtMs: 0 }, 100_000)).toBe(true);
+  const hidden = { fromMs: 0, toMs: 1000, before: [] };
+  expect(hasHeardAll({ ...absence, hidden }, { caughtUpAtMs: 0 }, 21_000)).toBe(true);
 });

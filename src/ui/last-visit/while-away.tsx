@@ -23,7 +23,7 @@ export const WhileAway = () => {
   const texts = useTexts(noticesTexts);
   const jokes = useTexts(jokeTexts);
   const [absence, setAbsence] = page.absence;
-  const hasWaited = createMemo(() => {
+  const expectsNoMoreNews = createMemo(() => {
     const last = absence();
     return last !== undefined && hasHeardAll(last, client.view.mesh, now());
   });
@@ -32,7 +32,7 @@ export const WhileAway = () => {
     const { caughtUpAtMs, lastRecovery } = client.view.mesh;
     const returnedAtMs = absence()?.returnedAtMs;
     if (returnedAtMs === undefined) return undefined;
-    return [returnedAtMs, caughtUpAtMs, lastRecovery?.endedAtMs, hasWaited()].join();
+    return [returnedAtMs, caughtUpAtMs, lastRecovery?.endedAtMs, expectsNoMoreNews()].join();
   });
   const trendsBefore = async (): Promise<readonly (string | undefined)[]> => {
     const beforeHiding = absence()?.trendsBefore;
@@ -55,14 +55,16 @@ export const WhileAway = () => {
     refetchKey,
     async (_, { value: before }) => {
       const returnedAtMs = absence()?.returnedAtMs;
-      const isComplete = hasWaited();
+      // A late answer must not make the note disappear again.
+      const isSameReturn = before?.returnedAtMs === returnedAtMs;
+      const isComplete = expectsNoMoreNews() || (isSameReturn && before?.isComplete === true);
       const answer = await client.ask("while-away", { hidden: absence()?.hidden ?? null });
       if (!answer.ok) return before;
       if (answer.value === null) {
         setAbsence(undefined);
         return undefined;
       }
-      const shown = before?.returnedAtMs === returnedAtMs ? (before?.lines ?? []) : [];
+      const shown = isSameReturn ? (before?.lines ?? []) : [];
       const remembered = answer.value.map((line) => rememberedLine(jokes, line));
       return {
         returnedAtMs,

@@ -33,7 +33,7 @@ export const replyTo = (news: News, view: NaraView): Reply | undefined => {
     : undefined;
 };
 
-/** Then my nara may not tease this neighbour again yet. */
+/** Whether my nara teased this neighbour shortly before, so that it may not do so again yet. */
 const answersMyTease = ({ actor, atMs }: News, { me, timeline }: NaraView): boolean =>
   timeline.some(
     (mine) =>

@@ -44,17 +44,18 @@ export const createSceneQueue = (
   let waitsForReplyUntilMs = 0;
   let mayBeInterrupted = true;
 
-  const isOfPerson = (news: News): boolean => isUrgent(news, myName) && mayBePerson(news.actor);
+  const mayBeFromPerson = (news: News): boolean =>
+    isUrgent(news, myName) && mayBePerson(news.actor);
   const startsAtMs = (news: News): number => {
     if (news === awaited || (isUrgent(news, myName) && mayBeInterrupted)) return 0;
     const afterPauseMs = endedAtMs + (news.isMine ? pauseMs.mine : pauseMs.others);
-    return isOfPerson(news) ? afterPauseMs : Math.max(afterPauseMs, waitsForReplyUntilMs);
+    return mayBeFromPerson(news) ? afterPauseMs : Math.max(afterPauseMs, waitsForReplyUntilMs);
   };
   const isBeforeGoodbye = ({ actor, target, atMs }: News): boolean =>
     goodbyes.some((chau) => [actor, target].includes(chau.actor) && atMs <= chau.atMs);
   const first = (): News | undefined =>
     waiting.find((news) => news === awaited) ??
-    waiting.find(isOfPerson) ??
+    waiting.find(mayBeFromPerson) ??
     waiting.find((news) => isUrgent(news, myName)) ??
     waiting.find(({ isMine }) => isMine) ??
     waiting[0];
@@ -83,7 +84,7 @@ export const createSceneQueue = (
       if (news.name === "howdy") greetedAtMs = nowMs;
       if (news.name === "chau") goodbyes = [...goodbyes.filter(isRecent), ...played];
       endedAtMs = nowMs + lastsMs;
-      waitsForReplyUntilMs = isOfPerson(news) ? endedAtMs + replyPauseMs : 0;
+      waitsForReplyUntilMs = mayBeFromPerson(news) ? endedAtMs + replyPauseMs : 0;
       mayBeInterrupted = !news.isMine || news.name === "zine";
       return played;
     },

@@ -159,3 +159,11 @@ test("the latest news of my nara joins what several neighbours did", () => {
   const greetedAgain = withDelta(teased, sampleNews("howdy", teased, nowMs + 10_000));
   expect(latestNews(greetedAgain)).toEqual(latestNews(teased));
 });
+
+test("a postcard mentions my nara only if it contains its whole name", () => {
+  const card = { name: "postcard-passes", actor: "fox", target: "", atMs: 0 } as const;
+  const sentence = (words: string) =>
+    sentenceOf(sceneTexts, [{ ...card, isMine: true, eventId: "", icon: "", words }], "ann");
+  expect(sentence("welcome back, ann!")).toBe("fox's postcard mentions you");
+  expect(sentence("we are planning")).toBe("you carry fox's postcard to its next stop");
+});

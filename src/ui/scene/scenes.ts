@@ -245,7 +245,7 @@ export const sentenceOf = (
   const stamps = news.route?.length ?? 0;
   const { sentence } = (isOpening && scene.opening) || scene;
   // A postcard has no address, but its words may name my nara.
-  const namesMe = scene.play === "postcard-passes" && news.words.includes(myName);
+  const namesMe = scene.play === "postcard-passes" && news.words.split(/[^\w-]+/).includes(myName);
   return texts.sentences[namesMe ? "postcardNamesMe" : sentence]({
     actor: who(news.actor),
     target: who(news.target),

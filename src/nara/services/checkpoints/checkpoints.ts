@@ -24,8 +24,8 @@ import { nsPerS } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
 import {
-  type CheckpointPayload,
   checkpoint as finalCheckpoint,
+  type SignedFigures,
   voterTolerance,
 } from "../../events/checkpoint.ts";
 import { newSyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
@@ -65,13 +65,7 @@ export interface CheckpointsParts {
   /** See `Listening`. */
   hasMissedMessages(): boolean;
   /** See `OwnRecord`. */
-  refusesCheckpoint(
-    checkpoint: Pick<
-      CheckpointPayload,
-      "subject" | "subject_id" | "as_of_time" | "observation" | "voter_ids"
-    >,
-    source?: IntakeSource,
-  ): boolean;
+  refusesCheckpoint(checkpoint: SignedFigures, source?: IntakeSource): boolean;
   /** When this nara was first seen, in Unix seconds; 0 if unknown. */
   ownStartS(): number;
   /** The view has changed. */
@@ -256,6 +250,8 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
       if (closing.proposal.round === 1n)
         return proposeAgain(closing.proposal, trimmedMeans(counted));
       endedAtS = nowS();
+      if (payload !== undefined)
+        return endWithoutAgreement((texts) => texts.votersRememberOtherwise);
       endWithoutAgreement((texts) =>
         votes.length < votesNeeded
           ? texts.tooFewVotes(votes.length, votesNeeded)

@@ -157,9 +157,10 @@ export function createMessageHandlers(
     // returned may have missed that evidence.
     let known = before && listening.hasJustReturned() ? withoutRestart(before) : before;
     const isOld = known?.isMet === true && isReplay(sentAtS, known);
-    // The number of restarts that others have told this nara contains those from before its start.
-    const isCounted = arrival.source.path !== "plaza" && event.tsNs < startedAtNs;
-    if (known && isCounted && !isOld) known = { ...known, life: onlineWithoutRestart(known.life) };
+    // Others have already counted the restarts from before this nara started.
+    const wasBeforeMyStart = arrival.source.path !== "plaza" && event.tsNs < startedAtNs;
+    if (known && wasBeforeMyStart && !isOld)
+      known = { ...known, life: onlineWithoutRestart(known.life) };
     const received = { from, publicKey, meshIp, id: arrival.claimedId, sentAtS };
     applyChange(from, receiveHeyThere(known, received, receiverFor(from, true)));
     if (!isOld) newspaperMemory.forget(from);

@@ -6,7 +6,7 @@
 import { setNewest } from "../../base/bounded-map.ts";
 import { newForMs } from "../../base/limits.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
-import { type CheckpointPayload, voterTolerance } from "../../events/checkpoint.ts";
+import { type SignedFigures, voterTolerance } from "../../events/checkpoint.ts";
 import { isSigned, type SyncEventOf } from "../../events/sync-event.ts";
 import { maxNeighbours } from "../../neighbours/neighbourhood.ts";
 import type { IntakeSource } from "../../trust/judgement.ts";
@@ -15,24 +15,19 @@ import type { Listening } from "./listening.ts";
 import { nowS, type PresenceState } from "./state.ts";
 
 export interface OwnRecord {
-  /** Whether the report is unsigned, and differs from the record. */
+  /** Whether the report is unsigned, and differs from the record or arrives before the guides have answered. */
   refusesReport(report: SyncEventOf<"observation">, source: IntakeSource): boolean;
   /**
-   * Whether there is a record, and the checkpoint differs from it, or neither the subject nor this nara has
-   * signed it. A guide that passes a checkpoint on has checked this already, and may have watched for longer.
+   * False without a record, or if a guide sent the checkpoint. Otherwise true if it contradicts the record, or
+   * if neither the subject nor this nara has signed it.
    */
   refusesCheckpoint(checkpoint: SignedFigures, source?: IntakeSource): boolean;
 }
 
-type SignedFigures = Pick<
-  CheckpointPayload,
-  "subject" | "subject_id" | "as_of_time" | "observation" | "voter_ids"
->;
-
 /** Values that hearsay cannot change, unlike those of the record. Otherwise many small lies would add up. */
 interface Baseline {
   startTimeS: number;
-  /** The last time for which this nara has missed messages, and its record when it first compared a claim then. */
+  /** The start of the latest gap in listening, and the record at the first check after it. */
   gap?: { readonly sinceNs: bigint; readonly life: KnownLife };
 }
 
@@ -42,7 +37,7 @@ interface Claim {
   /** 0 if it says nothing about the start. */
   readonly startTimeS: number;
   readonly restarts: number;
-  /** When the number of restarts was valid, Unix seconds; 0 if it may be older than the last restart. */
+  /** When the number of restarts was valid, Unix seconds; 0 if the number may be too low. */
   readonly countedAtS: number;
   readonly restartTolerance: number;
 }
@@ -65,20 +60,20 @@ export function createOwnRecord(
   /** Undefined while this nara must still learn the past of the subject from anybody. */
   const recordOf = (subject: string): KnownLife | undefined => {
     const life = subject === me.name ? own.life() : neighbourhood.get(subject)?.life;
-    const byGuides = standing.lifeByGuides(subject);
-    // The answer of the guides may be older than the last restart.
-    if (byGuides)
-      return life && life.restarts > byGuides.restarts
-        ? { ...life, startTimeS: byGuides.startTimeS }
-        : byGuides;
     const nowMs = clock.monotonicMs();
     const knownForMs = nowMs - (keyring.pinnedAtMs(subject) ?? nowMs);
-    return life?.startTimeS && knownForMs >= newForMs ? life : undefined;
+    const watched = life?.startTimeS && knownForMs >= newForMs ? life : undefined;
+    const { life: byGuide, knownMinutes = 0 } = standing.reportWithLifeOf(subject) ?? {};
+    if (byGuide === undefined || (watched && knownForMs > knownMinutes * 60_000)) return watched;
+    // The answer of the guide may be older than the last restart.
+    return life && life.restarts > byGuide.restarts
+      ? { ...life, startTimeS: byGuide.startTimeS }
+      : byGuide;
   };
 
   const baselineOf = (subject: string, { startTimeS }: KnownLife): Baseline => {
     const baseline = baselines.get(subject) ?? { startTimeS };
-    // Only signed events can move the start time further than the tolerance.
+    // Only signed events and guides can move the start time further than the tolerance.
     if (!isNearStart(baseline.startTimeS, startTimeS)) baseline.startTimeS = startTimeS;
     setNewest(baselines, subject, baseline, maxNeighbours);
     return baseline;
@@ -104,7 +99,7 @@ export function createOwnRecord(
     return (
       (startTimeS > 0 && !isNearStart(startTimeS, baseline.startTimeS)) ||
       restarts - restartTolerance > possibleRestarts(subject, life, baseline) ||
-      (restarts + restartTolerance < life.restarts && countedAtS > life.lastRestartS)
+      (restarts < life.restarts && countedAtS > life.lastRestartS)
     );
   };
 
@@ -139,7 +134,7 @@ export function createOwnRecord(
       return contradicts(claim, life);
     },
     refusesCheckpoint(checkpoint, source) {
-      const { subject, subject_id, as_of_time, observation, voter_ids } = checkpoint;
+      const { subject, subject_id, observation, voter_ids } = checkpoint;
       const life = recordOf(subject);
       const sender = source && "from" in source ? keyring.keyOf(source.from) : undefined;
       if (life === undefined || standing.isGuide(sender ?? "")) return false;
@@ -149,7 +144,8 @@ export function createOwnRecord(
         subject,
         startTimeS: Number(observation.start_time),
         restarts: Number(observation.restarts),
-        countedAtS: Number(as_of_time),
+        // Voters add at most five restarts to the last checkpoint, so a true one can have too few.
+        countedAtS: 0,
         restartTolerance: Number(voterTolerance.restarts),
       };
       return contradicts(claim, life) || contradictsUptime(checkpoint, life);

@@ -43,6 +43,7 @@ export const refusalTexts = {
   tooFewVotes: (votes: number, needed: number) =>
     `only ${votes} neighbours voted, but ${needed} are needed`,
   noAgreement: (votes: number, needed: number) => `fewer than ${needed} of ${votes} agreed, twice`,
-  votersRememberOtherwise: "the voters remember another life than your nara",
+  votersRememberOtherwise:
+    "the neighbours disagree with your nara about its age, restarts or uptime",
   invalidResult: "the agreed result is not valid",
 };

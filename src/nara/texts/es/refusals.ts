@@ -41,6 +41,7 @@ export const refusals: typeof refusalTexts = {
   noVotes: "nadie votó",
   tooFewVotes: (votes, needed) => `solo hubo ${votes} de los ${needed} votos necesarios`,
   noAgreement: (votes, needed) => `dos veces estuvieron de acuerdo menos de ${needed} de ${votes}`,
-  votersRememberOtherwise: "los votantes recuerdan otra vida que tu nara",
+  votersRememberOtherwise:
+    "los vecinos no coinciden con tu nara en su edad, sus reinicios o su tiempo en línea",
   invalidResult: "el resultado acordado no es válido",
 };

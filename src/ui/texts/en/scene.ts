@@ -47,7 +47,7 @@ export const sceneTexts = {
     myPostcardReturns: ({ stamps }) =>
       `your postcard is home, with ${countInWords(stamps)} ${stamps === 1 ? "stamp" : "stamps"}`,
     postcardPassesMe: ({ actor }) => `you carry ${owned(actor)} postcard to its next stop`,
-    postcardNamesMe: ({ actor }) => `${named(actor)} writes to you`,
+    postcardNamesMe: ({ actor }) => `${owned(actor)} postcard mentions you`,
     keepsNote: ({ actor, target }) => `${says(actor, "keep")} ${owned(target)} note safe`,
     wakes: ({ target }) => `${says(target, "wake")} up from a nap`,
     isMissing: ({ target }) => `nobody has heard of ${named(target)} for a while`,

@@ -39,7 +39,7 @@ export const scene: typeof sceneTexts = {
     myPostcardReturns: ({ stamps }) =>
       `tu postal ya está en casa, con ${stamps === 1 ? "un sello" : `${countInWords(stamps)} sellos`}`,
     postcardPassesMe: ({ actor }) => `llevas ${postcardOf(actor)} a su próxima parada`,
-    postcardNamesMe: ({ actor }) => `${says(actor, "te escribe")}`,
+    postcardNamesMe: ({ actor }) => `${postcardOf(actor)} te menciona`,
     keepsNote: ({ actor, target }) =>
       target === null
         ? `${says(actor, "guarda")} bien tu nota`
