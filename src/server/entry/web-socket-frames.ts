@@ -68,6 +68,10 @@ export function createFrameLimit(
       closeWebSocket(socket, closeCode.policy, reason);
     };
     const countUnfinished = limitUnfinished(source, () => close("too many unfinished messages"));
+    // Pings show whether the other end reads what the server sends. Otherwise that would fill the memory of
+    // the system, which Node does not report. Each ping has new bytes, so only a client that has read
+    // everything before it can answer. Browsers do so without the page.
+    /** In hex, which takes less memory than a buffer. */
     let lastPing: string | undefined;
     let answeredPings = 0;
     socket.on("pong", (answer: Buffer) => {
@@ -82,8 +86,9 @@ export function createFrameLimit(
         return close("too slow a message");
       }
       if (!isReaderStuck(isReading, answeredPings)) {
-        lastPing = sendPing(socket);
-        return;
+        const bytes = randomBytes(8);
+        lastPing = bytes.toString("hex");
+        return socket.ping(bytes);
       }
       onClosed("too slow a reader");
       resetConnection(connection);
@@ -101,19 +106,6 @@ export function createFrameLimit(
       passOn(bytes);
     });
   };
-}
-
-/**
- * Pings show whether the other end reads what the server sends. Otherwise that would fill the memory of the
- * system, which Node does not report. Each ping has a new text, so only a client that has read everything
- * before it can answer. Browsers do so without the page.
- *
- * @returns the text of the ping in hex, which takes less memory than a buffer
- */
-function sendPing(socket: WebSocket): string {
-  const bytes = randomBytes(8);
-  socket.ping(bytes);
-  return bytes.toString("hex");
 }
 
 /** All frames of clients have a mask (RFC 6455 §5.1). `ws` refuses others. */
