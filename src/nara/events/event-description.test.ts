@@ -42,6 +42,7 @@ test("the quip depends on the code points of the target, and of the teaser if it
   expect(
     new Set(["a", "b", "c", "d"].map((teaser) => quip("random", "e", english, teaser))).size,
   ).toBe(4);
+  expect(quip("random", "ann", english, "bob")).not.toBe(quip("random", "bob", english, "ann"));
   expect(quip("comeback", "$&")).toContain("$&");
 });
 

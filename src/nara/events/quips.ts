@@ -26,7 +26,9 @@ export function quip(
 ): string {
   const index = quipIndex(reason, target + teaser);
   if (index === undefined) return "";
-  return (quips[reason as TeaseReason][index] ?? "").replace("{}", () => target);
+  // The order of the names counts, so that a reply never repeats the words of the tease.
+  const chosen = (index + Number(teaser > target)) % quipsPerReason;
+  return (quips[reason as TeaseReason][chosen] ?? "").replace("{}", () => target);
 }
 
 /** Index of the quip for a target (docs/protocol/tables/tease-reasons.json, template_index). */

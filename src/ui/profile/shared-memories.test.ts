@@ -36,7 +36,7 @@ test("two naras remember only what they did together", () => {
     opinionOfMe: 2.5,
   };
   expect(textsOf(profileTexts, friend, { won: 2, lost: 0, drawn: 1 }, 1e12)).toEqual([
-    "You two have known each other for 3 days.",
+    "Your nara's oldest memory of you two is 3 days old.",
     "You have teased it once, and it has teased you 3 times.",
     "Games: you won 2, it won 0, 1 drawn.",
     "It has passed on one of your postcards.",

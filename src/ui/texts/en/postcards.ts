@@ -11,7 +11,7 @@ export const postcardTexts = {
   introduction:
     "A postcard travels from nara to nara. Each one signs and stamps it, and the last one brings it back to you.",
   passedOn: (count: number) =>
-    `Your nara has passed on ${commonTexts.count(count)} ${count === 1 ? "postcard" : "postcards"} of others.`,
+    `In this visit, your nara has passed on ${commonTexts.count(count)} ${count === 1 ? "postcard" : "postcards"} of others.`,
   message: "Message",
   messagePlaceholder: "Greetings from…",
   /** Two lines. The name of my nara is the third one. */

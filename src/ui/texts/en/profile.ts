@@ -28,7 +28,8 @@ export const profileTexts = {
   writePostcard: "Write a postcard",
   youTwo: "You two",
   nothingShared: "Nothing has happened between you yet.",
-  knownFor: (ms: number) => `You two have known each other for ${commonTexts.duration(ms)}.`,
+  knownFor: (ms: number) =>
+    `Your nara's oldest memory of you two is ${commonTexts.duration(ms)} old.`,
   teasedMe: (count: number) => `It has teased you ${times(count)}.`,
   teasedByMe: (count: number) => `You have teased it ${times(count)}.`,
   teasedEachOther: (byMe: number, ofMe: number) =>

@@ -26,7 +26,7 @@ export const sceneTexts = {
   /** What the person can do after a scene. */
   replies: {
     tease: "Tease back",
-    wave: "Wave back",
+    wave: "Wave",
     game: "Choose the next hand",
     post: "Answer with a stamp",
   },

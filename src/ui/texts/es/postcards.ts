@@ -12,7 +12,7 @@ export const postcards: typeof postcardTexts = {
   introduction:
     "Una postal viaja de nara en nara. Cada uno la firma y la sella, y el último te la trae de vuelta.",
   passedOn: (count) =>
-    `Tu nara ha pasado ${common.count(count)} ${count === 1 ? "postal" : "postales"} de otros.`,
+    `En esta visita, tu nara ha pasado ${common.count(count)} ${count === 1 ? "postal" : "postales"} de otros.`,
   message: "Mensaje",
   messagePlaceholder: "Saludos desde…",
   address: ["Una vuelta por la aldea", "y de regreso a"],
