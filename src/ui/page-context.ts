@@ -64,7 +64,7 @@ export const createPageContext = (host: Connection, translation: Translation): P
   client: createNaraClient(host, translation.of(clientTexts)),
   translation,
   avatars: createAvatarRenderer(window, createLandscapeMotion(document)),
-  // A nara that was here before gets its colours at once.
+  // Only the first visit may wait. Later visits show the stored colours immediately.
   startQueue: createStartQueue(betweenFrames(window, readLastLooks(window) === undefined)),
   now: createClock(window),
   reducedMotion: window.matchMedia("(prefers-reduced-motion: reduce)").matches,

@@ -37,6 +37,9 @@ export interface Opinion {
   readonly totalUptimeS: number;
 }
 
+/** When a nara started, and how often and when it restarted; zeros if this is unknown. */
+export type LifeFacts = Pick<Opinion, "startTimeS" | "restarts" | "lastRestartS">;
+
 export interface Opinions {
   /** @param voucher the peer that vouches for an unsigned event; undefined for signed events */
   add(event: SyncEvent, voucher: string | undefined): void;

@@ -4,17 +4,12 @@
  * can get another owner.
  */
 
+import type { LifeFacts } from "../projections/opinion.ts";
+
 /** How long a nara has been known, and how much of this time it was online. */
 export interface Acquaintance {
   readonly knownMinutes: number;
   readonly onlineMinutes: number;
-}
-
-/** Times are Unix seconds. */
-export interface KnownLife {
-  readonly startTimeS: number;
-  readonly restarts: number;
-  readonly lastRestartS: number;
 }
 
 /** What a guide says about a nara that it knows. */
@@ -23,8 +18,8 @@ export interface GuideReport extends Acquaintance {
   readonly publicKey: string;
   readonly hasStanding: boolean;
   /** Undefined if the guide does not know when the nara started. */
-  readonly life?: KnownLife | undefined;
-  /** The nara that gets the report may not know the key yet. */
+  readonly life?: LifeFacts | undefined;
+  /** Used to find the report, because its receiver may not know the key yet. */
   readonly name?: string;
 }
 
@@ -42,7 +37,7 @@ export interface Standing {
   isGuide(publicKey: string): boolean;
   /** This nara has guides, but none of them has answered yet. */
   waitsForGuides(): boolean;
-  /** Of the guides that know the life of a nara, the report of the one that has known it for longest. */
+  /** A report with the life of a nara. It is from the guide that has known the nara for longest. */
   reportWithLifeOf(name: string): GuideReport | undefined;
   /** A number that changes whenever somebody has gained or lost standing. */
   version(): number;

@@ -33,7 +33,7 @@ export const replyTo = (news: News, view: NaraView): Reply | undefined => {
     : undefined;
 };
 
-/** Whether my nara teased this neighbour shortly before, so that it may not do so again yet. */
+/** Whether my nara teased this neighbour less than five minutes before this news. */
 const answersMyTease = ({ actor, atMs }: News, { me, timeline }: NaraView): boolean =>
   timeline.some(
     (mine) =>

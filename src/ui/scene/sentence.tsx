@@ -70,7 +70,7 @@ export const Sentence = (props: SentenceProps) => {
     () => {
       const one = news();
       if (one === undefined || isOffline()) return undefined;
-      // The button would give the ending away.
+      // The button would show the result before the scene does.
       return isOpening() && sceneOf(one).opening ? undefined : replyTo(one, client.view);
     },
     undefined,

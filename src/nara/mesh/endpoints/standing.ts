@@ -1,6 +1,7 @@
 /**
- * `/standing`: whom this nara believes, how its neighbours have lived, and the ids and keys of those that voted for checkpoints. A
- * newcomer asks its guides for it (docs/decisions/standing.md). The reference has no such request.
+ * `/standing`: whom this nara believes, the start times and restarts that it knows, and the ids and keys of
+ * those that voted for checkpoints. A newcomer asks its guides for it (docs/decisions/standing.md). The
+ * reference has no such request.
  */
 import { convertedType } from "../../codec/converted-type.ts";
 import { bool, list, safeInt, struct, text } from "../../codec/go-types.ts";

@@ -11,7 +11,7 @@
  * | sent message | when |
  * |---|---|
  * | a proposal about itself | as its {@link CheckpointSchedule} says, when its owner asks, or after a false checkpoint, if at least six neighbours are online |
- * | the proposal of a second round | with the means of the votes, if the first round ended without agreement, and the means do not contradict its own life |
+ * | the proposal of a second round | with the means of the votes, if the first round ended without agreement, unless the means contradict its record |
  * | a final checkpoint | when at least five voters have signed the same |
  *
  * After the machine slept, or while the plaza is closed, a nara neither proposes nor votes for some

@@ -8,7 +8,7 @@
  */
 import { isAbsent } from "../../neighbours/life-record.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
-import type { LifeFacts } from "./mark-online.ts";
+import type { LifeFacts } from "../../projections/opinion.ts";
 import { changeNeighbour, nowS, type PresenceState } from "./state.ts";
 
 /** Time between two calls of `adoptOpinions` (docs/protocol/presence-and-life.md §3). */

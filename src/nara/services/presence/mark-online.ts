@@ -5,13 +5,7 @@
 
 import { missingAfterS } from "../../neighbours/evidence.ts";
 import { isAbsent, type LifeRecord } from "../../neighbours/life-record.ts";
-import type { Opinion } from "../../projections/opinion.ts";
-
-/**
- * What events in the ledger say about the life of a nara; zeros if they say nothing
- * (events-and-ledger.md §8).
- */
-export type LifeFacts = Pick<Opinion, "startTimeS" | "restarts" | "lastRestartS">;
+import type { LifeFacts } from "../../projections/opinion.ts";
 
 /** Something that this nara should report to the network. */
 export type PresenceReport =

@@ -9,8 +9,8 @@ import { secondsOf } from "../../base/nanoseconds.ts";
 import { type SignedFigures, voterTolerance } from "../../events/checkpoint.ts";
 import { isSigned, type SyncEventOf } from "../../events/sync-event.ts";
 import { maxNeighbours } from "../../neighbours/neighbourhood.ts";
+import type { LifeFacts } from "../../projections/opinion.ts";
 import type { IntakeSource } from "../../trust/judgement.ts";
-import type { KnownLife } from "../../trust/standing.ts";
 import type { Listening } from "./listening.ts";
 import { nowS, type PresenceState } from "./state.ts";
 
@@ -28,7 +28,7 @@ export interface OwnRecord {
 interface Baseline {
   startTimeS: number;
   /** The start of the latest gap in listening, and the record at the first check after it. */
-  gap?: { readonly sinceNs: bigint; readonly life: KnownLife };
+  gap?: { readonly sinceNs: bigint; readonly life: LifeFacts };
 }
 
 /** What others say about the life of a nara. */
@@ -58,7 +58,7 @@ export function createOwnRecord(
   const baselines = new Map<string, Baseline>();
 
   /** Undefined while this nara must still learn the past of the subject from anybody. */
-  const recordOf = (subject: string): KnownLife | undefined => {
+  const recordOf = (subject: string): LifeFacts | undefined => {
     const life = subject === me.name ? own.life() : neighbourhood.get(subject)?.life;
     const nowMs = clock.monotonicMs();
     const knownForMs = nowMs - (keyring.pinnedAtMs(subject) ?? nowMs);
@@ -71,7 +71,7 @@ export function createOwnRecord(
       : byGuide;
   };
 
-  const baselineOf = (subject: string, { startTimeS }: KnownLife): Baseline => {
+  const baselineOf = (subject: string, { startTimeS }: LifeFacts): Baseline => {
     const baseline = baselines.get(subject) ?? { startTimeS };
     // Only signed events and guides can move the start time further than the tolerance.
     if (!isNearStart(baseline.startTimeS, startTimeS)) baseline.startTimeS = startTimeS;
@@ -80,7 +80,7 @@ export function createOwnRecord(
   };
 
   /** The known restarts, and those that the subject has signed while this nara missed messages. */
-  const possibleRestarts = (subject: string, life: KnownLife, baseline: Baseline): number => {
+  const possibleRestarts = (subject: string, life: LifeFacts, baseline: Baseline): number => {
     const sinceNs = listening.missedSinceNs();
     if (sinceNs === undefined) return life.restarts;
     if (baseline.gap?.sinceNs !== sinceNs) baseline.gap = { sinceNs, life };
@@ -93,7 +93,7 @@ export function createOwnRecord(
     return Math.max(life.restarts, restarts + Math.min(countNew("chau"), countNew("hey-there")));
   };
 
-  const contradicts = (claim: Claim, life: KnownLife): boolean => {
+  const contradicts = (claim: Claim, life: LifeFacts): boolean => {
     const { subject, startTimeS, restarts, countedAtS, restartTolerance } = claim;
     const baseline = baselineOf(subject, life);
     return (
@@ -104,7 +104,7 @@ export function createOwnRecord(
   };
 
   /** Whether the uptime is longer than the life, or much shorter than what this nara has counted. */
-  const contradictsUptime = (checkpoint: SignedFigures, life: KnownLife): boolean => {
+  const contradictsUptime = (checkpoint: SignedFigures, life: LifeFacts): boolean => {
     const asOfS = Number(checkpoint.as_of_time);
     const uptimeS = Number(checkpoint.observation.total_uptime);
     const untilNowS = nara.projections.uptimes.uptimeOf(checkpoint.subject, nowS(state));

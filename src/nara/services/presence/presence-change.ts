@@ -6,7 +6,8 @@
 import { isAbsent, noLife } from "../../neighbours/life-record.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import { zeroStatus } from "../../neighbours/status.ts";
-import { type LifeFacts, markOnline, type PresenceReport } from "./mark-online.ts";
+import type { LifeFacts } from "../../projections/opinion.ts";
+import { markOnline, type PresenceReport } from "./mark-online.ts";
 
 /** The nara that receives a message. */
 export interface Receiver {
