@@ -22,3 +22,13 @@ test("a result is computed once, until newer ones have taken its place", () => {
   for (const name of ["bob", "alice", "carol", "alice", "bob"]) greet("hi", name);
   expect(computed).toEqual(["alice", "bob", "carol", "bob"]);
 });
+
+test("results for very long arguments are not remembered", () => {
+  let calls = 0;
+  const lengthOf = rememberResults(10, (text: string) => {
+    calls += 1;
+    return text.length;
+  });
+  const long = '"'.repeat(16_000);
+  expect([lengthOf(long), lengthOf(long), calls]).toEqual([16_000, 16_000, 2]);
+});

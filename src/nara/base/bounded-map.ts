@@ -21,6 +21,12 @@ export function setNewest<Key, Value>(
 }
 
 /**
+ * V8 gives all very long texts of the same length the same hash. An attacker could make each lookup compare
+ * all of them.
+ */
+const maxKeyLength = 2000;
+
+/**
  * Remembers the newest results of a function that takes long.
  *
  * @param compute gets the same arguments, which must be JSON values. Its result must depend on nothing else.
@@ -32,6 +38,7 @@ export function rememberResults<Arguments extends readonly unknown[], Result>(
   const results = new Map<string, Result>();
   return (...values) => {
     const key = JSON.stringify(values);
+    if (key.length > maxKeyLength) return compute(...values);
     const result = results.get(key) ?? compute(...values);
     setNewest(results, key, result, max);
     return result;
