@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { createServer as createHttpServer } from "node:http";
-import { connect, createServer, type Socket } from "node:net";
+import { connect, createServer, Socket } from "node:net";
 import { expect, test } from "vitest";
 import { listen } from "../../adapters/plaza/test-broker.ts";
 import type { LogLine } from "../../nara/base/ports.ts";
@@ -9,7 +9,22 @@ import { entriesBehindProxy, sendRaw, statusOf } from "../relay/testing.ts";
 import { connectionTotals, createConnectionLimit, quarterPerSource } from "./connections.ts";
 import { createEntryRules } from "./entry-rules.ts";
 import { listenOn, stopListening } from "./listen.ts";
-import { sourceOfAddress } from "./sources.ts";
+import { createSourceOf, sourceOfAddress } from "./sources.ts";
+
+test("a connection that was reset before it was accepted takes no place", () => {
+  const refusals: string[] = [];
+  const server = createServer();
+  createConnectionLimit({
+    limits: { maxClients: 1, maxClientsPerAddress: 1 },
+    sourceOf: createSourceOf([]),
+    onRefused: (why) => refusals.push(why),
+  })(server);
+  // Like these, such a connection has no address.
+  const sockets = [new Socket(), new Socket()];
+  for (const socket of sockets) server.emit("connection", socket);
+  expect(sockets.map(({ destroyed }) => destroyed)).toEqual([true, true]);
+  expect(refusals).toEqual([]);
+});
 
 test("servers share a limit of connections, and connections above it are closed, counted and logged", async () => {
   const lines: LogLine[] = [];

@@ -137,6 +137,8 @@ function createConnectionCounter(parts: ConnectionLimitParts): ConnectionCounter
     // Another limit has already closed it.
     if (socket.destroyed) return;
     const source = sourceOf({ socket });
+    // The client has reset the connection before it was accepted, so nobody can be charged for it.
+    if (source.address === "") return void socket.destroy();
     if (newConnections?.take(source) === false) {
       onRefused("too many from one source");
       return void socket.destroy();

@@ -294,7 +294,8 @@ function isOfHost(origin: string, host: string): boolean {
  * null`, `file:`).
  */
 function normalOrigin(origin: string): string {
-  if (origin.length > 300 || !/^https?:/i.test(origin) || !URL.canParse(origin)) return "null";
+  // Browsers send host names in ASCII, without percent signs. Others take long to parse.
+  if (!/^https?:[!-$&-~]{1,300}$/i.test(origin) || !URL.canParse(origin)) return "null";
   const url = new URL(origin);
   return url.origin.replace(/\.(?=:\d+$|$)/, "");
 }

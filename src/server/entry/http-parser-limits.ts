@@ -6,6 +6,9 @@
  * Node drops the headers after `maxHeadersCount` without notice, also those that a proxy adds and those
  * that this file checks. So requests with that many headers are refused.
  *
+ * A URL parser needs 10 ms for a long host name in another script. So `Host` must be short and plain
+ * ASCII, and the target of a request must be a path, which names no host (RFC 9112 §3.2.2).
+ *
  * Node reads 64 KB in one step. That can be 2,500 requests or 11,000 chunks. The parser delivers
  * all of them before Node does anything else, also after the connection was destroyed. That takes
  * up to 40 ms for each connection, and megabytes of memory if the client does not read the answers.
@@ -26,6 +29,9 @@ interface RequestParser {
 
 /** The parser treats the following bytes as another protocol, and does not read them. */
 const stopParsing = 2;
+
+/** A name has at most 253 characters (RFC 1035 §2.3.4). Go naras may add two ports to it. */
+const plainHost = /^[\w.:[\]-]{0,265}$/;
 
 const unanswered = new WeakMap<Socket, number>();
 const countOf = (socket: Socket): number => unanswered.get(socket) ?? 0;
@@ -68,6 +74,10 @@ export function limitParser(
       if (request.headers["transfer-encoding"] !== undefined) {
         endWithStatus(socket, 411);
         return refuse("request body without a length");
+      }
+      if (!plainHost.test(request.headers.host ?? "") || !request.url?.startsWith("/")) {
+        endWithStatus(socket, 400);
+        return refuse("request without a plain host and path");
       }
       // Node answers some faulty requests itself, without an event. They count until the end of the
       // connection.

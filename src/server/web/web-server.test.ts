@@ -48,7 +48,25 @@ test("a source with too many requests is disconnected, also when it only asks fo
     const answer = await sendRaw(address, `GET ${path} HTTP/1.1\r\nHost: a\r\n\r\n`);
     expect([path, statusOf(answer)]).toEqual([path, "429"]);
   }
+  // The adapter of Hono refuses this request itself.
+  expect(statusOf(await sendRaw(address, "GET /\\ HTTP/1.1\r\nHost: a\r\n\r\n"))).toBe("429");
   busy.close();
+});
+
+test("hosts that take long to parse end the connection before anything parses them", async () => {
+  let requests = 0;
+  server.on("request", () => requests++);
+  const slowHost = encodeURIComponent("一丁丂七".repeat(400));
+  for (const head of [
+    `GET / HTTP/1.1\r\nHost: ${slowHost}`,
+    `GET / HTTP/1.1\r\nHost: ${slowHost.slice(0, 90)}`,
+    `GET / HTTP/1.1\r\nHost: xn--${"a".repeat(10_000)}`,
+    `GET http://${slowHost}/ HTTP/1.1\r\nHost: localhost`,
+  ]) {
+    const answer = await sendRaw(`127.0.0.1:${port}`, `${head}\r\nConnection: close\r\n\r\n`);
+    expect(statusOf(answer)).toBe("400");
+  }
+  expect(requests).toBe(0);
 });
 
 test("pages of other websites may show pictures of naras", async () => {

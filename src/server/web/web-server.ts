@@ -1,9 +1,15 @@
 /** The HTTP or HTTPS server: it serves the page, and accepts WebSockets to the plaza and tunnels. */
 import type { EventEmitter } from "node:events";
-import type { IncomingMessage, Server, ServerResponse } from "node:http";
+import {
+  createServer,
+  type IncomingMessage,
+  type RequestListener,
+  type Server,
+  type ServerResponse,
+} from "node:http";
 import { createServer as createHttpsServer, type Server as HttpsServer } from "node:https";
 import type { Duplex } from "node:stream";
-import { createAdaptorServer } from "@hono/node-server";
+import { getRequestListener } from "@hono/node-server";
 import type { Hono } from "hono";
 import { WebSocketServer } from "ws";
 import { createSystemClock } from "../../adapters/clock.ts";
@@ -63,11 +69,8 @@ export function createWebServer(parts: WebServerParts): Server {
   const cards = createCards({ clock, findNara });
   const embedNews = createEmbedNews({ clock, findNara });
   const mayRequest = entries.limitRequests(pageRequests);
-  const server = createAdaptorServer({
-    // Health checks over HTTP/1.0 send no `Host`.
-    hostname: "localhost",
-    fetch: async (request, { incoming, outgoing }) => {
-      if (!mayRequest(incoming)) return refuseRequest(429, tooManyRequests);
+  const answer = getRequestListener(
+    async (request, { incoming, outgoing }) => {
       // Health checks may use any host name. They only learn that the server runs.
       if (pathOf(incoming) === "/healthz") return new Response("ok\n");
       // Frames on other websites have no origin, and may load everything that is for embeds.
@@ -76,9 +79,6 @@ export function createWebServer(parts: WebServerParts): Server {
         isForEmbeds(pathOf(incoming)) ? headers : incoming.headers,
       );
       if (refusal !== undefined) return refuseRequest(refusal.status, refusal.sentence);
-      // A target like `http://evil.example/` names a host that nobody has checked (RFC 9112 §3.2.2).
-      if (!pathOf(incoming).startsWith("/"))
-        return refuseRequest(400, "The path must begin with /.");
       const source = entries.sourceOf(incoming);
       const newsOf = request.method === "GET" ? nameInNewsPath(pathOf(incoming)) : undefined;
       if (newsOf !== undefined) {
@@ -91,13 +91,20 @@ export function createWebServer(parts: WebServerParts): Server {
         parts.pages.fetch(request)
       );
     },
-    ...(certificate !== undefined && { createServer: createHttpsServer }),
-    serverOptions: {
-      connectionsCheckingInterval: requestsCheckedEveryMs,
-      highWaterMark: readAheadOfPausedBytes,
-      ...certificate?.secureContext,
-    },
-  }) as Server;
+    // Health checks over HTTP/1.0 send no `Host`.
+    { hostname: "localhost" },
+  );
+  // The limit comes first, because the adapter of Hono answers some faulty requests itself.
+  const onRequest: RequestListener = (incoming, outgoing) =>
+    mayRequest(incoming) ? void answer(incoming, outgoing) : refuseTooMany(outgoing);
+  const options = {
+    connectionsCheckingInterval: requestsCheckedEveryMs,
+    highWaterMark: readAheadOfPausedBytes,
+  };
+  const server: Server =
+    certificate === undefined
+      ? createServer(options, onRequest)
+      : createHttpsServer({ ...options, ...certificate.secureContext }, onRequest);
   if (certificate !== undefined) limitTlsConnections(server as HttpsServer, entries.sourceOf);
   server.headersTimeout = httpRequestTimeoutMs;
   server.requestTimeout = httpRequestTimeoutMs;
@@ -165,19 +172,19 @@ const pathOf = (request: Incoming): string => (request.url ?? "").split("?")[0] 
 
 const isForNews = (request: Incoming): boolean => nameInNewsPath(pathOf(request)) !== undefined;
 
-const tooManyRequests = "Too many requests came from this address. Try again in a minute.";
-
 /** The connection is closed, so that a client cannot go on asking at no cost. */
-function refuseRequest(status: number, sentence: string): Response {
-  return new Response(`${sentence}\n`, {
-    status,
-    headers: {
-      Connection: "close",
-      "Content-Type": "text/plain; charset=utf-8",
-      "X-Content-Type-Options": "nosniff",
-      ...(status === 429 ? { "Retry-After": "60" } : {}),
-    },
-  });
+const refusalHeaders = {
+  Connection: "close",
+  "Content-Type": "text/plain; charset=utf-8",
+  "X-Content-Type-Options": "nosniff",
+};
+
+const refuseRequest = (status: number, sentence: string): Response =>
+  new Response(`${sentence}\n`, { status, headers: refusalHeaders });
+
+function refuseTooMany(outgoing: ServerResponse): void {
+  outgoing.writeHead(429, { ...refusalHeaders, "Retry-After": "60" });
+  outgoing.end("Too many requests came from this address. Try again in a minute.\n");
 }
 
 /** Browsers show pages the reason of a close frame, but not the body of a refused handshake. */
