@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { attestationText, naraObservation } from "../../src/nara/events/checkpoint.ts";
+import type { ObservationPayload } from "../../src/nara/events/observation.ts";
 import { decodeSyncEvent, newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
@@ -245,4 +246,69 @@ test("a nara signs no figures of its voters that contradict its own life", async
   expect(published("nara/checkpoint/propose")).toHaveLength(1);
   expect(published("nara/checkpoint/final")).toEqual([]);
   expect(alice.me().restarts).toBe(0);
+});
+
+/** Alice has met these keys in her first ten minutes, so they have standing. They have been silent since. */
+async function createNetworkWithSleepers(restartsOfBob = 0n) {
+  const { clock, crypto, join } = createFastNetwork();
+  const [alice] = [join("alice"), join("bob"), join("carol")];
+  await clock.pass({ minutes: 1 });
+  const sleepers = ["mallory", "oscar", "trudy"].map((name) => inventedNara(name, crypto));
+  const take = async (event: SyncEvent): Promise<boolean> =>
+    (await alice.runtime.intake.take([event], { path: "sync", from: event.emitter })).added > 0;
+  for (const { heyThere } of sleepers) {
+    const event = decodeSyncEvent(fromUtf8(heyThere(clock.nowNs())));
+    expect(event.ok && (await take(event.value))).toBe(true);
+  }
+  const startTimeS = Number(clock.nowNs() / 1_000_000_000n) - 60;
+  const report = hearsayOfRestart(clock.nowNs(), "bob", startTimeS, restartsOfBob);
+  for (const from of ["bob", "carol"])
+    await alice.runtime.intake.take([report], { path: "sync", from });
+  await clock.pass({ minutes: 40 });
+  expect(alice.runtime.standing.has("mallory")).toBe(true);
+
+  /** All sleepers sign the same about bob. Returns how many reports alice has accepted. */
+  const sign = async (fields: Partial<ObservationPayload>, agoS = 0n): Promise<number> => {
+    let accepted = 0;
+    for (const [index, { observation }] of sleepers.entries()) {
+      const atNs = clock.nowNs() - agoS * 1_000_000_000n - BigInt(index);
+      if (await take(observation({ subject: "bob", importance: 3n, ...fields }, atNs))) accepted++;
+    }
+    return accepted;
+  };
+  return { clock, alice, sleepers, sign };
+}
+
+test("keys from the first ten minutes cannot sign another life for a watched nara", async () => {
+  const { clock, alice, sign } = await createNetworkWithSleepers();
+  const { startTimeS = 0 } = recordOf(alice, "bob") ?? {};
+  const start_time = BigInt(startTimeS);
+  expect(await sign({ type: "restart", start_time, restart_num: 500n })).toBe(0);
+  expect(await sign({ type: "first-seen", start_time: start_time - 1_000_000n })).toBe(0);
+  expect(await sign({ type: "first-seen", start_time })).toBe(3);
+  await clock.pass({ minutes: 2 });
+  expect(recordOf(alice, "bob")).toMatchObject({ startTimeS, restarts: 0 });
+});
+
+test("keys from the first ten minutes cannot remove restarts with old reports", async () => {
+  const { alice, sign } = await createNetworkWithSleepers(40n);
+  const { startTimeS = 0, restarts } = recordOf(alice, "bob") ?? {};
+  expect(restarts).toBe(40);
+  const lie = { type: "restart", start_time: BigInt(startTimeS), restart_num: 1n };
+  expect(await sign(lie, 3600n)).toBe(0);
+});
+
+test("keys from the first ten minutes cannot change the uptime of a watched nara afterwards", async () => {
+  const { sign } = await createNetworkWithSleepers();
+  const change = (online_state: string) => ({ type: "status-change", online_state });
+  expect(await sign(change("ONLINE"), 1_000_000n)).toBe(0);
+  expect(await sign(change("MISSING"), 30n * 60n)).toBe(0);
+  expect(await sign(change("MISSING"))).toBe(0);
+  expect(await sign(change("ONLINE"))).toBe(3);
+});
+
+test("a guide can sign another life for a watched nara", async () => {
+  const { alice, sleepers, sign } = await createNetworkWithSleepers();
+  alice.runtime.standing.setGuides(sleepers.map(({ publicKey }) => publicKey));
+  expect(await sign({ type: "first-seen", start_time: 1_000_000n })).toBe(3);
 });

@@ -96,6 +96,15 @@ test("what a nara signed counts more than what it vouches for", () => {
   expect(ofAlice().restarts).toBe(6); // ⌊(3 + 9) / 2⌋
 });
 
+test("a later first-seen that a peer vouches for does not make a nara younger", () => {
+  const { opinions, ofAlice } = after();
+  const firstSeenBy = (observer: string, atS: bigint) =>
+    observedBy(observer, atS, { type: "first-seen", start_time: atS });
+  opinions.add(firstSeenBy("dave", 1000n), "bob");
+  opinions.add(firstSeenBy("restarted", 5000n), "bob");
+  expect(ofAlice().startTimeS).toBe(1000);
+});
+
 test("times after the observation itself, and impossible counts, are not believed", () => {
   const { ofAlice } = after(
     observedBy("bob", 2000n, { start_time: 2061n, last_restart: 2061n, restart_num: 1_000_001n }),

@@ -175,8 +175,11 @@ function recompute(record: ReporterRecord): void {
 
 /** Updates the values of a reporter with its most important statement. */
 function applyStatement(record: ReporterRecord, statement: Statement): void {
-  const { startTimeS, isRestart, restarts, lastRestartS } = statement;
-  if (startTimeS > 0) {
+  const { startTimeS, isSigned, isRestart, restarts, lastRestartS } = statement;
+  // A Go nara that has restarted may see an old nara for the first time, and report that as its start.
+  const isLateSighting =
+    !isSigned && !isRestart && record.startTimeS > 0 && startTimeS > record.startTimeS;
+  if (startTimeS > 0 && !isLateSighting) {
     record.startTimeS = startTimeS;
     record.startTimeStatement = statement;
   }

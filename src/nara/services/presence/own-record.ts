@@ -1,11 +1,12 @@
 /**
  * Go naras believe unsigned reports from anybody. They pass them on, and sign the figures in their votes. So
- * a nara with standing may vouch or vote for what a stranger has invented. Once this nara or one of its guides
- * has watched a neighbour, it believes that record more (docs/decisions/standing.md, Hearsay).
+ * a nara with standing may vouch or vote for what a stranger has invented. A stranger may also have standing
+ * itself, because it was there when this nara started. Once this nara or one of its guides has watched a
+ * neighbour, it believes that record more than either (docs/decisions/standing.md, Hearsay).
  */
 import { setNewest } from "../../base/bounded-map.ts";
 import { newForMs } from "../../base/limits.ts";
-import { secondsOf } from "../../base/nanoseconds.ts";
+import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { type SignedFigures, voterTolerance } from "../../events/checkpoint.ts";
 import { isSigned, type SyncEventOf } from "../../events/sync-event.ts";
 import { maxNeighbours } from "../../neighbours/neighbourhood.ts";
@@ -15,7 +16,10 @@ import type { Listening } from "./listening.ts";
 import { nowS, type PresenceState } from "./state.ts";
 
 export interface OwnRecord {
-  /** Whether the report is unsigned, and differs from the record or arrives before the guides have answered. */
+  /**
+   * True if the report contradicts the record and no guide has signed it. Also true if it is unsigned and arrives
+   * before the guides have answered.
+   */
   refusesReport(report: SyncEventOf<"observation">, source: IntakeSource): boolean;
   /**
    * False without a record, or if a guide sent the checkpoint. Otherwise true if it contradicts the record, or
@@ -51,17 +55,24 @@ const isNearStart = (oneS: number, otherS: number): boolean =>
 
 export function createOwnRecord(
   state: PresenceState,
-  listening: Pick<Listening, "missedSinceNs" | "sinceS">,
+  listening: Pick<Listening, "isPaused" | "missedSinceNs" | "sinceS">,
 ): OwnRecord {
   const { nara, neighbourhood, own } = state;
   const { clock, keyring, ledger, me, standing } = nara;
   const baselines = new Map<string, Baseline>();
 
+  const lifeOf = (subject: string) =>
+    subject === me.name ? own.life() : neighbourhood.get(subject)?.life;
+
+  const knownForMsOf = (subject: string): number => {
+    const nowMs = clock.monotonicMs();
+    return nowMs - (keyring.pinnedAtMs(subject) ?? nowMs);
+  };
+
   /** Undefined while this nara must still learn the past of the subject from anybody. */
   const recordOf = (subject: string): LifeFacts | undefined => {
-    const life = subject === me.name ? own.life() : neighbourhood.get(subject)?.life;
-    const nowMs = clock.monotonicMs();
-    const knownForMs = nowMs - (keyring.pinnedAtMs(subject) ?? nowMs);
+    const life = lifeOf(subject);
+    const knownForMs = knownForMsOf(subject);
     const watched = life?.startTimeS && knownForMs >= newForMs ? life : undefined;
     const { life: byGuide, knownMinutes = 0 } = standing.reportWithLifeOf(subject) ?? {};
     if (byGuide === undefined || (watched && knownForMs > knownMinutes * 60_000)) return watched;
@@ -73,7 +84,7 @@ export function createOwnRecord(
 
   const baselineOf = (subject: string, { startTimeS }: LifeFacts): Baseline => {
     const baseline = baselines.get(subject) ?? { startTimeS };
-    // Only signed events and guides can move the start time further than the tolerance.
+    // Only guides can move the start time further than the tolerance.
     if (!isNearStart(baseline.startTimeS, startTimeS)) baseline.startTimeS = startTimeS;
     setNewest(baselines, subject, baseline, maxNeighbours);
     return baseline;
@@ -117,27 +128,44 @@ export function createOwnRecord(
     );
   };
 
+  /**
+   * Whether a status change is old, or says that a nara is absent which is here. This nara reports the true
+   * changes itself while it listens.
+   */
+  const contradictsPresence = ({ payload, tsNs }: SyncEventOf<"observation">): boolean => {
+    const { subject, type, online_state } = payload;
+    if (type !== "status-change" || listening.isPaused() || knownForMsOf(subject) < newForMs)
+      return false;
+    const isOld = msOf(clock.nowNs() - tsNs) > newForMs;
+    return isOld || (online_state !== "ONLINE" && lifeOf(subject)?.online === "ONLINE");
+  };
+
+  const isGuide = (name: string): boolean => standing.isGuide(keyring.keyOf(name) ?? "");
+
   return {
     refusesReport(report, { path }) {
-      if (isSigned(report)) return false;
+      const signer = isSigned(report) ? report.emitter : undefined;
+      // Signed reports of naras without standing do not count anyway.
+      if (signer !== undefined && (isGuide(signer) || !standing.has(signer))) return false;
       const { subject, type, start_time, restart_num } = report.payload;
       const life = recordOf(subject);
       // Memories that the owner imports may come before the guides have answered.
-      if (life === undefined) return standing.waitsForGuides() && path !== "import";
+      if (life === undefined) return !signer && standing.waitsForGuides() && path !== "import";
+      // A signer chooses the time of its report. Enough old, low numbers would make the true one an outlier.
+      const reportedAtS = signer === undefined ? secondsOf(report.tsNs) : nowS(state);
       const claim = {
         subject,
         startTimeS: Number(start_time),
         restarts: Number(restart_num),
-        countedAtS: type === "restart" ? secondsOf(report.tsNs) : 0,
+        countedAtS: type === "restart" ? reportedAtS : 0,
         restartTolerance: 0,
       };
-      return contradicts(claim, life);
+      return contradicts(claim, life) || (signer !== undefined && contradictsPresence(report));
     },
     refusesCheckpoint(checkpoint, source) {
       const { subject, subject_id, observation, voter_ids } = checkpoint;
       const life = recordOf(subject);
-      const sender = source && "from" in source ? keyring.keyOf(source.from) : undefined;
-      if (life === undefined || standing.isGuide(sender ?? "")) return false;
+      if (life === undefined || (source && "from" in source && isGuide(source.from))) return false;
       // The gate has verified these two votes. Anybody can make Go naras vote about another nara's id.
       if (!voter_ids?.some((id) => id === subject_id || id === me.id)) return true;
       const claim = {
