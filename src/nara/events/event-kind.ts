@@ -121,9 +121,10 @@ export function eventKind<Payload, const Name extends string, const PayloadKey e
   };
 }
 
-/** All names that are not empty, each once. */
-export function distinctNames(...names: readonly string[]): readonly string[] {
-  const distinct: string[] = [];
-  for (const name of names) if (name !== "" && !distinct.includes(name)) distinct.push(name);
-  return distinct;
+/** All names that are not empty, each once. It has no loop, because the ledger calls it for every event. */
+export function distinctNames(first: string, second: string, third = ""): readonly string[] {
+  if (third !== "" && third !== first && third !== second)
+    return [...distinctNames(first, second), third];
+  if (first === "") return second === "" ? [] : [second];
+  return second === "" || second === first ? [first] : [first, second];
 }

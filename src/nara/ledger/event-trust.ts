@@ -11,4 +11,5 @@ export const isTrusted = (
   event: SyncEvent,
   trust: EventTrust,
   hasStanding: (name: string) => boolean,
-): boolean => reportersOf(event, trust).some(hasStanding);
+): boolean =>
+  trust.tier === "vouched" ? trust.vouchers.some(hasStanding) : hasStanding(event.emitter);

@@ -28,7 +28,7 @@ import { bringsKey, mentionsOf, priorityOf, type SyncEvent } from "../events/syn
 import type { Column } from "./columns.ts";
 import { isTrusted } from "./event-trust.ts";
 import type { EventTrust } from "./ledger-types.ts";
-import { createNewcomerCounts, type NewcomerCounts } from "./newcomer-counts.ts";
+import { createNewcomerCounts } from "./newcomer-counts.ts";
 import { createSlotOrder } from "./slot-order.ts";
 
 export interface EvictionQueue {
@@ -80,45 +80,51 @@ const orderOfGroups = {
 
 const groupOfRank = (rank: number): number => Math.floor(rank / ranksPerGroup);
 
+const hasOwners = (index: number): boolean =>
+  index === aboutNewcomers || index === aboutNewcomersThatStayed;
+
 export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
   const { ranks, isBefore, eventAt, trustAt } = parts;
   const { isKnown = () => true, hasStanding = () => true, hasStayed = () => true } = parts;
   /** The newcomer to which the event in each slot belongs. Slots of other groups have no entry. */
   const owners = new Map<number, string>();
-  const countsByGroup = new Map<number, NewcomerCounts>([
-    [aboutNewcomers, createNewcomerCounts()],
-    [aboutNewcomersThatStayed, createNewcomerCounts()],
-  ]);
   /** Number of events in each group. */
   const sizes = orderOfGroups.othersFirst.map(() => 0);
+  const countsByGroup = sizes.map((_, index) =>
+    hasOwners(index) ? createNewcomerCounts() : undefined,
+  );
 
   const sizeOf = (index: number): number => sizes[index] ?? 0;
   const ownerAt = (slot: number): string => owners.get(slot) ?? "";
 
+  const lacksStanding = (name: string): boolean => !hasStanding(name);
+
+  const isBeforeByOwner = (left: number, right: number): boolean => {
+    const leftOwner = ownerAt(left);
+    const rightOwner = ownerAt(right);
+    return leftOwner === rightOwner ? isBefore(left, right) : leftOwner < rightOwner;
+  };
+
   /** The slots of each rank, sorted by owner and then by time, so that most are added at the end. */
-  const orders = Array.from({ length: sizes.length * ranksPerGroup }, () =>
-    createSlotOrder((left, right) => {
-      const leftOwner = ownerAt(left);
-      const rightOwner = ownerAt(right);
-      return leftOwner === rightOwner ? isBefore(left, right) : leftOwner < rightOwner;
-    }),
+  const orders = Array.from({ length: sizes.length * ranksPerGroup }, (_, rank) =>
+    createSlotOrder(hasOwners(groupOfRank(rank)) ? isBeforeByOwner : isBefore),
   );
 
   const placeOf = (event: SyncEvent, trust: EventTrust) => {
     const isHearsay = trust.tier === "vouched";
     const names = mentionsOf(event);
     /** The newcomer to which the event belongs. The author is the first one that the event names. */
-    const newcomer = names.find((name) => !hasStanding(name)) ?? "";
-    const groupOf = (): number => {
-      // Naras with standing have signed a checkpoint, so its subject is not invented.
-      const areKnown = event.kind === "checkpoint" || names.every(isKnown);
-      if (!areKnown) return isHearsay ? group.hearsayAboutUnknown : group.aboutUnknown;
-      if (isHearsay && !isTrusted(event, trust, hasStanding)) return group.untrustedHearsay;
-      if (newcomer === "") return others;
-      return hasStayed(newcomer) ? aboutNewcomersThatStayed : aboutNewcomers;
-    };
-    const ownGroup = groupOf();
-    const isOfNewcomer = ownGroup === aboutNewcomers || ownGroup === aboutNewcomersThatStayed;
+    const newcomer = names.find(lacksStanding) ?? "";
+    let ownGroup: number = others;
+    // Naras with standing have signed a checkpoint, so its subject is not invented.
+    if (event.kind !== "checkpoint" && !names.every(isKnown)) {
+      ownGroup = isHearsay ? group.hearsayAboutUnknown : group.aboutUnknown;
+    } else if (isHearsay && !isTrusted(event, trust, hasStanding)) {
+      ownGroup = group.untrustedHearsay;
+    } else if (newcomer !== "") {
+      ownGroup = hasStayed(newcomer) ? aboutNewcomersThatStayed : aboutNewcomers;
+    }
+    const isOfNewcomer = hasOwners(ownGroup);
     const ownPriority = isOfNewcomer
       ? priorityForNewcomer(event, names[0] !== newcomer)
       : priorityOf(event);
@@ -133,7 +139,7 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
   const count = (slot: number, change: 1 | -1): void => {
     const index = groupOfRank(ranks.at(slot));
     sizes[index] = sizeOf(index) + change;
-    countsByGroup.get(index)?.count(ownerAt(slot), change);
+    countsByGroup[index]?.count(ownerAt(slot), change);
   };
 
   const add = (slot: number, event: SyncEvent, trust: EventTrust): void => {
@@ -162,9 +168,11 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
 
   const firstSlot = (): number | undefined => {
     const index = groupOrder().find((one) => sizes[one] !== 0) ?? others;
-    const owner = countsByGroup.get(index)?.nameWithMost() ?? "";
-    for (const order of orders.slice(index * ranksPerGroup, (index + 1) * ranksPerGroup)) {
-      const [first] = order.from((slot) => ownerAt(slot) >= owner);
+    const owner = countsByGroup[index]?.nameWithMost() ?? "";
+    for (let rank = index * ranksPerGroup; groupOfRank(rank) === index; rank++) {
+      const first = orders[rank]?.first(
+        owner === "" ? undefined : (slot) => ownerAt(slot) >= owner,
+      );
       if (first !== undefined && ownerAt(first) === owner) return first;
     }
     return undefined;

@@ -125,7 +125,8 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
    */
   const addCopy = (slot: number, event: SyncEvent, trust: EventTrust): AddOutcome => {
     const keptTrust = store.trustAt(slot);
-    if (rankOfCopy(event, trust) > rankOfCopy(store.eventAt(slot), keptTrust)) {
+    const keptRank = rankOfCopy(store.eventAt(slot), keptTrust);
+    if (keptRank < bestRankOfCopy && rankOfCopy(event, trust) > keptRank) {
       return remember(event, trust, forget(slot, "replaced"));
     }
     if (keptTrust.tier === "vouched") for (const voucher of trust.vouchers) vouch(slot, voucher);
@@ -258,6 +259,7 @@ const trustFor = (options: AddOptions): EventTrust =>
 const proofRank = { hearsay: 0, unsigned: 1, signed: 2 };
 /** More than the highest rank of a proof. */
 const trustBonus = 3;
+const bestRankOfCopy = trustBonus + proofRank.signed;
 
 /** A signed event contains its own proof, so other naras will believe it too. Voters sign checkpoints. */
 function proofRankOf(event: SyncEvent, { tier }: EventTrust): number {

@@ -32,6 +32,7 @@ test("the slots are always sorted, whatever the order of additions and removals"
     for (const from of [0, 25, 50, 51]) {
       const reached = expected.filter((slot) => key(slot) >= from);
       expect([...order.from((slot) => key(slot) >= from)]).toEqual(reached);
+      expect(order.first((slot) => key(slot) >= from)).toBe(reached[0]);
     }
   }
 });

@@ -7,7 +7,8 @@ export interface SlotOrder {
   add(slot: number): void;
   /** The slot must have been added, and its order must not have changed since. */
   remove(slot: number): void;
-  first(): number | undefined;
+  /** @param isReached as in `from`. Without it, the result is the first slot of all. */
+  first(isReached?: (slot: number) => boolean): number | undefined;
   /**
    * The slots from the first one for which `isReached` returns true. It must return true for all
    * slots after that one, too.
@@ -99,7 +100,15 @@ export function createSlotOrder(isBefore: (left: number, right: number) => boole
       if (chunk.size === 0) chunks.splice(index, 1);
       else joinWithNext(index);
     },
-    first: () => chunks[0]?.slots[0],
+    first(isReached) {
+      if (isReached === undefined) return chunks[0]?.slots[0];
+      const after = firstIndex(chunks.length, (index) => isReached(slotAt(chunks[index], 0)));
+      const chunk = chunks[after - 1];
+      const place = chunk === undefined ? 0 : placeOf(chunk, isReached);
+      return chunk !== undefined && place < chunk.size
+        ? chunk.slots[place]
+        : chunks[after]?.slots[0];
+    },
     *from(isReached) {
       const after = firstIndex(chunks.length, (index) => isReached(slotAt(chunks[index], 0)));
       const begin = Math.max(0, after - 1);
