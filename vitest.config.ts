@@ -59,6 +59,7 @@ export default defineConfig({
           ...inSharedProcesses,
           include: ["tests/networks/**/*.test.ts", "sim/run.test.ts"],
           testTimeout: 120_000,
+          hookTimeout: 120_000,
         },
       },
       // These need the program nats-server.

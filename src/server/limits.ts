@@ -171,6 +171,16 @@ export const frameLimits: FrameLimits = {
 };
 /** Time for the bytes of one source in one turn of the event loop (reading-turns.ts). */
 export const readingMsPerTurn = 10;
+/**
+ * Requests of one source for pages that the server begins to answer in one turn of the event loop
+ * (request-turns.ts). Each takes up to 2 ms.
+ */
+export const requestsPerTurn = 4;
+/**
+ * Pieces of less than 512 bytes that may arrive over TLS for one HTTP request, and on any connection that is
+ * being closed. Each costs as much as a kilobyte, and browsers send a request in a few.
+ */
+export const smallPieces = { belowBytes: 512, max: 100 };
 /** A longer unfinished message counts for `maxUnfinishedLongMessages`. Naras here publish up to 3 KB. */
 export const shortMessageBytes = 64 * 1024;
 /** Time for a whole request for a page. Honest browsers need much less. */
@@ -185,7 +195,7 @@ export const httpIdleTimeoutMs = 30_000;
  * Requests that a connection may send before it has their answers. Browsers and Go programs wait for
  * each answer before they send the next request. The second one may arrive before Node reports that
  * the first answer was sent. One address can send this many through 1250 connections at the same
- * moment, which keeps the server busy for 0.4 s.
+ * moment. Parsing them keeps the server busy for 0.4 s.
  */
 export const maxUnansweredRequests = 2;
 /** Requests with this many headers are refused. Browsers send about 20, and proxies add a few. */

@@ -2,6 +2,7 @@
 import { type IncomingMessage, type Server, type ServerResponse, STATUS_CODES } from "node:http";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
+import { limitSmallPieces } from "./small-pieces.ts";
 import { tcpConnectionOf } from "./tls-handshakes.ts";
 
 /** How long the other end may take to read the last bytes and to close. */
@@ -13,7 +14,10 @@ export function endConnection(connection: Duplex, lastBytes = ""): void {
   // caller that resets the connection would end the process.
   connection.on("error", () => {});
   connection.end(lastBytes);
-  // If bytes from the other end stay unread, its system discards our last bytes.
+  // If bytes from the other end stay unread, its system discards our last bytes. Only the limit may get
+  // them: Node's HTTP parser throws if it gets bytes while it is paused.
+  connection.removeAllListeners("data");
+  limitSmallPieces(connection);
   connection.resume();
   const timer = setTimeout(() => connection.destroy(), closingTimeoutMs);
   connection.once("close", () => clearTimeout(timer));

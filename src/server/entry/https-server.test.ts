@@ -13,6 +13,7 @@ import {
   maxUnansweredRequests,
   maxUnfinishedHandshakes,
   readAheadOfPausedBytes,
+  smallPieces,
 } from "../limits.ts";
 import { createTestPage } from "../testing.ts";
 import { createStaticPages } from "../web/static-pages.ts";
@@ -182,4 +183,35 @@ test("a renewed certificate is used for new connections as soon as both files be
   const now = await certificateOf();
   expect(readFileSync(files.certFile, "utf8")).toContain(now);
   expect(now).not.toBe(before);
+});
+
+test("a connection that sends a request in tiny TLS records is closed, also if nobody reads them", async () => {
+  const head = (lines: string): string => `${lines}\r\nHost: localhost\r\n`;
+  for (const start of [
+    `${head("GET /healthz HTTP/1.1")}Content-Length: 99999999\r\n\r\n`,
+    `${head("GET / HTTP/1.1")}X-Long: `,
+    `${head("GET /elsewhere HTTP/1.1")}Connection: Upgrade\r\nUpgrade: websocket\r\n\r\n`,
+  ]) {
+    const accepted = once(server, "secureConnection");
+    const socket = connectTcp({ port, host: "127.0.0.1", allowHalfOpen: true, noDelay: true });
+    const client = connect({ socket, rejectUnauthorized: false }).on("error", () => {});
+    const [connection] = (await accepted) as [TLSSocket];
+    client.write(start);
+    let sent = 0;
+    for (; !connection.destroyed && sent < 10 * smallPieces.max; sent++) {
+      await new Promise((resolve) => client.write("x", resolve));
+      await new Promise(setImmediate);
+    }
+    expect(sent, start).toBeLessThan(2 * smallPieces.max);
+    client.destroy();
+  }
+});
+
+test("a connection may send any number of short requests", async () => {
+  const client = await openClient();
+  for (let sent = 0; sent < 2 * smallPieces.max; sent++) {
+    client.write("GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n");
+    await once(client, "data");
+  }
+  client.destroy();
 });

@@ -5,8 +5,10 @@
  */
 import type { Server as HttpServer } from "node:http";
 import type { Server } from "node:https";
+import type { Duplex } from "node:stream";
 import { type TLSSocket, Server as TlsServer } from "node:tls";
 import { readAheadOfPausedBytes } from "../limits.ts";
+import { limitSmallPieces, type SmallPieceLimit } from "./small-pieces.ts";
 import type { SourceOf } from "./sources.ts";
 import { limitTlsHandshakes } from "./tls-handshakes.ts";
 
@@ -27,10 +29,19 @@ export function limitTlsConnections(server: Server, sourceOf: SourceOf): void {
     // Node uses the server's `highWaterMark` only for the TCP connection.
     socket._readableState.highWaterMark = readAheadOfPausedBytes;
   });
+  limitPiecesOfRequests(server);
   const closeRequestConnections = server.closeAllConnections.bind(server);
   server.closeAllConnections = () => {
     closeRequestConnections();
     // Otherwise a client that never finishes its handshake would delay the end of the server.
     handshakes.closeAll();
   };
+}
+
+function limitPiecesOfRequests(server: Server): void {
+  const limits = new WeakMap<Duplex, SmallPieceLimit>();
+  server.on("secureConnection", (socket) => limits.set(socket, limitSmallPieces(socket)));
+  server.on("request", ({ socket }) => limits.get(socket)?.reset());
+  // WebSockets have limits of their own (web-socket-frames.ts).
+  server.prependListener("upgrade", (_, socket: Duplex) => limits.get(socket)?.stop());
 }

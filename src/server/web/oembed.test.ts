@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { answerOembed } from "./oembed.ts";
 
 const ask = (query: Readonly<Record<string, string>>): Response =>
@@ -24,6 +24,16 @@ test("the frame is not larger than the editor allows", async () => {
   const any = await ask({ url, maxwidth: '9" onload="x', maxheight: "-1" }).json();
   expect(any).toMatchObject({ width: 320, height: 240 });
   expect(any.html).not.toContain("onload");
+});
+
+test("an address of another host is not parsed, because a long host name takes 150 ms", () => {
+  const canParse = vi.spyOn(URL, "canParse");
+  onTestFinished(() => canParse.mockRestore());
+  for (const start of ["http://", "https://nara.example.", "https://nara.example@"]) {
+    expect(ask({ url: `${start}xn--${"a".repeat(10_000)}/nara/alice` }).status).toBe(404);
+  }
+  expect(canParse).not.toHaveBeenCalled();
+  expect(ask({ url: "HTTP://Nara.Example/nara/alice" }).status).toBe(200);
 });
 
 test("only pages of naras on this server can be embedded", () => {

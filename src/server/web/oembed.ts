@@ -46,10 +46,11 @@ export function answerOembed(query: URLSearchParams, origin: string): Response {
 
 /** The name of the nara whose page has this address. Undefined for all other addresses. */
 function nameAt(address: string, origin: string): string | undefined {
-  if (!URL.canParse(address)) return undefined;
-  const { host, pathname } = new URL(address);
-  const view = viewAt(pathname);
-  if (host !== new URL(origin).host || view?.name !== "nara") return undefined;
+  // The host is compared first, because parsing a long one can take 150 ms.
+  const [, host] = /^https?:\/\/([^/]*)\//i.exec(address) ?? [];
+  if (host?.toLowerCase() !== new URL(origin).host || !URL.canParse(address)) return undefined;
+  const view = viewAt(new URL(address).pathname);
+  if (view?.name !== "nara") return undefined;
   return isNameWeAccept(view.subject) ? view.subject : undefined;
 }
 

@@ -8,7 +8,12 @@ import { usedBytes } from "../../../tests/support/used-bytes.ts";
 import { maxMessagePieces } from "../../adapters/plaza/message-bounds.ts";
 import { listen } from "../../adapters/plaza/test-broker.ts";
 import { createEntryRules } from "../entry/entry-rules.ts";
-import { maxUnansweredRequests, maxWebSocketMessageBytes, readingMsPerTurn } from "../limits.ts";
+import {
+  maxUnansweredRequests,
+  maxWebSocketMessageBytes,
+  readingMsPerTurn,
+  requestsPerTurn,
+} from "../limits.ts";
 import { sendRaw, statusOf, waitUntil } from "../relay/testing.ts";
 import { createWebServer } from "./web-server.ts";
 
@@ -67,6 +72,32 @@ test("hosts that take long to parse end the connection before anything parses th
     expect(statusOf(answer)).toBe("400");
   }
   expect(requests).toBe(0);
+});
+
+test("many requests of one source at the same moment are answered in several turns", async () => {
+  let turn = 0;
+  const turnsOfAnswers: number[] = [];
+  const pages = new Hono().get("/", ({ text }) => {
+    turnsOfAnswers.push(turn);
+    setImmediate(() => turn++);
+    return text("");
+  });
+  const busy = createWebServer({ pages, entries: createEntryRules(), admit: () => {} });
+  onTestFinished(() => {
+    busy.close();
+    busy.closeAllConnections();
+  });
+  let accepted = 0;
+  busy.on("connection", () => accepted++);
+  const busyPort = await listen(busy);
+  const callers = Array.from({ length: 40 }, () => connect(busyPort, "127.0.0.1"));
+  await waitUntil(() => accepted === callers.length);
+  await Promise.all(callers.map((caller) => caller.connecting && once(caller, "connect")));
+  for (const caller of callers) caller.write("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n");
+  await Promise.all(callers.map((caller) => once(caller, "data")));
+  for (const caller of callers) caller.destroy();
+  // The first two parts begin before the counter of this test has advanced.
+  expect(new Set(turnsOfAnswers).size).toBeGreaterThanOrEqual(callers.length / requestsPerTurn - 1);
 });
 
 test("pages of other websites may show pictures of naras", async () => {
