@@ -8,7 +8,7 @@ import { createPageContext, PageContextProvider, usePage, useTexts } from "./pag
 import { firstScreenTexts } from "./texts/en/first-screen.ts";
 import type { Translation } from "./texts/languages.ts";
 import { applyAura, tintBrowserFrame } from "./theme/apply-aura.ts";
-import { readLastLooks, writeLastLooks } from "./theme/last-looks.ts";
+import { writeLastLooks } from "./theme/last-looks.ts";
 import { Views } from "./views/views.tsx";
 
 const Elsewhere = lazyComponent(async () => (await import("./settings/elsewhere.tsx")).Elsewhere);
@@ -37,8 +37,7 @@ export const App = (props: { readonly host: Connection; readonly translation: Tr
 };
 
 const Screen = () => {
-  const { client, startQueue } = usePage();
-  const lastLooks = readLastLooks(window);
+  const { client, lastLooks, startQueue } = usePage();
   // It is loaded while the nara starts. If that fails, it is loaded when it is shown.
   if (lastLooks === undefined) Birth.preload().catch(() => {});
   createEffect(() => {

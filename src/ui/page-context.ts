@@ -16,13 +16,15 @@ import { betweenFrames, createStartQueue, type StartQueue } from "./start-queue.
 import { clientTexts } from "./texts/en/client.ts";
 import type { Translation } from "./texts/languages.ts";
 import type { Topic } from "./texts/topic.ts";
-import { readLastLooks } from "./theme/last-looks.ts";
+import { type Looks, readLastLooks } from "./theme/last-looks.ts";
 
 export interface PageContext {
   readonly client: NaraClient;
   readonly translation: Translation;
   readonly avatars: AvatarRenderer;
   readonly startQueue: StartQueue;
+  /** How my nara looked before this page was loaded. Undefined at the first visit. */
+  readonly lastLooks: Looks | undefined;
   /** Wall clock in ms, updated each second while the page is visible. */
   readonly now: Accessor<number>;
   /** The person wants no animations. */
@@ -60,18 +62,22 @@ export type PageFlag =
 
 export const PageContextProvider = createContext<PageContext>();
 
-export const createPageContext = (host: Connection, translation: Translation): PageContext => ({
-  client: createNaraClient(host, translation.of(clientTexts)),
-  translation,
-  avatars: createAvatarRenderer(window, createLandscapeMotion(document)),
-  // Only the first visit may wait. Later visits show the stored colours immediately.
-  startQueue: createStartQueue(betweenFrames(window, readLastLooks(window) === undefined)),
-  now: createClock(window),
-  reducedMotion: window.matchMedia("(prefers-reduced-motion: reduce)").matches,
-  flags: createPageFlags(window),
-  installer: createInstaller(window),
-  absence: createSignal<Absence | undefined>({ hidden: null, returnedAtMs: Date.now() }),
-});
+export const createPageContext = (host: Connection, translation: Translation): PageContext => {
+  const lastLooks = readLastLooks(window);
+  return {
+    client: createNaraClient(host, translation.of(clientTexts)),
+    translation,
+    avatars: createAvatarRenderer(window, createLandscapeMotion(document)),
+    // Only the first visit may wait. Later visits show the stored colours immediately.
+    startQueue: createStartQueue(betweenFrames(window, lastLooks === undefined)),
+    lastLooks,
+    now: createClock(window),
+    reducedMotion: window.matchMedia("(prefers-reduced-motion: reduce)").matches,
+    flags: createPageFlags(window),
+    installer: createInstaller(window),
+    absence: createSignal<Absence | undefined>({ hidden: null, returnedAtMs: Date.now() }),
+  };
+};
 
 export const usePage = (): PageContext => {
   const page = useContext(PageContextProvider);

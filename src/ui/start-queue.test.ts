@@ -1,5 +1,5 @@
-import { expect, test } from "vitest";
-import { createStartQueue, type Turn } from "./start-queue.ts";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { betweenFrames, createStartQueue, type Turn } from "./start-queue.ts";
 
 const setUp = () => {
   const tasks: (() => void)[] = [];
@@ -56,4 +56,43 @@ test("an error in one part does not stop the others", () => {
   expect(runNextTask).toThrow("broken");
   runNextTask();
   expect(done).toEqual(["diary"]);
+});
+
+/** A page that draws a frame after `frameMs`. */
+const openPage = ({ cores = 4, isFirstVisit = true, frameMs = 16 }) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const page = {
+    navigator: { hardwareConcurrency: cores },
+    setTimeout,
+    clearTimeout,
+    requestAnimationFrame: (draw: () => void) => setTimeout(draw, frameMs),
+    cancelAnimationFrame: clearTimeout,
+  };
+  const later = betweenFrames(page as unknown as Window, isFirstVisit);
+  /** When a task runs, in milliseconds from now. */
+  return (): readonly number[] => {
+    const startMs = Date.now();
+    const timesMs: number[] = [];
+    later(() => timesMs.push(Date.now() - startMs));
+    vi.runAllTimers();
+    return timesMs;
+  };
+};
+
+/** The fake clock gives a timer without a delay one millisecond. */
+const afterFrameMs = 17;
+
+test("a task runs once, after the next frame", () => {
+  expect(openPage({})()).toEqual([afterFrameMs]);
+});
+
+test("in a page that draws no frames, a task runs once, after a tenth of a second", () => {
+  expect(openPage({ frameMs: 60_000 })()).toEqual([100]);
+});
+
+test("with two cores, only the first task of the first visit waits for the worker", () => {
+  const run = openPage({ cores: 2 });
+  expect([run(), run()]).toEqual([[400], [afterFrameMs]]);
+  expect(openPage({ cores: 2, isFirstVisit: false })()).toEqual([afterFrameMs]);
 });

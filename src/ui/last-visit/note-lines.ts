@@ -1,6 +1,7 @@
 /** The lines of the note "While you were away": those from the nara's memory, and those that the page adds. */
 import type { ViewName } from "../../addresses.ts";
 import type { AwayLine, CarriedPostcard, NeighbourView } from "../../nara/view/view.ts";
+import { answerLink } from "../postcards/answer-link.ts";
 import type { jokeTexts } from "../texts/en/jokes.ts";
 import type { noticesTexts } from "../texts/en/notices.ts";
 import { withJoke } from "../with-joke.ts";
@@ -66,6 +67,6 @@ export const postcardLines = (
         icon: "✉️",
         text: texts.newPostcard(from),
         quote: message,
-        link: { view: "post", search: `?answer=${encodeURIComponent(from)}` },
+        link: answerLink(from),
       })),
   );

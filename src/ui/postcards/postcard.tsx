@@ -14,11 +14,7 @@ import "./postcards.css";
 export const Postcard = (props: { readonly id: string }) => {
   const { client } = usePage();
   const texts = useTexts(postcardTexts);
-  const [album] = createResource(() =>
-    openAlbum()
-      .read()
-      .catch(() => []),
-  );
+  const [album] = createResource(openAlbum().read);
   const returned = () => client.view.postcards.home.find(({ id }) => id === props.id);
   /** The nara has forgotten it, or another one sent it. */
   const kept = () =>

@@ -7,6 +7,7 @@ import { openAlbum } from "../souvenirs/album.ts";
 import { postcardTexts } from "../texts/en/postcards.ts";
 import { Link } from "../views/navigation.tsx";
 import { Page } from "../views/page.tsx";
+import { writerToAnswer } from "./answer-link.ts";
 import { CarriedPostcard } from "./carried-postcard.tsx";
 import { PostcardForm } from "./postcard-form.tsx";
 import { ReturnedPostcard } from "./returned-postcard.tsx";
@@ -26,13 +27,7 @@ export const Postcards = () => {
     const answer = await client.ask("waiting-postcards", {});
     return answer.ok ? answer.value : [];
   });
-  const [souvenirs] = createResource(
-    () =>
-      openAlbum()
-        .read()
-        .catch(() => []),
-    { initialValue: [] },
-  );
+  const [souvenirs] = createResource(openAlbum().read, { initialValue: [] });
   /** The nara forgets its postcards when it stops, and the album does not. */
   const hasPostcardsInAlbum = (): boolean =>
     souvenirs.latest.some(({ kind }) => kind === "postcard");
@@ -48,7 +43,7 @@ export const Postcards = () => {
   const address = useLocation();
   /** The person came to answer the latest postcard of this nara, so it stands above the form. */
   const toAnswer = createMemo(() => {
-    const sender = new URLSearchParams(address.search).get("answer");
+    const sender = writerToAnswer(address.search);
     return cards.postcards.carriedCards.find(({ from }) => from === sender);
   });
   const otherCarried = () => cards.postcards.carriedCards.filter((card) => card !== toAnswer());

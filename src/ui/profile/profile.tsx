@@ -163,8 +163,7 @@ const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean
     again: () => client.view.timeline.findLast(({ isMine }) => isMine)?.id,
     everyMs: 15_000,
   });
-  const album = openAlbum();
-  const [souvenirs] = createResource(() => album.read().catch(() => []));
+  const [souvenirs] = createResource(openAlbum().read);
   const games = () =>
     scoreAgainst(
       props.name,

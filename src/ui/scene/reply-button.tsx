@@ -2,6 +2,7 @@
 import { createSignal } from "solid-js";
 import { Answer, createAnswer } from "../answer.tsx";
 import { usePage, useTexts } from "../page-context.ts";
+import { answerLink } from "../postcards/answer-link.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
 import type { Reply } from "./reply.ts";
@@ -19,10 +20,9 @@ export const ReplyButton = (props: ReplyButtonProps) => {
   const label = texts.replies[kind];
   // The person chooses a hand or a stamp first.
   if (kind === "game" || kind === "post") {
-    const about =
-      kind === "game" ? { subject: name } : { search: `?answer=${encodeURIComponent(name)}` };
+    const link = kind === "game" ? { view: kind, subject: name } : answerLink(name);
     return (
-      <Link view={kind} {...about} class="button reply">
+      <Link {...link} class="button reply">
         {label}
       </Link>
     );

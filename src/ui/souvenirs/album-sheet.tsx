@@ -26,7 +26,7 @@ export const AlbumSheet = () => {
   const [isStored, setStored] = createSignal<boolean>();
   const [shown, setShown] = createSignal(perPage);
   const showKept = async (): Promise<void> => {
-    setKept("souvenirs", reconcile(await album.read().catch(() => [])));
+    setKept("souvenirs", reconcile(await album.read()));
   };
   // The nara may not answer, but its souvenirs are here.
   onMount(showKept);

@@ -105,3 +105,12 @@ test("a checkpoint has a mark of each nara that signed it", () => {
   expect(kind).toBe("checkpoint");
   expect(marks.map(({ nara }) => nara)).toEqual(["alice", "bob"]);
 });
+
+test("an album that the browser refuses to open is empty, and adds nothing", async () => {
+  const album = createAlbum({
+    ...createMemoryValues(),
+    get: () => Promise.reject(new Error("no")),
+  });
+  expect(await album.read()).toEqual([]);
+  await expect(album.add([])).rejects.toThrow();
+});

@@ -7,9 +7,9 @@ import { createIndexedDbValues, type KeyValues } from "../../worker/key-values.t
 import { ownWorker } from "../../worker/worker-names.ts";
 import { type Souvenir, souvenir } from "./souvenir.ts";
 
-/** The promises reject if the browser refuses to store anything. */
+/** If the browser refuses to store anything, all promises reject, except that of `read`. */
 export interface Album {
-  /** The latest souvenir first. */
+  /** The latest souvenir first. Empty if the album cannot be read. */
   read(): Promise<readonly Souvenir[]>;
   /**
    * Adds those that are new. Several open pages can do this at the same time: the first one stores a
@@ -37,7 +37,7 @@ export const createAlbum = (values: KeyValues): Album => {
     await values.update(albumKey, (stored) => withAdded(parseAlbum(stored), found));
   };
   return {
-    read,
+    read: () => read().catch(() => []),
     add,
     async pack() {
       for (let packed = await read(); ; packed = packed.slice(0, packed.length * 0.9)) {

@@ -1,7 +1,7 @@
 /** Stores the name and the colours of my nara, so that the next start can show them immediately. */
 import type { Aura } from "../../nara/view/view.ts";
 
-interface Looks {
+export interface Looks {
   readonly name: string;
   readonly aura: Aura;
 }
