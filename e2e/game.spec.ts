@@ -1,6 +1,6 @@
 import { expect, test } from "@playwright/test";
 import { complaintsOf } from "./support/axe.ts";
-import { neighbours, timeline, visitAfterBirth } from "./support/nara-page.ts";
+import { neighbours, openView, timeline, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 let server: TestServer;
@@ -36,4 +36,6 @@ test("a page plays rock-paper-scissors with a resident, by keyboard alone", asyn
   await page.keyboard.press("Escape");
   await page.keyboard.press("Escape");
   await expect(timeline(page).filter({ hasText: "played rock-paper-scissors" })).toHaveCount(1);
+  await openView(page, "/album");
+  await expect(page.getByRole("dialog", { name: "Album" })).toContainText("Game with");
 });

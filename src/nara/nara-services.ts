@@ -175,9 +175,9 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
   const games = createRockPaperScissors({
     personality: identity.personality,
     mayPlayNow: () => !settings.manners.readOnly && !presence.own.isQuiet(),
-    onPlayed(played) {
+    onPlayed(played, isChallenger) {
       feed.gamesChanged();
-      feed.addNote(gameNote(played));
+      feed.addNote({ ...gameNote(played), isChallenger });
     },
   });
   const plazaExchange = createPlazaExchange(identity.name);

@@ -30,7 +30,12 @@ test("two naras play, agree on the winner, and count the results", async () => {
   const mirrored = { won: ours.lost, lost: ours.won, drawn: ours.drawn };
   expect(theirs).toEqual({ ...mirrored, opponents: [{ name: "alice", ...mirrored }] });
   expect(gameEntriesOf(alice)).toHaveLength(hands.length);
-  expect(gameEntriesOf(bob)[0]).toMatchObject({ about: "alice", signed: true });
+  expect(gameEntriesOf(bob)[0]).toMatchObject({
+    about: "alice",
+    signed: true,
+    isChallenger: false,
+  });
+  expect(gameEntriesOf(alice)[0]).toMatchObject({ about: "bob", isChallenger: true });
   expect(network.errors).toEqual([]);
 });
 

@@ -10,4 +10,6 @@ export interface TimelineNote {
   readonly words: Wording<Words>;
   /** What happened exactly: the result of a game, or what this nara does with a trend. */
   readonly action?: string;
+  /** Only games have it: this nara has begun the game. */
+  readonly isChallenger?: boolean;
 }

@@ -138,6 +138,8 @@ export interface TimelineEntry {
   readonly actor?: string;
   /** The nara to which it was done. Only events have it. */
   readonly target?: string;
+  /** Only games have it: my nara has begun the game, so its owner has chosen the hand. */
+  readonly isChallenger?: boolean;
 }
 
 /** The connection with other naras over the mesh. */

@@ -29,7 +29,7 @@ export const sharedMemories = (
 
 /**
  * The score against one neighbour; undefined if the two have not played. The nara forgets its games when
- * it stops, and the album may lack the latest ones. So the one that knows more games counts.
+ * it stops, and the album has only those that the person played. So the one that knows more games counts.
  *
  * @param souvenirs those of my nara.
  */

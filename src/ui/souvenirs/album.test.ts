@@ -1,9 +1,16 @@
 import { expect, test } from "vitest";
+import type { TimelineEntry } from "../../nara/view/view.ts";
 import { createMemoryValues } from "../../worker/testing/memory-values.ts";
 import { sampleChain, sampleView } from "../testing/sample-view.ts";
 import { loadTranslation } from "../texts/languages.ts";
 import { createAlbum, maxOfKind } from "./album.ts";
-import { checkpointSouvenir, gameSouvenir, postcardOf, postcardSouvenir } from "./souvenir.ts";
+import {
+  checkpointSouvenir,
+  gameSouvenir,
+  gamesOfPerson,
+  postcardOf,
+  postcardSouvenir,
+} from "./souvenir.ts";
 import { titleOf, wordsOf } from "./souvenir-words.ts";
 
 const english = await loadTranslation("en");
@@ -12,14 +19,15 @@ const view = sampleView(6, 1_800_000_000_000);
 const [card] = view.postcards.home;
 if (card === undefined) throw new Error("the sample has no postcard");
 const postcard = postcardSouvenir(card, view);
-const game = (atMs: number) =>
-  gameSouvenir(
-    {
-      ...{ id: "line-1", kind: "game", atMs, icon: "🪨", action: "won", about: "bob" },
-      ...{ text: "", detail: "", signed: true, isEvent: false, isMine: true },
-    },
-    view,
-  );
+const gameLine: TimelineEntry = {
+  ...{ id: "line-1", kind: "game", atMs: 0, icon: "🪨", action: "won", about: "bob" },
+  ...{ text: "", detail: "", signed: true, isEvent: false, isMine: true, isChallenger: true },
+};
+const game = (atMs: number) => gameSouvenir({ ...gameLine, atMs }, view);
+
+test("a game that my nara has played by itself is no souvenir", () => {
+  expect(gamesOfPerson([{ ...gameLine, isChallenger: false }, gameLine])).toEqual([gameLine]);
+});
 
 test("souvenirs of several pages are stored once, the latest first", async () => {
   const values = createMemoryValues();

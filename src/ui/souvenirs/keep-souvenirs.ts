@@ -2,7 +2,7 @@
 import { createEffect, on } from "solid-js";
 import type { NaraClient } from "../nara-client.ts";
 import type { Album } from "./album.ts";
-import { checkpointSouvenir, gameSouvenir, postcardSouvenir } from "./souvenir.ts";
+import { checkpointSouvenir, gameSouvenir, gamesOfPerson, postcardSouvenir } from "./souvenir.ts";
 
 /**
  * Adds the present souvenirs, and later each new one, until the component that called this is removed.
@@ -15,7 +15,7 @@ export const keepSouvenirs = (
   onKept: (isStored: boolean) => void = () => {},
 ): void => {
   const { view } = client;
-  const games = () => view.timeline.filter(({ kind }) => kind === "game");
+  const games = () => gamesOfPerson(view.timeline);
   const latest = (): string =>
     [
       ...[view.me.id, view.postcards.home[0]?.id, games().at(-1)?.atMs],

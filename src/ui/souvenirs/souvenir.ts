@@ -75,6 +75,10 @@ export const postcardSouvenir = (card: PostcardHome, view: Seen): Souvenir => ({
   })),
 });
 
+/** Only these games become souvenirs. If a neighbour begins a game, my nara chooses the hand by itself. */
+export const gamesOfPerson = (timeline: readonly TimelineEntry[]): readonly TimelineEntry[] =>
+  timeline.filter(({ isChallenger }) => isChallenger);
+
 /** @param line tells of a game. */
 export const gameSouvenir = (line: TimelineEntry, view: Seen): Souvenir => {
   const { name, mine, theirs } = gameOf(line);

@@ -38,7 +38,8 @@ export interface GameParts {
   readonly personality: Personality;
   /** Whether this nara accepts challenges at the moment. */
   mayPlayNow(): boolean;
-  onPlayed(played: GameResult): void;
+  /** @param isChallenger this nara has begun the game */
+  onPlayed(played: GameResult, isChallenger: boolean): void;
 }
 
 /** How long the challenger waits for an answer. Its opponent waits twice as long. */
@@ -72,7 +73,7 @@ export function createRockPaperScissors(parts: GameParts): RockPaperScissors {
       const outcome = theirs === undefined ? "forfeited" : compareHands(mine, theirs);
       scores.count(name, outcome === "forfeited" ? "won" : outcome);
       const played: GameResult = { name, mine, theirs, outcome };
-      parts.onPlayed(played);
+      parts.onPlayed(played, challenged.has(id));
       return played;
     };
 

@@ -6,7 +6,7 @@ export const albumTexts = {
   topic: "album" as const,
   title: "Album",
   introduction:
-    "Postcards that returned, games and checkpoints. Your nara may forget them, but this browser keeps them.",
+    "Postcards that returned, games that you played, and checkpoints. Your nara may forget them, but this browser keeps them.",
   notStored: "This browser does not store souvenirs. They vanish when your nara stops.",
   empty: <Part>(postLink: (words: string) => Part) => [
     "The album is empty. ",

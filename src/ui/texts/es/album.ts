@@ -8,7 +8,7 @@ export const album: typeof albumTexts = {
   topic: "album",
   title: "Álbum",
   introduction:
-    "Postales que volvieron, partidas y actas. Tu nara puede olvidarlas, pero este navegador las guarda.",
+    "Postales que volvieron, partidas que jugaste y actas. Tu nara puede olvidarlas, pero este navegador las guarda.",
   notStored: "Este navegador no guarda souvenirs. Desaparecen cuando tu nara se detiene.",
   empty: (postLink) => [
     "El álbum está vacío. ",
