@@ -279,3 +279,15 @@ test("a tease without plaza and mesh is refused with the reason", async () => {
     refusal: "Your nara is not connected. Try again in a minute.",
   });
 });
+
+test("the view names the last tease that a zine has brought, and its sender", async () => {
+  const network = createNetwork();
+  const [alice, , carol] = joinAll(network, ["alice", "bob", "carol"]);
+  await network.clock.pass({ minutes: 3 });
+  void alice?.tease("bob");
+  await network.clock.pass({ minutes: 5 });
+  const { mesh, timeline } = carol!.view();
+  const { eventId, from } = mesh.zines.lastTease ?? {};
+  expect(timeline.find(({ id }) => id === eventId)?.text).toBe("alice teases bob");
+  expect(["alice", "bob"]).toContain(from);
+});

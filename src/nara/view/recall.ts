@@ -226,6 +226,7 @@ export function lineOf(
     actor,
     target,
     action: actionOf(event),
+    ...(event.kind === "checkpoint" && { uptimeS: Number(event.payload.observation.total_uptime) }),
     isEvent: true,
     // What my nara noticed about another one is not about my nara.
     isMine: about === myName || target === myName,

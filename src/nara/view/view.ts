@@ -140,6 +140,8 @@ export interface TimelineEntry {
   readonly target?: string;
   /** Only games have it: my nara has begun the game, so its owner has chosen the hand. */
   readonly isChallenger?: boolean;
+  /** Only checkpoints have it: how long the voters say that the nara was awake in total. */
+  readonly uptimeS?: number;
 }
 
 /** The connection with other naras over the mesh. */

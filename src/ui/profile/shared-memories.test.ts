@@ -59,3 +59,9 @@ test("games in the album count, although the nara has forgotten them", () => {
   const sinceStart = { won: 3, lost: 0, drawn: 0 };
   expect(scoreAgainst("ann", album, sinceStart)).toEqual(sinceStart);
 });
+
+test("a memory of this moment is not said to be 0 s old", () => {
+  expect(textsOf(profileTexts, { ...stranger, sinceMs: 1e12 }, undefined, 1e12)).toEqual([
+    "Your nara's oldest memory of you two is under 1 min old.",
+  ]);
+});

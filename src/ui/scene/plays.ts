@@ -225,10 +225,11 @@ const plays: Readonly<Record<PlayName, Play>> = {
     }
   },
 
-  "bring-zine"(stage, [{ actor }], { me }) {
+  "bring-zine"(stage, [{ actor, words }], { me }) {
     const [bringer, mine] = [stage.body(actor), stage.body(me)];
     if (bringer === undefined || mine === undefined) return;
-    visit(stage, bringer, mine, 0.4, { atMs: comingMs, lastsMs: 3600 });
+    const spot = visit(stage, bringer, mine, 0.4, { atMs: comingMs, lastsMs: 4600 });
+    stage.say(bringer, words, { atMs: comingMs + 600, lastsMs: 3900 }, spot);
     const [from, to] = [stage.centreOf(bringer), stage.centreOf(mine)];
     const given = { x: from.x + (to.x - from.x) * 0.5, y: from.y + (to.y - from.y) * 0.5 };
     stage.add("zine", "", arc(given, to, stage.scaled(40)), {

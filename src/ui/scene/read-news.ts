@@ -10,7 +10,7 @@ type ReadView = Pick<NaraView, "me" | "neighbours" | "timeline" | "postcards" | 
 
 /** Undefined if nothing is played for this entry. */
 export const newsOf = (entry: TimelineEntry, myName: string): News | undefined => {
-  const { kind, id, icon, atMs, isMine, about, action, detail, text } = entry;
+  const { kind, id, icon, atMs, isMine, about, action, detail, text, uptimeS } = entry;
   const name = sceneNameOf(kind, action);
   if (name === undefined) return undefined;
   const isOwnTrend = kind === "trend";
@@ -24,7 +24,7 @@ export const newsOf = (entry: TimelineEntry, myName: string): News | undefined =
   if (isAboutMyPresence || isMyPostcard) return undefined;
   const eventId = entry.isEvent ? id : "";
   const words = isOwnTrend ? text : detail;
-  return { name, atMs, isMine, eventId, icon, actor, target, words };
+  return { name, atMs, isMine, eventId, icon, actor, target, words, uptimeS };
 };
 
 /**
@@ -36,7 +36,7 @@ export const createNewsReader = (jokes: typeof jokeTexts) => {
   let seen: ReadonlySet<string> | undefined;
   let trends: ReadonlyMap<string, string> = new Map();
   let cards: ReadonlySet<string> | undefined;
-  let zineAtMs = 0;
+  let zineTeaseId = "";
   let toldZineAtMs = 0;
 
   return (view: ReadView, nowMs: number): readonly News[] => {
@@ -85,16 +85,16 @@ export const createNewsReader = (jokes: typeof jokeTexts) => {
       })),
     ];
 
-    const { lastReceivedAtMs, lastReceivedFrom } = mesh.zines;
-    const isNewZine =
-      known !== undefined &&
-      lastReceivedAtMs > zineAtMs &&
-      lastReceivedAtMs > toldZineAtMs + zinePauseMs;
-    zineAtMs = lastReceivedAtMs;
-    if (isNewZine) toldZineAtMs = lastReceivedAtMs;
-    const fromZines = isNewZine
-      ? [{ ...blank, name: "zine" as const, atMs: lastReceivedAtMs, actor: lastReceivedFrom }]
-      : [];
+    const { eventId = "", from = "" } = mesh.zines.lastTease ?? {};
+    const mayTellZine =
+      known !== undefined && eventId !== zineTeaseId && nowMs > toldZineAtMs + zinePauseMs;
+    zineTeaseId = eventId;
+    const fromZines = timeline
+      .filter(({ id, isMine }) => mayTellZine && id === eventId && !isMine)
+      .map(({ text: words }) => {
+        return { ...blank, name: "zine" as const, atMs: nowMs, actor: from, eventId, words };
+      });
+    if (fromZines.length > 0) toldZineAtMs = nowMs;
     return [...fromTimeline, ...fromPostcards, ...fromTrends, ...fromZines];
   };
 };

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { naraObservation } from "../../nara/events/checkpoint.ts";
 import { type SocialPayload, socialActions } from "../../nara/events/social.ts";
 import { describeEvent, newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { lineOf } from "../../nara/view/recall.ts";
@@ -166,4 +167,34 @@ test("a postcard mentions my nara only if it contains its whole name", () => {
     sentenceOf(sceneTexts, [{ ...card, isMine: true, eventId: "", icon: "", words }], "ann");
   expect(sentence("welcome back, ann!")).toBe("fox's postcard mentions you");
   expect(sentence("we are planning")).toBe("you carry fox's postcard to its next stop");
+});
+
+test("the sentence about a checkpoint says the age that was agreed", () => {
+  const sentences = (subject: string, total_uptime: bigint) => {
+    const observation = { ...naraObservation.zero(), total_uptime };
+    const news = newsOfEvent(
+      newSyncEvent("checkpoint", nowNs, { subject, observation }) as SyncEvent,
+    );
+    return [sceneTexts, spanish].map((texts) => sentenceOf(texts, news ? [news] : [], "me"));
+  };
+  expect(sentences("fox", 750n)).toEqual([
+    "the neighbours agree: fox has lived 12 min",
+    "los vecinos acuerdan: fox ha vivido 12 min",
+  ]);
+  expect(sentences("me", 0n)).toEqual([
+    "the neighbours agree: you have lived under 1 min",
+    "los vecinos acuerdan: has vivido menos de 1 min",
+  ]);
+});
+
+test("a neighbour that brings news says them, and a zine without news has no scene", () => {
+  const view = sampleView(8, nowMs);
+  const read = createNewsReader(jokeTexts);
+  read(view, nowMs);
+  const zines = { ...view.mesh.zines, lastReceivedAtMs: nowMs };
+  expect(read(withDelta(view, { mesh: { ...view.mesh, zines } }), nowMs)).toEqual([]);
+  const delta = sampleNews("zine", view, nowMs);
+  const { id, text } = delta.timeline![0]!;
+  expect(read(withDelta(view, delta), nowMs)).toMatchObject([{ eventId: id, words: text }]);
+  expect(read(withDelta(view, delta), nowMs + 600_000)).toEqual([]);
 });

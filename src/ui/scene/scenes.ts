@@ -43,6 +43,8 @@ export interface News {
   /** What is said or written; "" for nothing. */
   readonly words: string;
   readonly icon: string;
+  /** The age that a checkpoint states. */
+  readonly uptimeS?: number | undefined;
   /** The naras on the way of a postcard, and their stamps. */
   readonly route?: readonly { readonly nara: string; readonly stamp: string }[];
 }
@@ -175,7 +177,7 @@ export const scenes = {
   },
   zine: {
     play: "bring-zine",
-    lastsMs: 4500,
+    lastsMs: 5500,
     sentence: "bringsZine",
   },
   // Measurements between naras happen all the time.
@@ -250,6 +252,7 @@ export const sentenceOf = (
     actor: who(news.actor),
     target: who(news.target),
     stamps,
+    ageMs: (news.uptimeS ?? 0) * 1000,
   });
 };
 

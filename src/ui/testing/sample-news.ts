@@ -22,8 +22,12 @@ export const sampleNews = (
   const [first, second] = [online[played % online.length], online[(played + 1) % online.length]];
   if (first === undefined || second === undefined) return {};
   if (name === "zine") {
-    const zines = { ...view.mesh.zines, lastReceivedAtMs: nowMs, lastReceivedFrom: first.name };
-    return { mesh: { ...view.mesh, zines } };
+    // The tease is from before the start of my nara, so it has no scene of its own.
+    const [tease] = sampleNews("social tease", view, me.lastStartAtMs - 1, false).timeline ?? [];
+    if (tease === undefined) return {};
+    const zines = { ...view.mesh.zines, lastTease: { eventId: tease.id, from: first.name } };
+    const text = `${tease.actor} teases ${tease.target}`;
+    return { mesh: { ...view.mesh, zines }, timeline: [{ ...tease, text }] };
   }
   if (name === "postcard-home" || name === "postcard-passes") {
     const hops = online.slice(0, 5).map((nara, at) => ({
@@ -61,6 +65,7 @@ export const sampleNews = (
     about: kind === "trend" ? "" : isReport ? target : first.name,
     ...(isNote ? {} : { actor: kind === "checkpoint" ? "" : first.name }),
     ...(isNote ? {} : { target }),
+    ...(kind === "checkpoint" && { uptimeS: 7500 }),
     isEvent: !isNote,
     isMine: isNote || target === me.name,
   };

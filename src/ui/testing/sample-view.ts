@@ -363,7 +363,6 @@ export const sampleView = (count: number, nowMs: number, mine = 5): NaraView => 
         received: 9,
         lastSentAtMs: nowMs - 40_000,
         lastReceivedAtMs: nowMs - 25_000,
-        lastReceivedFrom: neighbours[0]?.name ?? "",
       },
       recoveryProgress: null,
       caughtUpAtMs: 0,

@@ -69,9 +69,7 @@ export interface GuideEntry extends Omit<GuideReport, "name">, IdOwner {
 
 /** Two naras have given each other a zine. */
 export interface ZineExchange {
-  /** The other nara. */
-  readonly from: string;
-  /** Number of events in its zine. */
+  /** Number of events in the zine of the other nara. */
   readonly received: number;
   /** Number of events in the zine of this nara. */
   readonly sent: number;

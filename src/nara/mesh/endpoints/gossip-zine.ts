@@ -84,7 +84,7 @@ export function gossipZineEndpoint(parts: Parts): Endpoint {
         signOfLife: parts.onSignOfLife,
       });
       const contents = parts.zineContents();
-      parts.onZine?.({ from: zine.from, received: zine.ids.length, sent: contents.length });
+      parts.onZine?.({ received: zine.ids.length, sent: contents.length });
       return jsonText(writeZine(contents, { name: me.name, keyPair }, clock.nowNs()));
     },
   };

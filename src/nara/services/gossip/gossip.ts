@@ -10,6 +10,7 @@ import { msOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { shuffled } from "../../base/shuffled.ts";
+import { social } from "../../events/social.ts";
 import type { OnlineState } from "../../identity/looks.ts";
 import type { MemoryProfile } from "../../identity/memory-mode.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
@@ -66,10 +67,9 @@ export function createGossip(parts: GossipParts): Gossip {
       received: 0,
       lastSentAtMs: 0,
       lastReceivedAtMs: 0,
-      lastReceivedFrom: "",
     };
 
-    const countExchange: Gossip["countExchange"] = ({ from, received, sent }) => {
+    const countExchange: Gossip["countExchange"] = ({ received, sent }) => {
       const nowMs = msOf(nara.clock.nowNs());
       if (sent > 0) counts = { ...counts, sent: counts.sent + 1, lastSentAtMs: nowMs };
       if (received > 0) {
@@ -77,7 +77,6 @@ export function createGossip(parts: GossipParts): Gossip {
           ...counts,
           received: counts.received + 1,
           lastReceivedAtMs: nowMs,
-          lastReceivedFrom: from,
         };
       }
       parts.onChange();
@@ -98,7 +97,6 @@ export function createGossip(parts: GossipParts): Gossip {
         signOfLife: parts.signOfLife,
       });
       countExchange({
-        from: name,
         received: answer.value.ids.length,
         sent: contents.length,
       });
@@ -140,6 +138,11 @@ export function createGossip(parts: GossipParts): Gossip {
       countExchange,
       start() {
         discovery.start();
+        // Pages learn of it when the exchange is counted.
+        nara.on(social, ({ id, payload }, { source }) => {
+          if (source.path === "zine" && payload.type === "tease")
+            counts = { ...counts, lastTease: { eventId: id, from: source.from } };
+        });
         nara.after(firstRoundDelayMs, () => {
           nara.every(
             () => roundPauseMs(parts.chattiness()),

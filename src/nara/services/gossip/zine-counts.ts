@@ -8,6 +8,6 @@ export interface ZineCounts {
   readonly received: number;
   readonly lastSentAtMs: number;
   readonly lastReceivedAtMs: number;
-  /** The nara that has sent the last one; "" for none. */
-  readonly lastReceivedFrom: string;
+  /** The last tease that this nara first read in a zine, and the nara that sent the zine. */
+  readonly lastTease?: { readonly eventId: string; readonly from: string };
 }

@@ -14,6 +14,8 @@ export const commonTexts = {
   cancel: "Cancel",
   unknownTime: "unknown time",
   duration,
+  /** Like `duration`, but without seconds. */
+  age: (ms: number): string => (ms < 60_000 ? "under 1 min" : duration(ms)),
   /** "just now", "3 min ago", "2 h ago", "5 days ago"; "in a moment" for a time in the future. */
   timeAgo: (nowMs: number, atMs: number): string => {
     const ageMs = roundedAgeMs(nowMs, atMs);

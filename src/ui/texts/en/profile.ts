@@ -28,8 +28,7 @@ export const profileTexts = {
   writePostcard: "Write a postcard",
   youTwo: "You two",
   nothingShared: "Nothing has happened between you yet.",
-  knownFor: (ms: number) =>
-    `Your nara's oldest memory of you two is ${commonTexts.duration(ms)} old.`,
+  knownFor: (ms: number) => `Your nara's oldest memory of you two is ${commonTexts.age(ms)} old.`,
   teasedMe: (count: number) => `It has teased you ${times(count)}.`,
   teasedByMe: (count: number) => `You have teased it ${times(count)}.`,
   teasedEachOther: (byMe: number, ofMe: number) =>

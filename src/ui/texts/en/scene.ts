@@ -9,9 +9,11 @@ interface Roles {
   readonly target: Who;
   /** Of a postcard. */
   readonly stamps: number;
+  /** That a checkpoint states. */
+  readonly ageMs: number;
 }
 
-const { countInWords } = commonTexts;
+const { age, countInWords } = commonTexts;
 const named = (who: Who): string => who ?? "you";
 const says = (who: Who, verb: string): string => (who === null ? `you ${verb}` : `${who} ${verb}s`);
 const owned = (who: Who): string => (who === null ? "your" : `${who}'s`);
@@ -51,8 +53,8 @@ export const sceneTexts = {
     keepsNote: ({ actor, target }) => `${says(actor, "keep")} ${owned(target)} note safe`,
     wakes: ({ target }) => `${says(target, "wake")} up from a nap`,
     isMissing: ({ target }) => `nobody has heard of ${named(target)} for a while`,
-    checkpoint: ({ target }) =>
-      `the neighbours agree how old ${target === null ? "you are" : `${target} is`}`,
+    checkpoint: ({ target, ageMs }) =>
+      `the neighbours agree: ${target === null ? "you have" : `${target} has`} lived ${age(ageMs)}`,
     gameBegins: ({ actor }) => `your nara and ${named(actor)} play rock-paper-scissors…`,
     gameWon: ({ actor }) => `you win rock-paper-scissors against ${named(actor)}`,
     gameLost: ({ actor }) => `${says(actor, "win")} rock-paper-scissors against you`,

@@ -27,6 +27,7 @@ export const common: typeof commonTexts = {
   cancel: "Cancelar",
   unknownTime: "hora desconocida",
   duration,
+  age: (ms) => (ms < 60_000 ? "menos de 1 min" : duration(ms)),
   timeAgo: (nowMs, atMs) => {
     const ageMs = roundedAgeMs(nowMs, atMs);
     if (ageMs < 0) return "en un momento";

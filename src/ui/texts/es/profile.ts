@@ -23,7 +23,7 @@ export const profile: typeof profileTexts = {
   writePostcard: "Escribir una postal",
   youTwo: "Entre los dos",
   nothingShared: "Todavía no ha pasado nada entre los dos.",
-  knownFor: (ms) => `El primer recuerdo que tu nara tiene de él es de hace ${common.duration(ms)}.`,
+  knownFor: (ms) => `El primer recuerdo que tu nara tiene de él es de hace ${common.age(ms)}.`,
   teasedMe: (count) => `Te ha hecho ${teases(count)}.`,
   teasedByMe: (count) => `Le has hecho ${teases(count)}.`,
   teasedEachOther: (byMe, ofMe) =>

@@ -1,7 +1,7 @@
 import type { sceneTexts, Who } from "../en/scene.ts";
 import { common } from "./common.ts";
 
-const { countInWords } = common;
+const { age, countInWords } = common;
 /** "fox saluda", or "saludas" for my own nara. */
 const says = (who: Who, verb: string): string => (who === null ? `${verb}s` : `${who} ${verb}`);
 const postcardOf = (who: Who): string => (who === null ? "tu postal" : `la postal de ${who}`);
@@ -46,8 +46,8 @@ export const scene: typeof sceneTexts = {
         : `${says(actor, "guarda")} bien la nota de ${target}`,
     wakes: ({ target }) => `${says(target, "despierta")} de la siesta`,
     isMissing: ({ target }) => `hace rato que nadie sabe de ${target ?? "ti"}`,
-    checkpoint: ({ target }) =>
-      `los vecinos acuerdan qué edad ${target === null ? "tienes" : `tiene ${target}`}`,
+    checkpoint: ({ target, ageMs }) =>
+      `los vecinos acuerdan: ${target === null ? "has" : `${target} ha`} vivido ${age(ageMs)}`,
     gameBegins: ({ actor }) => `tu nara y ${actor ?? "otro"} juegan piedra, papel o tijera…`,
     gameWon: ({ actor }) => `vences a ${actor ?? "otro"} en piedra, papel o tijera`,
     gameLost: ({ actor }) => `${says(actor, "te vence")} en piedra, papel o tijera`,
