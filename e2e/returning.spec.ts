@@ -1,6 +1,7 @@
 /** What a person sees after a time away, and on the way from a neighbour to a postcard. */
 import { expect, type Page, test } from "@playwright/test";
 import type { Souvenir } from "../src/ui/souvenirs/souvenir.ts";
+import { sceneTexts } from "../src/ui/texts/en/scene.ts";
 import { complaintsOf } from "./support/axe.ts";
 import { firstNeighbourName, neighbourLink, visit } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
@@ -44,6 +45,19 @@ const returnAfterHiding = (page: Page): Promise<void> =>
     show("visible");
   });
 
+/** The returned function gives the words of all speech bubbles since now. */
+async function recordSpeech(page: Page): Promise<() => Promise<string[]>> {
+  const said = await page.locator(".things").evaluateHandle((things) => {
+    const words: string[] = [];
+    new MutationObserver((changes) => {
+      for (const { addedNodes } of changes)
+        for (const node of addedNodes) words.push(node.textContent ?? "");
+    }).observe(things, { childList: true });
+    return words;
+  });
+  return () => said.jsonValue();
+}
+
 test("the note about the time away begins on the first screen, and does not scroll the page", async ({
   page,
 }) => {
@@ -69,6 +83,21 @@ test("the note about the time away begins on the first screen, and does not scro
   expect(await complaintsOf(page)).toEqual([]);
   await note.getByRole("link", { name: "teased you" }).first().click();
   await expect(page.getByRole("dialog", { name: "What happened" })).toContainText("teases");
+});
+
+test("when a person returns to a hidden page, the nara greets them, and waves at a resident", async ({
+  page,
+}) => {
+  await page.addInitScript(prepareClock);
+  await page.addInitScript(markWhenAbsenceIsWatched);
+  await visit(page, server.url);
+  await expect(page.locator(".latest")).toContainText("teases you", { timeout: 40_000 });
+  await expect(page.locator("html")).toHaveAttribute("data-watches-absence");
+  const said = await recordSpeech(page);
+  await returnAfterHiding(page);
+  const greetings = Object.values(sceneTexts.spoken.return).flat();
+  await expect.poll(async () => (await said()).some((one) => greetings.includes(one))).toBe(true);
+  await expect(page.getByRole("region", { name: "Diary" })).toContainText("you wave at");
 });
 
 test("the post points to the album if only the album has the postcards of earlier visits", async ({

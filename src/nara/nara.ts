@@ -11,6 +11,7 @@ import type { MemoryOwner } from "./backup/restore.ts";
 import { accept, type Outcome, refuse } from "./base/outcome.ts";
 import type { Cancel, Ports } from "./base/ports.ts";
 import { encodeBase64 } from "./codec/base64.ts";
+import type { Wave } from "./events/social.ts";
 import { withKnownId } from "./events/unsigned-fields.ts";
 import { type HostInfo, unknownHost } from "./identity/host.ts";
 import type { Identity } from "./identity/identity.ts";
@@ -94,7 +95,7 @@ export interface Nara extends MemoryOwner {
   /** Teases a neighbour, at most once in five minutes. A refusal is a sentence for people. */
   readonly tease: Social["tease"];
   /** Waves at a neighbour. A refusal is a sentence for people. */
-  wave(name: string): Promise<Outcome<Delivery>>;
+  wave(name: string, reason?: Wave): Promise<Outcome<Delivery>>;
   /** Sends a stamp to the writer of a postcard that this nara has carried. */
   readonly answerPostcard: Postcards["answer"];
   /** Challenges a neighbour to rock-paper-scissors. A refusal is a sentence for people. */
@@ -278,7 +279,8 @@ export function createNara(parts: NaraParts): Nara {
       feed.meshChanged();
     },
     tease: async (name, reason) => publishKeyOrRefuse(name) ?? services.social.tease(name, reason),
-    wave: async (name) => publishKeyOrRefuse(name) ?? services.social.waveOrStamp(name, "wave"),
+    wave: async (name, reason = "wave") =>
+      publishKeyOrRefuse(name) ?? services.social.waveOrStamp(name, reason),
     answerPostcard: async (id, stamp) =>
       refusalIfReadOnly() ?? services.postcards.answer(id, stamp),
     play: async (name, hand) =>

@@ -291,7 +291,12 @@ async function startWith(
   });
   const stopDailyLife =
     options.plaza === undefined && !options.calmResidents
-      ? startDailyLife({ clock, random, residents: residents.joined })
+      ? startDailyLife({
+          clock,
+          random,
+          residents: residents.joined,
+          arrivedAtMs: welcome.arrivedAtMs,
+        })
       : undefined;
   const writeStateFiles = async (): Promise<void> => {
     await Promise.all([visitors?.write(residents.joined()), embeddedNaras.write()]);

@@ -162,7 +162,7 @@ export function createCommandHandlers(
     "answer-postcard": afterChanges((nara, { id, stamp }) => nara.answerPostcard(id, stamp)),
     "waiting-postcards": afterChanges(async (nara) => accept(await nara.waitingPostcards())),
     tease: afterChanges((nara, { name }) => nara.tease(name)),
-    wave: afterChanges((nara, { name }) => nara.wave(name)),
+    wave: afterChanges((nara, { name, reason }) => nara.wave(name, reason)),
     play: afterChanges((nara, { name, hand }) => nara.play(name, hand)),
     "propose-checkpoint": afterChanges(({ checkpoints }) => checkpoints.ask()),
     "export-events": afterChanges(async (nara) => {

@@ -6,6 +6,7 @@
 import * as v from "valibot";
 import type { RestoreReport } from "../nara/backup/restore.ts";
 import { maxDumpBytes, maxParcelBytes, maxStringBytes } from "../nara/base/limits.ts";
+import { waves } from "../nara/events/social.ts";
 import { stamps } from "../nara/events/stamps.ts";
 import type { Delivery, TeaseDelivery } from "../nara/services/gossip/direct.ts";
 import { hands } from "../nara/services/rock-paper-scissors/hands.ts";
@@ -105,7 +106,7 @@ export const commands = {
   /** Teases a neighbour. The nara chooses the words. */
   tease: takes(nameOfNara).returns<TeaseDelivery>(),
   /** Waves at a neighbour. */
-  wave: takes(nameOfNara).returns<Delivery>(),
+  wave: takes(v.object({ name: text, reason: v.optional(v.picklist(waves)) })).returns<Delivery>(),
   /** Challenges a neighbour to rock-paper-scissors. */
   play: takes(v.object({ name: text, hand: v.picklist(hands) })).returns<GameResult>(),
   /** Proposes a checkpoint about the nara. The view shows the vote and its result. */

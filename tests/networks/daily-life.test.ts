@@ -1,7 +1,7 @@
 /** What residents do while visitors are online (docs/decisions/living-scene.md). */
 import { expect, test } from "vitest";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
-import { socialAction } from "../../src/nara/events/social.ts";
+import { socialAction, type Wave } from "../../src/nara/events/social.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import type { Personality } from "../../src/nara/identity/looks.ts";
 import { openManners } from "../../src/nara/identity/manners.ts";
@@ -43,8 +43,15 @@ function openServer(names = ["ana", "bob", "cleo"]) {
     sendPostcard: noting("postcard", nara.sendPostcard),
     answerPostcard: noting("stamp", nara.answerPostcard),
   }));
-  const stop = startDailyLife({ clock, random: createSeededRandom(1), residents: () => watched });
-  return { clock, errors: network.errors, join, residents: watched, done, stop };
+  /** It welcomes nobody until a test adds the residents. */
+  const welcome = createWelcome({ clock, random: createSeededRandom(2) });
+  const stop = startDailyLife({
+    clock,
+    random: createSeededRandom(1),
+    residents: () => watched,
+    arrivedAtMs: welcome.arrivedAtMs,
+  });
+  return { clock, errors: network.errors, join, residents: watched, done, stop, welcome };
 }
 
 test("residents do nothing without a visitor, during its welcome, and after it has left", async () => {
@@ -137,7 +144,7 @@ test.each([
 ])(
   "the first screen of a %s nara plays six different things in each minute, and no joke twice in twelve minutes",
   async (_, name) => {
-    const { clock, join, residents } = openServer([
+    const { clock, join, residents, welcome } = openServer([
       "ana",
       "bob",
       "cleo",
@@ -146,7 +153,6 @@ test.each([
       "finn",
       "gus",
     ]);
-    const welcome = createWelcome({ clock, random: createSeededRandom(2) });
     for (const resident of residents) welcome.add(resident);
     await clock.advance(30_000);
     const visitor = join(name);
@@ -168,8 +174,7 @@ test.each([
 test.each(["vera", veryCalm])(
   "in the first minute after each return, %s sees a greeting, a joke, a postcard, a wave and a game, without a long pause",
   async (name) => {
-    const { clock, join, residents } = openServer(["ana", "bob", "cleo", "dan"]);
-    const welcome = createWelcome({ clock, random: createSeededRandom(2) });
+    const { clock, join, residents, welcome } = openServer(["ana", "bob", "cleo", "dan"]);
     for (const resident of residents) welcome.add(resident);
     await clock.advance(30_000);
     let visitor = join(name);
@@ -191,6 +196,24 @@ test.each(["vera", veryCalm])(
     }
   },
 );
+
+test("a person who returns to a hidden page is welcomed back once, and the residents are lively again", async () => {
+  const { clock, join, residents, welcome, done } = openServer();
+  for (const resident of residents) welcome.add(resident);
+  await clock.advance(30_000);
+  const visitor = join("vera");
+  const welcomesAfter = async (reason: Wave): Promise<number> => {
+    void visitor.wave("bob", reason);
+    await clock.advance(60_000);
+    return done.filter((line) => line.startsWith("postcard welcome back, vera")).length;
+  };
+  await clock.pass({ minutes: 20 });
+  expect(await welcomesAfter("wave")).toBe(0);
+  expect(await welcomesAfter("wave-on-return")).toBe(1);
+  const before = done.length;
+  expect(await welcomesAfter("wave-on-return")).toBe(1);
+  expect(done.length - before).toBeGreaterThanOrEqual(6);
+});
 
 test("many visitors cause no more deeds than one", async () => {
   const { clock, join, done } = openServer();

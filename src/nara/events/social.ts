@@ -64,11 +64,15 @@ export const isEvidence = (payload: SocialPayload): boolean =>
   payload.actor === payload.target &&
   payload.reason === stillHere;
 
+/** With `wave-on-return`, a nara says that its owner is back, although it was online all the time. */
+export const waves = ["wave", "wave-on-return"] as const;
+export type Wave = (typeof waves)[number];
+
 /** What the owner of a nara can tell another nara: a wave, or a stamp for a postcard that it carried. */
-export type WaveOrStamp = "wave" | `stamp ${Stamp}`;
+export type WaveOrStamp = Wave | `stamp ${Stamp}`;
 
 const wavesAndStamps = new Map<string, { readonly action: SocialAction; readonly icon: string }>([
-  ["wave", { action: "wave", icon: "👋" }],
+  ...waves.map((wave) => [wave, { action: "wave", icon: "👋" }] as const),
   ...stamps.map((icon) => [`stamp ${icon}`, { action: "stamp", icon }] as const),
 ]);
 

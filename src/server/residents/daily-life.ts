@@ -32,6 +32,8 @@ export interface DailyLifeParts {
   readonly clock: Pick<Clock, "after" | "nowNs">;
   readonly random: Pick<Random, "fraction">;
   residents(): readonly LivingResident[];
+  /** See `Welcome`. A person may also come back without a hey_there. */
+  arrivedAtMs(name: string): number;
 }
 
 /** Time between two turns. With the short one, every minute has seven turns. */
@@ -39,7 +41,7 @@ const pausesMs = {
   short: { least: 7800, most: 8200 },
   long: { least: 30_000, most: 45_000 },
 } as const;
-/** A person probably watches for this long after the hey_there. Then the residents slow down. */
+/** A person probably watches for this long after its arrival. Then the residents slow down. */
 const watchedMs = 900_000;
 /** With more naras online, the residents are slow and write no postcards, which visit all of them. */
 const maxSmallNetwork = 20;
@@ -71,11 +73,11 @@ interface Roles {
 type Deed = (roles: Roles) => Promise<boolean>;
 
 /** @returns a function that ends it */
-export function startDailyLife({ clock, random, residents }: DailyLifeParts): Cancel {
+export function startDailyLife({ clock, random, residents, arrivedAtMs }: DailyLifeParts): Cancel {
   const deeds = createDeeds(clock, random);
   let turnCount = 0;
 
-  /** The online visitors, each with the time since its latest hey_there. */
+  /** The online visitors, each with the time since its latest arrival. */
   const visitorsOf = (resident: LivingResident) =>
     resident
       .neighbours()
@@ -84,7 +86,7 @@ export function startDailyLife({ clock, random, residents }: DailyLifeParts): Ca
         const arrivals = resident.runtime.ledger
           .about(name)
           .flatMap(({ kind, tsNs }) => (kind === "hey-there" ? msOf(tsNs) : []));
-        return { name, hereMs: msOf(clock.nowNs()) - Math.max(0, ...arrivals) };
+        return { name, hereMs: msOf(clock.nowNs()) - Math.max(arrivedAtMs(name), ...arrivals) };
       });
 
   const isWatched = ({ hereMs }: { readonly hereMs: number }): boolean => hereMs < watchedMs;

@@ -1,7 +1,8 @@
 /**
  * Residents welcome a nara that they have never met: one teases it, one sends a postcard, which it
  * stamps, too, one waves at it, and one plays with it. So something happens in its first minute. A nara that
- * returns gets the same four things, each time in another order and with other words.
+ * returns gets the same four things, each time in another order and with other words. So does one that
+ * stayed online, and says with a wave that its owner is back.
  * All of this is what every nara can do.
  */
 import { setNewest } from "../../nara/base/bounded-map.ts";
@@ -30,12 +31,14 @@ export interface WelcomeParts {
 export interface Welcome {
   /** From now on, this resident notices newcomers and welcomes them. */
   add(resident: WelcomingResident): void;
+  /** When this nara last came, or its owner came back, in Unix milliseconds; 0 if unknown. */
+  arrivedAtMs(name: string): number;
   /** Welcomes nobody any more. */
   stop(): void;
 }
 
 type Deed = "tease" | "postcard" | "wave" | "game";
-/** Milliseconds after the hey_there. */
+/** Milliseconds after the hey_there or wave. */
 type Times = Readonly<Record<Deed, number>>;
 type Greeting = (name: string) => string;
 
@@ -57,7 +60,7 @@ const returnAfterMs: readonly [Times, ...Times[]] = [
 ];
 /** The daily life of the residents includes a visitor from then on (daily-life.ts). */
 export const welcomeMs = 38_000;
-/** A hey_there that is older than this was fetched later. */
+/** A hey_there or wave that is older than this was fetched later. */
 const maxAgeNs = 10_000_000_000n;
 /** Every postcard travels to all naras, so a crowd of newcomers does not get one each. */
 const perMinute = { wave: 20, tease: 20, game: 20, postcard: 3 } as const;
@@ -133,6 +136,7 @@ export function createWelcome({ clock, random }: WelcomeParts): Welcome {
   };
 
   return {
+    arrivedAtMs: (name) => msOf(welcomedAtNs.get(name) ?? 0n),
     stop() {
       for (const cancel of waiting) cancel();
     },
@@ -141,14 +145,17 @@ export function createWelcome({ clock, random }: WelcomeParts): Welcome {
       const { ledger } = resident.runtime;
       ledger.onAdd(({ event }) => {
         const { kind, emitter: name, tsNs } = event;
-        if (kind !== "hey-there" || clock.nowNs() - tsNs > maxAgeNs) return;
+        const isOwnerBack = event.kind === "social" && event.payload.reason === "wave-on-return";
+        if ((kind !== "hey-there" && !isOwnerBack) || clock.nowNs() - tsNs > maxAgeNs) return;
         const isRecent = (atNs: bigint): boolean => msOf(tsNs - atNs) < minAbsenceMs;
         const lastWelcomeNs = welcomedAtNs.get(name);
         if (lastWelcomeNs !== undefined && isRecent(lastWelcomeNs)) return;
         setNewest(welcomedAtNs, name, tsNs, maxVisitors);
+        if (residents.some((one) => one.name === name)) return;
+        if (isOwnerBack) return welcomeBack(name);
         const earlier = ledger.about(name).filter((other) => other.tsNs < tsNs);
         const wasJustHere = earlier.some((other) => other.emitter === name && isRecent(other.tsNs));
-        if (wasJustHere || residents.some((one) => one.name === name)) return;
+        if (wasJustHere) return;
         if (earlier.length === 0 && lastWelcomeNs === undefined) welcomeNewcomer(name);
         else welcomeBack(name);
       });

@@ -37,9 +37,11 @@ export interface ScenePlayerParts {
   /** See `createSceneQueue`. */
   mayBePerson?(name: string): boolean;
   onScene(news: readonly News[]): void;
-  /** What is played while nothing happens. News ends it. */
+  /** What is played while nothing happens. News ends it, unless it `goesFirst`. */
   readonly idleAnimation?: {
     atMs(): number;
+    /** News waits while this is true. */
+    goesFirst(): boolean;
     readonly lastsMs: number;
     play(stage: Stage): void;
   };
@@ -123,7 +125,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
   /** Plays what comes next, or waits for it. */
   const continueQueue = (): void => {
     if (document.visibilityState === "hidden") return;
-    const crowd = queue.next(Date.now());
+    const crowd = idleAnimation?.goesFirst() ? undefined : queue.next(Date.now());
     if (crowd?.[0] !== undefined) {
       start(crowd, sceneOf(crowd[0]).lastsMs);
       return;

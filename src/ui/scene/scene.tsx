@@ -52,6 +52,7 @@ export const Scene = (props: SceneProps) => {
   let repliedTo = "";
   let habits = 0;
   let isNoticing = false;
+  let newsWaitsUntilMs = 0;
   let habitAtMs = Date.now() + habitPauseMs;
 
   const feel = (change: number): void => {
@@ -97,10 +98,12 @@ export const Scene = (props: SceneProps) => {
   };
   /** My nara is glad to see a person again. It has never seen a new one before. */
   createEffect(() => {
-    const returnedAtMs = absence[0]()?.returnedAtMs ?? 0;
-    if (Date.now() - returnedAtMs > justReturnedMs || isNew()) return;
+    const { returnedAtMs = 0, hidden } = absence[0]() ?? {};
+    if (Date.now() - returnedAtMs > justReturnedMs || (!hidden && isNew())) return;
     isNoticing = true;
     habitAtMs = Date.now();
+    // News has piled up in a hidden page, and would leave no pause for it.
+    if (hidden) newsWaitsUntilMs = habitAtMs + habitLastsMs;
   });
 
   const { cast, neighbour, isActing } = createScenePlayer({
@@ -118,7 +121,12 @@ export const Scene = (props: SceneProps) => {
     isAwaited,
     mayBePerson: (name) => view.neighbours.some((one) => one.name === name && !one.isGuide),
     onScene,
-    idleAnimation: { atMs: () => habitAtMs, lastsMs: habitLastsMs, play: startHabit },
+    idleAnimation: {
+      atMs: () => habitAtMs,
+      goesFirst: () => Date.now() < newsWaitsUntilMs,
+      lastsMs: habitLastsMs,
+      play: startHabit,
+    },
   });
   createEffect(() => {
     const button = props.area.querySelector<HTMLElement>(".pat");

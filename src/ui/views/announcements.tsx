@@ -7,6 +7,7 @@ import type { PageName } from "../../addresses.ts";
 import { UpdateNotice } from "../home/update-notice.tsx";
 import { InstallOffer } from "../install/install-offer.tsx";
 import { watchHiddenTime } from "../last-visit/absence.ts";
+import { waveOnReturn } from "../last-visit/wave-on-return.ts";
 import { usePage } from "../page-context.ts";
 import { isSoulAtRisk } from "../settings/soul-at-risk.ts";
 import { SoulReminder } from "../settings/soul-reminder.tsx";
@@ -17,6 +18,7 @@ export const Announcements = (props: { readonly page: PageName }) => {
   const { client, flags, ...page } = usePage();
   const [absence, setAbsence] = page.absence;
   watchHiddenTime(document, client, setAbsence);
+  waveOnReturn(client, absence);
   keepSouvenirs(client, openAlbum());
   const [isReminding, setReminding] = createSignal(false);
   onMount(async () => {
