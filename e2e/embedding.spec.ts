@@ -69,7 +69,13 @@ test("the nara acts out a new tease, and says it in the language of the website"
   page,
 }) => {
   await replaceNews(page, {
-    lastAction: { action: "tease", reason: "random", target: "bob", atMs: Date.now() },
+    lastAction: {
+      action: "tease",
+      reason: "random",
+      target: "bob",
+      quipIndex: 3,
+      atMs: Date.now(),
+    },
   });
   website.html = `<div lang="es">${website.html}</div>`;
   await page.goto(website.url);

@@ -7,8 +7,8 @@ test("a tease says how it travelled", () => {
   expect(teaseResult(texts, { ...teased, way: "direct" }, "fox")).toBe(
     "“hey, fox”, you whisper to fox.",
   );
-  expect(teaseResult(texts, { ...teased, way: "direct", isKept: false }, "fox")).toMatch(
-    /It just shrugs/,
+  expect(teaseResult(texts, { ...teased, way: "direct", isKept: false }, "fox")).toBe(
+    "“hey, fox”, you whisper to fox. It will not remember this.",
   );
   expect(teaseResult(texts, { ...teased, way: "plaza" }, "fox")).toBe(
     "“hey, fox”, you call to fox.",

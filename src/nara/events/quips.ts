@@ -24,12 +24,17 @@ export function quip(
   { quips }: Pick<Texts, "quips"> = { quips: englishQuips },
   teaser = "",
 ): string {
-  const index = quipIndex(reason, target + teaser);
-  if (index === undefined) return "";
-  // The order of the names counts, so that a reply never repeats the words of the tease.
-  const chosen = (index + Number(teaser > target)) % quipsPerReason;
-  return (quips[reason as TeaseReason][chosen] ?? "").replace("{}", () => target);
+  if (!hasQuips(reason)) return "";
+  return withTarget(quips[reason][chosenQuip(reason, target, teaser)], target);
 }
+
+/** Index of the quip that this teaser says. */
+export const chosenQuip = (reason: TeaseReason, target: string, teaser: string): number =>
+  // The order of the names counts, so that a reply never repeats the words of the tease.
+  ((quipIndex(reason, target + teaser) ?? 0) + Number(teaser > target)) % quipsPerReason;
+
+export const withTarget = (template: string | undefined, target: string): string =>
+  template?.replace("{}", () => target) ?? "";
 
 /** Index of the quip for a target (docs/protocol/tables/tease-reasons.json, template_index). */
 export function quipIndex(reason: string, target: string): number | undefined {

@@ -110,7 +110,13 @@ export interface EmbeddedNara extends Omit<NaraLooks, "barrio" | "chattiness"> {
  */
 export type LastAction = { readonly atMs: number } & (
   | { readonly action: "hey-there" | "chau" | "wave" }
-  | { readonly action: "tease"; readonly reason: TeaseReason; readonly target: string }
+  | {
+      readonly action: "tease";
+      readonly reason: TeaseReason;
+      readonly target: string;
+      /** See `chosenQuip`. */
+      readonly quipIndex: number;
+    }
 );
 
 /** The kind of an event, or what else a line of the timeline is about. */

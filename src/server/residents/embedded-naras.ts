@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import { setNewest } from "../../nara/base/bounded-map.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { hasQuips } from "../../nara/events/quips.ts";
+import { chosenQuip, hasQuips } from "../../nara/events/quips.ts";
 import { socialAction } from "../../nara/events/social.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import { isGeneratedName } from "../../nara/identity/names.ts";
@@ -164,9 +164,10 @@ function actionIn(event: SyncEvent): LastAction | null {
   if (event.kind !== "social") return null;
   const action = socialAction(event.payload);
   if (action === "wave") return { action, atMs };
-  const { reason, target } = event.payload;
+  const { reason, actor, target } = event.payload;
   // Others may tease for any reason, but only the known reasons have a quip.
   if (action !== "tease" || !hasQuips(reason)) return null;
+  const quipIndex = chosenQuip(reason, target, actor);
   // A name that somebody has chosen is free text, and would appear on the websites of others.
-  return { action, atMs, reason, target: isGeneratedName(target) ? target : "" };
+  return { action, atMs, reason, quipIndex, target: isGeneratedName(target) ? target : "" };
 }

@@ -2,7 +2,13 @@ import { expect, test } from "vitest";
 import { wordsOf } from "./action-words.ts";
 
 test("what an embedded nara did is put into words in each language", () => {
-  const tease = { action: "tease", reason: "random", target: "bob", atMs: 0 } as const;
+  const tease = {
+    action: "tease",
+    reason: "random",
+    target: "bob",
+    quipIndex: 3,
+    atMs: 0,
+  } as const;
   expect(wordsOf(tease, "en", "my friend")).toBe("somebody had to say something");
   expect(wordsOf(tease, "es", "my friend")).toBe("alguien tenía que decir algo");
   expect(wordsOf({ ...tease, reason: "comeback", target: "" }, "en", "my friend")).toContain(

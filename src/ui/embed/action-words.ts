@@ -2,7 +2,7 @@
  * What an embedded nara says, in the words of the nara's own texts. It is a file of its own, because only the frame
  * of one nara may load them in all languages.
  */
-import { quip } from "../../nara/events/quips.ts";
+import { withTarget } from "../../nara/events/quips.ts";
 import { eventTexts } from "../../nara/texts/en/events.ts";
 import { quips } from "../../nara/texts/en/quips.ts";
 import { events as spanishEvents } from "../../nara/texts/es/events.ts";
@@ -19,6 +19,7 @@ const textsIn: Readonly<Record<Language, Pick<Texts, "events" | "quips">>> = {
 /** @param unnamedTarget stands for a teased nara whose name the server does not tell */
 export function wordsOf(last: LastAction, language: Language, unnamedTarget: string): string {
   const texts = textsIn[language];
-  if (last.action === "tease") return quip(last.reason, last.target || unnamedTarget, texts);
+  if (last.action === "tease")
+    return withTarget(texts.quips[last.reason][last.quipIndex], last.target || unnamedTarget);
   return last.action === "wave" ? "👋" : texts.events.said[last.action];
 }

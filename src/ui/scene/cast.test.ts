@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isFarAway, withNaras, withNarasFirst } from "./cast.ts";
+import { isFarAway, isGoodbyeOfStranger, withNaras, withNarasFirst } from "./cast.ts";
 import type { News } from "./scenes.ts";
 
 const places = (cast: ReturnType<typeof withNaras>) =>
@@ -45,4 +45,13 @@ test("those who act change places with those in the first places, unless they ar
   expect(placesAfter("a", "d")).toEqual([0, 3, 2, 1]);
   expect(placesAfter("c", "d")).toEqual([2, 3, 0, 1]);
   expect(placesAfter("b", "c", "d")).toEqual([0, 1, 2, 3]);
+});
+
+test("only a nara on the hill says goodbye in a scene", () => {
+  const rest = { target: "", isMine: false, atMs: 0, eventId: "", words: "", icon: "" };
+  const isLeftOut = (name: News["name"], actor: string): boolean =>
+    isGoodbyeOfStranger({ name, actor, ...rest }, (one) => one === "fox");
+  expect(isLeftOut("chau", "owl")).toBe(true);
+  expect(isLeftOut("chau", "fox")).toBe(false);
+  expect(isLeftOut("hey-there", "owl")).toBe(false);
 });

@@ -66,3 +66,9 @@ export const isFarAway = (
     hasGreetedMe(name) || cast.some((one) => one.name === name);
   return !news.isMine && cast.length >= places && !names.some(isNear);
 };
+
+/** The person has not seen this nara, so its goodbye is only told in the diary. */
+export const isGoodbyeOfStranger = (
+  { name, actor }: News,
+  isOnHill: (name: string) => boolean,
+): boolean => name === "chau" && !isOnHill(actor);

@@ -2,6 +2,7 @@
  * What my nara does while nothing happens. Habits show its mood and the time of day, and never claim that
  * something happened. The body moves only for a moment, which saves the battery, and a word stays longer.
  */
+import type { LinePicker } from "./line-picker.ts";
 import type { MoodName } from "./mood.ts";
 import type { Spoken, Temper } from "./scenes.ts";
 import type { Stage } from "./stage.ts";
@@ -37,8 +38,9 @@ export const playHabit = (
   habit: Habit,
   temper: Temper,
   spoken: Spoken,
+  nextOf: LinePicker,
 ): void => {
-  const words = habit === "notice-person" ? spoken.return[temper] : spoken.habits[habit];
+  const words = habit === "notice-person" ? nextOf(spoken.return[temper]) : spoken.habits[habit];
   stage.move(body, movements[habit], { atMs: 0, lastsMs: movesMs });
   stage.say(body, words, { atMs: 0, lastsMs: habitLastsMs });
   stage.showOnlyAt(picturesAtMs);

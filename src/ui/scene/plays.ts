@@ -80,7 +80,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
       const words = { atMs: atMs + 700, lastsMs: 2100 };
       // In a crowd, the bubble of a neighbour in front would cover those behind it.
       const isInFront = news.length > 2 && standsInFront(stage, greeter, mine);
-      if (at < 3 && !isInFront) stage.say(greeter, players.spoken.greeting[temper], words, spot);
+      if (at < 3 && !isInFront) react(stage, players, actor, "greeting", words, spot);
     });
     if (mine === undefined) return;
     const temper = temperIn(players, players.me);
@@ -350,7 +350,7 @@ const temperIn = (players: Players, name: string): Temper => {
   return personality === undefined ? "calm" : temperOf(personality);
 };
 
-type Reaction = "teased" | "waving" | "wavedAt" | "gotStamp" | "won" | "lost";
+type Reaction = "greeting" | "teased" | "waving" | "wavedAt" | "gotStamp" | "won" | "lost";
 
 /** A nara says its next line for this occasion. @param at where it stands; its place by default */
 const react = (

@@ -8,8 +8,14 @@ import { usePage, useTexts } from "../page-context.ts";
 import { shownOnline } from "../shown-online.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
-import { isFarAway, type PlacedNara, withNaras, withNarasFirst } from "./cast.ts";
-import { createLinePicker } from "./line-picker.ts";
+import {
+  isFarAway,
+  isGoodbyeOfStranger,
+  type PlacedNara,
+  withNaras,
+  withNarasFirst,
+} from "./cast.ts";
+import { createLinePicker, type LinePicker } from "./line-picker.ts";
 import { play, playFarAway } from "./plays.ts";
 import { createNewsReader } from "./read-news.ts";
 import { createSceneQueue } from "./scene-queue.ts";
@@ -43,7 +49,7 @@ export interface ScenePlayerParts {
     /** News waits while this is true. */
     goesFirst(): boolean;
     readonly lastsMs: number;
-    play(stage: Stage): void;
+    play(stage: Stage, nextOf: LinePicker): void;
   };
 }
 
@@ -72,6 +78,8 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
   /** Undefined between scenes. */
   let stage: Stage | undefined;
   let timer: number | undefined;
+  /** The cast before the last nara disappeared. */
+  let castBefore: readonly PlacedNara[] = [];
 
   const neighbour = (name: string): NeighbourView | undefined =>
     view.neighbours.find((one) => one.name === name);
@@ -87,6 +95,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
       .map(({ name }) => name)
       .filter((name) => !(parts.waitsForOwnScene && queue.hasNewsOf(name)))
       .slice(0, Math.max(0, places() - here.length));
+    if (here.length < cast().length) castBefore = cast();
     if (more.length > 0 || here.length < cast().length) setCast(withNaras(here, more, places()));
   };
 
@@ -134,7 +143,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     window.clearTimeout(timer);
     updateCast();
     if (idleAnimation !== undefined && Date.now() >= idleAnimation.atMs()) {
-      idleAnimation.play(openStage(idleAnimation.lastsMs));
+      idleAnimation.play(openStage(idleAnimation.lastsMs), nextOf);
       return;
     }
     const times = [queue.nextAtMs(), idleAnimation?.atMs()].filter((atMs) => atMs !== undefined);
@@ -142,12 +151,18 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     timer = window.setTimeout(continueQueue, Math.max(50, Math.min(...times) - Date.now()));
   };
 
+  /** Also one that will come for its scene, or that went offline a moment before its chau arrived. */
+  const isOnHill = (name: string): boolean =>
+    [...cast(), ...castBefore].some((one) => one.name === name) || queue.hasNewsOf(name);
+
   const onStage = createMemo(() => cast().flatMap(({ name }) => neighbour(name) ?? []));
   createEffect(() => {
     const { me, timeline, postcards, mesh } = view;
     const seen = { me, timeline, postcards, mesh, neighbours: onStage() };
     const shown = readNews(seen, Date.now()).flatMap((news) => shownPartOf(news) ?? []);
-    for (const news of shown) queue.add(news, parts.isAwaited?.(news));
+    for (const news of shown) {
+      if (!isGoodbyeOfStranger(news, isOnHill)) queue.add(news, parts.isAwaited?.(news));
+    }
     // Regulars also come and go without news.
     regulars();
     // Inside an effect, neighbours that come to the stage would not be drawn before the scene begins.

@@ -12,6 +12,7 @@ import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
 import { habitAt, habitLastsMs, habitPauseMs, playHabit } from "./habits.ts";
 import { Introduction } from "./introduction.tsx";
+import type { LinePicker } from "./line-picker.ts";
 import { createMood, feelingAbout, type MoodName, moodName } from "./mood.ts";
 import { latestNews } from "./read-news.ts";
 import { createScenePlayer } from "./scene-player.ts";
@@ -85,7 +86,7 @@ export const Scene = (props: SceneProps) => {
     }
   };
 
-  const startHabit = (stage: Stage): void => {
+  const startHabit = (stage: Stage, nextOf: LinePicker): void => {
     habitAtMs = Date.now() + habitPauseMs;
     const body = bodyOf(me);
     feel(0);
@@ -94,7 +95,8 @@ export const Scene = (props: SceneProps) => {
       : habitAt(moodShown(), new Date().getHours(), habits);
     isNoticing = false;
     habits += 1;
-    if (body !== undefined) playHabit(stage, body, habit, temperOf(view.me.personality), spoken);
+    if (body !== undefined)
+      playHabit(stage, body, habit, temperOf(view.me.personality), spoken, nextOf);
   };
   /** My nara is glad to see a person again. It has never seen a new one before. */
   createEffect(() => {

@@ -198,3 +198,11 @@ test("a neighbour that brings news says them, and a zine without news has no sce
   expect(read(withDelta(view, delta), nowMs)).toMatchObject([{ eventId: id, words: text }]);
   expect(read(withDelta(view, delta), nowMs + 600_000)).toEqual([]);
 });
+
+test("three neighbours of one temper greet in different words, and six waves in a row differ", () => {
+  for (const { spoken } of [sceneTexts, spanish]) {
+    const fewest = (lines: Readonly<Record<string, readonly string[]>>): number =>
+      Math.min(...Object.values(lines).map((list) => new Set(list).size));
+    expect([spoken.greeting, spoken.waving, spoken.wavedAt].map(fewest)).toEqual([3, 6, 6]);
+  }
+});

@@ -73,11 +73,18 @@ export const sceneTexts = {
     stampPostcard: (count: number) => `${neighbours(count)} stamp a postcard`,
     joinTrend: (count: number) => `${neighbours(count)} follow a new fashion`,
   },
-  /** What naras say in scenes. They have no faces, so a word or two show their character. */
+  /**
+   * What naras say in scenes. They have no faces, so a word or two show their character.
+   * Of each list, they say one line after the other.
+   */
   spoken: {
-    greeting: { calm: "hello.", shy: "…hi", proud: "so this is you.", lively: "howdy!!" },
+    greeting: {
+      calm: ["hello.", "good day.", "ah, company."],
+      shy: ["…hi", "…hello?", "*peeks*"],
+      proud: ["so this is you.", "i was here first.", "charmed."],
+      lively: ["howdy!!", "hello hello!", "hooray!"],
+    },
     answer: { calm: "hm.", shy: "…!", proud: "you may stay.", lively: "hi! hi! hi!" },
-    /** Of each list, a nara says one line after the other. */
     teased: {
       calm: ["mm-hm.", "fair.", "noted.", "was that a pebble?", "i will mind later.", "anyway."],
       shy: ["eep!", "…you saw that?", "i am a bush", "…rude", "nobody is home", "…a bit true"],
@@ -99,16 +106,58 @@ export const sceneTexts = {
       ],
     },
     waving: {
-      calm: ["hello there.", "nice hill.", "still here?"],
-      shy: ["…psst", "…um, hi", "…it is me"],
-      proud: ["yes, it is me.", "you may wave back.", "behold."],
-      lively: ["yoo-hoo!", "over here!!", "look, no hands!"],
+      calm: [
+        "hello there.",
+        "nice hill.",
+        "still here?",
+        "fine weather.",
+        "just passing.",
+        "no news. good.",
+      ],
+      shy: ["…psst", "…um, hi", "…it is me", "…is this a wave?", "…never mind", "…hi again"],
+      proud: [
+        "yes, it is me.",
+        "you may wave back.",
+        "behold.",
+        "note the technique.",
+        "you are welcome.",
+        "one wave. enjoy.",
+      ],
+      lively: [
+        "yoo-hoo!",
+        "over here!!",
+        "look, no hands!",
+        "guess who!",
+        "wave! wave!",
+        "me again!!",
+      ],
     },
     wavedAt: {
-      calm: ["hello, you.", "likewise.", "consider me waving."],
-      shy: ["…me?", "…oh. hi", "*tiny wave*"],
-      proud: ["no autographs.", "ah, a fan.", "i waved first."],
-      lively: ["hi!! hi!!", "my favourite!", "i know you!"],
+      calm: [
+        "hello, you.",
+        "likewise.",
+        "consider me waving.",
+        "seen.",
+        "and to you.",
+        "that was brisk.",
+      ],
+      shy: ["…me?", "…oh. hi", "*tiny wave*", "…was that for me?", "*blushes*", "…too kind"],
+      proud: [
+        "no autographs.",
+        "ah, a fan.",
+        "i waved first.",
+        "adequate.",
+        "join the queue.",
+        "i get that a lot.",
+      ],
+      lively: [
+        "hi!! hi!!",
+        "my favourite!",
+        "i know you!",
+        "do it again!",
+        "what a wave!",
+        "both hands!!",
+      ],
     },
     gotStamp: {
       calm: ["a fine stamp.", "that goes on the wall.", "how nice."],
@@ -130,10 +179,10 @@ export const sceneTexts = {
     },
     drawn: ["stop copying me", "great minds", "we both win?"],
     return: {
-      calm: "there you are.",
-      shy: "…you came back",
-      proud: "finally.",
-      lively: "you! it is you!",
+      calm: ["there you are.", "ah. you.", "i kept your place."],
+      shy: ["…you came back", "…i was not waiting", "…oh, good"],
+      proud: ["finally.", "you missed me.", "i hardly noticed."],
+      lively: ["you! it is you!", "you are back!!", "at last! hi!"],
     },
     parting: { calm: "chau.", shy: "…chau", proud: "you will miss me", lively: "chau! chau!" },
     /** Below the message of a postcard that my nara passes on. */
