@@ -1,7 +1,7 @@
 /** Phones, and people who need large text. */
 import { expect, test } from "@playwright/test";
 import { createMemoryDump } from "./support/memory-dump.ts";
-import { importMemories, openView, visitAfterBirth } from "./support/nara-page.ts";
+import { importMemories, navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 
 const server = serverForAllTests("--residents", "1");
@@ -70,6 +70,12 @@ test("the first visit says what a nara is, and the next one offers to install th
   await page.reload();
   await expect(page.getByRole("button", { name: "Install" })).toBeVisible();
   await expect(introduction).toHaveCount(0);
+  const diary = await page.getByRole("region", { name: "Diary" }).boundingBox();
+  const offer = await page.locator(".install-offer").boundingBox();
+  expect(offer!.y + offer!.height).toBeLessThanOrEqual(diary!.y);
+  await navigateTo(page, "Post");
+  await expect(page.getByRole("button", { name: "Install" })).toHaveCount(0);
+  await navigateTo(page, "Home");
   await page.getByRole("button", { name: "No, thanks" }).click();
   await page.getByRole("link", { name: "Me", exact: true }).click();
   await expect(page.getByRole("button", { name: "Install" })).toBeVisible();

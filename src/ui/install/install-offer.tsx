@@ -7,16 +7,16 @@ import { HowToInstall } from "./how-to-install.tsx";
 
 const offeredAfterMs = 60_000;
 
-/** @param props.isHidden the page itself says how to install it, or has something more important to say */
-export const InstallOffer = (props: { readonly isHidden: boolean }) => {
-  const { flags, installer } = usePage();
+/** It stands above the diary, so it covers nothing. */
+export const InstallOffer = () => {
+  const { absence, flags, installer, lastLooks } = usePage();
   const texts = useTexts(installTexts);
   const [isOffered, setOffered] = createSignal(false);
   onMount(() => {
     if (flags.has("install-offer-closed")) return;
     const timer = window.setTimeout(
       () => setOffered(true),
-      flags.has("introduced") ? 0 : offeredAfterMs,
+      lastLooks === undefined ? offeredAfterMs - performance.now() : 0,
     );
     onCleanup(() => window.clearTimeout(timer));
   });
@@ -25,7 +25,7 @@ export const InstallOffer = (props: { readonly isHidden: boolean }) => {
     setOffered(false);
   };
   return (
-    <Show when={isOffered() && !props.isHidden && installer.way() !== "no"}>
+    <Show when={isOffered() && absence[0]() === undefined && installer.way() !== "no"}>
       <div class="install-offer">
         <Notice icon="📲">
           <HowToInstall />{" "}

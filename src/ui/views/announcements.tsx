@@ -1,11 +1,9 @@
 /**
- * Short notices beside the navigation bar. The soul reminder and the install offer are never shown together.
+ * Short notices beside the navigation bar.
  * This component also starts to notice absences and to store souvenirs.
  */
 import { createSignal, onMount, Show } from "solid-js";
-import type { PageName } from "../../addresses.ts";
 import { UpdateNotice } from "../home/update-notice.tsx";
-import { InstallOffer } from "../install/install-offer.tsx";
 import { watchHiddenTime } from "../last-visit/absence.ts";
 import { waveOnReturn } from "../last-visit/wave-on-return.ts";
 import { usePage } from "../page-context.ts";
@@ -14,7 +12,7 @@ import { SoulReminder } from "../settings/soul-reminder.tsx";
 import { openAlbum } from "../souvenirs/album.ts";
 import { keepSouvenirs } from "../souvenirs/keep-souvenirs.ts";
 
-export const Announcements = (props: { readonly page: PageName }) => {
+export const Announcements = () => {
   const { client, flags, ...page } = usePage();
   const [absence, setAbsence] = page.absence;
   watchHiddenTime(document, client, setAbsence);
@@ -32,14 +30,9 @@ export const Announcements = (props: { readonly page: PageName }) => {
   return (
     <>
       <UpdateNotice />
-      {/* On a phone, both would cover what happened while the person was away. */}
-      <Show
-        when={isReminding()}
-        fallback={<InstallOffer isHidden={props.page === "me" || absence() !== undefined} />}
-      >
-        <Show when={absence() === undefined}>
-          <SoulReminder onClose={closeReminder} />
-        </Show>
+      {/* On a phone, it would cover what happened while the person was away. */}
+      <Show when={isReminding() && absence() === undefined}>
+        <SoulReminder onClose={closeReminder} />
       </Show>
     </>
   );
