@@ -284,7 +284,8 @@ test("the view names the last tease that a zine has brought, and its sender", as
   const network = createNetwork();
   const [alice, , carol] = joinAll(network, ["alice", "bob", "carol"]);
   await network.clock.pass({ minutes: 3 });
-  void alice?.tease("bob");
+  // Naras of every personality remember a tease with this reason.
+  void alice?.tease("bob", "comeback");
   await network.clock.pass({ minutes: 5 });
   const { mesh, timeline } = carol!.view();
   const { eventId, from } = mesh.zines.lastTease ?? {};

@@ -276,7 +276,7 @@ const Actions = (props: ActionsProps) => {
     await answer.send(
       () => client.ask("wave", { name }),
       // All readers are on the plaza, so the wave arrives at once.
-      () => scene.sentences.waves({ actor: null, target: name, stamps: 0 }),
+      () => scene.sentences.waves({ actor: null, target: name, stamps: 0, ageMs: 0 }),
     );
   };
   const tease = async (): Promise<void> => {
