@@ -100,6 +100,21 @@ test("when a person returns to a hidden page, the nara greets them, and waves at
   await expect(page.getByRole("region", { name: "Diary" })).toContainText("you wave at");
 });
 
+test("the first screen promises a sprout for tomorrow, and shows it on the next day", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const noon = new Date().setHours(12);
+  await page.clock.setFixedTime(noon);
+  await visit(page, server.url);
+  await expect(page.getByText("This is your nara.")).toBeVisible();
+  await page.getByRole("button", { name: /^Pat / }).click();
+  await expect(page.getByText("It sprouts tomorrow.")).toBeInViewport({ ratio: 1 });
+  expect(await complaintsOf(page)).toEqual([]);
+  await page.clock.setFixedTime(noon + 86_400_000);
+  await expect(page.getByText("A sprout!")).toBeInViewport({ ratio: 1 });
+});
+
 test("the post points to the album if only the album has the postcards of earlier visits", async ({
   page,
 }) => {

@@ -1,5 +1,6 @@
 /** Phones, and people who need large text. */
 import { expect, test } from "@playwright/test";
+import { complaintsOf } from "./support/axe.ts";
 import { createMemoryDump } from "./support/memory-dump.ts";
 import { importMemories, navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
@@ -53,6 +54,19 @@ test("with text of twice the size, a phone shows the name, the pages and whole t
   const kinds = page.locator(".kind-filter");
   await expect(kinds.getByRole("button").nth(2)).toBeVisible();
   expect(await kinds.evaluate((row) => row.scrollWidth - row.clientWidth)).toBe(0);
+});
+
+test("with text of twice the size, a phone shows the joke of a tease on the first screen", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const devTools = await page.context().newCDPSession(page);
+  await devTools.send("Page.setFontSizes", { fontSizes: { standard: 32 } });
+  const name = await visitAfterBirth(page, server.url);
+  // A resident teases every newcomer, and the joke contains its name.
+  const joke = page.locator(".latest", { hasText: "teases you" }).locator("q", { hasText: name });
+  await expect(joke).toBeInViewport({ ratio: 1, timeout: 60_000 });
+  expect(await complaintsOf(page)).toEqual([]);
 });
 
 test("the first visit says what a nara is, and the next one offers to install the app", async ({

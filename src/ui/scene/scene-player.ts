@@ -133,7 +133,11 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
 
   /** Plays what comes next, or waits for it. */
   const continueQueue = (): void => {
-    if (document.visibilityState === "hidden") return;
+    if (document.visibilityState === "hidden") {
+      // A phone freezes a hidden page, and would go on with this scene much later.
+      if (stage !== undefined) end();
+      return;
+    }
     const crowd = idleAnimation?.goesFirst() ? undefined : queue.next(Date.now());
     if (crowd?.[0] !== undefined) {
       start(crowd, sceneOf(crowd[0]).lastsMs);

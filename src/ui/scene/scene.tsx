@@ -11,7 +11,7 @@ import { createVoice } from "../sound/voice.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
 import { habitAt, habitLastsMs, habitPauseMs, playHabit } from "./habits.ts";
-import { Introduction } from "./introduction.tsx";
+import { Hint } from "./hint.tsx";
 import type { LinePicker } from "./line-picker.ts";
 import { createMood, feelingAbout, type MoodName, moodName } from "./mood.ts";
 import { latestNews } from "./read-news.ts";
@@ -138,7 +138,7 @@ export const Scene = (props: SceneProps) => {
   return (
     <>
       <Sentence played={shown()} mine={mine()} onReply={(name) => (repliedTo = name)} />
-      <Introduction isNew={isNew()} />
+      <Hint isNew={isNew()} />
       <Show when={props.area.querySelector<HTMLElement>(".pat")}>
         {(button) => (
           <Touch area={props.area} button={button()} avatar={props.avatar} onTouch={onTouch} />

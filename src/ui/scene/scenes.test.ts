@@ -11,7 +11,7 @@ import { jokeTexts } from "../texts/en/jokes.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { scene as spanish } from "../texts/es/scene.ts";
 import { createNewsReader, latestNews, newsOf } from "./read-news.ts";
-import { type SceneName, sceneNameOf, scenes, sentenceOf } from "./scenes.ts";
+import { quoteOf, type SceneName, sceneNameOf, scenes, sentenceOf } from "./scenes.ts";
 
 const nowMs = 1e12;
 
@@ -205,4 +205,14 @@ test("three neighbours of one temper greet in different words, and six waves in 
       Math.min(...Object.values(lines).map((list) => new Set(list).size));
     expect([spoken.greeting, spoken.waving, spoken.wavedAt].map(fewest)).toEqual([3, 6, 6]);
   }
+});
+
+test("jokes, postcards and the news of a zine can be quoted below the sentence", () => {
+  const view = sampleView(8, nowMs);
+  const quoted = playable.filter((name) => {
+    const read = createNewsReader(jokeTexts);
+    read(view, nowMs);
+    return quoteOf(read(withDelta(view, sampleNews(name, view, nowMs)), nowMs)) !== "";
+  });
+  expect(quoted).toEqual(["social tease", "postcard-home", "postcard-passes", "zine"]);
 });

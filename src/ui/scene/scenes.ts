@@ -256,6 +256,17 @@ export const sentenceOf = (
   });
 };
 
+const playsWithWords: readonly PlayName[] = [
+  "tease",
+  "postcard-home",
+  "postcard-passes",
+  "bring-zine",
+];
+
+/** The joke, the message or the news that a scene shows; "" for none. */
+export const quoteOf = ([news]: readonly News[]): string =>
+  news !== undefined && playsWithWords.includes(sceneOf(news).play) ? news.words : "";
+
 /** What naras say in scenes. */
 export type Spoken = SceneTexts["spoken"];
 

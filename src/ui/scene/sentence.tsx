@@ -6,7 +6,7 @@ import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
 import { replyTo } from "./reply.ts";
 import { ReplyButton } from "./reply-button.tsx";
-import { type News, sceneOf, sentenceOf } from "./scenes.ts";
+import { type News, quoteOf, sceneOf, sentenceOf } from "./scenes.ts";
 
 /** After this time, the sentence shows how old its news is. */
 const freshMs = 60_000;
@@ -58,6 +58,8 @@ export const Sentence = (props: SentenceProps) => {
       ? texts.offline
       : sentenceOf(texts, shown(), client.view.me.name, isOpening()) || texts.noNews;
   const isOld = (): boolean => !isOffline() && now() - (news()?.atMs ?? now()) > freshMs;
+  /** Only shown if there is no room for it in the scene (hill.css). */
+  const quote = (): string => (isOffline() ? "" : quoteOf(shown()));
   const link = () => {
     const one = news();
     if (one === undefined || isOffline()) return undefined;
@@ -88,6 +90,9 @@ export const Sentence = (props: SentenceProps) => {
           )}
         </Show>
       </span>
+      <Show when={quote()}>
+        <q dir="auto">{quote()}</q>
+      </Show>
       <Show when={isOld()}>
         <span class="soft">{common.timeAgo(now(), news()?.atMs ?? 0)}</span>
       </Show>

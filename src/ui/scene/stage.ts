@@ -171,6 +171,7 @@ export const createStage = ({
     say(speaker, words, timing, { x, y } = centreOf(speaker)) {
       if (words === "") return;
       const bubble = put("words", words);
+      bubble.classList.toggle("mine", speaker === neverCovered);
       const { offsetWidth: width, offsetHeight: height } = bubble;
       const gap = Math.max(2, scaled(8));
       const left = Math.min(Math.max(x - width / 2, gap), area.clientWidth - width - gap);

@@ -23,6 +23,13 @@ export const sceneTexts = {
   topic: "scene" as const,
   introduction: "This is your nara. Touch it.",
   whatIsNara: "What is a nara?",
+  /** What the plant beside my nara does on the next day. Each fits into one line on a phone. */
+  tomorrow: {
+    seed: "Your nara has a seed. It sprouts tomorrow.",
+    sprout: "A sprout! Tomorrow it grows leaves.",
+    leaves: "Leaves! Tomorrow it blooms. But as what?",
+    flower: "A flower! Its seed sprouts tomorrow.",
+  },
   offline: "Your nara waits at home.",
   noNews: "Looking for neighbours…",
   /** What the person can do after a scene. */

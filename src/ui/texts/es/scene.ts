@@ -11,6 +11,12 @@ export const scene: typeof sceneTexts = {
   topic: "scene",
   introduction: "Este es tu nara. Tócalo.",
   whatIsNara: "¿Qué es un nara?",
+  tomorrow: {
+    seed: "Tu nara tiene una semilla. Brota mañana.",
+    sprout: "¡Un brote! Mañana tendrá hojas.",
+    leaves: "¡Hojas! Mañana florece. ¿Qué será?",
+    flower: "¡Una flor! Su semilla brota mañana.",
+  },
   offline: "Tu nara espera en casa.",
   noNews: "Buscando vecinos…",
   replies: {
