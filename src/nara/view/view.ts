@@ -110,7 +110,13 @@ export interface EmbeddedNara extends Omit<NaraLooks, "barrio" | "chattiness"> {
  */
 export type LastAction = { readonly atMs: number } & (
   | { readonly action: "hey-there" | "chau" | "wave" }
-  | { readonly action: "tease"; readonly reason: TeaseReason; readonly target: string }
+  | {
+      readonly action: "tease";
+      readonly reason: TeaseReason;
+      readonly target: string;
+      /** See `chosenQuip`. */
+      readonly quipIndex: number;
+    }
 );
 
 /** The kind of an event, or what else a line of the timeline is about. */
@@ -138,6 +144,10 @@ export interface TimelineEntry {
   readonly actor?: string;
   /** The nara to which it was done. Only events have it. */
   readonly target?: string;
+  /** Only games have it: my nara has begun the game, so its owner has chosen the hand. */
+  readonly isChallenger?: boolean;
+  /** Only checkpoints have it: how long the voters say that the nara was awake in total. */
+  readonly uptimeS?: number;
 }
 
 /** The connection with other naras over the mesh. */

@@ -8,8 +8,14 @@ import { usePage, useTexts } from "../page-context.ts";
 import { shownOnline } from "../shown-online.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
-import { isFarAway, type PlacedNara, withNaras, withNarasFirst } from "./cast.ts";
-import { createLinePicker } from "./line-picker.ts";
+import {
+  isFarAway,
+  isGoodbyeOfStranger,
+  type PlacedNara,
+  withNaras,
+  withNarasFirst,
+} from "./cast.ts";
+import { createLinePicker, type LinePicker } from "./line-picker.ts";
 import { play, playFarAway } from "./plays.ts";
 import { createNewsReader } from "./read-news.ts";
 import { createSceneQueue } from "./scene-queue.ts";
@@ -37,11 +43,13 @@ export interface ScenePlayerParts {
   /** See `createSceneQueue`. */
   mayBePerson?(name: string): boolean;
   onScene(news: readonly News[]): void;
-  /** What is played while nothing happens. News ends it. */
+  /** What is played while nothing happens. News ends it, unless it `goesFirst`. */
   readonly idleAnimation?: {
     atMs(): number;
+    /** News waits while this is true. */
+    goesFirst(): boolean;
     readonly lastsMs: number;
-    play(stage: Stage): void;
+    play(stage: Stage, nextOf: LinePicker): void;
   };
 }
 
@@ -70,6 +78,8 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
   /** Undefined between scenes. */
   let stage: Stage | undefined;
   let timer: number | undefined;
+  /** The cast before the last nara disappeared. */
+  let castBefore: readonly PlacedNara[] = [];
 
   const neighbour = (name: string): NeighbourView | undefined =>
     view.neighbours.find((one) => one.name === name);
@@ -85,6 +95,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
       .map(({ name }) => name)
       .filter((name) => !(parts.waitsForOwnScene && queue.hasNewsOf(name)))
       .slice(0, Math.max(0, places() - here.length));
+    if (here.length < cast().length) castBefore = cast();
     if (more.length > 0 || here.length < cast().length) setCast(withNaras(here, more, places()));
   };
 
@@ -122,8 +133,12 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
 
   /** Plays what comes next, or waits for it. */
   const continueQueue = (): void => {
-    if (document.visibilityState === "hidden") return;
-    const crowd = queue.next(Date.now());
+    if (document.visibilityState === "hidden") {
+      // A phone freezes a hidden page, and would go on with this scene much later.
+      if (stage !== undefined) end();
+      return;
+    }
+    const crowd = idleAnimation?.goesFirst() ? undefined : queue.next(Date.now());
     if (crowd?.[0] !== undefined) {
       start(crowd, sceneOf(crowd[0]).lastsMs);
       return;
@@ -132,7 +147,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     window.clearTimeout(timer);
     updateCast();
     if (idleAnimation !== undefined && Date.now() >= idleAnimation.atMs()) {
-      idleAnimation.play(openStage(idleAnimation.lastsMs));
+      idleAnimation.play(openStage(idleAnimation.lastsMs), nextOf);
       return;
     }
     const times = [queue.nextAtMs(), idleAnimation?.atMs()].filter((atMs) => atMs !== undefined);
@@ -140,12 +155,18 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     timer = window.setTimeout(continueQueue, Math.max(50, Math.min(...times) - Date.now()));
   };
 
+  /** Also one that will come for its scene, or that went offline a moment before its chau arrived. */
+  const isOnHill = (name: string): boolean =>
+    [...cast(), ...castBefore].some((one) => one.name === name) || queue.hasNewsOf(name);
+
   const onStage = createMemo(() => cast().flatMap(({ name }) => neighbour(name) ?? []));
   createEffect(() => {
     const { me, timeline, postcards, mesh } = view;
     const seen = { me, timeline, postcards, mesh, neighbours: onStage() };
     const shown = readNews(seen, Date.now()).flatMap((news) => shownPartOf(news) ?? []);
-    for (const news of shown) queue.add(news, parts.isAwaited?.(news));
+    for (const news of shown) {
+      if (!isGoodbyeOfStranger(news, isOnHill)) queue.add(news, parts.isAwaited?.(news));
+    }
     // Regulars also come and go without news.
     regulars();
     // Inside an effect, neighbours that come to the stage would not be drawn before the scene begins.

@@ -11,7 +11,8 @@ import { createVoice } from "../sound/voice.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
 import { habitAt, habitLastsMs, habitPauseMs, playHabit } from "./habits.ts";
-import { Introduction } from "./introduction.tsx";
+import { Hint } from "./hint.tsx";
+import type { LinePicker } from "./line-picker.ts";
 import { createMood, feelingAbout, type MoodName, moodName } from "./mood.ts";
 import { latestNews } from "./read-news.ts";
 import { createScenePlayer } from "./scene-player.ts";
@@ -52,6 +53,7 @@ export const Scene = (props: SceneProps) => {
   let repliedTo = "";
   let habits = 0;
   let isNoticing = false;
+  let newsWaitsUntilMs = 0;
   let habitAtMs = Date.now() + habitPauseMs;
 
   const feel = (change: number): void => {
@@ -84,7 +86,7 @@ export const Scene = (props: SceneProps) => {
     }
   };
 
-  const startHabit = (stage: Stage): void => {
+  const startHabit = (stage: Stage, nextOf: LinePicker): void => {
     habitAtMs = Date.now() + habitPauseMs;
     const body = bodyOf(me);
     feel(0);
@@ -93,14 +95,17 @@ export const Scene = (props: SceneProps) => {
       : habitAt(moodShown(), new Date().getHours(), habits);
     isNoticing = false;
     habits += 1;
-    if (body !== undefined) playHabit(stage, body, habit, temperOf(view.me.personality), spoken);
+    if (body !== undefined)
+      playHabit(stage, body, habit, temperOf(view.me.personality), spoken, nextOf);
   };
   /** My nara is glad to see a person again. It has never seen a new one before. */
   createEffect(() => {
-    const returnedAtMs = absence[0]()?.returnedAtMs ?? 0;
-    if (Date.now() - returnedAtMs > justReturnedMs || isNew()) return;
+    const { returnedAtMs = 0, hidden } = absence[0]() ?? {};
+    if (Date.now() - returnedAtMs > justReturnedMs || (!hidden && isNew())) return;
     isNoticing = true;
     habitAtMs = Date.now();
+    // News has piled up in a hidden page, and would leave no pause for it.
+    if (hidden) newsWaitsUntilMs = habitAtMs + habitLastsMs;
   });
 
   const { cast, neighbour, isActing } = createScenePlayer({
@@ -118,7 +123,12 @@ export const Scene = (props: SceneProps) => {
     isAwaited,
     mayBePerson: (name) => view.neighbours.some((one) => one.name === name && !one.isGuide),
     onScene,
-    idleAnimation: { atMs: () => habitAtMs, lastsMs: habitLastsMs, play: startHabit },
+    idleAnimation: {
+      atMs: () => habitAtMs,
+      goesFirst: () => Date.now() < newsWaitsUntilMs,
+      lastsMs: habitLastsMs,
+      play: startHabit,
+    },
   });
   createEffect(() => {
     const button = props.area.querySelector<HTMLElement>(".pat");
@@ -128,7 +138,7 @@ export const Scene = (props: SceneProps) => {
   return (
     <>
       <Sentence played={shown()} mine={mine()} onReply={(name) => (repliedTo = name)} />
-      <Introduction isNew={isNew()} />
+      <Hint isNew={isNew()} />
       <Show when={props.area.querySelector<HTMLElement>(".pat")}>
         {(button) => (
           <Touch area={props.area} button={button()} avatar={props.avatar} onTouch={onTouch} />

@@ -1,7 +1,7 @@
 import type { sceneTexts, Who } from "../en/scene.ts";
 import { common } from "./common.ts";
 
-const { countInWords } = common;
+const { age, countInWords } = common;
 /** "fox saluda", or "saludas" for my own nara. */
 const says = (who: Who, verb: string): string => (who === null ? `${verb}s` : `${who} ${verb}`);
 const postcardOf = (who: Who): string => (who === null ? "tu postal" : `la postal de ${who}`);
@@ -11,6 +11,12 @@ export const scene: typeof sceneTexts = {
   topic: "scene",
   introduction: "Este es tu nara. Tócalo.",
   whatIsNara: "¿Qué es un nara?",
+  tomorrow: {
+    seed: "Tu nara tiene una semilla. Brota mañana.",
+    sprout: "¡Un brote! Mañana tendrá hojas.",
+    leaves: "¡Hojas! Mañana florece. ¿Qué será?",
+    flower: "¡Una flor! Su semilla brota mañana.",
+  },
   offline: "Tu nara espera en casa.",
   noNews: "Buscando vecinos…",
   replies: {
@@ -46,8 +52,8 @@ export const scene: typeof sceneTexts = {
         : `${says(actor, "guarda")} bien la nota de ${target}`,
     wakes: ({ target }) => `${says(target, "despierta")} de la siesta`,
     isMissing: ({ target }) => `hace rato que nadie sabe de ${target ?? "ti"}`,
-    checkpoint: ({ target }) =>
-      `los vecinos acuerdan qué edad ${target === null ? "tienes" : `tiene ${target}`}`,
+    checkpoint: ({ target, ageMs }) =>
+      `los vecinos acuerdan: ${target === null ? "has" : `${target} ha`} vivido ${age(ageMs)}`,
     gameBegins: ({ actor }) => `tu nara y ${actor ?? "otro"} juegan piedra, papel o tijera…`,
     gameWon: ({ actor }) => `vences a ${actor ?? "otro"} en piedra, papel o tijera`,
     gameLost: ({ actor }) => `${says(actor, "te vence")} en piedra, papel o tijera`,
@@ -65,7 +71,12 @@ export const scene: typeof sceneTexts = {
     joinTrend: (count) => `${neighbours(count)} siguen una moda nueva`,
   },
   spoken: {
-    greeting: { calm: "buenas.", shy: "…hola", proud: "así que eres tú.", lively: "¡¡hola!!" },
+    greeting: {
+      calm: ["buenas.", "buen día.", "ah, compañía."],
+      shy: ["…hola", "…¿hola?", "*se asoma*"],
+      proud: ["así que eres tú.", "yo llegué antes.", "un placer."],
+      lively: ["¡¡hola!!", "¡buenas, buenas!", "¡hurra!"],
+    },
     answer: { calm: "mm.", shy: "¡…!", proud: "puedes quedarte.", lively: "¡hola! ¡hola!" },
     teased: {
       calm: [
@@ -95,16 +106,58 @@ export const scene: typeof sceneTexts = {
       ],
     },
     waving: {
-      calm: ["muy buenas.", "bonita colina.", "¿sigues aquí?"],
-      shy: ["…psst", "…eh, hola", "…soy yo"],
-      proud: ["sí, soy yo.", "puedes saludarme.", "admírame."],
-      lively: ["¡yuju!", "¡¡aquí!!", "¡mira, sin manos!"],
+      calm: [
+        "muy buenas.",
+        "bonita colina.",
+        "¿sigues aquí?",
+        "buen tiempo.",
+        "solo pasaba.",
+        "sin novedad. bien.",
+      ],
+      shy: ["…psst", "…eh, hola", "…soy yo", "…¿así se saluda?", "…no, nada", "…hola otra vez"],
+      proud: [
+        "sí, soy yo.",
+        "puedes saludarme.",
+        "admírame.",
+        "mira qué técnica.",
+        "de nada.",
+        "un saludo. gózalo.",
+      ],
+      lively: [
+        "¡yuju!",
+        "¡¡aquí!!",
+        "¡mira, sin manos!",
+        "¡adivina quién!",
+        "¡saluda! ¡saluda!",
+        "¡¡yo otra vez!!",
+      ],
     },
     wavedAt: {
-      calm: ["hola, tú.", "igualmente.", "date por saludado."],
-      shy: ["…¿a mí?", "…ah. hola", "*saludito*"],
-      proud: ["sin autógrafos.", "ah, un fan.", "yo saludé primero."],
-      lively: ["¡¡hola!! ¡¡hola!!", "¡mi favorito!", "¡yo te conozco!"],
+      calm: [
+        "hola, tú.",
+        "igualmente.",
+        "date por saludado.",
+        "visto.",
+        "lo mismo digo.",
+        "cuánta energía.",
+      ],
+      shy: ["…¿a mí?", "…ah. hola", "*saludito*", "…¿era para mí?", "*se sonroja*", "…qué amable"],
+      proud: [
+        "sin autógrafos.",
+        "ah, un fan.",
+        "yo saludé primero.",
+        "aceptable.",
+        "ponte en la fila.",
+        "me pasa mucho.",
+      ],
+      lively: [
+        "¡¡hola!! ¡¡hola!!",
+        "¡mi favorito!",
+        "¡yo te conozco!",
+        "¡hazlo otra vez!",
+        "¡qué saludo!",
+        "¡¡a dos manos!!",
+      ],
     },
     gotStamp: {
       calm: ["buen sello.", "va a la pared.", "qué detalle."],
@@ -125,7 +178,12 @@ export const scene: typeof sceneTexts = {
       lively: ["¡nooo! ¡otra!", "¡al mejor de nueve!", "¡¡casi!!"],
     },
     drawn: ["deja de copiarme", "pensamos igual", "¿ganamos los dos?"],
-    return: { calm: "ahí estás.", shy: "…volviste", proud: "por fin.", lively: "¡tú! ¡eres tú!" },
+    return: {
+      calm: ["ahí estás.", "ah. tú.", "te guardé el sitio."],
+      shy: ["…volviste", "…no te esperaba", "…ay, qué bien"],
+      proud: ["por fin.", "me extrañaste.", "casi ni lo noté."],
+      lively: ["¡tú! ¡eres tú!", "¡¡volviste!!", "¡al fin! ¡hola!"],
+    },
     parting: { calm: "chau.", shy: "…chau", proud: "me vas a extrañar", lively: "¡chau! ¡chau!" },
     writtenBy: (writer) => `de ${writer}`,
     waking: "…¿qué día es hoy?",
