@@ -198,6 +198,11 @@ export const httpIdleTimeoutMs = 30_000;
  * moment. Parsing them keeps the server busy for 0.4 s.
  */
 export const maxUnansweredRequests = 2;
+/**
+ * Characters in the path and query of a request. Decoders throw an error for each broken escape such as
+ * `%ff`, and each takes 11 µs.
+ */
+export const maxTargetLength = { valid: 4_096, withBrokenEscapes: 256 };
 /** Requests with this many headers are refused. Browsers send about 20, and proxies add a few. */
 export const maxRequestHeaders = 200;
 /** Time for reading a whole answer. The page's largest file has 320 KB, so 3 KB/s are enough. */

@@ -70,6 +70,8 @@ export interface ConnectionLimitParts {
   readonly sourceOf: SourceOf;
   /** Monotonic milliseconds. */
   readonly nowMs?: () => number;
+  /** Called for each new connection, also if it is refused. */
+  onConnection?(): void;
   /** Called for each connection that is closed because there are too many. */
   onRefused(why: "too many in all" | "too many from one source"): void;
 }
@@ -134,6 +136,7 @@ function createConnectionCounter(parts: ConnectionLimitParts): ConnectionCounter
     releaseProxyClient.set(socket, add(proxyClients, sourceOf(request), socket));
   };
   const countConnection = (socket: Socket): void => {
+    parts.onConnection?.();
     // Another limit has already closed it.
     if (socket.destroyed) return;
     const source = sourceOf({ socket });

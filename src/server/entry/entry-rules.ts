@@ -33,8 +33,10 @@ import {
 import { limitParser } from "./http-parser-limits.ts";
 import { createOwnHosts, readHost } from "./own-hosts.ts";
 import { createReadingTurns, type TakeTurns } from "./reading-turns.ts";
+import { type AnswerInTurn, createRequestTurns } from "./request-turns.ts";
 import { createSourceOf, type IncomingConnection, type NetworkSource } from "./sources.ts";
 import { createTokenBucket, type Rate } from "./token-bucket.ts";
+import { createTurnScheduler } from "./turn-scheduler.ts";
 import { createFrameLimit } from "./web-socket-frames.ts";
 
 export interface EntryRefusal {
@@ -83,6 +85,7 @@ export interface EntryRules {
   limitFrames(socket: WebSocket, request: IncomingMessage): void;
   /** For connections without WebSocket. `limitFrames` includes it. */
   readonly takeTurns: TakeTurns;
+  readonly answerInTurn: AnswerInTurn;
 }
 
 export interface EntryRulesParts {
@@ -194,7 +197,10 @@ export function createEntryRules(parts: EntryRulesParts = {}): EntryRules {
   };
 
   const limitFrames = createFrameLimit(count);
-  const takeTurns = createReadingTurns();
+  // Turns measure real time, also where tests give the limits another clock.
+  const realMs = (): number => performance.now();
+  const { schedule, noteConnection } = createTurnScheduler(realMs);
+  const takeTurns = createReadingTurns(schedule, realMs);
   const sourceOf = (connection: IncomingConnection): NetworkSource => {
     if (connection.headers?.["x-forwarded-for"] !== undefined) suggestProxy(connection);
     return readSource(connection);
@@ -243,6 +249,7 @@ export function createEntryRules(parts: EntryRulesParts = {}): EntryRules {
         limits,
         sourceOf,
         nowMs,
+        onConnection: noteConnection,
         onRefused: (why) => {
           if (why === "too many from one source") {
             return count("too many connections from one source");
@@ -259,6 +266,7 @@ export function createEntryRules(parts: EntryRulesParts = {}): EntryRules {
       takeTurns(request.socket, source, () => socket.isPaused);
     },
     takeTurns,
+    answerInTurn: createRequestTurns(schedule),
     limitParser: (server, isForStream) => limitParser(server, count, isForStream),
   };
 }

@@ -17,7 +17,7 @@
  */
 import type { IncomingMessage, Server } from "node:http";
 import type { Socket } from "node:net";
-import { maxRequestHeaders, maxUnansweredRequests } from "../limits.ts";
+import { maxRequestHeaders, maxTargetLength, maxUnansweredRequests } from "../limits.ts";
 import { endWithStatus } from "./end-connection.ts";
 import { requestConnectionEvent } from "./https-server.ts";
 
@@ -62,6 +62,7 @@ export function limitParser(
     parser.onIncoming = (request, keepAlive) => {
       // The parser starts again with the next bytes that arrive.
       if (isRefused) return stopParsing;
+      cancelDeadline.call(socket);
       if (countOf(socket) >= maxUnansweredRequests) {
         socket.destroy();
         return refuse("too many requests at once");
@@ -79,6 +80,10 @@ export function limitParser(
         endWithStatus(socket, 400);
         return refuse("request without a plain host and path");
       }
+      if (isTooLong(request.url)) {
+        endWithStatus(socket, 414);
+        return refuse("request target too long");
+      }
       // Node answers some faulty requests itself, without an event. They count until the end of the
       // connection.
       unanswered.set(socket, countOf(socket) + placesFor(isForStream?.(request)));
@@ -88,6 +93,37 @@ export function limitParser(
   server.on("request", (request, response) => {
     const { socket } = request;
     const places = placesFor(isForStream?.(request));
-    response.on("close", () => unanswered.set(socket, countOf(socket) - places));
+    response.on("close", () => {
+      unanswered.set(socket, countOf(socket) - places);
+      if (countOf(socket) === 0)
+        setDeadline(socket, server.keepAliveTimeout + server.headersTimeout);
+    });
   });
+}
+
+/** For the head of the next request. Node's own timer begins again with every empty line that arrives. */
+const deadlines = new WeakMap<Socket, NodeJS.Timeout>();
+
+function setDeadline(socket: Socket, timeoutMs: number): void {
+  if (socket.destroyed) return;
+  deadlines.set(
+    socket,
+    setTimeout(() => socket.destroy(), timeoutMs),
+  );
+  socket.on("close", cancelDeadline);
+}
+
+function cancelDeadline(this: Socket): void {
+  clearTimeout(deadlines.get(this));
+  if (deadlines.delete(this)) this.off("close", cancelDeadline);
+}
+
+function isTooLong(target: string): boolean {
+  if (target.length <= maxTargetLength.withBrokenEscapes) return false;
+  try {
+    decodeURIComponent(target);
+    return target.length > maxTargetLength.valid;
+  } catch {
+    return true;
+  }
 }

@@ -8,7 +8,7 @@ import { sourceOfAddress } from "./sources.ts";
 /** Connections whose pieces each take a whole turn. */
 function expensiveConnections() {
   let nowMs = 0;
-  const takeTurns = createReadingTurns(() => nowMs);
+  const takeTurns = createReadingTurns(setImmediate, () => nowMs);
   const read: string[] = [];
   const open = (address: string, isPausedByOwner?: () => boolean) => {
     const connection = new PassThrough({ objectMode: true });

@@ -6,10 +6,10 @@
  * its connections wait for the next one. Bytes that wait are lost only if their connection breaks.
  */
 import type { Duplex } from "node:stream";
-import { setImmediate } from "node:timers";
 import { readingMsPerTurn } from "../limits.ts";
 import { interceptData } from "./intercept-data.ts";
 import type { NetworkSource } from "./sources.ts";
+import type { TurnScheduler } from "./turn-scheduler.ts";
 
 /**
  * Must be called after the listeners for `data` were added.
@@ -33,7 +33,10 @@ interface Reader {
   resume(): void;
 }
 
-export function createReadingTurns(nowMs = (): number => performance.now()): TakeTurns {
+export function createReadingTurns(
+  schedule: TurnScheduler["schedule"],
+  nowMs: () => number,
+): TakeTurns {
   /** The present turn, by the largest network of a source. */
   const turns = new Map<string, Turn>();
 
@@ -48,7 +51,7 @@ export function createReadingTurns(nowMs = (): number => performance.now()): Tak
     }
   };
   const turnOf = ({ keys, address }: NetworkSource): Turn => {
-    if (turns.size === 0) setImmediate(beginNextTurn);
+    if (turns.size === 0) schedule(beginNextTurn);
     const network = keys.at(-1) ?? address;
     const turn = turns.get(network) ?? { usedMs: 0, waiting: new Set() };
     turns.set(network, turn);

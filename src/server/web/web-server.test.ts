@@ -2,7 +2,7 @@ import { once } from "node:events";
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import { connect } from "node:net";
 import { Hono } from "hono";
-import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { WebSocket } from "ws";
 import { usedBytes } from "../../../tests/support/used-bytes.ts";
 import { maxMessagePieces } from "../../adapters/plaza/message-bounds.ts";
@@ -72,6 +72,34 @@ test("hosts that take long to parse end the connection before anything parses th
     expect(statusOf(answer)).toBe("400");
   }
   expect(requests).toBe(0);
+});
+
+test("long targets are refused, and those with broken escapes earlier, because they take long to decode", async () => {
+  for (const [target, status] of [
+    [`/?${"a".repeat(4_000)}`, "404"],
+    ["/?q=100%", "404"],
+    [`/?${"a".repeat(4_100)}`, "414"],
+    [`/${"%ffx".repeat(100)}`, "414"],
+  ]) {
+    const request = `GET ${target} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n`;
+    expect(statusOf(await sendRaw(`127.0.0.1:${port}`, request))).toBe(status);
+  }
+});
+
+test("empty lines after a request do not keep a connection open", async () => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const requested = once(server, "request");
+  const caller = connect(port, "127.0.0.1").resume();
+  caller.write("GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n");
+  const [{ socket }, answer] = (await requested) as [IncomingMessage, ServerResponse];
+  await waitUntil(() => answer.destroyed);
+  caller.write("\r\n");
+  vi.advanceTimersByTime(server.keepAliveTimeout);
+  expect(socket.destroyed).toBe(false);
+  vi.advanceTimersByTime(server.headersTimeout);
+  expect(socket.destroyed).toBe(true);
+  caller.destroy();
 });
 
 test("many requests of one source at the same moment are answered in several turns", async () => {
@@ -225,7 +253,7 @@ test("the name of a village does not keep the whole address of its request in me
     admit: (_, village) => void names.push(village),
   });
   onTestFinished(() => void villages.close());
-  const url = `ws://127.0.0.1:${await listen(villages)}/mqtt/long-name.example?${"x".repeat(15_000)}`;
+  const url = `ws://127.0.0.1:${await listen(villages)}/mqtt/long-name.example?${"x".repeat(4_000)}`;
   const visit = async (): Promise<void> => {
     const socket = new WebSocket(url, ["mqtt"]);
     await once(socket, "open");
@@ -234,7 +262,7 @@ test("the name of a village does not keep the whole address of its request in me
   };
   await visit();
   const before = await usedBytes();
-  for (let count = 0; count < 200; count++) await visit();
+  for (let count = 0; count < 750; count++) await visit();
   expect((await usedBytes()) - before).toBeLessThan(1_500_000);
   expect(new Set(names)).toEqual(new Set(["long-name.example"]));
 });

@@ -24,7 +24,6 @@ import { closeWebSocket, maxReasonBytes } from "../entry/close-web-socket.ts";
 import { closeWaitingAnswers, endUnreadAnswer, endWithStatus } from "../entry/end-connection.ts";
 import type { EntryRefusal, EntryRules } from "../entry/entry-rules.ts";
 import { limitTlsConnections } from "../entry/https-server.ts";
-import { createRequestTurns } from "../entry/request-turns.ts";
 import {
   answerReadTimeoutMs,
   httpIdleTimeoutMs,
@@ -95,11 +94,10 @@ export function createWebServer(parts: WebServerParts): Server {
     // Health checks over HTTP/1.0 send no `Host`.
     { hostname: "localhost" },
   );
-  const answerInTurn = createRequestTurns();
   const onRequest: RequestListener = (incoming, outgoing) => {
     // The limit comes first, because the adapter of Hono answers some faulty requests itself.
     if (!mayRequest(incoming)) return refuseTooMany(outgoing);
-    answerInTurn(entries.sourceOf(incoming), () => {
+    entries.answerInTurn(entries.sourceOf(incoming), () => {
       if (!incoming.socket.destroyed) void answer(incoming, outgoing);
     });
   };
