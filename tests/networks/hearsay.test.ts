@@ -6,6 +6,8 @@ import { attestationText, naraObservation } from "../../src/nara/events/checkpoi
 import type { ObservationPayload } from "../../src/nara/events/observation.ts";
 import { decodeSyncEvent, newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
+import { noLife } from "../../src/nara/neighbours/life-record.ts";
+import { decodeHowdy, encodeHowdy, howdyTopic } from "../../src/nara/services/presence/howdy.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { inventedNara } from "../support/invented-nara.ts";
@@ -311,4 +313,80 @@ test("a guide can sign another life for a watched nara", async () => {
   const { alice, sleepers, sign } = await createNetworkWithSleepers();
   alice.runtime.standing.setGuides(sleepers.map(({ publicKey }) => publicKey));
   expect(await sign({ type: "first-seen", start_time: 1_000_000n })).toBe(3);
+});
+
+test("a page believes no lives in the howdys of its guides, because anybody can repeat them with other ones", async () => {
+  const { clock, broker, crypto, join } = createFastNetwork();
+  const guide = join("guide", { meshIp: "100.64.0.1" });
+  join("bob");
+  await clock.pass({ minutes: 12 });
+  const page = join("page", { meshIp: "100.64.0.2", guides: [guide.runtime.me] });
+  const life = { ...noLife, startTimeS: 1_000_000, restarts: 500 };
+  const { publicKey, id } = guide.runtime.me;
+  const neighbours = [{ name: "bob", publicKey: "", meshIp: "", id: "", life }];
+  const signed = decodeHowdy(
+    fromUtf8(inventedNara("guide", crypto, "guide of the seed").howdyTo("page", neighbours)),
+  );
+  if (!signed.ok) throw new Error(signed.refusal);
+  const me = { ...signed.value.me, publicKey, id };
+  const believed = new Set<number | undefined>();
+  for (let step = 0; step < 100; step++) {
+    broker.inject(howdyTopic, utf8(encodeHowdy({ ...signed.value, me })));
+    await clock.advance(100);
+    believed.add(recordOf(page, "bob")?.startTimeS);
+  }
+  expect(page.neighbours().find(({ name }) => name === "guide")?.greetedMe).toBe(true);
+  expect(believed).not.toContain(life.startTimeS);
+});
+
+/** A new nara learns that oscar has signed one restart of bob, a minute ago. */
+async function createNetworkWithSignedRestart() {
+  const { clock, crypto, join } = createFastNetwork();
+  const alice = join("alice");
+  for (const name of ["carol", "dave"]) join(name);
+  const [bob, oscar] = [inventedNara("bob", crypto), inventedNara("oscar", crypto)];
+  const take = (event: SyncEvent, from = "carol") =>
+    alice.runtime.intake.take([event], { path: "sync", from });
+  const greet = async ({ heyThere }: typeof bob): Promise<void> => {
+    const event = decodeSyncEvent(fromUtf8(heyThere(clock.nowNs())));
+    if (event.ok) await take(event.value);
+    await clock.pass({ seconds: 30 });
+  };
+  await clock.pass({ seconds: 30 });
+  for (const one of [bob, oscar]) await greet(one);
+  const report = hearsayOfRestart(clock.nowNs(), "bob", 1_000_000, 1n);
+  await take(oscar.observation({ ...report.payload, observer: "oscar" }, clock.nowNs()));
+  await clock.pass({ minutes: 1 });
+  return { clock, alice, oscar, take, greetAsBob: () => greet(bob) };
+}
+
+test("after a signed restart, hearsay adds at most one restart for each later hey_there", async () => {
+  const { clock, alice, take, greetAsBob } = await createNetworkWithSignedRestart();
+  // Go naras count a restart again whenever a zine repeats the chau.
+  const miscount = hearsayOfRestart(clock.nowNs(), "bob", 1_000_000, 4n);
+  for (const from of ["carol", "dave"]) await take(miscount, from);
+  await clock.pass({ minutes: 1 });
+  expect(recordOf(alice, "bob")?.restarts).toBe(1);
+  await greetAsBob();
+  await clock.pass({ minutes: 1 });
+  expect(recordOf(alice, "bob")?.restarts).toBe(2);
+});
+
+test("one guide is enough to report a restart, but no other nara is", async () => {
+  const { clock, crypto, join } = createFastNetwork();
+  const guide = inventedNara("guide", crypto);
+  const [alice, bob] = [join("alice"), join("bob")];
+  const take = (event: SyncEvent) =>
+    alice.runtime.intake.take([event], { path: "sync", from: "bob" });
+  const heyThere = decodeSyncEvent(fromUtf8(guide.heyThere(clock.nowNs())));
+  if (heyThere.ok) await take(heyThere.value);
+  await clock.pass({ minutes: 1 });
+  const { payload } = hearsayOfRestart(clock.nowNs(), "alice", 1_000_000, 1n);
+  await take(newSyncEvent("observation", clock.nowNs(), { ...payload, type: "first-seen" }));
+  await take(guide.observation({ ...payload, observer: "guide" }, clock.nowNs()));
+  await clock.pass({ minutes: 1 });
+  expect(alice.me().restarts).toBe(0);
+  alice.runtime.standing.setGuides([guide.publicKey, bob.runtime.me.publicKey]);
+  await clock.pass({ minutes: 1 });
+  expect(alice.me().restarts).toBe(1);
 });

@@ -52,6 +52,8 @@ export interface Opinions {
    * anything about `subject`, its number counts.
    */
   confirmedRestartsOf(subject: string): number;
+  /** Of the reporters that have signed their number of restarts, the one with the highest. */
+  signerOfMostRestarts(subject: string): Reporter | undefined;
   /** The events behind a belief, the newest first. */
   why(subject: string, belief: "start-time" | "restarts" | "last-restart"): readonly Reason[];
 }
@@ -62,6 +64,7 @@ interface CombinedReports {
   readonly restarts: number;
   /** See `Opinions.confirmedRestartsOf`. */
   readonly confirmedRestarts: number;
+  readonly signerOfMostRestarts: Reporter | undefined;
   readonly lastRestartS: number;
   /** Id of the checkpoint that was used, "" without one. */
   readonly checkpointId: string;
@@ -123,6 +126,7 @@ export function createOpinions(
       return { startTimeS, restarts, lastRestartS, totalUptimeS };
     },
     confirmedRestartsOf: (name) => combinedReportsOf(name).confirmedRestarts,
+    signerOfMostRestarts: (name) => combinedReportsOf(name).signerOfMostRestarts,
     why(name, belief) {
       const reports = subjects.get(name)?.reports ?? createSubjectReports(trusted);
       const checkpoint = uptimes.checkpointOf(name);
@@ -150,6 +154,11 @@ function combineReports(
     startTimeS: checkpointStartS(checkpoint) || meanStartTime(reporters).mean,
     restarts,
     confirmedRestarts: sinceCheckpoint ?? (reporters.length === 1 ? restarts : confirmed),
+    signerOfMostRestarts: reporters.reduce<Reporter | undefined>(
+      (most, one) =>
+        one.restartsStatement?.isSigned && one.restarts > (most?.restarts ?? 0) ? one : most,
+      undefined,
+    ),
     lastRestartS: reporters.reduce((latest, { lastRestartS }) => Math.max(latest, lastRestartS), 0),
     checkpointId: checkpoint?.id ?? "",
     trustedVersion,

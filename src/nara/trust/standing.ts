@@ -35,6 +35,8 @@ export interface Standing {
   hasKey(publicKey: string): boolean;
   /** @param publicKey base64 */
   isGuide(publicKey: string): boolean;
+  /** This nara has no guides, and is in its first ten minutes with neighbours. */
+  trustsEverybody(): boolean;
   /** This nara has guides, but none of them has answered yet. */
   waitsForGuides(): boolean;
   /** A report with the life of a nara. It is from the guide that has known the nara for longest. */
@@ -165,6 +167,7 @@ export function createStanding({ me, keyOf }: StandingParts): Standing {
     has,
     hasKey,
     isGuide: (publicKey) => guides.has(publicKey),
+    trustsEverybody,
     waitsForGuides: () => guides.size > 0 && reportsByGuide.size === 0,
     reportWithLifeOf(name) {
       const report = reportsWithLife.get(name);

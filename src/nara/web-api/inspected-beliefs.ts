@@ -7,6 +7,7 @@ import type { MeshResponse } from "../base/mesh-transport.ts";
 import { goFloat, goMap, goString } from "../codec/go-json.ts";
 import type { ObservationPayload } from "../events/observation.ts";
 import type { SyncEventOf } from "../events/sync-event.ts";
+import { provenOnly } from "../ledger/queries.ts";
 import { jsonText, textAnswer } from "../mesh/wire/answers.ts";
 import { type UptimePeriod, uptimePeriods } from "../projections/uptime-periods.ts";
 import { nowS, plainJson, type WebApiParts, type WebRoute } from "./parts.ts";
@@ -196,7 +197,13 @@ function outliersIn(observations: readonly ObservationPayload[]): number {
 
 function uptimeShown(subject: string, parts: WebApiParts): string {
   const atS = nowS(parts);
-  const { periods, baseline } = uptimePeriods(subject, parts, atS);
+  const { ledger, projections } = parts;
+  const { periods, baseline } = uptimePeriods(
+    subject,
+    { ledger: provenOnly(ledger), projections },
+    atS,
+    ({ id, emitter }) => emitter === subject || ledger.isTrusted(id),
+  );
   return mapOf({
     subject: goString(subject),
     periods: listOrNull(periods.slice(-maxPeriods).reverse().map(periodShown)),

@@ -38,6 +38,7 @@ export interface WebApiParts {
     | "criticalCount"
     | "events"
     | "get"
+    | "isTrusted"
     | "newest"
     | "onAdd"
     | "trustOf"

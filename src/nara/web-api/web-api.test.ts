@@ -217,6 +217,12 @@ test("online and offline periods are computed from events, the newest first", as
   await clock.advance(30_000);
   change("ONLINE");
   await clock.advance(10_000);
+  const hearsay = { subject: "bob", type: "status-change", online_state: "MISSING" };
+  addEvent(
+    ledger,
+    newSyncEvent("observation", clock.nowNs(), { ...hearsay, observer: "mallory", importance: 1n }),
+    { tier: "vouched", voucher: "mallory" },
+  );
   const { periods } = JSON.parse(textOf(await get("/api/inspector/uptime/bob")));
   expect(periods).toEqual([
     { type: "online", start_time: startS + 90, end_time: 0, duration: 10, ongoing: true },

@@ -3,7 +3,7 @@
  * itself (docs/decisions/reports.md).
  *
  * A nara counts restarts itself, but may miss some. So it also believes the highest number that two
- * others report: one of them may be wrong. It never believes less than it has noticed itself, because
+ * others report, because one of them may be wrong, or that a guide has signed. It never believes less than it has noticed itself, because
  * nobody can undo a restart.
  */
 import { isAbsent } from "../../neighbours/life-record.ts";
@@ -30,7 +30,23 @@ export function adoptOpinions(state: PresenceState): void {
 export function lifeFactsOf(state: Pick<PresenceState, "nara">, name: string): LifeFacts {
   const { opinions } = state.nara.projections;
   const { startTimeS, lastRestartS } = opinions.opinionOf(name, nowS(state));
-  return { startTimeS, restarts: opinions.confirmedRestartsOf(name), lastRestartS };
+  return { startTimeS, restarts: believedRestarts(state, name), lastRestartS };
+}
+
+function believedRestarts({ nara }: Pick<PresenceState, "nara">, name: string): number {
+  const { opinions, uptimes } = nara.projections;
+  const confirmed = opinions.confirmedRestartsOf(name);
+  const signer = opinions.signerOfMostRestarts(name);
+  if (signer === undefined) return confirmed;
+  if (confirmed <= signer.restarts)
+    return nara.standing.isGuide(nara.keyring.keyOf(signer.name) ?? "")
+      ? signer.restarts
+      : confirmed;
+  // Go naras count a restart again when they hear an old chau. A true one needs a new hey_there.
+  const signedNs = signer.restartsStatement?.tsNs ?? 0n;
+  const returns = nara.ledger.targeting("hey-there", name).filter(({ tsNs }) => tsNs > signedNs);
+  const inCheckpoint = Number(uptimes.checkpointOf(name)?.payload.observation.restarts ?? 0n);
+  return Math.min(confirmed, Math.max(inCheckpoint, signer.restarts + returns.length));
 }
 
 /**

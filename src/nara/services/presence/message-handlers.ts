@@ -215,10 +215,13 @@ export function createMessageHandlers(
       forgetKeyOfStranger(from);
       return;
     }
+    // The lives in a howdy are not signed, so they count only while this nara believes anybody.
+    const believesLives = nara.standing.trustsEverybody();
     const checked = {
       ...payload,
       me: withoutBadTrend(payload.me),
-      neighbours: nara.standing.has(from)
+      you: believesLives ? payload.you : noLife,
+      neighbours: believesLives
         ? payload.neighbours
         : payload.neighbours.map((other) => ({ ...other, life: noLife })),
     };

@@ -117,7 +117,7 @@ export function createPresence(parts: PresenceParts): Presence {
     neighbourhood,
     listener,
     coordinator: createHowdyCoordinator(),
-    startTimeVotes: createStartTimeVotes(nara.standing.has),
+    startTimeVotes: createStartTimeVotes(),
     takeReport: createReportLimit(nara.clock, nara.standing),
     get shortMemory() {
       return memory().mode === "short";

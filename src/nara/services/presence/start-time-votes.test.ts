@@ -15,7 +15,7 @@ test("two similar votes win against a single one with more weight", () => {
 });
 
 test("only the latest vote of each peer counts", () => {
-  const box = createStartTimeVotes(() => true);
+  const box = createStartTimeVotes();
   box.cast("alice", { startTimeS: 1000, weightS: 5 }, 9000);
   box.cast("alice", { startTimeS: 2000, weightS: 5 }, 9000);
   expect(box.size).toBe(1);
@@ -23,7 +23,7 @@ test("only the latest vote of each peer counts", () => {
 });
 
 test("a vote for a time in the future or for 0 is refused", () => {
-  const box = createStartTimeVotes(() => true);
+  const box = createStartTimeVotes();
   expect(box.cast("alice", { startTimeS: 9001, weightS: 5 }, 9000)).toBe(false);
   expect(box.cast("alice", { startTimeS: 0, weightS: 5 }, 9000)).toBe(false);
   expect(box.cast("alice", { startTimeS: -5, weightS: 5 }, 9000)).toBe(false);
@@ -31,17 +31,9 @@ test("a vote for a time in the future or for 0 is refused", () => {
 });
 
 test("the weight of a vote is at most a month", () => {
-  const box = createStartTimeVotes(() => true);
+  const box = createStartTimeVotes();
   box.cast("mallory", { startTimeS: 1000, weightS: 2 ** 60 }, 9000);
   box.cast("alice", { startTimeS: 5000, weightS: 2_592_001 }, 9000);
-  box.cast("bob", { startTimeS: 5000, weightS: 1 }, 9000);
-  expect(box.consensus()).toBe(5000);
-});
-
-test("only votes of naras with standing count", () => {
-  const box = createStartTimeVotes((voter) => voter === "bob");
-  box.cast("mallory", { startTimeS: 1000, weightS: 50 }, 9000);
-  expect(box.consensus()).toBeUndefined();
   box.cast("bob", { startTimeS: 5000, weightS: 1 }, 9000);
   expect(box.consensus()).toBe(5000);
 });

@@ -1,6 +1,6 @@
 /**
  * Finds out when this nara was first seen. Each neighbour that answers with a howdy says which
- * start time it remembers, and these votes are combined. Only votes of naras with standing count
+ * start time it remembers, and these votes are combined. They count only while this nara believes anybody
  * (docs/decisions/standing.md). (docs/protocol/presence-and-life.md §2;
  * docs/protocol/events-and-ledger.md §8, consensus.go)
  */
@@ -63,8 +63,7 @@ const maxWeightS = 2_592_000;
  */
 const maxVoters = 200;
 
-/** @param hasStanding whether the votes of this nara count */
-export function createStartTimeVotes(hasStanding: (voter: string) => boolean): StartTimeVotes {
+export function createStartTimeVotes(): StartTimeVotes {
   const votes = new Map<string, StartTimeVote>();
   return {
     cast(voter, vote, nowS) {
@@ -74,10 +73,7 @@ export function createStartTimeVotes(hasStanding: (voter: string) => boolean): S
       votes.set(voter, { startTimeS: vote.startTimeS, weightS });
       return true;
     },
-    consensus: () =>
-      startTimeConsensus(
-        [...votes].filter(([voter]) => hasStanding(voter)).map(([, vote]) => vote),
-      ),
+    consensus: () => startTimeConsensus([...votes.values()]),
     get size() {
       return votes.size;
     },
