@@ -71,6 +71,7 @@ export default defineConfig({
           include: ["tests/vectors/**/*.test.ts"],
           // Some draw thousands of samples, or run a network for minutes of virtual time.
           testTimeout: 30_000,
+          hookTimeout: 30_000,
         },
       },
     ],
