@@ -2,7 +2,7 @@ import { EventEmitter } from "node:events";
 import type { Duplex } from "node:stream";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { WebSocket } from "ws";
-import { maxUnfinishedLongMessages } from "../limits.ts";
+import { maxUnfinishedLongMessages, maxWebSocketMessageBytes } from "../limits.ts";
 import { sourceOfAddress } from "./sources.ts";
 import { createFrameLimit } from "./web-socket-frames.ts";
 
@@ -166,4 +166,17 @@ test("a WebSocket stays open while its messages are finished, or while the serve
     busy?.(Buffer.concat([message.subarray(10), message.subarray(0, 10)]));
   }
   expect(limit.refusals).toEqual([]);
+});
+
+test("pings between the fragments of a message count for its size, because they stay in memory with them", () => {
+  const limit = openLimit(1_000_000, 1_000_000);
+  const send = limit.connect("203.0.113.7");
+  const longest = frameOf(maxWebSocketMessageBytes);
+  send(longest.subarray(0, -1));
+  send(longest.subarray(-1));
+  expect(limit.refusals).toEqual([]);
+  send(frameOf(1, "firstFragment"));
+  const pings = Array.from({ length: 495 }, () => frameOf(125, "ping"));
+  for (let read = 0; read < 10; read++) send(Buffer.concat([frameOf(1, "nextFragment"), ...pings]));
+  expect(limit.refusals).toEqual(["too long a message"]);
 });

@@ -10,7 +10,7 @@
 import { randomBytes } from "node:crypto";
 import type { Duplex } from "node:stream";
 import type { WebSocket } from "ws";
-import { type FrameLimits, frameLimits } from "../limits.ts";
+import { type FrameLimits, frameLimits, maxWebSocketMessageBytes } from "../limits.ts";
 import { closeCode } from "../plaza/client-connection.ts";
 import { createStuckCheck } from "../plaza/stuck-check.ts";
 import { createUnfinishedMessageLimit } from "../plaza/unfinished-messages.ts";
@@ -23,6 +23,11 @@ import { createTokenBucket } from "./token-bucket.ts";
 
 /** A TLS record has at least 22 bytes around such a piece. */
 const tinyPieceBytes = 16;
+/**
+ * The longest message, with the masks of its fragments. `ws` counts only their payloads, but each keeps all
+ * bytes in memory that were read with it, also pings and pongs.
+ */
+const maxUnfinishedBytes = maxWebSocketMessageBytes + 16 * 1024;
 
 /** A new WebSocket, and the connection on which it speaks. */
 export interface OpenedWebSocket {
@@ -52,6 +57,7 @@ export function createFrameLimit(
     /** Why the connection must be closed instead of reading these bytes. */
     const refusalOf = (bytes: Buffer): string | undefined => {
       const count = frames.count(bytes);
+      if (frames.unfinishedBytes() > maxUnfinishedBytes) return "too long a message";
       if (count > 0) {
         tinyPieces = Math.max(0, tinyPieces - count);
         const mayPass = ofConnection.take(count) && ofSources.take(source, count);
@@ -116,7 +122,7 @@ interface FrameReader {
   count(bytes: Buffer): number;
   /** Whether a part of a message has arrived, but not all of it. */
   isInMessage(): boolean;
-  /** Size of this part. */
+  /** Size of this part, with the pings and pongs between its fragments. */
   unfinishedBytes(): number;
   /** Pings and pongs between the fragments of a message are not counted. */
   messagesBegun(): number;

@@ -201,5 +201,7 @@ const webSocketOptions = (maxMessageBytes: number) => ({
   noServer: true,
   perMessageDeflate: false,
   ...messageBounds(maxMessageBytes),
+  // Each pong that waits keeps all bytes in memory that were read with its ping.
+  maxPendingAutoPongs: 4,
   closeTimeout: webSocketCloseTimeoutMs,
 });
