@@ -142,3 +142,12 @@ test("the page learns that the stored soul cannot be read", () => {
   host.say({ type: "state", epoch: "a", seq: 0, state });
   expect(client.host()).toEqual(state);
 });
+
+test("neighbours are shown with the looks that this browser knows", () => {
+  const host = createQuietHost();
+  const client = createNaraClient(host, clientTexts, (neighbours) =>
+    neighbours.map((one) => ({ ...one, id: "known" })),
+  );
+  host.say(alive("first"));
+  expect(client.view.neighbours.map(({ id }) => id)).toEqual(["known", "known", "known"]);
+});

@@ -20,6 +20,7 @@ import {
   viewParts,
 } from "../worker/protocol.ts";
 import { applyMessage, emptyCopy, type HostCopy } from "./host-copy.ts";
+import type { WithKnownLooks } from "./known-looks.ts";
 import type { clientTexts } from "./texts/en/client.ts";
 
 /** The connection to the host (src/worker/connect.ts). */
@@ -55,7 +56,11 @@ export interface NaraClient {
   ): Promise<Outcome<CommandResults[Name]>>;
 }
 
-export const createNaraClient = (connection: Connection, texts: typeof clientTexts): NaraClient => {
+export const createNaraClient = (
+  connection: Connection,
+  texts: typeof clientTexts,
+  withKnownLooks: WithKnownLooks = (neighbours) => neighbours,
+): NaraClient => {
   const [host, setHost] = createSignal<ReturnType<NaraClient["host"]>>({ status: "starting" });
   const [view, setView] = createStore<Partial<NaraView>>({});
   const [settings, setSettings] = createSignal<Settings>();
@@ -82,8 +87,9 @@ export const createNaraClient = (connection: Connection, texts: typeof clientTex
 
   const showView = (next: NaraView, before: NaraView | undefined): void => {
     for (const name of Object.keys(viewParts) as ViewPartName[]) {
-      const [part, partBefore] = [next[name], before?.[name]];
-      if (part === partBefore) continue;
+      const partBefore = before?.[name];
+      if (next[name] === partBefore) continue;
+      const part = name === "neighbours" ? withKnownLooks(next.neighbours) : next[name];
       const { key } = viewParts[name];
       if (isList(part) && isList(partBefore)) showList(name, key, part, partBefore);
       else writeView(name, reconcile(part, { key }));

@@ -9,6 +9,7 @@ import {
 } from "solid-js";
 import { type AvatarRenderer, createAvatarRenderer } from "./avatar/avatar-renderer.ts";
 import { createInstaller, type Installer } from "./install/installer.ts";
+import { createKnownLooks } from "./known-looks.ts";
 import { createLandscapeMotion } from "./landscape-motion.ts";
 import type { Absence } from "./last-visit/absence.ts";
 import { type Connection, createNaraClient, type NaraClient } from "./nara-client.ts";
@@ -65,7 +66,7 @@ export const PageContextProvider = createContext<PageContext>();
 export const createPageContext = (host: Connection, translation: Translation): PageContext => {
   const lastLooks = readLastLooks(window);
   return {
-    client: createNaraClient(host, translation.of(clientTexts)),
+    client: createNaraClient(host, translation.of(clientTexts), createKnownLooks(window)),
     translation,
     avatars: createAvatarRenderer(window, createLandscapeMotion(document)),
     // Only the first visit may wait. Later visits show the stored colours immediately.
