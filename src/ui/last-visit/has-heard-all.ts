@@ -1,4 +1,4 @@
-import type { MeshView } from "../../nara/view/view.ts";
+import type { MeshView, TimelineEntry } from "../../nara/view/view.ts";
 import type { Absence } from "./absence.ts";
 
 /** If no neighbour has answered for this time, no more answers are expected. */
@@ -17,3 +17,9 @@ export const hasHeardAll = (
   if (caughtUpAtMs >= returnedAtMs) return nowMs - caughtUpAtMs >= afterAnswerMs;
   return nowMs - returnedAtMs >= (hidden === null ? longestWaitMs : afterHidingMs);
 };
+
+/** The events from before the return. Zines and the recovery also bring some, at any time. */
+export const idsBefore = (
+  timeline: readonly Pick<TimelineEntry, "id" | "atMs">[],
+  returnedAtMs: number,
+): readonly string[] => timeline.filter(({ atMs }) => atMs < returnedAtMs).map(({ id }) => id);

@@ -4,7 +4,7 @@ import { usePage, useTexts } from "../page-context.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { noticesTexts } from "../texts/en/notices.ts";
 import { Link } from "../views/navigation.tsx";
-import { hasHeardAll } from "./has-heard-all.ts";
+import { hasHeardAll, idsBefore } from "./has-heard-all.ts";
 import { fashionLines, type NoteLine, postcardLines, rememberedLine } from "./note-lines.ts";
 import { withNewLines } from "./with-new-lines.ts";
 import "./last-visit.css";
@@ -32,7 +32,8 @@ export const WhileAway = () => {
     const { caughtUpAtMs, lastRecovery } = client.view.mesh;
     const returnedAtMs = absence()?.returnedAtMs;
     if (returnedAtMs === undefined) return undefined;
-    return [returnedAtMs, caughtUpAtMs, lastRecovery?.endedAtMs, expectsNoMoreNews()].join();
+    const told = idsBefore(client.view.timeline, returnedAtMs);
+    return [returnedAtMs, caughtUpAtMs, lastRecovery?.endedAtMs, expectsNoMoreNews(), told].join();
   });
   const trendsBefore = async (): Promise<readonly (string | undefined)[]> => {
     const beforeHiding = absence()?.trendsBefore;
@@ -76,19 +77,21 @@ export const WhileAway = () => {
   );
   const isReturn = (): boolean =>
     note.latest !== undefined && note.latest.returnedAtMs === absence()?.returnedAtMs;
-  // Shrink the landscape before the first scene starts. Speech bubbles do not move when its height changes.
-  createEffect(() => {
-    const wasHidden = Boolean(absence()?.hidden);
-    document.documentElement.toggleAttribute("data-returned", wasHidden || isReturn());
-  });
-  onCleanup(() => document.documentElement.removeAttribute("data-returned"));
+  const isListening = (): boolean =>
+    note.latest?.isComplete === false && client.view.plaza.state !== "offline";
   /** Undefined while there is no note. Without neighbours, nobody could have told any news. */
   const lines = (): readonly NoteLine[] | undefined => {
     const known = note.latest;
     if (known === undefined || !isReturn()) return undefined;
     const isQuiet = known.isComplete && client.view.neighbours.length > 0;
-    return known.lines.length > 0 || isQuiet ? known.lines : undefined;
+    return known.lines.length > 0 || isQuiet || isListening() ? known.lines : undefined;
   };
+  // Shrink the landscape before the first scene starts. Speech bubbles do not move when its height changes.
+  createEffect(() => {
+    const wasHidden = Boolean(absence()?.hidden);
+    document.documentElement.toggleAttribute("data-returned", wasHidden || lines() !== undefined);
+  });
+  onCleanup(() => document.documentElement.removeAttribute("data-returned"));
   const close = (): void => {
     setAbsence(undefined);
     void client.ask("while-away-read", {});
@@ -99,7 +102,14 @@ export const WhileAway = () => {
         <aside class="note while-away" aria-labelledby="while-away-title">
           <h2 id="while-away-title">{texts.whileAway}</h2>
           <ul>
-            <For each={known()} fallback={<li>{texts.noNewsWhileAway}</li>}>
+            <For
+              each={known()}
+              fallback={
+                <Show when={!isListening()}>
+                  <li>{texts.noNewsWhileAway}</li>
+                </Show>
+              }
+            >
               {({ link, icon, text, quote }) => (
                 <li>
                   <Link {...link}>
@@ -117,6 +127,9 @@ export const WhileAway = () => {
               )}
             </For>
           </ul>
+          <Show when={isListening() && !known().some(({ topic }) => topic === "me")}>
+            <p class="soft">{texts.listeningForNews}</p>
+          </Show>
           <button type="button" onClick={close}>
             {texts.closeWhileAway}
           </button>

@@ -33,6 +33,7 @@ export const noticesTexts = {
   onlineAtLastVisit: "These neighbours were online then:",
   newsOfLastVisit: "The latest news was:",
   whileAway: "While you were away…",
+  listeningForNews: "Your nara is listening for news…",
   noNewsWhileAway: "Your nara has heard no news from that time.",
   newFashion: (wearer: string, founder: string) =>
     wearer === founder

@@ -27,6 +27,7 @@ export const notices: typeof noticesTexts = {
   onlineAtLastVisit: "Estos vecinos estaban en línea entonces:",
   newsOfLastVisit: "Las últimas noticias fueron:",
   whileAway: "Mientras no estabas…",
+  listeningForNews: "Tu nara está atento a las noticias…",
   noNewsWhileAway: "Tu nara no ha oído ninguna noticia de ese tiempo.",
   newFashion: (wearer, founder) =>
     wearer === founder
