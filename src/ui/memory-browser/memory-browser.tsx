@@ -11,10 +11,12 @@ import {
 } from "solid-js";
 import { Dialog } from "../dialog.tsx";
 import { usePage, useTexts } from "../page-context.ts";
+import { jokeTexts } from "../texts/en/jokes.ts";
 import { memoryBrowserTexts } from "../texts/en/memory-browser.ts";
 import { EntryContent } from "../timeline/entry-content.tsx";
 import { keptInHistory } from "../views/kept-in-history.ts";
 import "./memory-browser.css";
+import { askWithJokes } from "./ask-with-jokes.ts";
 import { KindFilter } from "./kind-filter.tsx";
 import { createMemorySearch, type MemorySearch } from "./memory-search.ts";
 import { VirtualList } from "./virtual-list.tsx";
@@ -32,6 +34,7 @@ const rowsAhead = 250;
 export const MemoryBrowser = (props: MemoryBrowserProps) => {
   const { client } = usePage();
   const texts = useTexts(memoryBrowserTexts);
+  const askForPage = askWithJokes(useTexts(jokeTexts), (query) => client.ask("recall", query));
   const [chosen, setChosen] = keptInHistory<readonly string[]>(history, "memoryKinds", []);
   const [text, setText] = keptInHistory(history, "memoryText", props.name);
   const [searches, setSearches] = createSignal(0);
@@ -50,7 +53,7 @@ export const MemoryBrowser = (props: MemoryBrowserProps) => {
     searches();
     const filter = { kinds: chosen(), ...nameOrWords(text()) };
     return {
-      results: createMemorySearch((query) => client.ask("recall", query), filter),
+      results: createMemorySearch(askForPage, filter),
       newest: untrack(newest),
     };
   });
@@ -107,6 +110,9 @@ export const MemoryBrowser = (props: MemoryBrowserProps) => {
           </datalist>
         </label>
       </div>
+      <Show when={isFiltered()}>
+        <p class="soft">{texts.ignoredTeases}</p>
+      </Show>
       <Show
         when={results().total() !== 0}
         fallback={

@@ -16,6 +16,7 @@ export const memoryBrowserTexts = {
   search: "Search",
   searchHint: "A name or a word",
   nothingFound: "No memories found.",
+  ignoredTeases: "Teases that your nara ignored are not listed here.",
   list: "Memories, newest first",
   tooLong: "The list is too long to show the rest. Choose a kind or a name.",
   kinds: "Kinds of memories",
