@@ -296,6 +296,7 @@ async function startWith(
           random,
           residents: residents.joined,
           arrivedAtMs: welcome.arrivedAtMs,
+          nextTopic: welcome.nextTopic,
         })
       : undefined;
   const writeStateFiles = async (): Promise<void> => {

@@ -1,6 +1,7 @@
 /** What residents do while visitors are online (docs/decisions/living-scene.md). */
 import { expect, test } from "vitest";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
+import { accept } from "../../src/nara/base/outcome.ts";
 import { socialAction, type Wave } from "../../src/nara/events/social.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import type { Personality } from "../../src/nara/identity/looks.ts";
@@ -12,10 +13,12 @@ import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.t
 import type { VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { startDailyLife } from "../../src/server/residents/daily-life.ts";
 import { createWelcome, welcomeMs } from "../../src/server/residents/welcome.ts";
+import { askWithJokes } from "../../src/ui/memory-browser/ask-with-jokes.ts";
 import { createNewsReader } from "../../src/ui/scene/read-news.ts";
 import { createSceneQueue } from "../../src/ui/scene/scene-queue.ts";
 import { type News, sceneOf } from "../../src/ui/scene/scenes.ts";
 import { jokeTexts } from "../../src/ui/texts/en/jokes.ts";
+import { jokes as spanishJokes } from "../../src/ui/texts/es/jokes.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 
 function openServer(names = ["ana", "bob", "cleo"]) {
@@ -50,6 +53,7 @@ function openServer(names = ["ana", "bob", "cleo"]) {
     random: createSeededRandom(1),
     residents: () => watched,
     arrivedAtMs: welcome.arrivedAtMs,
+    nextTopic: welcome.nextTopic,
   });
   return { clock, errors: network.errors, join, residents: watched, done, stop, welcome };
 }
@@ -291,4 +295,20 @@ test("a visitor that returns after an hour learns within ten seconds what happen
   const before = names.map((name) => ({ name, isOnline: true }));
   const lines = returned.recall.whileAway({ myName: "vera", fromMs: msOf(leftAtNs), toMs, before });
   expect(lines.length).toBeGreaterThanOrEqual(3);
+});
+
+test("a teased visitor finds the tease in its memories by the words of the joke", async () => {
+  const { clock, join, residents, stop } = openServer();
+  stop();
+  const visitor = join(nameOf(({ chill }) => chill < 70));
+  await clock.advance(30_000);
+  void residents[0]?.tease(visitor.name, "soup");
+  await clock.advance(1000);
+  for (const jokes of [jokeTexts, spanishJokes]) {
+    const ask = askWithJokes(jokes, async (query) => accept(visitor.recall.page(query)));
+    const words = jokes.about.soup.slice(-20);
+    expect(await ask({ kinds: [], name: "", words, cursor: "", limit: 10 })).toMatchObject({
+      value: { entries: [{ action: "tease", target: visitor.name }] },
+    });
+  }
 });

@@ -8,7 +8,7 @@ import { pick } from "../../nara/base/pick.ts";
 import type { Cancel, Clock, Random } from "../../nara/base/ports.ts";
 import { shuffled } from "../../nara/base/shuffled.ts";
 import { stamps } from "../../nara/events/stamps.ts";
-import { teaseTopics } from "../../nara/events/tease-topics.ts";
+import type { TeaseTopic } from "../../nara/events/tease-topics.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline } from "../../nara/neighbours/neighbourhood.ts";
 import { hands } from "../../nara/services/rock-paper-scissors/hands.ts";
@@ -34,6 +34,8 @@ export interface DailyLifeParts {
   residents(): readonly LivingResident[];
   /** See `Welcome`. A person may also come back without a hey_there. */
   arrivedAtMs(name: string): number;
+  /** See `Welcome`. */
+  nextTopic(): TeaseTopic;
 }
 
 /** Time between two turns. With the short one, every minute has seven turns. */
@@ -73,8 +75,9 @@ interface Roles {
 type Deed = (roles: Roles) => Promise<boolean>;
 
 /** @returns a function that ends it */
-export function startDailyLife({ clock, random, residents, arrivedAtMs }: DailyLifeParts): Cancel {
-  const deeds = createDeeds(clock, random);
+export function startDailyLife(parts: DailyLifeParts): Cancel {
+  const { clock, random, residents, arrivedAtMs } = parts;
+  const deeds = createDeeds(parts);
   let turnCount = 0;
 
   /** The online visitors, each with the time since its latest arrival. */
@@ -125,21 +128,23 @@ export function startDailyLife({ clock, random, residents, arrivedAtMs }: DailyL
   return () => cancel();
 }
 
-function createDeeds(
-  clock: DailyLifeParts["clock"],
-  random: DailyLifeParts["random"],
-): Readonly<Record<(typeof turns)[number], Deed>> {
-  const topics = shuffled(teaseTopics, random);
-  let teaseCount = 0;
+function createDeeds({
+  clock,
+  random,
+  nextTopic,
+}: DailyLifeParts): Readonly<Record<(typeof turns)[number], Deed>> {
+  /** It waits for the next turn if all teases were refused. */
+  let topic: TeaseTopic | undefined;
   let postcardCount = 0;
   /** The actor is the resident that was teased last, and the target is the one that did it. */
   let rivals: Pair | undefined;
 
   /** The first pair whose tease is not refused. */
   const tease = async (pairs: readonly Pair[]): Promise<Pair | undefined> => {
+    topic ??= nextTopic();
     for (const pair of pairs) {
-      if (!(await pair.actor.tease(pair.target, topics[teaseCount % topics.length])).ok) continue;
-      teaseCount += 1;
+      if (!(await pair.actor.tease(pair.target, topic)).ok) continue;
+      topic = undefined;
       return pair;
     }
     return undefined;

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { accept } from "../../nara/base/outcome.ts";
+import { chosenQuip } from "../../nara/events/quips.ts";
 import { newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { stranger } from "../../nara/services/presence/presence-change.ts";
 import { createSeededRandom } from "../../nara/testing/seeded-random.ts";
@@ -11,6 +12,7 @@ const proven = { tier: "proven", vouchers: [], forgotten: undefined } as const;
 function openServer() {
   const clock = createVirtualClock();
   const done: string[] = [];
+  const quips: number[] = [];
   const left = new Set<string>();
   const welcome = createWelcome({ clock, random: createSeededRandom(1) });
   const known: SyncEvent[] = [];
@@ -35,6 +37,7 @@ function openServer() {
         return accept({ way: "direct", isKept: true });
       },
       tease: async (target, reason) => {
+        quips.push(chosenQuip("newcomer", target, name));
         done.push(`${reason} tease of ${target}`);
         return accept({ way: "direct", isKept: true, words: "" });
       },
@@ -54,7 +57,7 @@ function openServer() {
     known.push(event);
     for (const listener of listeners) listener({ ...proven, event });
   };
-  return { clock, done, arrive, left, stop: welcome.stop };
+  return { clock, done, arrive, left, quips, stop: welcome.stop, nextTopic: welcome.nextTopic };
 }
 
 test("a newcomer is teased once, gets one postcard and one wave, and plays once", async () => {
@@ -129,4 +132,32 @@ test("a stopped server welcomes nobody any more", async () => {
   stop();
   await clock.advance(60_000);
   expect(done).toEqual([]);
+});
+
+test("newcomers get different postcards, and not the tease of the one before", async () => {
+  const { clock, done, quips, arrive } = openServer();
+  // With these names, the residents have a choice between teases.
+  const names = Array.from({ length: 30 }, (_, at) => `guest-${at}`)
+    .filter((name) => chosenQuip("newcomer", name, "alice") !== chosenQuip("newcomer", name, "bob"))
+    .slice(0, 8);
+  for (const name of names) {
+    arrive(name);
+    await clock.advance(80_000);
+  }
+  const postcards = done.filter((deed) => !/^(newcomer tease|wave at|game with)/.test(deed));
+  expect(new Set(postcards.map((words) => words.replace(/guest-\d+/, ""))).size).toBe(8);
+  expect(quips.filter((quip, at) => quip === quips[at - 1])).toEqual([]);
+});
+
+test("visitors that return get jokes that no other visitor and no daily tease had lately", async () => {
+  const { clock, done, arrive, nextTopic } = openServer();
+  const daily: string[] = [];
+  for (let count = 0; count < 15; count++) {
+    arrive(`guest-${count}`, 3_600_000);
+    arrive(`guest-${count}`);
+    await clock.advance(60_000);
+    daily.push(nextTopic());
+  }
+  const welcomed = done.flatMap((deed) => /^(\w+) tease of/.exec(deed)?.[1] ?? []);
+  expect(new Set([...daily, ...welcomed]).size).toBe(30);
 });

@@ -12,11 +12,13 @@ import { pick } from "../../nara/base/pick.ts";
 import type { Cancel, Clock, Random } from "../../nara/base/ports.ts";
 import { createRateLimit } from "../../nara/base/rate-limit.ts";
 import { shuffled } from "../../nara/base/shuffled.ts";
+import { chosenQuip } from "../../nara/events/quips.ts";
 import { type TeaseTopic, teaseTopics } from "../../nara/events/tease-topics.ts";
 import type { Ledger } from "../../nara/ledger/ledger-types.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline } from "../../nara/neighbours/neighbourhood.ts";
 import { hands } from "../../nara/services/rock-paper-scissors/hands.ts";
+import { createRotation } from "./rotation.ts";
 
 export interface WelcomingResident
   extends Pick<Nara, "name" | "neighbour" | "wave" | "tease" | "sendPostcard" | "play"> {
@@ -33,6 +35,8 @@ export interface Welcome {
   add(resident: WelcomingResident): void;
   /** When this nara last came, or its owner came back, in Unix milliseconds; 0 if unknown. */
   arrivedAtMs(name: string): number;
+  /** The topic of the next tease. The daily life uses it too, so that it does not repeat a welcome. */
+  nextTopic(): TeaseTopic;
   /** Welcomes nobody any more. */
   stop(): void;
 }
@@ -67,11 +71,18 @@ const perMinute = { wave: 20, tease: 20, game: 20, postcard: 3 } as const;
 /** Visitors whose last welcome is remembered. */
 const maxVisitors = 1000;
 
+/** See `chosenQuip`. */
+const newcomerQuips: readonly [number, ...number[]] = [0, 1, 2, 3];
+
 const greetings: readonly [Greeting, ...Greeting[]] = [
   (name) => `welcome, ${name}! the moon is free, the umbrellas are not`,
   (name) => `${name} is here. act normal`,
   (name) => `to ${name}: please do not feed the trees after midnight`,
   (name) => `dear ${name}, the loud house is mine. sorry in advance`,
+  (name) => `hello, ${name}! the snail set out to greet you. expect it in spring`,
+  (name) => `to ${name}: the puddle is deeper than it looks. do not ask`,
+  (name) => `welcome, ${name}. we tidied the hill. do not look behind it`,
+  (name) => `dear ${name}, if the owl asks, you have not seen me`,
 ];
 
 const greetingsAfterReturn: readonly [Greeting, ...Greeting[]] = [
@@ -87,8 +98,12 @@ const greetingsAfterReturn: readonly [Greeting, ...Greeting[]] = [
 export function createWelcome({ clock, random }: WelcomeParts): Welcome {
   const residents: WelcomingResident[] = [];
   const welcomedAtNs = new Map<string, bigint>();
-  /** It grows by one with each return of a visitor, and chooses its script. */
-  const returnTurns = new Map<string, number>();
+  const lastReturns = new Map<string, Script>();
+  const nextTimes = createRotation(returnAfterMs, random);
+  const nextTopic = createRotation(teaseTopics, random);
+  const nextQuip = createRotation(newcomerQuips, random);
+  const nextGreeting = createRotation(greetings, random);
+  const nextGreetingAfterReturn = createRotation(greetingsAfterReturn, random);
   const isWithinRate = createRateLimit(clock, Object.keys(perMinute).length);
 
   const waiting = new Set<Cancel>();
@@ -101,8 +116,13 @@ export function createWelcome({ clock, random }: WelcomeParts): Welcome {
   };
 
   /** Each part is done by another resident, if the visitor is still here. */
-  const welcome = (name: string, { afterMs, reason, greeting }: Script): void => {
-    const [teaser, writer, player, waver = teaser] = shuffled(residents, random);
+  const welcome = (
+    name: string,
+    { afterMs, reason, greeting }: Script,
+    teaser = pick(residents, random),
+  ): void => {
+    const others = residents.filter((one) => one !== teaser);
+    const [writer, player, waver = teaser] = shuffled(others, random);
     const plan = (
       kind: Deed,
       resident: WelcomingResident | undefined,
@@ -113,29 +133,40 @@ export function createWelcome({ clock, random }: WelcomeParts): Welcome {
         if (resident === undefined || visitor === undefined || !isOnline(visitor)) return;
         if (isWithinRate(kind, perMinute[kind])) void act(resident);
       });
-    plan("tease", teaser, (one) => one.tease(name, reason));
+    // A resident that has just teased the visitor by itself may not do so again.
+    plan("tease", teaser, async (first) => {
+      for (const one of [first, ...others]) if ((await one.tease(name, reason)).ok) return;
+    });
     plan("postcard", writer, (one) => one.sendPostcard(greeting(name)));
     plan("wave", waver, (one) => one.wave(name));
     plan("game", player, (one) => one.play(name, pick(hands, random) ?? "rock"));
   };
 
   const welcomeNewcomer = (name: string): void => {
-    const greeting = pick(greetings, random) ?? greetings[0];
-    welcome(name, { afterMs: newcomerAfterMs, reason: "newcomer", greeting });
+    // The words of this tease follow from the two names, so they are chosen by choosing the teaser.
+    const teaserOf = (quip: number) =>
+      residents.find((one) => chosenQuip("newcomer", name, one.name) === quip);
+    const teaser = teaserOf(nextQuip((quip) => teaserOf(quip) !== undefined));
+    welcome(
+      name,
+      { afterMs: newcomerAfterMs, reason: "newcomer", greeting: nextGreeting() },
+      teaser,
+    );
   };
 
   const welcomeBack = (name: string): void => {
-    // A random beginning, because a server that restarts forgets these numbers.
-    const turn = (returnTurns.get(name) ?? Math.floor(random.fraction() * 1000)) + 1;
-    setNewest(returnTurns, name, turn, maxVisitors);
-    welcome(name, {
-      afterMs: itemForTurn(returnAfterMs, turn),
-      reason: itemForTurn(teaseTopics, turn),
-      greeting: itemForTurn(greetingsAfterReturn, turn),
-    });
+    const last = lastReturns.get(name);
+    const script = {
+      afterMs: nextTimes((times) => times !== last?.afterMs),
+      reason: nextTopic((topic) => topic !== last?.reason),
+      greeting: nextGreetingAfterReturn((greeting) => greeting !== last?.greeting),
+    };
+    setNewest(lastReturns, name, script, maxVisitors);
+    welcome(name, script);
   };
 
   return {
+    nextTopic,
     arrivedAtMs: (name) => msOf(welcomedAtNs.get(name) ?? 0n),
     stop() {
       for (const cancel of waiting) cancel();
@@ -162,6 +193,3 @@ export function createWelcome({ clock, random }: WelcomeParts): Welcome {
     },
   };
 }
-
-const itemForTurn = <Item>(items: readonly [Item, ...Item[]], turn: number): Item =>
-  items[turn % items.length] ?? items[0];
