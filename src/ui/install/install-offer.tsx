@@ -1,11 +1,12 @@
-/** Offers to install the page as an app: after a minute of the first visit, or on the next one. */
+/** Offers to install the page as an app: after two minutes of the first visit, or on the next one. */
 import { createSignal, onCleanup, onMount, Show } from "solid-js";
 import { Notice } from "../notice.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { installTexts } from "../texts/en/install.ts";
 import { HowToInstall } from "./how-to-install.tsx";
 
-const offeredAfterMs = 60_000;
+/** Well after the line about the seed has appeared (scene/hint.tsx). */
+const offeredAfterMs = 120_000;
 
 /** It stands above the diary, so it covers nothing. */
 export const InstallOffer = () => {

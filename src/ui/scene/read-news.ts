@@ -118,12 +118,12 @@ const blank = { isMine: true, eventId: "", target: "", words: "", icon: "" };
 const personalNewsMs = 10_000;
 
 /** The last piece of news about my nara; several if neighbours did the same within a minute. */
-export const latestNews = ({
-  me,
-  timeline,
-}: Pick<NaraView, "me" | "timeline">): readonly News[] => {
+export const latestNews = (
+  { me, timeline }: Pick<NaraView, "me" | "timeline">,
+  jokes: typeof jokeTexts,
+): readonly News[] => {
   const mine = timeline
-    .flatMap((entry) => newsOf(entry, me.name) ?? [])
+    .flatMap((entry) => newsOf({ ...entry, detail: withJoke(jokes, entry) }, me.name) ?? [])
     .filter(({ isMine }) => isMine);
   const last = mine.at(-1);
   if (last === undefined) return [];

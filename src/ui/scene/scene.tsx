@@ -8,6 +8,7 @@ import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { type Cue, cueOf } from "../sound/tunes.ts";
 import { createVoice } from "../sound/voice.ts";
+import { jokeTexts } from "../texts/en/jokes.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
 import { habitAt, habitLastsMs, habitPauseMs, playHabit } from "./habits.ts";
@@ -42,7 +43,7 @@ export const Scene = (props: SceneProps) => {
   const { view } = client;
   const [isNew, setNew] = createSignal(!flags.has("introduced"));
   const me = view.me.name;
-  const [shown, setShown] = createSignal<readonly News[]>(latestNews(view));
+  const [shown, setShown] = createSignal<readonly News[]>(latestNews(view, useTexts(jokeTexts)));
   const [mine, setMine] = createSignal(shown());
   let hill!: HTMLUListElement;
   let things!: HTMLDivElement;

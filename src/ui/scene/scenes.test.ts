@@ -150,15 +150,17 @@ test("the latest news of my nara joins what several neighbours did", () => {
     (before, at) => withDelta(before, sampleNews("howdy", before, nowMs + at * 1000)),
     { ...view, timeline: [] },
   );
-  expect(sentenceOf(sceneTexts, latestNews(greeted), view.me.name)).toBe(
+  expect(sentenceOf(sceneTexts, latestNews(greeted, jokeTexts), view.me.name)).toBe(
     "the neighbours come to see you",
   );
   const teased = withDelta(greeted, sampleNews("social tease", greeted, nowMs + 9000));
-  expect(sentenceOf(sceneTexts, latestNews(teased), view.me.name)).toMatch(/^\S+ teases you$/);
+  expect(sentenceOf(sceneTexts, latestNews(teased, jokeTexts), view.me.name)).toMatch(
+    /^\S+ teases you$/,
+  );
   const others = withDelta(teased, sampleNews("social tease", teased, nowMs + 9500, false));
-  expect(latestNews(others)).toEqual(latestNews(teased));
+  expect(latestNews(others, jokeTexts)).toEqual(latestNews(teased, jokeTexts));
   const greetedAgain = withDelta(teased, sampleNews("howdy", teased, nowMs + 10_000));
-  expect(latestNews(greetedAgain)).toEqual(latestNews(teased));
+  expect(latestNews(greetedAgain, jokeTexts)).toEqual(latestNews(teased, jokeTexts));
 });
 
 test("a postcard mentions my nara only if it contains its whole name", () => {
@@ -216,3 +218,22 @@ test("jokes, postcards and the news of a zine can be quoted below the sentence",
   });
   expect(quoted).toEqual(["social tease", "postcard-home", "postcard-passes", "zine"]);
 });
+
+test("a tease from before the first screen opened is quoted with its joke, not its topic", () => {
+  const sample = sampleView(8, nowMs);
+  const view = withDelta(sample, sampleNews("social tease", sample, nowMs, true));
+  const timeline = view.timeline.slice(-1).map((entry) => ({ ...entry, detail: "soup" }));
+  expect(quoteOf(latestNews({ ...view, timeline }, jokeTexts))).toBe(jokeTexts.about.soup);
+});
+
+test.each(["game won", "game lost", "game drawn"] as const)(
+  "%s: the player is my nara from beginning to end, because it may have chosen the hand",
+  (name) => {
+    const sample = sampleView(8, nowMs);
+    const news = latestNews(withDelta(sample, sampleNews(name, sample, nowMs, true)), jokeTexts);
+    for (const isOpening of [true, false]) {
+      expect(sentenceOf(sceneTexts, news, sample.me.name, isOpening)).toContain("your nara");
+      expect(sentenceOf(spanish, news, sample.me.name, isOpening)).toContain("tu nara");
+    }
+  },
+);

@@ -58,7 +58,7 @@ export const Sentence = (props: SentenceProps) => {
       ? texts.offline
       : sentenceOf(texts, shown(), client.view.me.name, isOpening()) || texts.noNews;
   const isOld = (): boolean => !isOffline() && now() - (news()?.atMs ?? now()) > freshMs;
-  /** Only shown if there is no room for it in the scene (hill.css). */
+  /** A joke is always shown. Other words only if there is no room for them in the scene (hill.css). */
   const quote = (): string => (isOffline() ? "" : quoteOf(shown()));
   const link = () => {
     const one = news();
@@ -90,15 +90,17 @@ export const Sentence = (props: SentenceProps) => {
           )}
         </Show>
       </span>
-      <Show when={quote()}>
-        <q dir="auto">{quote()}</q>
-      </Show>
       <Show when={isOld()}>
         <span class="soft">{common.timeAgo(now(), news()?.atMs ?? 0)}</span>
       </Show>
-      <Show when={reply()} keyed>
-        {(offered) => <ReplyButton reply={offered} onSend={props.onReply} />}
-      </Show>
+      <div class="quote-and-reply" classList={{ joke: news()?.name === "social tease" }}>
+        <Show when={quote()}>
+          <q dir="auto">{quote()}</q>
+        </Show>
+        <Show when={reply()} keyed>
+          {(offered) => <ReplyButton reply={offered} onSend={props.onReply} />}
+        </Show>
+      </div>
     </div>
   );
 };

@@ -17,7 +17,7 @@ export const eventTexts = {
   }),
   firstSeen: (name: string) => ({
     text: `${name} is new around here`,
-    detail: "never seen before tonight",
+    detail: "never seen before",
   }),
   state: {
     ONLINE: (name: string) => ({ text: `${name} is here`, detail: "the lamp is lit again" }),

@@ -14,7 +14,7 @@ export const events: typeof eventTexts = {
   }),
   firstSeen: (name) => ({
     text: `${name} es nuevo por aquí`,
-    detail: "nadie lo había visto hasta esta noche",
+    detail: "nadie lo había visto antes",
   }),
   state: {
     ONLINE: (name) => ({

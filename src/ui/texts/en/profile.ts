@@ -27,7 +27,7 @@ export const profileTexts = {
   play: "Play a game",
   writePostcard: "Write a postcard",
   youTwo: "You two",
-  nothingShared: "Nothing has happened between you yet.",
+  nothingShared: "Your nara remembers no tease or game with it.",
   knownFor: (ms: number) => `Your nara's oldest memory of you two is ${commonTexts.age(ms)} old.`,
   teasedMe: (count: number) => `It has teased you ${times(count)}.`,
   teasedByMe: (count: number) => `You have teased it ${times(count)}.`,

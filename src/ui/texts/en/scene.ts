@@ -36,7 +36,7 @@ export const sceneTexts = {
   replies: {
     tease: "Tease back",
     wave: "Wave",
-    game: "Choose the next hand",
+    game: "Play a round yourself",
     post: "Answer with a stamp",
   },
   replySent: "Sent",
@@ -63,11 +63,11 @@ export const sceneTexts = {
     checkpoint: ({ target, ageMs }) =>
       `the neighbours agree: ${target === null ? "you have" : `${target} has`} lived ${age(ageMs)}`,
     gameBegins: ({ actor }) => `your nara and ${named(actor)} play rock-paper-scissors…`,
-    gameWon: ({ actor }) => `you win rock-paper-scissors against ${named(actor)}`,
-    gameLost: ({ actor }) => `${says(actor, "win")} rock-paper-scissors against you`,
-    gameDrawn: ({ actor }) => `you and ${named(actor)} draw at rock-paper-scissors`,
+    gameWon: ({ actor }) => `your nara wins rock-paper-scissors against ${named(actor)}`,
+    gameLost: ({ actor }) => `${says(actor, "win")} rock-paper-scissors against your nara`,
+    gameDrawn: ({ actor }) => `your nara and ${named(actor)} draw at rock-paper-scissors`,
     joinsTrend: ({ actor }) => `${says(actor, "follow")} a new fashion`,
-    leavesTrend: ({ actor }) => `${says(actor, "leave")} the fashion to others`,
+    leavesTrend: ({ actor }) => `${says(actor, "stop")} following a fashion`,
     bringsZine: ({ actor }) => `${named(actor)} brings you news`,
   } satisfies Readonly<Record<string, (roles: Roles) => string>>,
   /** Two or more neighbours do the same. */

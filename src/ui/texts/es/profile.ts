@@ -22,7 +22,7 @@ export const profile: typeof profileTexts = {
   play: "Jugar",
   writePostcard: "Escribir una postal",
   youTwo: "Entre los dos",
-  nothingShared: "Todavía no ha pasado nada entre los dos.",
+  nothingShared: "Tu nara no recuerda bromas ni partidas entre los dos.",
   knownFor: (ms) => `El primer recuerdo que tu nara tiene de él es de hace ${common.age(ms)}.`,
   teasedMe: (count) => `Te ha hecho ${teases(count)}.`,
   teasedByMe: (count) => `Le has hecho ${teases(count)}.`,

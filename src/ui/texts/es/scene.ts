@@ -22,7 +22,7 @@ export const scene: typeof sceneTexts = {
   replies: {
     tease: "Devolver la broma",
     wave: "Devolver el saludo",
-    game: "Elegir la próxima mano",
+    game: "Jugar tú una ronda",
     post: "Responder con un sello",
   },
   replySent: "Enviado",
@@ -55,11 +55,11 @@ export const scene: typeof sceneTexts = {
     checkpoint: ({ target, ageMs }) =>
       `los vecinos acuerdan: ${target === null ? "has" : `${target} ha`} vivido ${age(ageMs)}`,
     gameBegins: ({ actor }) => `tu nara y ${actor ?? "otro"} juegan piedra, papel o tijera…`,
-    gameWon: ({ actor }) => `vences a ${actor ?? "otro"} en piedra, papel o tijera`,
-    gameLost: ({ actor }) => `${says(actor, "te vence")} en piedra, papel o tijera`,
-    gameDrawn: ({ actor }) => `${says(actor, "empata")} contigo en piedra, papel o tijera`,
+    gameWon: ({ actor }) => `tu nara vence a ${actor ?? "otro"} en piedra, papel o tijera`,
+    gameLost: ({ actor }) => `${says(actor, "vence")} a tu nara en piedra, papel o tijera`,
+    gameDrawn: ({ actor }) => `tu nara y ${actor ?? "otro"} empatan en piedra, papel o tijera`,
     joinsTrend: ({ actor }) => `${says(actor, "sigue")} una moda nueva`,
-    leavesTrend: ({ actor }) => `${says(actor, "deja")} la moda para otros`,
+    leavesTrend: ({ actor }) => `${says(actor, "deja")} de seguir una moda`,
     bringsZine: ({ actor }) => `${says(actor, "te trae")} noticias`,
   },
   crowds: {
