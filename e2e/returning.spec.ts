@@ -10,10 +10,11 @@ import { findSoul, storeSoul, storeValue } from "./support/souls.ts";
 /** Each test has its own, so that it does not meet the nara of another test. */
 let server: TestServer;
 
+// A very calm nara would not remember every tease.
+const soul = findSoul("guest-1", ({ chill }) => chill < 50);
+
 test.beforeEach(async ({ page }) => {
   server = await startServer("--residents", "3", "--calm-residents");
-  // A very calm nara would not remember every tease.
-  const soul = findSoul("guest-1", ({ chill }) => chill < 50);
   await storeSoul(page, server.url, soul);
 });
 
@@ -85,6 +86,37 @@ test("the note about the time away begins on the first screen, and does not scro
   await expect(page.getByRole("dialog", { name: "What happened" })).toContainText("teases");
 });
 
+test("after an hour, the note comes when the scene shrinks, and the name stays below the houses", async ({
+  page,
+}) => {
+  const endedAtMs = Date.now() - 3_600_000;
+  await storeValue(page, "last visit", { naraId: soul.id, endedAtMs, neighbours: [], news: [] });
+  await page.goto(server.url);
+  const atShrinking = await page.waitForFunction(
+    () =>
+      document.documentElement.hasAttribute("data-returned") && {
+        hasNote: document.querySelector(".while-away") !== null,
+      },
+  );
+  expect(await atShrinking.jsonValue()).toEqual({ hasNote: true });
+  // The tease of the welcome has a quote and a button, which need the most room.
+  const joke = page.locator(".latest", { hasText: "teases you" }).locator("q");
+  await expect(joke).toBeInViewport({ ratio: 1, timeout: 60_000 });
+  for (const size of [
+    { width: 1280, height: 800 },
+    { width: 390, height: 844 },
+  ]) {
+    await page.setViewportSize(size);
+    const housesEnd = await page
+      .locator(".landscape .wall")
+      .evaluateAll((walls) =>
+        Math.max(...walls.map((wall) => wall.getBoundingClientRect().bottom)),
+      );
+    const name = await page.locator(".my-name").boundingBox();
+    expect(name?.y).toBeGreaterThanOrEqual(housesEnd);
+  }
+});
+
 test("when a person returns to a hidden page, the nara greets them, and waves at a resident", async ({
   page,
 }) => {
@@ -137,4 +169,19 @@ test("a postcard that is begun on the page of a neighbour greets it", async ({ p
   await neighbourLink(page, name).click();
   await page.getByRole("dialog").getByRole("link", { name: "Write a postcard" }).click();
   await expect(page.getByLabel("Message")).toHaveValue(`Dear ${name}, `);
+});
+
+test("with text of twice the size, the button for a stamp is above the navigation", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const devTools = await page.context().newCDPSession(page);
+  await devTools.send("Page.setFontSizes", { fontSizes: { standard: 32 } });
+  await visit(page, server.url);
+  // A resident writes a postcard for every newcomer.
+  const button = await page
+    .getByRole("link", { name: "Answer with a stamp" })
+    .boundingBox({ timeout: 60_000 });
+  const tab = await page.getByRole("link", { name: "Home", exact: true }).boundingBox();
+  expect(button!.y + button!.height).toBeLessThanOrEqual(tab!.y);
 });

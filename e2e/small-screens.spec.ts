@@ -69,6 +69,13 @@ test("with text of twice the size, a phone shows the joke of a tease on the firs
   expect(await complaintsOf(page)).toEqual([]);
 });
 
+test("on a phone, the joke of a tease stays with its sentence", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const name = await visitAfterBirth(page, server.url);
+  const joke = page.locator(".latest", { hasText: "teases you" }).locator("q", { hasText: name });
+  await expect(joke).toBeInViewport({ ratio: 1, timeout: 60_000 });
+});
+
 test("the first visit says what a nara is, and the next one offers to install the app", async ({
   page,
 }) => {

@@ -10,11 +10,14 @@ export interface NamedSoul {
 }
 
 /** A soul for this name whose personality matches. The result is always the same. */
-export function findSoul(name: string, matches: (personality: Personality) => boolean): NamedSoul {
+export function findSoul(
+  name: string,
+  matches: (personality: Personality) => boolean,
+): NamedSoul & { readonly id: string } {
   for (let at = 0; at < 256; at++) {
     const seed = new Uint8Array(32).fill(at);
-    const { personality, soulText } = createIdentity(bindSoul(seed, name), name);
-    if (matches(personality)) return { soul: soulText, name };
+    const { personality, soulText, id } = createIdentity(bindSoul(seed, name), name);
+    if (matches(personality)) return { soul: soulText, name, id };
   }
   throw new Error(`Found no soul for ${name} with such a personality.`);
 }
@@ -23,9 +26,9 @@ export function findSoul(name: string, matches: (personality: Personality) => bo
  * Stores a soul in the browser, so that the page at `url` uses it. Call this before opening the
  * page.
  */
-export async function storeSoul(page: Page, url: string, soul: NamedSoul): Promise<void> {
+export async function storeSoul(page: Page, url: string, { soul, name }: NamedSoul): Promise<void> {
   await page.goto(`${url}/healthz`);
-  await storeValue(page, "soul", soul);
+  await storeValue(page, "soul", { soul, name });
 }
 
 /** Stores a value where the app looks for it. The page must show an address of the server. */
