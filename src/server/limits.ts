@@ -42,6 +42,8 @@ export interface PlazaClientLimits {
    * Topic filters in all SUBSCRIBE and UNSUBSCRIBE packets of one connection. A nara needs 14.
    */
   readonly maxFilters: number;
+  /** The filters in its SUBSCRIBE packets together. Those of a nara with the longest name have 1.2 KB. */
+  readonly maxFilterBytes: number;
   /**
    * Length of a filter or a topic: `nara/ledger/…/response` with a name of 63 code points of 4
    * bytes.
@@ -218,7 +220,8 @@ export const plazaClientLimits: PlazaClientLimits = {
   bytesPerSecond: 1024 * 1024,
   byteBurst: 8 * 1024 * 1024,
   bytesPerAddress: { perSecond: 1024 * 1024, burst: 64 * 1024 * 1024 },
-  maxFilters: 100,
+  maxFilters: 32,
+  maxFilterBytes: 2 * 1024,
   maxTopicBytes: 300,
   maxQueuedBytes: 2 * 1024 * 1024,
   maxQueuedBytesOfAll: 256 * 1024 * 1024,

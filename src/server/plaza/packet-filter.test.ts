@@ -102,6 +102,14 @@ test("subscriptions are counted over the whole session", () => {
   expect(actions.at(-1)).toBe("cut");
 });
 
+test("the filters of a client have at most 2 KB together, because the broker keeps several copies of each", () => {
+  const filter = createConnectedFilter();
+  const subscribe = (index: number): string =>
+    filter.check(packetBytes(subscribePacket(`nara/${index}/${"a".repeat(283)}`))).action;
+  const actions = Array.from({ length: 8 }, (_, index) => subscribe(index));
+  expect(actions).toEqual([...Array(7).fill("forward"), "cut"]);
+});
+
 test("filters in UNSUBSCRIBE packets count like subscriptions", () => {
   const unsubscribePacket = (count: number): Buffer =>
     packetBytes({ cmd: "unsubscribe", messageId: 7, unsubscriptions: Array(count).fill("a") });

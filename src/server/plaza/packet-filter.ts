@@ -93,6 +93,7 @@ export function createPacketFilter(parts: PacketFilterParts): PacketFilter {
   const bytes = createTokenBucket(limits.bytesPerSecond, limits.byteBurst, nowMs);
   let clientId: string | undefined;
   let filters = 0;
+  let filterBytes = 0;
   let subscribed = new Set<string>();
   const unsubscribed = new Set<string>();
   const usedNames = new Set<string>();
@@ -186,7 +187,10 @@ export function createPacketFilter(parts: PacketFilterParts): PacketFilter {
       }
       packet[qosAt] = Math.min(qos, 1);
       filters += 1;
-      if (filters > limits.maxFilters) return disconnect("too many subscriptions");
+      filterBytes += filter.bytes;
+      if (filters > limits.maxFilters || filterBytes > limits.maxFilterBytes) {
+        return disconnect("too many subscriptions");
+      }
       // The broker removes a subscription a little later. If the client has subscribed again by then,
       // the broker forgets the new subscription too, but handles messages for it for ever.
       if (unsubscribed.has(filter.text)) {

@@ -4,18 +4,13 @@
  * target. `egress-rules.ts` decides where requests may go. Redirects are not followed.
  * (docs/server.md, Which addresses naras may call)
  */
-import {
-  type ClientRequest,
-  type IncomingMessage,
-  type RequestOptions,
-  request as requestOf,
-} from "node:http";
+import type { ClientRequest, IncomingMessage, RequestOptions } from "node:http";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { jsonUtf8 } from "../../nara/mesh/wire/answers.ts";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
 import type { CancelReason, RequestHead } from "../../tunnel/frames.ts";
 import { type Exchange, type ExchangeListener, ignoringListener } from "../../tunnel/streams.ts";
-import { type BodyFlow, createBodyFlow, isTooFragmented } from "../entry/body-flow.ts";
+import { type BodyFlow, createBodyFlow } from "../entry/body-flow.ts";
 import type { ClientCounter } from "../entry/client-counter.ts";
 import type { NetworkSource } from "../entry/sources.ts";
 import { createTokenBucket, type TokenBucket } from "../entry/token-bucket.ts";
@@ -27,6 +22,7 @@ import { type EgressRefusal, type EgressRules, tooManyToTarget } from "./egress-
 import { fieldsFromRaw, promisedLength, requestFields } from "./fields.ts";
 import { type EgressLimits, maxNames } from "./limits.ts";
 import type { Metrics } from "./metrics.ts";
+import { openRequest } from "./open-request.ts";
 
 export interface EgressParts {
   readonly nowMs: () => number;
@@ -223,7 +219,7 @@ function createOutgoingRequest(parts: OutgoingRequestParts): OutgoingRequest {
       if (isDone || !spend(bytes.length)) return;
       pieces += 1;
       received += bytes.length;
-      if (isTooFragmented(pieces, received)) {
+      if (pieces > maxPiecesOfAnswer(received)) {
         return fail("egress: an answer in too small pieces", "failed");
       }
       if (!incoming.write(bytes)) flow?.pause();
@@ -268,7 +264,7 @@ function createOutgoingRequest(parts: OutgoingRequestParts): OutgoingRequest {
         timeout: limits.silenceMs,
         highWaterMark: readAheadOfPausedBytes,
       };
-      const sent = requestOf(options);
+      const sent = openRequest(options);
       outgoing = sent;
       requestWriter = createBatchingWriter(sent, incoming.consumed);
       const connectTimer = setTimeout(
@@ -318,5 +314,11 @@ function createOutgoingRequest(parts: OutgoingRequestParts): OutgoingRequest {
     },
   };
 }
+
+/**
+ * Go naras write chunks of 2 KB or more, and TCP segments have at least 536 bytes. Hundreds of answers can
+ * arrive at the same moment, so the limit is stricter than that for requests (body-flow.ts).
+ */
+const maxPiecesOfAnswer = (bytes: number): number => 100 + bytes / 256;
 
 const isBodied = (method: string): boolean => ["POST", "PUT", "PATCH"].includes(method);

@@ -4,7 +4,7 @@
  * for them. (docs/server.md, Which addresses naras may call)
  */
 import { once } from "node:events";
-import { type IncomingMessage, request as requestOf } from "node:http";
+import type { IncomingMessage } from "node:http";
 import { decodeBase64 } from "../../nara/codec/base64.ts";
 import { decodeGoStream } from "../../nara/codec/go-types.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
@@ -16,6 +16,7 @@ import type { Rate } from "../entry/token-bucket.ts";
 import type { Authority } from "./authority.ts";
 import { createAddressBudgets, createBudgets } from "./budgets.ts";
 import { maxPingAnswerBytes, maxTargets, naraKeptMs, naraPingMs, noNaraKeptMs } from "./limits.ts";
+import { openRequest } from "./open-request.ts";
 
 export interface NaraKey {
   readonly name: string;
@@ -122,16 +123,18 @@ async function pingOverHttp(
   address: string,
 ): Promise<PingAnswer | undefined> {
   const signal = AbortSignal.timeout(naraPingMs);
-  const sent = requestOf({
-    agent: false,
-    host: address,
-    port: authority.port,
-    path: "/ping",
-    headers: { host: authority.text, connection: "close" },
-    maxHeaderSize: maxPingAnswerBytes,
-    signal,
-  });
-  sent.on("error", () => {});
+  const sent = openRequest(
+    {
+      agent: false,
+      host: address,
+      port: authority.port,
+      path: "/ping",
+      headers: { host: authority.text, connection: "close" },
+      maxHeaderSize: maxPingAnswerBytes,
+      signal,
+    },
+    2 * maxPingAnswerBytes,
+  );
   // A server could send interim answers without end.
   sent.once("information", () => sent.destroy());
   sent.end();

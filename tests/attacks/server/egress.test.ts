@@ -571,7 +571,7 @@ test("a server that never ends its answer delays only the request to it, until t
   const endless = await startRawPeer(
     "HTTP/1.1 200 OK\r\nContent-Length: 1000000\r\n\r\n",
     (socket) => {
-      const drip = setInterval(() => socket.write("x"), 20);
+      const drip = setInterval(() => socket.write("x"), 100);
       socket.once("close", () => clearInterval(drip));
     },
   );
@@ -597,6 +597,19 @@ test("an answer in pieces of a few bytes is refused early", async () => {
   const relay = await openRelay([], { allowEgress: loopback });
   expect(await relay.ask(`127.0.0.1:${peer.port}`)).toBe("unreachable: the connection broke");
   expect(relay.refusals("egress: an answer in too small pieces")).toBe(1);
+});
+
+test("an answer in chunks of 20 bytes is refused, but not one in chunks of a Go nara", async () => {
+  const relay = await openRelay([], { allowEgress: loopback });
+  const askForChunksOf = async (bytes: number): Promise<string> => {
+    const chunk = `${bytes.toString(16)}\r\n${"x".repeat(bytes)}\r\n`;
+    const peer = await startRawPeer(
+      `HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n${chunk.repeat(200)}0\r\n\r\n`,
+    );
+    return (await relay.ask(`127.0.0.1:${peer.port}`)).slice(0, 11);
+  };
+  expect(await askForChunksOf(20)).toBe("unreachable");
+  expect(await askForChunksOf(2_048)).toBe("200 xxxxxxx");
 });
 
 test("each nara has its own budget of requests, bytes and parallel requests", async () => {
