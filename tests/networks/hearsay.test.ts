@@ -41,13 +41,14 @@ async function createWatchedNetwork() {
   const tellCheckpoint = async (
     figures: { start_time?: bigint; restarts?: bigint; total_uptime?: bigint },
     voters = [bob, carol, dave],
-    { from = "carol", forged = "" } = {},
+    { from = "carol", forged = "", previous = "" } = {},
   ): Promise<boolean> => {
     await clock.pass({ seconds: 1 });
     const { payload } = newSyncEvent("checkpoint", clock.nowNs(), {
       version: 2n,
       subject: "bob",
       subject_id: bob.runtime.me.id,
+      previous_checkpoint_id: previous,
       as_of_time: clock.nowNs() / 1_000_000_000n,
       observation: {
         ...naraObservation.zero(),
@@ -143,6 +144,9 @@ test("hearsay adds no more missed restarts than the neighbour has signed", async
     const event = decodeSyncEvent(fromUtf8(text));
     expect(event.ok && (await tell(event.value))).toBe(true);
   }
+  // A wrong count of an earlier restart would be added to these two.
+  const early = hearsayOfRestart(clock.nowNs() - 120_000_000_000n, "bob", startTimeS, 2n);
+  expect(await tell(early)).toBe(false);
   expect(await tellRestart(startTimeS, 2n)).toBe(true);
   await clock.pass({ minutes: 1 });
   expect(recordOf(alice, "bob")?.restarts).toBe(2);
@@ -155,6 +159,36 @@ test("a checkpoint about a watched nara counts only if that nara has signed it",
   expect(await tellCheckpoint({ restarts: 1n }, [bob, carol, dave])).toBe(true);
   await clock.pass({ minutes: 1 });
   expect(recordOf(alice, "bob")?.restarts).toBe(1);
+});
+
+test("a checkpoint with colons in an id is refused, because its votes may be about another nara", async () => {
+  const { tellCheckpoint } = await createWatchedNetwork();
+  // Votes about a nara with the id `ID_OF_BOB:asOf:restarts:uptime:start` have the same text.
+  expect(await tellCheckpoint({}, undefined, { previous: "1798000000:0:0:0:" })).toBe(false);
+  expect(await tellCheckpoint({}, undefined, { previous: "1798000000" })).toBe(true);
+});
+
+test("nobody votes on a proposal with colons in an id", async () => {
+  const { clock, broker, crypto, published } = await createWatchedNetwork();
+  const propose = async (name: string, id: string): Promise<number> => {
+    const proposer = inventedNara(name, crypto);
+    broker.inject("nara/plaza/hey_there", proposer.heyThere(clock.nowNs()));
+    await clock.pass({ seconds: 1 });
+    broker.inject(`nara/newspaper/${name}`, proposer.newspaper(id));
+    await clock.pass({ seconds: 1 });
+    const asOfS = Number(clock.nowNs() / 1_000_000_000n);
+    const signed = utf8(`attestation:v2:${id}:${id}:${asOfS}:0:0:0:`);
+    const proposal = {
+      ...{ version: 2, subject: name, subject_id: id, attester: name, attester_id: id },
+      ...{ observation: {}, as_of_time: asOfS, round: 1 },
+      signature: encodeBase64(crypto.keyPair(seedOf(name)).sign(signed)),
+    };
+    broker.inject("nara/checkpoint/propose", utf8(JSON.stringify(proposal)));
+    await clock.pass({ seconds: 30 });
+    return published("nara/checkpoint/vote").filter(({ subject }) => subject === name).length;
+  };
+  expect(await propose("erin", "id-of-erin")).toBeGreaterThan(0);
+  expect(await propose("mallory", "id-of-bob:1:5:0:0")).toBe(0);
 });
 
 test("the signature of the subject is verified, also if it has no standing", async () => {

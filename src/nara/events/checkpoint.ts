@@ -109,6 +109,8 @@ export const checkpoint = eventKind("checkpoint", {
       ? undefined
       : "there must be one signature per voter";
   },
+  // With colons in an id, a vote about one nara could be read as a vote about another one.
+  freeTexts: (p) => [p.subject_id, p.previous_checkpoint_id, ...(p.voter_ids ?? [])],
   isPossible: (p, eventNs) => {
     const { restarts, total_uptime, start_time } = p.observation;
     const delayS = eventNs / nsPerS - p.as_of_time;

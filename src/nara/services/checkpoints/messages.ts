@@ -188,7 +188,8 @@ const hasPossibleValues = refuseIf("possible", (payload: Proposal | CheckpointVo
   if (nowS - payload.as_of_time > voteWindowS + clockToleranceS) return "stale";
   if (payload.last_seen_checkpoint_id.length > maxFieldBytes) return "too_long";
   const checkpointPayload = toCheckpoint(payload);
-  if (checkpoint.whyInvalid(checkpointPayload) !== undefined) return "invalid";
+  const hasColon = checkpoint.freeTexts(checkpointPayload).join().includes(":");
+  if (hasColon || checkpoint.whyInvalid(checkpointPayload) !== undefined) return "invalid";
   return checkpoint.isPossible?.(checkpointPayload, nsOfS(payload.as_of_time)) === false
     ? "out_of_range"
     : undefined;

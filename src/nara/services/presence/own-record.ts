@@ -44,6 +44,8 @@ interface Claim {
   /** When the number of restarts was valid, Unix seconds; 0 if the number may be too low. */
   readonly countedAtS: number;
   readonly restartTolerance: number;
+  /** The time of the last restart that the number contains, or a later one. Unix seconds. */
+  readonly untilS: number;
 }
 
 /** This nara may have counted too much uptime, because it notices a crash only after five minutes. */
@@ -91,7 +93,11 @@ export function createOwnRecord(
   };
 
   /** The known restarts, and those that the subject has signed while this nara missed messages. */
-  const possibleRestarts = (subject: string, life: LifeFacts, baseline: Baseline): number => {
+  const possibleRestarts = (
+    { subject, untilS }: Claim,
+    life: LifeFacts,
+    baseline: Baseline,
+  ): number => {
     const sinceNs = listening.missedSinceNs();
     if (sinceNs === undefined) return life.restarts;
     if (baseline.gap?.sinceNs !== sinceNs) baseline.gap = { sinceNs, life };
@@ -99,7 +105,10 @@ export function createOwnRecord(
     const countNew = (kind: "chau" | "hey-there"): number =>
       ledger
         .targeting(kind, subject)
-        .filter(({ tsNs }) => tsNs > sinceNs && secondsOf(tsNs) > lastRestartS).length;
+        .filter(
+          ({ tsNs }) =>
+            tsNs > sinceNs && secondsOf(tsNs) > lastRestartS && secondsOf(tsNs) <= untilS,
+        ).length;
     // A hey_there alone is no restart, because a nara also sends one when it reconnects.
     return Math.max(life.restarts, restarts + Math.min(countNew("chau"), countNew("hey-there")));
   };
@@ -109,7 +118,7 @@ export function createOwnRecord(
     const baseline = baselineOf(subject, life);
     return (
       (startTimeS > 0 && !isNearStart(startTimeS, baseline.startTimeS)) ||
-      restarts - restartTolerance > possibleRestarts(subject, life, baseline) ||
+      restarts - restartTolerance > possibleRestarts(claim, life, baseline) ||
       (restarts < life.restarts && countedAtS > life.lastRestartS)
     );
   };
@@ -147,7 +156,7 @@ export function createOwnRecord(
       const signer = isSigned(report) ? report.emitter : undefined;
       // Signed reports of naras without standing do not count anyway.
       if (signer !== undefined && (isGuide(signer) || !standing.has(signer))) return false;
-      const { subject, type, start_time, restart_num } = report.payload;
+      const { subject, type, start_time, restart_num, last_restart } = report.payload;
       const life = recordOf(subject);
       // Memories that the owner imports may come before the guides have answered.
       if (life === undefined) return !signer && standing.waitsForGuides() && path !== "import";
@@ -159,6 +168,7 @@ export function createOwnRecord(
         restarts: Number(restart_num),
         countedAtS: type === "restart" ? reportedAtS : 0,
         restartTolerance: 0,
+        untilS: Number(last_restart + voterTolerance.startTimeS),
       };
       return contradicts(claim, life) || (signer !== undefined && contradictsPresence(report));
     },
@@ -175,6 +185,7 @@ export function createOwnRecord(
         // Voters add at most five restarts to the last checkpoint, so a true one can have too few.
         countedAtS: 0,
         restartTolerance: Number(voterTolerance.restarts),
+        untilS: Number(checkpoint.as_of_time),
       };
       return contradicts(claim, life) || contradictsUptime(checkpoint, life);
     },
