@@ -33,9 +33,9 @@ export const quips = {
     "who ordered one {}?",
   ],
   random: [
-    "no reason, the wind blew this way",
+    "i found your marbles. i am keeping them",
     "just checking that you still blush",
     "a small pebble, thrown with affection",
-    "somebody had to say something",
+    "the snail beat you. it was asleep",
   ],
 } satisfies Readonly<Record<string, Four>>;

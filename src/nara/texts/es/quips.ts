@@ -32,9 +32,9 @@ export const quips: typeof english = {
     "¿quién pidió un {}?",
   ],
   random: [
-    "por nada, el viento soplaba hacia aquí",
+    "encontré tu tornillo. me lo quedo",
     "solo quería ver si aún te sonrojas",
     "una piedrita, lanzada con cariño",
-    "alguien tenía que decir algo",
+    "el caracol te ganó. iba dormido",
   ],
 };

@@ -88,7 +88,7 @@ export const sceneTexts = {
     greeting: {
       calm: ["hello.", "good day.", "ah, company."],
       shy: ["…hi", "…hello?", "*peeks*"],
-      proud: ["so this is you.", "i was here first.", "charmed."],
+      proud: ["oh, it is you.", "i was here first.", "charmed."],
       lively: ["howdy!!", "hello hello!", "hooray!"],
     },
     answer: { calm: "hm.", shy: "…!", proud: "you may stay.", lively: "hi! hi! hi!" },

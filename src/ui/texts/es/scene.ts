@@ -74,7 +74,7 @@ export const scene: typeof sceneTexts = {
     greeting: {
       calm: ["buenas.", "buen día.", "ah, compañía."],
       shy: ["…hola", "…¿hola?", "*se asoma*"],
-      proud: ["así que eres tú.", "yo llegué antes.", "un placer."],
+      proud: ["ah, eres tú.", "yo llegué antes.", "un placer."],
       lively: ["¡¡hola!!", "¡buenas, buenas!", "¡hurra!"],
     },
     answer: { calm: "mm.", shy: "¡…!", proud: "puedes quedarte.", lively: "¡hola! ¡hola!" },
