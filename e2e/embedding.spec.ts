@@ -81,7 +81,7 @@ test("the nara acts out a new tease, and says it in the language of the website"
   await page.goto(website.url);
   const pebble = frameOn(page).locator(".thing[data-kind=pebble]");
   await expect(pebble).toHaveCSS("position", "absolute");
-  await expect(frameOn(page).getByText("alguien tenía que decir algo")).toBeVisible();
+  await expect(frameOn(page).getByText("el caracol te ganó. iba dormido")).toBeVisible();
   const overflow = await frameOn(page)
     .locator("html")
     .evaluate(({ scrollWidth, scrollHeight }) => [

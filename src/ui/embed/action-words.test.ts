@@ -10,7 +10,7 @@ test("what an embedded nara did is put into words in each language", () => {
     atMs: 0,
   } as const;
   expect(wordsOf(tease, "en", "my friend")).toBe("the snail beat you. it was asleep");
-  expect(wordsOf(tease, "es", "my friend")).toBe("alguien tenía que decir algo");
+  expect(wordsOf(tease, "es", "my friend")).toBe("el caracol te ganó. iba dormido");
   expect(wordsOf({ ...tease, reason: "comeback", target: "" }, "en", "my friend")).toContain(
     "my friend",
   );
