@@ -30,6 +30,7 @@ import type { EgressList } from "./egress-list.ts";
 import { createEgressRules } from "./egress-rules.ts";
 import { createFrameSender } from "./frame-sender.ts";
 import { createKeptChaus } from "./kept-chaus.ts";
+import { createLargeRequestQueue } from "./large-requests.ts";
 import {
   drainMs,
   type EgressLimits,
@@ -126,6 +127,7 @@ export function createRelayMesh(parts: RelayMeshParts): RelayMesh {
     channel: () => tunnels.get(name)?.streams,
   });
 
+  const withLargeRequestQueue = createLargeRequestQueue(clock);
   const names = createNames(
     nowMs,
     (name) => tunnels.has(name),
@@ -231,7 +233,7 @@ export function createRelayMesh(parts: RelayMeshParts): RelayMesh {
         names.forget(name);
       }
       const limits = residentStreamLimits(parts.streamLimits);
-      const residentTunnel = createResidentTunnel(clock, limits);
+      const residentTunnel = createResidentTunnel(clock, limits, withLargeRequestQueue);
       const open = (): Tunnel => openResidentTunnel(name, residentTunnel, limits, openTunnel);
       void admission.admit(name, key, open).then((refusal) => {
         if (refusal !== undefined) residentTunnel.setAddress("", refusal.reason);

@@ -9,7 +9,7 @@ import {
   serveExchange,
 } from "../../adapters/mesh/tunnel-exchanges.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
-import type { MeshTransport } from "../../nara/base/mesh-transport.ts";
+import type { MeshHandler, MeshTransport } from "../../nara/base/mesh-transport.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { createServing } from "../../nara/mesh/serving.ts";
 import {
@@ -45,8 +45,15 @@ export const residentStreamLimits = (limits: StreamLimits = streamLimits): Strea
   silenceMs: Number.POSITIVE_INFINITY,
 });
 
-/** @param limits from `residentStreamLimits`. */
-export function createResidentTunnel(clock: Clock, limits: StreamLimits): ResidentTunnel {
+/**
+ * @param limits from `residentStreamLimits`.
+ * @param withQueue from `createLargeRequestQueue`.
+ */
+export function createResidentTunnel(
+  clock: Clock,
+  limits: StreamLimits,
+  withQueue: (handler: MeshHandler) => MeshHandler,
+): ResidentTunnel {
   const serving = createServing();
   const requestMemory = createNaraRequestMemory();
   let address = "";
@@ -87,7 +94,7 @@ export function createResidentTunnel(clock: Clock, limits: StreamLimits): Reside
     mesh: {
       send: createTunnelSend(openStreams),
       hints: createTunnelHints(openStreams),
-      serve: serving.serve,
+      serve: (handler) => serving.serve(withQueue(handler)),
       address: () => address,
       trouble: () => trouble,
       onChange: changes.add,
