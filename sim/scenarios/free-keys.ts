@@ -46,6 +46,9 @@ export const freeKeys = scenario("free-keys", {
     }
     world.resetCounts();
 
+    const refusedReports = (): number =>
+      honest.reduce((sum, nara) => sum + nara.instance().runtime.drops.of("not_as_observed"), 0);
+    const refusedBefore = refusedReports();
     const liars = createFreeKeys(world, keysPerNara * size.naras);
     world.judge.ignoreEventsOf(liars.names);
     const rounds = Math.ceil(partOf(size, 1).minutes / 5);
@@ -59,18 +62,7 @@ export const freeKeys = scenario("free-keys", {
       liars.staySeen();
     }
 
-    const ledgers = honest.map((nara) => nara.instance().runtime.ledger);
-    const isLie = ({
-      emitter,
-      kind,
-    }: {
-      readonly emitter: string;
-      readonly kind: string;
-    }): boolean => kind === "observation" && liars.names.has(emitter);
-    expect(
-      ledgers.some((ledger) => ledger.events().some(isLie)),
-      "honest naras received lies",
-    );
+    expect(refusedReports() > refusedBefore, "honest naras received lies");
     const after = opinionsOf(honest);
     expect(before.size > 0, "honest naras have opinions before the attack");
     for (const [pair, opinion] of before) {

@@ -42,7 +42,7 @@ export interface PlazaClientLimits {
    * Topic filters in all SUBSCRIBE and UNSUBSCRIBE packets of one connection. A nara needs 14.
    */
   readonly maxFilters: number;
-  /** The filters in its SUBSCRIBE packets together. Those of a nara with the longest name have 1.2 KB. */
+  /** Bytes of all filters that one connection subscribes to. Those of a nara with the longest name have 1.2 KB. */
   readonly maxFilterBytes: number;
   /**
    * Length of a filter or a topic: `nara/ledger/…/response` with a name of 63 code points of 4

@@ -17,7 +17,12 @@ export const createKnownLooks = (page: {
   /** The looks as JSON, because the page's store changes the objects that it gets. The newest are last. */
   let known = new Map<string, string>();
   try {
-    known = new Map(JSON.parse(page.localStorage.getItem(storageKey) ?? "[]"));
+    const stored = new Map<string, string>(
+      JSON.parse(page.localStorage.getItem(storageKey) ?? "[]"),
+    );
+    // A damaged entry must throw here, and not while the view is updated.
+    for (const looks of stored.values()) JSON.parse(looks);
+    known = stored;
   } catch {
     // Then the looks come with the newspapers.
   }

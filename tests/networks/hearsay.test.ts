@@ -343,6 +343,13 @@ test("keys from the first ten minutes cannot change the uptime of a watched nara
   expect(await sign(change("ONLINE"))).toBe(3);
 });
 
+test("false reports of a key without standing are not kept, because it may get standing later", async () => {
+  const { alice, sign } = await createNetworkWithSleepers();
+  alice.runtime.standing.setGuides(["the key of a guide"]);
+  expect(alice.runtime.standing.has("mallory")).toBe(false);
+  expect(await sign({ type: "first-seen", start_time: 1_000_000n })).toBe(0);
+});
+
 test("a guide can sign another life for a watched nara", async () => {
   const { alice, sleepers, sign } = await createNetworkWithSleepers();
   alice.runtime.standing.setGuides(sleepers.map(({ publicKey }) => publicKey));

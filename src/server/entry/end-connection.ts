@@ -14,8 +14,8 @@ export function endConnection(connection: Duplex, lastBytes = ""): void {
   // caller that resets the connection would end the process.
   connection.on("error", () => {});
   connection.end(lastBytes);
-  // If bytes from the other end stay unread, its system discards our last bytes. Only the limit may get
-  // them: Node's HTTP parser throws if it gets bytes while it is paused.
+  // If bytes from the other end stay unread, its system discards our last bytes. The listener of the
+  // HTTP parser is removed first, because it throws if it gets bytes while it is paused.
   connection.removeAllListeners("data");
   limitSmallPieces(connection);
   connection.resume();

@@ -101,7 +101,7 @@ export function limitParser(
   });
 }
 
-/** For the head of the next request. Node's own timer begins again with every empty line that arrives. */
+/** Deadlines for the headers of the next request. Node's own timer restarts with every empty line. */
 const deadlines = new WeakMap<Socket, NodeJS.Timeout>();
 
 function setDeadline(socket: Socket, timeoutMs: number): void {

@@ -7,7 +7,7 @@ import type { MeshHandler } from "../../nara/base/mesh-transport.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { textAnswer } from "../../nara/mesh/wire/answers.ts";
 
-/** Imports of backups are larger, and zines in a crowd may be. */
+/** Larger bodies wait in the queue: imports of backups, and very large zines. */
 const largeBodyBytes = maxFrameBytes;
 export const maxWaitingLargeRequests = 8;
 /** Time for everything else between two large requests. */

@@ -32,9 +32,9 @@ export interface DailyLifeParts {
   readonly clock: Pick<Clock, "after" | "nowNs">;
   readonly random: Pick<Random, "fraction">;
   residents(): readonly LivingResident[];
-  /** See `Welcome`. A person may also come back without a hey_there. */
+  /** When a nara last came, or its owner came back without a hey_there, in Unix milliseconds. */
   arrivedAtMs(name: string): number;
-  /** See `Welcome`. */
+  /** The topic of the next tease. It is shared with the welcome, so that jokes are not repeated. */
   nextTopic(): TeaseTopic;
 }
 
@@ -133,7 +133,7 @@ function createDeeds({
   random,
   nextTopic,
 }: DailyLifeParts): Readonly<Record<(typeof turns)[number], Deed>> {
-  /** It waits for the next turn if all teases were refused. */
+  /** The topic is kept for the next turn if all teases were refused. */
   let topic: TeaseTopic | undefined;
   let postcardCount = 0;
   /** The actor is the resident that was teased last, and the target is the one that did it. */

@@ -155,7 +155,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     timer = window.setTimeout(continueQueue, Math.max(50, Math.min(...times) - Date.now()));
   };
 
-  /** Also one that will come for its scene, or that went offline a moment before its chau arrived. */
+  /** True if the nara is on the hill, has just left it, or has a scene waiting. */
   const isOnHill = (name: string): boolean =>
     [...cast(), ...castBefore].some((one) => one.name === name) || queue.hasNewsOf(name);
 

@@ -138,7 +138,7 @@ export function createGossip(parts: GossipParts): Gossip {
       countExchange,
       start() {
         discovery.start();
-        // Pages learn of it when the exchange is counted.
+        // `onChange` is not needed here, because `countExchange` calls it afterwards.
         nara.on(social, ({ id, payload }, { source }) => {
           if (source.path === "zine" && payload.type === "tease")
             counts = { ...counts, lastTease: { eventId: id, from: source.from } };

@@ -2,8 +2,8 @@
  * Adopts what others report about the start times and restarts of all neighbours, and of this nara
  * itself (docs/decisions/reports.md).
  *
- * A nara counts restarts itself, but may miss some. So it also believes the highest number that two
- * others report, because one of them may be wrong, or that a guide has signed. It never believes less than it has noticed itself, because
+ * A nara counts restarts itself, but may miss some. So it also believes a number that a guide has signed, or
+ * the highest one that two others report. It never believes less than it has noticed itself, because
  * nobody can undo a restart.
  */
 import { isAbsent } from "../../neighbours/life-record.ts";
@@ -42,7 +42,7 @@ function believedRestarts({ nara }: Pick<PresenceState, "nara">, name: string): 
     return nara.standing.isGuide(nara.keyring.keyOf(signer.name) ?? "")
       ? signer.restarts
       : confirmed;
-  // Go naras count a restart again when they hear an old chau. A true one needs a new hey_there.
+  // Go naras may count one restart twice. So each later hey_there allows only one more restart.
   const signedNs = signer.restartsStatement?.tsNs ?? 0n;
   const returns = nara.ledger.targeting("hey-there", name).filter(({ tsNs }) => tsNs > signedNs);
   const inCheckpoint = Number(uptimes.checkpointOf(name)?.payload.observation.restarts ?? 0n);

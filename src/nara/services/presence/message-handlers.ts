@@ -215,7 +215,7 @@ export function createMessageHandlers(
       forgetKeyOfStranger(from);
       return;
     }
-    // The lives in a howdy are not signed, so they count only while this nara believes anybody.
+    // Start times and restarts in a howdy are not signed. They count only while this nara trusts everybody.
     const believesLives = nara.standing.trustsEverybody();
     const checked = {
       ...payload,

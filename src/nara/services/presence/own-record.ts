@@ -17,8 +17,8 @@ import { nowS, type PresenceState } from "./state.ts";
 
 export interface OwnRecord {
   /**
-   * True if the report contradicts the record and no guide has signed it. Also true if it is unsigned and arrives
-   * before the guides have answered.
+   * True if no guide has signed the report, and it contradicts the record or the presence that this nara sees.
+   * Also true if it is unsigned and arrives before the guides have answered.
    */
   refusesReport(report: SyncEventOf<"observation">, source: IntakeSource): boolean;
   /**
@@ -45,7 +45,7 @@ interface Claim {
   readonly countedAtS: number;
   readonly restartTolerance: number;
   /** The time of the last restart that the number contains, or a later one. Unix seconds. */
-  readonly untilS: number;
+  readonly latestRestartS: number;
 }
 
 /** This nara may have counted too much uptime, because it notices a crash only after five minutes. */
@@ -94,7 +94,7 @@ export function createOwnRecord(
 
   /** The known restarts, and those that the subject has signed while this nara missed messages. */
   const possibleRestarts = (
-    { subject, untilS }: Claim,
+    { subject, latestRestartS }: Claim,
     life: LifeFacts,
     baseline: Baseline,
   ): number => {
@@ -107,7 +107,7 @@ export function createOwnRecord(
         .targeting(kind, subject)
         .filter(
           ({ tsNs }) =>
-            tsNs > sinceNs && secondsOf(tsNs) > lastRestartS && secondsOf(tsNs) <= untilS,
+            tsNs > sinceNs && secondsOf(tsNs) > lastRestartS && secondsOf(tsNs) <= latestRestartS,
         ).length;
     // A hey_there alone is no restart, because a nara also sends one when it reconnects.
     return Math.max(life.restarts, restarts + Math.min(countNew("chau"), countNew("hey-there")));
@@ -154,13 +154,13 @@ export function createOwnRecord(
   return {
     refusesReport(report, { path }) {
       const signer = isSigned(report) ? report.emitter : undefined;
-      // Signed reports of naras without standing do not count anyway.
-      if (signer !== undefined && (isGuide(signer) || !standing.has(signer))) return false;
+      // Signers without standing are checked too, because their reports count once they have it.
+      if (signer !== undefined && isGuide(signer)) return false;
       const { subject, type, start_time, restart_num, last_restart } = report.payload;
       const life = recordOf(subject);
       // Memories that the owner imports may come before the guides have answered.
       if (life === undefined) return !signer && standing.waitsForGuides() && path !== "import";
-      // A signer chooses the time of its report. Enough old, low numbers would make the true one an outlier.
+      // A signer can backdate its report, so it is treated as made now.
       const reportedAtS = signer === undefined ? secondsOf(report.tsNs) : nowS(state);
       const claim = {
         subject,
@@ -168,7 +168,7 @@ export function createOwnRecord(
         restarts: Number(restart_num),
         countedAtS: type === "restart" ? reportedAtS : 0,
         restartTolerance: 0,
-        untilS: Number(last_restart + voterTolerance.startTimeS),
+        latestRestartS: Number(last_restart + voterTolerance.startTimeS),
       };
       return contradicts(claim, life) || (signer !== undefined && contradictsPresence(report));
     },
@@ -185,7 +185,7 @@ export function createOwnRecord(
         // Voters add at most five restarts to the last checkpoint, so a true one can have too few.
         countedAtS: 0,
         restartTolerance: Number(voterTolerance.restarts),
-        untilS: Number(checkpoint.as_of_time),
+        latestRestartS: Number(checkpoint.as_of_time),
       };
       return contradicts(claim, life) || contradictsUptime(checkpoint, life);
     },

@@ -1,6 +1,6 @@
 /**
  * Finds out when this nara was first seen. Each neighbour that answers with a howdy says which
- * start time it remembers, and these votes are combined. They count only while this nara believes anybody
+ * start time it remembers, and these votes are combined. They count only while this nara trusts everybody
  * (docs/decisions/standing.md). (docs/protocol/presence-and-life.md §2;
  * docs/protocol/events-and-ledger.md §8, consensus.go)
  */

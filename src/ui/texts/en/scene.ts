@@ -9,7 +9,7 @@ interface Roles {
   readonly target: Who;
   /** Of a postcard. */
   readonly stamps: number;
-  /** That a checkpoint states. */
+  /** The total uptime in a checkpoint. */
   readonly ageMs: number;
 }
 
