@@ -1,4 +1,5 @@
 /** What a person sees after a time away, and on the way from a neighbour to a postcard. */
+
 import { expect, type Page, test } from "@playwright/test";
 import type { Souvenir } from "../src/ui/souvenirs/souvenir.ts";
 import { sceneTexts } from "../src/ui/texts/en/scene.ts";
@@ -6,6 +7,7 @@ import { complaintsOf } from "./support/axe.ts";
 import { firstNeighbourName, neighbourLink, visit } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { findSoul, storeSoul, storeValue } from "./support/souls.ts";
+import { doubleTextSize } from "./support/text-size.ts";
 
 /** Each test has its own, so that it does not meet the nara of another test. */
 let server: TestServer;
@@ -175,8 +177,7 @@ test("with text of twice the size, the button for a stamp is above the navigatio
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  const devTools = await page.context().newCDPSession(page);
-  await devTools.send("Page.setFontSizes", { fontSizes: { standard: 32 } });
+  await doubleTextSize(page);
   await visit(page, server.url);
   // A resident writes a postcard for every newcomer.
   const button = await page

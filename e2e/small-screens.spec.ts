@@ -1,9 +1,11 @@
 /** Phones, and people who need large text. */
+
 import { expect, test } from "@playwright/test";
 import { complaintsOf } from "./support/axe.ts";
 import { createMemoryDump } from "./support/memory-dump.ts";
 import { importMemories, navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { doubleTextSize } from "./support/text-size.ts";
 
 const server = serverForAllTests("--residents", "1");
 
@@ -27,8 +29,7 @@ test("with text of twice the size, a phone shows the name, the pages and whole t
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });
-  const devTools = await page.context().newCDPSession(page);
-  await devTools.send("Page.setFontSizes", { fontSizes: { standard: 32 } });
+  await doubleTextSize(page);
   await visitAfterBirth(page, server.url);
   await expect(page.getByRole("heading", { level: 1 })).toBeInViewport({ ratio: 1 });
   const links = page.getByRole("navigation").getByRole("link");
@@ -60,8 +61,7 @@ test("with text of twice the size, a phone shows the joke of a tease on the firs
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  const devTools = await page.context().newCDPSession(page);
-  await devTools.send("Page.setFontSizes", { fontSizes: { standard: 32 } });
+  await doubleTextSize(page);
   const name = await visitAfterBirth(page, server.url);
   // A resident teases every newcomer, and the joke contains its name.
   const joke = page.locator(".latest", { hasText: "teases you" }).locator("q", { hasText: name });

@@ -6,7 +6,7 @@
  * Node drops the headers after `maxHeadersCount` without notice, also those that a proxy adds and those
  * that this file checks. So requests with that many headers are refused.
  *
- * A URL parser needs 10 ms for a long host name in another script. So `Host` must be short and plain
+ * A URL parser needs 10 ms for a long host name that is not ASCII. So `Host` must be short and plain
  * ASCII, and the target of a request must be a path, which names no host (RFC 9112 §3.2.2).
  *
  * Node reads 64 KB in one step. That can be 2,500 requests or 11,000 chunks. The parser delivers

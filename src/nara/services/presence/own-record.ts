@@ -138,7 +138,7 @@ export function createOwnRecord(
   };
 
   /**
-   * Whether a status change is old, or says that a nara is absent which is here. This nara reports the true
+   * Whether a status change is old, or calls a nara absent although it is here. This nara reports the true
    * changes itself while it listens.
    */
   const contradictsPresence = ({ payload, tsNs }: SyncEventOf<"observation">): boolean => {
