@@ -90,11 +90,13 @@ export function createSlotOrder(isBefore: (left: number, right: number) => boole
       else insert(slot);
     },
     remove(slot) {
-      const index = chunkFor(slot);
+      // A full ledger mostly removes the first slot.
+      const index = slot === slotAt(chunks[0], 0) ? 0 : chunkFor(slot);
       const chunk = chunks[index];
       if (chunk === undefined) return;
-      const place = placeOf(chunk, (other) => !isBefore(other, slot));
-      if (slotAt(chunk, place) !== slot) return;
+      // A binary search would compare times, which allocates memory and so causes pauses.
+      const place = chunk.slots.indexOf(slot);
+      if (place < 0 || place >= chunk.size) return;
       chunk.slots.copyWithin(place, place + 1, chunk.size);
       chunk.size--;
       if (chunk.size === 0) chunks.splice(index, 1);
