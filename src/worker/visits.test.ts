@@ -23,7 +23,7 @@ function openPage(
     plaza: state === "open" ? sample.plaza : { state, address: "wss://plaza.example", attempt: 1 },
   };
   const recall = {
-    whileAway: (query: AwayQuery) => {
+    whileAway: async (query: AwayQuery) => {
       asked.push(query);
       return [];
     },

@@ -293,7 +293,12 @@ test("a visitor that returns after an hour learns within ten seconds what happen
   returned.catchUp(leftAtNs);
   await clock.pass({ seconds: 2 });
   const before = names.map((name) => ({ name, isOnline: true }));
-  const lines = returned.recall.whileAway({ myName: "vera", fromMs: msOf(leftAtNs), toMs, before });
+  const lines = await returned.recall.whileAway({
+    myName: "vera",
+    fromMs: msOf(leftAtNs),
+    toMs,
+    before,
+  });
   expect(lines.length).toBeGreaterThanOrEqual(3);
 });
 

@@ -38,12 +38,11 @@ import {
   type ReasonView,
   type TimelineEntry,
 } from "./view.ts";
-import { whileAway } from "./while-away.ts";
 
 export interface Recall {
   page(query: MemoryQuery): MemoryPage;
-  /** What happened between two visits of a person, in a few lines. */
-  whileAway(query: AwayQuery): readonly AwayLine[];
+  /** What happened between two visits of a person, in a few lines. Its code is loaded on first use. */
+  whileAway(query: AwayQuery): Promise<readonly AwayLine[]>;
   /** Undefined if the nara does not remember it. */
   event(id: string): EventView | undefined;
   /**
@@ -153,7 +152,8 @@ export function createRecall(parts: RecallParts): Recall {
         total,
       };
     },
-    whileAway({ fromMs, toMs, ...query }) {
+    async whileAway({ fromMs, toMs, ...query }) {
+      const { whileAway } = await import("./while-away.ts");
       const fromNs = nsOfMs(fromMs);
       const upToNs = nsOfMs(toMs);
       const remembered = ledger.newest(

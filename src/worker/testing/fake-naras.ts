@@ -109,7 +109,7 @@ function createFakeNara(
         clout: () => ({ steps: [], opinionsOfMe: [] }),
       }),
       memory: () => view.memory,
-      whileAway: () => [],
+      whileAway: async () => [],
     },
     visits: {
       last: () => Promise.resolve(null),
