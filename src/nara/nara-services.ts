@@ -131,7 +131,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
     booting: () => presence.own.booting(),
     hasMissedMessages: presence.hasMissedMessages,
     refusesCheckpoint: presence.refusesCheckpoint,
-    ownStartS: () => presence.own.life().startTimeS,
+    ownLife: () => presence.own.life(),
     onChange: feed.checkpointsChanged,
     onNote: feed.addNote,
   });

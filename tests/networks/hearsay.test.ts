@@ -108,6 +108,20 @@ test("hearsay from a nara with standing cannot change a life that a nara has wat
   expect(alice.runtime.drops.of("not_as_observed")).toBe(6);
 });
 
+test("a new nara believes no hearsay about restarts that it would have seen itself", async () => {
+  const { clock, join } = createFastNetwork();
+  const alice = join("alice");
+  for (const name of ["bob", "carol", "dave"]) join(name);
+  await clock.pass({ minutes: 6 });
+  const { startTimeS = 0 } = recordOf(alice, "bob") ?? {};
+  expect(startTimeS).toBeGreaterThan(0);
+  const doubleCount = hearsayOfRestart(clock.nowNs(), "bob", startTimeS, 2n);
+  for (const from of ["carol", "dave"])
+    await alice.runtime.intake.take([doubleCount], { path: "sync", from });
+  await clock.pass({ minutes: 1 });
+  expect(recordOf(alice, "bob")?.restarts).toBe(0);
+});
+
 test("hearsay cannot move a start time in small steps", async () => {
   const { clock, alice, startTimeS, tellRestart } = await createWatchedNetwork();
   for (let step = 0; step < 20; step++) {
@@ -207,6 +221,27 @@ test("not even the subject and its voters can change a life that a nara has watc
   expect(await tellCheckpoint({ total_uptime: 86_400n })).toBe(false);
   expect(await tellCheckpoint({ total_uptime: 300n })).toBe(false);
   expect(await tellCheckpoint({ restarts: 5n })).toBe(true);
+});
+
+test("a checkpoint cannot count an absence as uptime", async () => {
+  const { clock, join, bob, tellCheckpoint } = await createWatchedNetwork();
+  await Promise.all([bob.stop(), clock.pass({ minutes: 10 })]);
+  join("bob");
+  await clock.pass({ minutes: 1 });
+  expect(await tellCheckpoint({ restarts: 1n, total_uptime: 23n * 60n })).toBe(false);
+  expect(await tellCheckpoint({ restarts: 1n, total_uptime: 13n * 60n })).toBe(true);
+  await clock.pass({ minutes: 10 });
+  expect(await tellCheckpoint({ restarts: 1n, total_uptime: 33n * 60n })).toBe(false);
+  expect(await tellCheckpoint({ restarts: 1n, total_uptime: 23n * 60n })).toBe(true);
+});
+
+test("a checkpoint cannot erase the restarts in the one before it", async () => {
+  const { clock, alice, carol, dave, tellCheckpoint } = await createWatchedNetwork();
+  alice.runtime.standing.setGuides([carol, dave].map(({ runtime }) => runtime.me.publicKey));
+  expect(await tellCheckpoint({ restarts: 40n })).toBe(true);
+  await clock.pass({ minutes: 1 });
+  expect(await tellCheckpoint({ restarts: 0n }, undefined, { from: "bob" })).toBe(false);
+  expect(await tellCheckpoint({ restarts: 35n }, undefined, { from: "bob" })).toBe(true);
 });
 
 test("a checkpoint may have too few restarts, because voters add at most five to the last one", async () => {
@@ -394,9 +429,12 @@ async function createNetworkWithSignedRestart() {
     await clock.pass({ seconds: 30 });
   };
   await clock.pass({ seconds: 30 });
-  for (const one of [bob, oscar]) await greet(one);
+  await greet(oscar);
+  // The time of a report is rounded down to seconds, so it may be before the hey_there.
   const report = hearsayOfRestart(clock.nowNs(), "bob", 1_000_000, 1n);
-  await take(oscar.observation({ ...report.payload, observer: "oscar" }, clock.nowNs()));
+  await clock.pass({ ms: 500 });
+  await greet(bob);
+  await take(oscar.observation({ ...report.payload, observer: "oscar" }, report.tsNs));
   await clock.pass({ minutes: 1 });
   return { clock, alice, oscar, take, greetAsBob: () => greet(bob) };
 }

@@ -4,8 +4,11 @@ import { newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts
 import type { Nara } from "../../src/nara/nara.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, type Network, seedOf } from "../support/network.ts";
 import { openTab } from "../support/tab.ts";
+
+type Tab = ReturnType<typeof openTab>;
 
 const createFastNetwork = (): Network =>
   createNetwork({ crypto: createSimulatedCrypto(), plazaLatencyMs: 20, meshLatencyMs: 20 });
@@ -71,3 +74,72 @@ test("naras that restart together know this of each other, although only one oth
     );
   }
 });
+
+test.each([
+  { howItLeft: "said chau", leave: ({ nara }: Tab) => void nara.stop() },
+  { howItLeft: "crashed", leave: ({ machine }: Tab) => machine.die() },
+])("a nara counts the return of one that $howItLeft before its own start", async ({ leave }) => {
+  const network = createFastNetwork();
+  const { clock, mesh, join } = network;
+  const witnesses = joinAll(network, ["alice", "bob"]);
+  const tab = openTab(network, "dave", "100.64.0.8");
+  await clock.pass({ minutes: 8 });
+  leave(tab);
+  await clock.pass({ seconds: 5 });
+  mesh.cut("100.64.0.8");
+  await clock.pass({ minutes: 12 });
+  const erin = join("erin", { meshIp: "100.64.0.10" });
+  await clock.pass({ minutes: 4 });
+  // Nobody is left who could report the return.
+  await Promise.all([...witnesses.map((nara) => nara.stop()), clock.pass({ seconds: 5 })]);
+  openTab(network, "dave", "100.64.0.9");
+  await clock.pass({ seconds: 10 });
+  expect(restartsOf("dave", [erin])).toEqual({ erin: 1 });
+});
+
+test("a nara counts each of its own restarts once, also if nobody has reported it", async () => {
+  const { clock, join } = createFastNetwork();
+  const alice = join("alice", { meshIp: "100.64.0.1" });
+  let bob = join("bob", { meshIp: "100.64.0.2" });
+  await clock.pass({ minutes: 8 });
+  for (const restarts of [1, 2]) {
+    await Promise.all([bob.stop(), clock.pass({ seconds: 30 })]);
+    bob = join("bob", { meshIp: "100.64.0.2" });
+    await clock.pass({ minutes: 6 });
+    expect([bob.me().restarts, restartsOf("bob", [alice])]).toEqual([
+      restarts,
+      { alice: restarts },
+    ]);
+  }
+  await Promise.all([bob.stop(), clock.pass({ seconds: 30 })]);
+  const memories = alice.memories();
+  await Promise.all([alice.stop(), clock.pass({ seconds: 30 })]);
+  bob = join("bob", { meshIp: "100.64.0.2", startsLater: true });
+  await Promise.all([bob.remember(memories), clock.pass({ seconds: 1 })]);
+  bob.start();
+  await clock.pass({ minutes: 6 });
+  expect(bob.me().restarts).toBe(3);
+});
+
+test.each(["chau first", "hey_there first"])(
+  "a nara that hears late of a restart, %s, knows that its neighbour is back",
+  async (order) => {
+    const { clock, broker, crypto, join } = createFastNetwork();
+    const alice = join("alice");
+    const bob = inventedNara("bob", crypto);
+    await clock.pass({ seconds: 10 });
+    broker.inject("nara/plaza/hey_there", bob.heyThere(clock.nowNs()));
+    await clock.pass({ minutes: 3 });
+    const late = [
+      ["nara/plaza/chau", bob.chau(clock.nowNs())],
+      ["nara/plaza/hey_there", bob.heyThere(clock.nowNs() + 2_000_000_000n)],
+    ] as const;
+    await clock.pass({ seconds: 90 });
+    for (const [topic, message] of order === "chau first" ? late : late.toReversed()) {
+      broker.inject(topic, message);
+      await clock.pass({ seconds: 1 });
+    }
+    await clock.pass({ seconds: 10 });
+    expect(alice.neighbour("bob")?.life.online).toBe("ONLINE");
+  },
+);

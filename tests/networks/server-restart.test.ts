@@ -97,3 +97,32 @@ test("naras that only lost their connection have not restarted, even if a relay 
   const dave = carol.view().neighbours.find(({ name }) => name === "dave");
   expect(dave).toMatchObject({ online: "ONLINE", restarts: 0 });
 });
+
+test("residents know that they have restarted, also if nobody else was there", async () => {
+  const home = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
+  const joinAll = (): readonly Nara[] =>
+    ["alice", "bob", "carol", "dave", "erin", "frank", "grace"].map((name, at) =>
+      home.join(name, { meshIp: `100.64.0.${at + 1}`, guides, startsLater: true }),
+    );
+  const before = joinAll();
+  for (const nara of before) nara.start();
+  await home.clock.pass({ minutes: 6 });
+  await Promise.all([...before.map((nara) => nara.stop()), home.clock.pass({ seconds: 5 })]);
+  // The server keeps these in its file of visitors.
+  const chaus = before.flatMap(({ runtime, name }) => runtime.ledger.targeting("chau", name));
+  const after = joinAll();
+  await Promise.all([
+    ...after.map((nara) => nara.remember(chaus)),
+    home.clock.pass({ seconds: 1 }),
+  ]);
+  for (const nara of after) nara.start();
+  await home.clock.pass({ minutes: 10 });
+  expect(after.map((nara) => nara.me().restarts)).toEqual(after.map(() => 1));
+  const believed = after.flatMap((nara) => nara.neighbours().map(({ life }) => life.restarts));
+  expect(new Set(believed)).toEqual(new Set([1]));
+  expect(after[0]?.checkpoints.ask().ok).toBe(true);
+  await home.clock.pass({ minutes: 1 });
+  expect(home.published("nara/checkpoint/final")).toMatchObject([
+    { checkpoint: { observation: { restarts: 1 } } },
+  ]);
+});

@@ -69,7 +69,7 @@ export async function createVoter(parts: {
   const checkpoints = createCheckpoints({
     schedule: "daily",
     neighbours: () => neighbours,
-    ownStartS: () => secondsOf(startNs) - ageS,
+    ownLife: () => ({ ...noLife, startTimeS: secondsOf(startNs) - ageS }),
     booting: () => parts.booting === true,
     hasMissedMessages: () => listeningService.running.hasMissedMessages(),
     refusesCheckpoint: () => false,

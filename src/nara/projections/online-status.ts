@@ -39,7 +39,8 @@ export interface OnlineStatus {
   remove(event: SyncEvent): void;
   /** "" if nothing is known. */
   statusOf(name: string, nowNs: bigint): OnlineState;
-  latestPresenceOf(name: string): LatestPresence | undefined;
+  /** @param ignoredId the id of an event that does not count */
+  latestPresenceOf(name: string, ignoredId?: string): LatestPresence | undefined;
   /** All naras about which something is known. */
   names(): readonly string[];
   /** The latest `limit` events about the nara's presence, the newest first. */
@@ -69,23 +70,23 @@ export function createOnlineStatus(
   const counts = (name: string, event: SyncEvent): boolean =>
     event.emitter === name || trusted.has(event.emitter);
 
-  const latestOf = (name: string): SyncEvent | undefined => {
+  const latestOf = (name: string, ignoredId?: string): SyncEvent | undefined => {
     const events = eventsByName.get(name);
     const last = events?.last();
-    const latest =
-      last === undefined || counts(name, last)
-        ? last
-        : events?.items().findLast((event) => counts(name, event));
+    const isUsed = (event: SyncEvent): boolean => event.id !== ignoredId && counts(name, event);
+    const latest = last === undefined || isUsed(last) ? last : events?.items().findLast(isUsed);
     if (latest === undefined || observerOf(latest, name) === name) return latest;
     const sinceNs = latest.tsNs - overtakenByChauNs;
     const said = events
       ?.items()
-      .findLast((event) => event.tsNs < sinceNs || observerOf(event, name) === name);
+      .findLast(
+        (event) => event.tsNs < sinceNs || (isUsed(event) && observerOf(event, name) === name),
+      );
     return said?.kind === "chau" && said.tsNs >= sinceNs ? said : latest;
   };
 
-  const latestPresenceOf = (name: string): LatestPresence | undefined => {
-    const event = latestOf(name);
+  const latestPresenceOf = (name: string, ignoredId?: string): LatestPresence | undefined => {
+    const event = latestOf(name, ignoredId);
     return event === undefined ? undefined : presenceIn(event, name);
   };
 

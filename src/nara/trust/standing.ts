@@ -33,8 +33,7 @@ export interface Standing {
   has(name: string): boolean;
   /** The same for a key, base64. */
   hasKey(publicKey: string): boolean;
-  /** @param publicKey base64 */
-  isGuide(publicKey: string): boolean;
+  isGuide(name: string): boolean;
   /** This nara has no guides, and is in its first ten minutes with neighbours. */
   trustsEverybody(): boolean;
   /** This nara has guides, but none of them has answered yet. */
@@ -166,7 +165,7 @@ export function createStanding({ me, keyOf }: StandingParts): Standing {
   return {
     has,
     hasKey,
-    isGuide: (publicKey) => guides.has(publicKey),
+    isGuide: (name) => guides.has(keyOf(name) ?? ""),
     trustsEverybody,
     waitsForGuides: () => guides.size > 0 && reportsByGuide.size === 0,
     reportWithLifeOf(name) {

@@ -305,7 +305,7 @@ function neighbourView(neighbour: Neighbour, { presence, runtime }: ViewFeedPart
     version: status.version,
     memoryMode: status.memoryMode,
     greetedMe,
-    isGuide: runtime.standing.isGuide(status.publicKey),
+    isGuide: runtime.standing.isGuide(name),
     keyConflicts: runtime.keyring.conflictsOf(name),
   };
 }

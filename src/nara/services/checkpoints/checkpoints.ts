@@ -30,6 +30,7 @@ import {
 } from "../../events/checkpoint.ts";
 import { newSyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
+import type { LifeFacts } from "../../projections/opinion.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
 import type { TimelineNote } from "../../runtime/timeline-note.ts";
 import type { Texts } from "../../texts/texts.ts";
@@ -66,8 +67,8 @@ export interface CheckpointsParts {
   hasMissedMessages(): boolean;
   /** See `OwnRecord`. */
   refusesCheckpoint(checkpoint: SignedFigures, source?: IntakeSource): boolean;
-  /** When this nara was first seen, in Unix seconds; 0 if unknown. */
-  ownStartS(): number;
+  /** What this nara believes about its own life. */
+  ownLife(): LifeFacts;
   /** The view has changed. */
   onChange(): void;
   /** Something happened that the owner should know. */
@@ -189,12 +190,13 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
       const reported = figuresAbout(me.name);
       const upSinceS = BigInt(Math.max(Number(startedAtS), Number(lastCheckpointS())));
       const unreportedS = nara.projections.uptimes.isUp(me.name) ? 0n : nowS() - upSinceS;
+      const { restarts, startTimeS } = parts.ownLife();
       return {
-        restarts: reported.restarts,
+        restarts: BigInt(Math.max(Number(reported.restarts), restarts)),
         // Voters tolerate small differences.
         totalUptimeS:
           reported.totalUptimeS + (unreportedS > voterTolerance.totalUptimeS ? unreportedS : 0n),
-        startTimeS: reported.startTimeS || BigInt(parts.ownStartS()),
+        startTimeS: reported.startTimeS || BigInt(startTimeS),
       };
     };
 

@@ -6,10 +6,12 @@
  * the highest one that two others report. It never believes less than it has noticed itself, because
  * nobody can undo a restart.
  */
+import { secondsOf } from "../../base/nanoseconds.ts";
+import { isSigned } from "../../events/sync-event.ts";
 import { isAbsent } from "../../neighbours/life-record.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import type { LifeFacts } from "../../projections/opinion.ts";
-import { changeNeighbour, nowS, type PresenceState } from "./state.ts";
+import { changeNeighbour, latestNsOf, nowS, type PresenceState } from "./state.ts";
 
 /** Time between two calls of `adoptOpinions` (docs/protocol/presence-and-life.md §3). */
 export const adoptOpinionsPeriodMs = 30_000;
@@ -22,8 +24,28 @@ export function adoptOpinions(state: PresenceState): void {
   }
   const { startTimeS, restarts } = lifeFactsOf(state, nara.me.name);
   const life = own.life();
-  if (startTimeS > 0)
-    own.remember({ ...life, startTimeS, restarts: Math.max(life.restarts, restarts) });
+  own.remember({
+    ...life,
+    startTimeS: startTimeS || life.startTimeS,
+    restarts: Math.max(life.restarts, restarts, ownRestartsByChau(state, restarts)),
+  });
+}
+
+/**
+ * If this nara said chau before its start, it has restarted once more than others had signed until then.
+ * Nobody may have seen this restart, for example if all naras of a server restart together.
+ *
+ * @param believed limits the signed numbers, because one signer may have lied
+ */
+function ownRestartsByChau(state: PresenceState, believed: number): number {
+  const { ledger, me } = state.nara;
+  const chauNs = latestNsOf(state, "chau", me.name);
+  if (chauNs === 0n || secondsOf(chauNs) > state.own.life().lastRestartS) return 0;
+  const signed = ledger
+    .targeting("observation", me.name)
+    .filter((report) => isSigned(report) && report.tsNs < chauNs)
+    .map(({ payload }) => Number(payload.restart_num));
+  return Math.min(believed, Math.max(0, ...signed)) + 1;
 }
 
 /** What the ledger says about the life of a nara. */
@@ -39,12 +61,12 @@ function believedRestarts({ nara }: Pick<PresenceState, "nara">, name: string): 
   const signer = opinions.signerOfMostRestarts(name);
   if (signer === undefined) return confirmed;
   if (confirmed <= signer.restarts)
-    return nara.standing.isGuide(nara.keyring.keyOf(signer.name) ?? "")
-      ? signer.restarts
-      : confirmed;
+    return nara.standing.isGuide(signer.name) ? signer.restarts : confirmed;
   // Go naras may count one restart twice. So each later hey_there allows only one more restart.
-  const signedNs = signer.restartsStatement?.tsNs ?? 0n;
-  const returns = nara.ledger.targeting("hey-there", name).filter(({ tsNs }) => tsNs > signedNs);
+  const signedS = secondsOf(signer.restartsStatement?.tsNs ?? 0n);
+  const returns = nara.ledger
+    .targeting("hey-there", name)
+    .filter(({ tsNs }) => secondsOf(tsNs) > signedS);
   const inCheckpoint = Number(uptimes.checkpointOf(name)?.payload.observation.restarts ?? 0n);
   return Math.min(confirmed, Math.max(inCheckpoint, signer.restarts + returns.length));
 }

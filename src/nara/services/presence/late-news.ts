@@ -1,11 +1,11 @@
 /**
- * News of absent naras may arrive late: in a zine, or with the events that a nara fetches after its
+ * News of naras that left or came back may arrive late: in a zine, or with the events that a nara fetches after its
  * start or a sleep. So the latest event in the ledger decides whether a neighbour is still here.
  */
 import { secondsOf } from "../../base/nanoseconds.ts";
-import type { LifeRecord } from "../../neighbours/life-record.ts";
+import { type LifeRecord, onlineWithoutRestart } from "../../neighbours/life-record.ts";
 import type { LatestPresence } from "../../projections/online-status.ts";
-import { changeNeighbour, type PresenceState } from "./state.ts";
+import { changeNeighbour, latestNsOf, type PresenceState } from "./state.ts";
 
 /**
  * Marks all neighbours as offline that have said chau and nothing since. Newspapers have no date. So
@@ -33,6 +33,27 @@ export function adoptMissingReports(state: PresenceState): void {
     ({ state: reported, tsNs }, { lastSeenS }) =>
       reported === "MISSING" && secondsOf(tsNs) >= lastSeenS,
   );
+}
+
+/**
+ * Marks all neighbours as online that have sent a hey_there after their chau. If both arrive late,
+ * the hey_there looks like an old one, or the chau comes last.
+ *
+ * @returns whether there were any. Their restarts are not counted yet (missed-restarts.ts)
+ */
+export function adoptLateReturns(state: PresenceState): boolean {
+  const { nara, neighbourhood } = state;
+  const returned = neighbourhood
+    .all()
+    .filter(
+      ({ name, life }) =>
+        life.online === "OFFLINE" &&
+        nara.projections.online.statusOf(name, nara.clock.nowNs()) === "ONLINE" &&
+        latestNsOf(state, "hey-there", name) > latestNsOf(state, "chau", name),
+    );
+  for (const neighbour of returned)
+    changeNeighbour(state, { ...neighbour, life: onlineWithoutRestart(neighbour.life) });
+  return returned.length > 0;
 }
 
 function markAbsent(

@@ -148,11 +148,25 @@ export function createMessageHandlers(
     return isPassedOn && event.emitter !== me.name && isRecent(event);
   };
 
+  /**
+   * The record of the author before its hey_there. If the author left before this nara could meet it,
+   * only the ledger knows that this is a return.
+   */
+  const recordBefore = ({ id, tsNs, emitter }: SyncEvent): Neighbour | undefined => {
+    const known = neighbourhood.get(emitter);
+    if (known?.life.online) return known;
+    const latest = nara.projections.online.latestPresenceOf(emitter, id);
+    if (latest === undefined || latest.state === "ONLINE" || latest.tsNs > tsNs) return known;
+    const record = known ?? stranger(emitter);
+    return { ...record, life: { ...record.life, online: latest.state } };
+  };
+
   const onHeyThere = (event: SyncEventOf<"hey-there">, arrival: EventArrival): void => {
     if (!isAboutPresent(event, arrival)) return;
     const { From: from, PublicKey: publicKey, MeshIP: meshIp } = event.payload;
     const sentAtS = secondsOf(event.tsNs);
-    const before = neighbourhood.get(from);
+    const isLive = arrival.source.path === "plaza" && isRecent(event);
+    const before = isLive ? recordBefore(event) : neighbourhood.get(from);
     // Naras send evidence before a hey_there that is no restart. A nara that has just
     // returned may have missed that evidence.
     let known = before && listening.hasJustReturned() ? withoutRestart(before) : before;
@@ -165,8 +179,7 @@ export function createMessageHandlers(
     applyChange(from, receiveHeyThere(known, received, receiverFor(from, true)));
     if (!isOld) newspaperMemory.forget(from);
     if (meshIp !== "" && !isOld) nara.mesh.peers.setProven(from, meshIp);
-    if (arrival.source.path !== "plaza" || !isRecent(event)) return;
-    howdySender.answer(from, Number(clock.nowNs() - event.tsNs) / 1_000_000);
+    if (isLive) howdySender.answer(from, Number(clock.nowNs() - event.tsNs) / 1_000_000);
   };
 
   const onChau = (event: SyncEventOf<"chau">, arrival: EventArrival): void => {

@@ -6,8 +6,8 @@ import { secondsOf } from "../../base/nanoseconds.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import { oldestFirst } from "../../sync/time-order.ts";
-import { lastChauNs, type Reports } from "./reports.ts";
-import { changeNeighbour, type PresenceState } from "./state.ts";
+import type { Reports } from "./reports.ts";
+import { changeNeighbour, latestNsOf, type PresenceState } from "./state.ts";
 
 /**
  * Neighbours that are asked at the same time. Those that this nara has known for longest come first,
@@ -23,7 +23,7 @@ export async function countMissedRestarts(
 ): Promise<void> {
   const { neighbourhood } = state;
   const countRestart = async ({ name, life }: Neighbour): Promise<void> => {
-    const restart = await restartSince(state, name, lastChauNs(state, name));
+    const restart = await restartSince(state, name, latestNsOf(state, "chau", name));
     const current = neighbourhood.get(name);
     // It may have been counted in the meantime.
     if (restart === undefined || current?.life.lastRestartS !== life.lastRestartS) return;
@@ -47,7 +47,7 @@ export async function countMissedRestarts(
 function hasUncountedChau(state: PresenceState, { name, life }: Neighbour): boolean {
   const checkpoint = state.nara.projections.uptimes.checkpointOf(name)?.payload;
   const countedS = Math.max(life.lastRestartS, Number(checkpoint?.as_of_time ?? 0n));
-  return secondsOf(lastChauNs(state, name)) > countedS;
+  return secondsOf(latestNsOf(state, "chau", name)) > countedS;
 }
 
 /**

@@ -11,6 +11,7 @@ import { type SignedFigures, voterTolerance } from "../../events/checkpoint.ts";
 import { isSigned, type SyncEventOf } from "../../events/sync-event.ts";
 import { maxNeighbours } from "../../neighbours/neighbourhood.ts";
 import type { LifeFacts } from "../../projections/opinion.ts";
+import { uptimePeriods } from "../../projections/uptime-periods.ts";
 import type { IntakeSource } from "../../trust/judgement.ts";
 import type { Listening } from "./listening.ts";
 import { nowS, type PresenceState } from "./state.ts";
@@ -48,8 +49,13 @@ interface Claim {
   readonly latestRestartS: number;
 }
 
-/** This nara may have counted too much uptime, because it notices a crash only after five minutes. */
-const minShareOfUptime = 0.8;
+/** After this time, a nara has fetched the earlier reports about a new neighbour. */
+const pastFetchedMs = 120_000;
+/**
+ * This nara may have counted too much uptime or absence, because it notices a crash only after five minutes,
+ * and may hear late of a return.
+ */
+const certainShare = 0.8;
 const uptimeToleranceS = Number(voterTolerance.startTimeS + voterTolerance.totalUptimeS);
 
 const isNearStart = (oneS: number, otherS: number): boolean =>
@@ -82,6 +88,17 @@ export function createOwnRecord(
     return life && life.restarts > byGuide.restarts
       ? { ...life, startTimeS: byGuide.startTimeS }
       : byGuide;
+  };
+
+  /**
+   * Hearsay about a new neighbour is needed to learn its past, but not for restarts that this nara would
+   * have seen. Go naras often count those twice. A report with another start time tells an unknown past.
+   */
+  const earlyRecordFor = ({ payload, tsNs }: SyncEventOf<"observation">): LifeFacts | undefined => {
+    const life = lifeOf(payload.subject);
+    const knownThenForMs = knownForMsOf(payload.subject) - msOf(clock.nowNs() - tsNs);
+    const isSameLife = life?.startTimeS && isNearStart(life.startTimeS, Number(payload.start_time));
+    return isSameLife && knownThenForMs >= pastFetchedMs ? life : undefined;
   };
 
   const baselineOf = (subject: string, { startTimeS }: LifeFacts): Baseline => {
@@ -123,7 +140,21 @@ export function createOwnRecord(
     );
   };
 
-  /** Whether the uptime is longer than the life, or much shorter than what this nara has counted. */
+  /** The absences until `asOfS` that the last checkpoint and the reports after it show. */
+  const absentSOf = (subject: string, asOfS: number): number =>
+    uptimePeriods(
+      subject,
+      nara,
+      asOfS,
+      ({ emitter }) => emitter === subject || standing.has(emitter),
+    )
+      .periods.filter(({ startS, endS }) => endS <= asOfS && startS <= asOfS)
+      .reduce((sum, { type, startS, endS, durationS }) => {
+        if (type === "online") return sum;
+        return sum + Number(type === "offline" ? durationS : endS - startS - durationS);
+      }, 0);
+
+  /** Whether the uptime is longer than the life without its absences, or much shorter than what this nara has counted. */
   const contradictsUptime = (checkpoint: SignedFigures, life: LifeFacts): boolean => {
     const asOfS = Number(checkpoint.as_of_time);
     const uptimeS = Number(checkpoint.observation.total_uptime);
@@ -131,9 +162,19 @@ export function createOwnRecord(
     // Reports about this nara may not have reached it.
     const ownS = checkpoint.subject === me.name ? asOfS - listening.sinceS() : 0;
     const countedS = Math.max(ownS, untilNowS - (nowS(state) - asOfS));
+    const longestS = asOfS - life.startTimeS - certainShare * absentSOf(checkpoint.subject, asOfS);
     return (
-      uptimeS - uptimeToleranceS > asOfS - life.startTimeS ||
-      uptimeS + uptimeToleranceS < minShareOfUptime * countedS
+      uptimeS - uptimeToleranceS > longestS || uptimeS + uptimeToleranceS < certainShare * countedS
+    );
+  };
+
+  /** Whether a checkpoint has fewer restarts than the one before it. That one may have had a few too many. */
+  const erasesRestarts = ({ subject, as_of_time, observation }: SignedFigures): boolean => {
+    const previous = nara.projections.uptimes.checkpointOf(subject)?.payload;
+    return (
+      previous !== undefined &&
+      previous.as_of_time < as_of_time &&
+      observation.restarts + voterTolerance.restarts < previous.observation.restarts
     );
   };
 
@@ -149,15 +190,13 @@ export function createOwnRecord(
     return isOld || (online_state !== "ONLINE" && lifeOf(subject)?.online === "ONLINE");
   };
 
-  const isGuide = (name: string): boolean => standing.isGuide(keyring.keyOf(name) ?? "");
-
   return {
     refusesReport(report, { path }) {
       const signer = isSigned(report) ? report.emitter : undefined;
       // Signers without standing are checked too, because their reports count once they have it.
-      if (signer !== undefined && isGuide(signer)) return false;
+      if (signer !== undefined && standing.isGuide(signer)) return false;
       const { subject, type, start_time, restart_num, last_restart } = report.payload;
-      const life = recordOf(subject);
+      const life = recordOf(subject) ?? (signer ? undefined : earlyRecordFor(report));
       // Memories that the owner imports may come before the guides have answered.
       if (life === undefined) return !signer && standing.waitsForGuides() && path !== "import";
       // A signer can backdate its report, so it is treated as made now.
@@ -175,7 +214,8 @@ export function createOwnRecord(
     refusesCheckpoint(checkpoint, source) {
       const { subject, subject_id, observation, voter_ids } = checkpoint;
       const life = recordOf(subject);
-      if (life === undefined || (source && "from" in source && isGuide(source.from))) return false;
+      if (life === undefined || (source && "from" in source && standing.isGuide(source.from)))
+        return false;
       // The gate has verified these two votes. Anybody can make Go naras vote about another nara's id.
       if (!voter_ids?.some((id) => id === subject_id || id === me.id)) return true;
       const claim = {
@@ -187,7 +227,11 @@ export function createOwnRecord(
         restartTolerance: Number(voterTolerance.restarts),
         latestRestartS: Number(checkpoint.as_of_time),
       };
-      return contradicts(claim, life) || contradictsUptime(checkpoint, life);
+      return (
+        contradicts(claim, life) ||
+        contradictsUptime(checkpoint, life) ||
+        erasesRestarts(checkpoint)
+      );
     },
   };
 }

@@ -37,7 +37,7 @@ import { findForgettable, forgettingPeriodMs } from "./forgetting.ts";
 import { createHowdyCoordinator } from "./howdy-coordinator.ts";
 import { createHowdySender } from "./howdy-sender.ts";
 import { createKeptKeys } from "./kept-keys.ts";
-import { adoptLateChaus, adoptMissingReports } from "./late-news.ts";
+import { adoptLateChaus, adoptLateReturns, adoptMissingReports } from "./late-news.ts";
 import { catchingUpMs, createListening } from "./listening.ts";
 import { createMeetFromEvents } from "./meet-from-events.ts";
 import { createMessageHandlers } from "./message-handlers.ts";
@@ -250,6 +250,7 @@ export function createPresence(parts: PresenceParts): Presence {
           () => ledgerCheckPeriodMs,
           () => {
             adoptLateChaus(state, listening.sinceS());
+            if (adoptLateReturns(state)) learnRestarts();
             // Until then, the ledger may lack the return of a nara that was missing.
             if (listening.isPaused() && !hasJustReturned()) adoptMissingReports(state);
             meetFromEvents();

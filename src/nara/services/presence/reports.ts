@@ -20,7 +20,7 @@ import {
   restartReportDelayMs,
   worthReporting,
 } from "./mark-online.ts";
-import { changeNeighbour, nowS, type PresenceState } from "./state.ts";
+import { changeNeighbour, latestNsOf, nowS, type PresenceState } from "./state.ts";
 
 export interface Reports {
   /** Emits a report after a delay, if it is still needed then. */
@@ -92,10 +92,6 @@ export const isReportedMissing = (
       event.payload.observer !== me &&
       event.tsNs > nowNs - reportedRecentlyNs,
   );
-
-/** 0 if the nara has not said chau. */
-export const lastChauNs = ({ nara }: PresenceState, name: string): bigint =>
-  oldestFirst(nara.ledger.targeting("chau", name)).at(-1)?.tsNs ?? 0n;
 
 export function createReports(
   state: PresenceState,
@@ -199,7 +195,7 @@ export function createReports(
    */
   const returnAfter = (name: string, changedNs: bigint | undefined): bigint | undefined => {
     if (changedNs === undefined) return undefined;
-    const leftNs = lastChauNs(state, name);
+    const leftNs = latestNsOf(state, "chau", name);
     return oldestFirst(ledger.targeting("hey-there", name)).find(
       ({ tsNs }) => tsNs > changedNs && tsNs > leftNs,
     )?.tsNs;

@@ -4,6 +4,7 @@ import { secondsOf } from "../../base/nanoseconds.ts";
 import type { Neighbour, Neighbourhood } from "../../neighbours/neighbourhood.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { TimelineNote } from "../../runtime/timeline-note.ts";
+import { oldestFirst } from "../../sync/time-order.ts";
 import type { HowdyCoordinator } from "./howdy-coordinator.ts";
 import type { OwnState } from "./own-state.ts";
 import type { ReportLimit } from "./report-limit.ts";
@@ -43,6 +44,13 @@ export function changeNeighbour(
   neighbourhood.put(neighbour);
   listener.onNeighbour(neighbour.name);
 }
+
+/** The time of a nara's latest chau or hey_there in the ledger; 0 if there is none. */
+export const latestNsOf = (
+  { nara }: Pick<PresenceState, "nara">,
+  kind: "chau" | "hey-there",
+  name: string,
+): bigint => oldestFirst(nara.ledger.targeting(kind, name)).at(-1)?.tsNs ?? 0n;
 
 /** Wall-clock time in whole Unix seconds. */
 export const nowS = ({ nara }: Pick<PresenceState, "nara">): number =>
