@@ -85,7 +85,7 @@ test("what another nara has reported does not count against the limit of reports
   expect(reportsOfAlice).toHaveLength(1);
 });
 
-test("a late report of a short absence costs no more uptime than the absence took", async () => {
+test("a short absence costs no more uptime than the absence took", async () => {
   const { clock, join } = createFastNetwork();
   const alice = join("alice");
   const first = join("bob");
@@ -98,10 +98,7 @@ test("a late report of a short absence costs no more uptime than the absence too
   await Promise.all([first.stop(), clock.pass({ seconds: 1 })]);
   join("bob");
   await clock.pass({ minutes: 5 });
-  // Alice checks only every ten seconds, so she may have missed the absence.
-  for (const { id, payload } of alice.runtime.ledger.targeting("observation", "bob")) {
-    expect(payload.online_state, id).not.toBe("OFFLINE");
-  }
+  // Another report of the same absence arrives late.
   const report = { observer: "alice", subject: "bob", type: "status-change", importance: 2n };
   const event = newSyncEvent("observation", leftNs, { ...report, online_state: "OFFLINE" });
   addEvent(alice.runtime.ledger, { ...event, emitter: "alice" });

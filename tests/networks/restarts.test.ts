@@ -1,5 +1,6 @@
 /** How often naras believe that others have restarted (docs/decisions/reports.md). */
 import { expect, test } from "vitest";
+import type { Plaza } from "../../src/nara/base/ports.ts";
 import { newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
@@ -143,3 +144,58 @@ test.each(["chau first", "hey_there first"])(
     expect(alice.neighbour("bob")?.life.online).toBe("ONLINE");
   },
 );
+
+test("a report that is dated before a nara's chau cannot make it count its restart twice", async () => {
+  const network = createFastNetwork();
+  const { clock, broker, crypto, join } = network;
+  const [alice] = joinAll(network, ["alice", "carol"]);
+  const stopping = join("bob", { meshIp: "100.64.0.9" });
+  await clock.pass({ minutes: 8 });
+  const beforeChauNs = clock.nowNs() - 5_000_000_000n;
+  await Promise.all([stopping.stop(), clock.pass({ seconds: 30 })]);
+  const bob = join("bob", { meshIp: "100.64.0.9" });
+  await clock.pass({ minutes: 3 });
+  const mallory = inventedNara("mallory", crypto);
+  broker.inject("nara/plaza/hey_there", mallory.heyThere(clock.nowNs()));
+  await clock.pass({ seconds: 2 });
+  const lie = mallory.observation(
+    {
+      subject: "bob",
+      type: "restart",
+      importance: 3n,
+      restart_num: 1n,
+      start_time: BigInt(alice?.neighbour("bob")?.life.startTimeS ?? 0),
+    },
+    beforeChauNs,
+  );
+  const { added } = await bob.runtime.intake.take([lie], { path: "zine", from: "mallory" });
+  expect(added).toBe(1);
+  await clock.pass({ minutes: 1 });
+  expect(bob.me().restarts).toBe(1);
+});
+
+test("a nara counts a restart whose hey_there was lost on the plaza", async () => {
+  const { clock, broker, join } = createFastNetwork();
+  let losesHeyTheres = false;
+  const plaza: Plaza = {
+    ...broker.plaza,
+    connect: (attempt) =>
+      broker.plaza.connect({
+        ...attempt,
+        onFrame(frame) {
+          if (!losesHeyTheres || frame.topic !== "nara/plaza/hey_there") attempt.onFrame(frame);
+        },
+      }),
+  };
+  const alice = join("alice", { meshIp: "100.64.0.1", plaza });
+  join("carol", { meshIp: "100.64.0.3" });
+  let bob = join("bob", { meshIp: "100.64.0.2" });
+  await clock.pass({ minutes: 12 });
+  losesHeyTheres = true;
+  for (const restarts of [1, 2]) {
+    await Promise.all([bob.stop(), clock.pass({ seconds: 20 })]);
+    bob = join("bob", { meshIp: "100.64.0.2" });
+    await clock.pass({ minutes: 3 });
+    expect(restartsOf("bob", [alice])).toEqual({ alice: restarts });
+  }
+});

@@ -4,7 +4,7 @@ import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { createNetwork, onlineStates, seedOf } from "../support/network.ts";
+import { createNetwork, type Network, onlineStates, seedOf } from "../support/network.ts";
 
 const residentNames = ["alice", "bob", "carol", "dave"];
 const pageNames = ["erin", "frank", "grace"];
@@ -98,19 +98,21 @@ test("naras that only lost their connection have not restarted, even if a relay 
   expect(dave).toMatchObject({ online: "ONLINE", restarts: 0 });
 });
 
+/** They are not started yet, so that they can get memories first. */
+const createAll = (home: Network): readonly Nara[] =>
+  names.map((name, at) =>
+    home.join(name, { meshIp: `100.64.0.${at + 1}`, guides, startsLater: true }),
+  );
+
 test("residents know that they have restarted, also if nobody else was there", async () => {
   const home = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
-  const joinAll = (): readonly Nara[] =>
-    ["alice", "bob", "carol", "dave", "erin", "frank", "grace"].map((name, at) =>
-      home.join(name, { meshIp: `100.64.0.${at + 1}`, guides, startsLater: true }),
-    );
-  const before = joinAll();
+  const before = createAll(home);
   for (const nara of before) nara.start();
   await home.clock.pass({ minutes: 6 });
   await Promise.all([...before.map((nara) => nara.stop()), home.clock.pass({ seconds: 5 })]);
   // The server keeps these in its file of visitors.
   const chaus = before.flatMap(({ runtime, name }) => runtime.ledger.targeting("chau", name));
-  const after = joinAll();
+  const after = createAll(home);
   await Promise.all([
     ...after.map((nara) => nara.remember(chaus)),
     home.clock.pass({ seconds: 1 }),
@@ -125,4 +127,26 @@ test("residents know that they have restarted, also if nobody else was there", a
   expect(home.published("nara/checkpoint/final")).toMatchObject([
     { checkpoint: { observation: { restarts: 1 } } },
   ]);
+});
+
+test("the time in which all naras were down together is no uptime", async () => {
+  const home = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
+  const before = createAll(home);
+  for (const nara of before) nara.start();
+  await home.clock.pass({ minutes: 6 });
+  await Promise.all([...before.map((nara) => nara.stop()), home.clock.pass({ minutes: 30 })]);
+  const memories = before.flatMap((nara) => nara.memories());
+  const after = createAll(home);
+  await Promise.all([
+    ...after.map((nara) => nara.remember(memories)),
+    home.clock.pass({ seconds: 1 }),
+  ]);
+  for (const nara of after) nara.start();
+  await home.clock.pass({ minutes: 7 });
+  const newcomer = home.join("heidi", { meshIp: "100.64.0.20", guides });
+  expect(after[0]?.checkpoints.ask().ok).toBe(true);
+  await home.clock.pass({ minutes: 2 });
+  expect(newcomer.neighbour("bob")?.life.restarts).toBe(1);
+  const checkpoint = after[1]?.runtime.projections.uptimes.checkpointOf("alice");
+  expect(Math.round(Number(checkpoint?.payload.observation.total_uptime) / 60)).toBe(13);
 });

@@ -26,13 +26,13 @@ export function createFrameSender(
   slowReaders: SlowReaders,
   onSlowReader: () => void,
 ): FrameSender {
-  let given = 0;
+  let queued = 0;
   let sent = 0;
   let stopCheck: Cancel = () => {};
   const checkLater = (): void => {
-    const givenAtLastCheck = given;
+    const queuedAtLastCheck = queued;
     stopCheck = clock.after(frameReadTimeoutMs, () => {
-      if (sent < givenAtLastCheck) onSlowReader();
+      if (sent < queuedAtLastCheck) onSlowReader();
       else checkLater();
     });
   };
@@ -41,7 +41,7 @@ export function createFrameSender(
   /**
    * Writes all frames of one turn of the event loop together, because each write is a system call.
    */
-  const gather = (): void => {
+  const batchWrites = (): void => {
     if (isGathering) return;
     isGathering = true;
     connection.cork();
@@ -50,15 +50,15 @@ export function createFrameSender(
       connection.uncork();
     });
   };
-  const unsentBytes = (): number => socket.bufferedAmount + (given - sent) * unsentFrameBytes;
+  const unsentBytes = (): number => socket.bufferedAmount + (queued - sent) * unsentFrameBytes;
   let hasTooMuch = false;
   return {
     send: (frame) => {
-      gather();
-      given += 1;
+      batchWrites();
+      queued += 1;
       socket.send(frame, () => {
         sent += 1;
-        if (sent === given) slowReaders.remove(socket);
+        if (sent === queued) slowReaders.remove(socket);
       });
       if (hasTooMuch || slowReaders.mayWait(socket, unsentBytes())) return;
       // Closing the tunnel sends another frame.

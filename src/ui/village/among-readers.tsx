@@ -13,7 +13,7 @@ export const AmongReaders = (props: { readonly website: string }) => {
   const texts = useTexts(villageTexts);
   const answer = createAnswer();
   keepSouvenirs(client, openAlbum());
-  // The question does not open again when the nara is back.
+  // A sheet that was open must not open again when the nara is back from the website.
   onMount(() => history.replaceState({ sheets: 0 }, "", homeHref));
   return (
     <main class="among-readers">

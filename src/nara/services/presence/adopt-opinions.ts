@@ -11,7 +11,7 @@ import { isSigned } from "../../events/sync-event.ts";
 import { isAbsent } from "../../neighbours/life-record.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import type { LifeFacts } from "../../projections/opinion.ts";
-import { changeNeighbour, latestNsOf, nowS, type PresenceState } from "./state.ts";
+import { changeNeighbour, latestEventNs, nowS, type PresenceState } from "./state.ts";
 
 /** Time between two calls of `adoptOpinions` (docs/protocol/presence-and-life.md §3). */
 export const adoptOpinionsPeriodMs = 30_000;
@@ -35,17 +35,21 @@ export function adoptOpinions(state: PresenceState): void {
  * If this nara said chau before its start, it has restarted once more than others had signed until then.
  * Nobody may have seen this restart, for example if all naras of a server restart together.
  *
- * @param believed limits the signed numbers, because one signer may have lied
+ * @param believed may contain this restart already
  */
 function ownRestartsByChau(state: PresenceState, believed: number): number {
   const { ledger, me } = state.nara;
-  const chauNs = latestNsOf(state, "chau", me.name);
+  const chauNs = latestEventNs(state, "chau", me.name);
   if (chauNs === 0n || secondsOf(chauNs) > state.own.life().lastRestartS) return 0;
-  const signed = ledger
+  const reports = ledger
     .targeting("observation", me.name)
-    .filter((report) => isSigned(report) && report.tsNs < chauNs)
-    .map(({ payload }) => Number(payload.restart_num));
-  return Math.min(believed, Math.max(0, ...signed)) + 1;
+    .filter(({ id, payload }) => payload.restart_num > 0n && ledger.isTrusted(id));
+  const numbersIn = (some: typeof reports) =>
+    some.map(({ payload }) => Number(payload.restart_num));
+  const before = numbersIn(reports.filter((report) => report.tsNs < chauNs && isSigned(report)));
+  const after = numbersIn(reports.filter(({ tsNs }) => tsNs >= chauNs));
+  // A signer can backdate a number. So the result is no higher than what anybody has reported since.
+  return Math.min(believed + 1, Math.max(0, ...before) + 1, ...after);
 }
 
 /** What the ledger says about the life of a nara. */

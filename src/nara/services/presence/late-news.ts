@@ -5,7 +5,7 @@
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { type LifeRecord, onlineWithoutRestart } from "../../neighbours/life-record.ts";
 import type { LatestPresence } from "../../projections/online-status.ts";
-import { changeNeighbour, latestNsOf, type PresenceState } from "./state.ts";
+import { changeNeighbour, latestEventNs, type PresenceState } from "./state.ts";
 
 /**
  * Marks all neighbours as offline that have said chau and nothing since. Newspapers have no date. So
@@ -49,7 +49,7 @@ export function adoptLateReturns(state: PresenceState): boolean {
       ({ name, life }) =>
         life.online === "OFFLINE" &&
         nara.projections.online.statusOf(name, nara.clock.nowNs()) === "ONLINE" &&
-        latestNsOf(state, "hey-there", name) > latestNsOf(state, "chau", name),
+        latestEventNs(state, "hey-there", name) > latestEventNs(state, "chau", name),
     );
   for (const neighbour of returned)
     changeNeighbour(state, { ...neighbour, life: onlineWithoutRestart(neighbour.life) });

@@ -20,8 +20,9 @@ import { type Howdy, namesInHowdy } from "./howdy.ts";
 import type { HowdySender } from "./howdy-sender.ts";
 import { volunteerCount } from "./howdy-turn.ts";
 import type { KeptKeys } from "./kept-keys.ts";
-import type { Listening } from "./listening.ts";
+import { catchingUpMs, type Listening } from "./listening.ts";
 import { howdy, newspaper } from "./messages.ts";
+import { countMissedRestarts } from "./missed-restarts.ts";
 import { createNewspaperMemory, type Newspaper, receiveNewspaper } from "./newspaper.ts";
 import {
   isReplay,
@@ -154,7 +155,8 @@ export function createMessageHandlers(
    */
   const recordBefore = ({ id, tsNs, emitter }: SyncEvent): Neighbour | undefined => {
     const known = neighbourhood.get(emitter);
-    if (known?.life.online) return known;
+    // A booting nara reports no restarts. It counts and reports them afterwards (missed-restarts.ts).
+    if (known?.life.online || own.booting()) return known;
     const latest = nara.projections.online.latestPresenceOf(emitter, id);
     if (latest === undefined || latest.state === "ONLINE" || latest.tsNs > tsNs) return known;
     const record = known ?? stranger(emitter);
@@ -293,6 +295,9 @@ export function createMessageHandlers(
       const neighbour = { ...known, life };
       changeNeighbour(state, neighbour);
       listener.onSeenAlive(known, neighbour);
+      // Its hey_there may have been lost. Invented naras are not asked, because they could cause much traffic.
+      if (nara.standing.hasStayed(known.name))
+        nara.after(catchingUpMs, () => void countMissedRestarts(state, reports, known.name));
     } else listener.onNeighbour(known.name);
   };
 

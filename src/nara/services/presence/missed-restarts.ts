@@ -7,7 +7,7 @@ import type { SyncEvent } from "../../events/sync-event.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import { oldestFirst } from "../../sync/time-order.ts";
 import type { Reports } from "./reports.ts";
-import { changeNeighbour, latestNsOf, type PresenceState } from "./state.ts";
+import { changeNeighbour, latestEventNs, type PresenceState } from "./state.ts";
 
 /**
  * Neighbours that are asked at the same time. Those that this nara has known for longest come first,
@@ -17,13 +17,15 @@ const maxAsked = 50;
 /** Events that are accepted from one neighbour. */
 const maxEvents = 500;
 
+/** @param onlyName the only neighbour to check. Default: all */
 export async function countMissedRestarts(
   state: PresenceState,
   reports: Pick<Reports, "schedule">,
+  onlyName?: string,
 ): Promise<void> {
   const { neighbourhood } = state;
   const countRestart = async ({ name, life }: Neighbour): Promise<void> => {
-    const restart = await restartSince(state, name, latestNsOf(state, "chau", name));
+    const restart = await restartSince(state, name, latestEventNs(state, "chau", name));
     const current = neighbourhood.get(name);
     // It may have been counted in the meantime.
     if (restart === undefined || current?.life.lastRestartS !== life.lastRestartS) return;
@@ -39,6 +41,7 @@ export async function countMissedRestarts(
   };
   const mayHaveRestarted = neighbourhood
     .all()
+    .filter(({ name }) => onlyName === undefined || name === onlyName)
     .filter((neighbour) => isOnline(neighbour) && hasUncountedChau(state, neighbour));
   await Promise.all(mayHaveRestarted.slice(0, maxAsked).map(countRestart));
 }
@@ -47,7 +50,7 @@ export async function countMissedRestarts(
 function hasUncountedChau(state: PresenceState, { name, life }: Neighbour): boolean {
   const checkpoint = state.nara.projections.uptimes.checkpointOf(name)?.payload;
   const countedS = Math.max(life.lastRestartS, Number(checkpoint?.as_of_time ?? 0n));
-  return secondsOf(latestNsOf(state, "chau", name)) > countedS;
+  return secondsOf(latestEventNs(state, "chau", name)) > countedS;
 }
 
 /**

@@ -19,7 +19,7 @@ import { nowS, type PresenceState } from "./state.ts";
 export interface OwnRecord {
   /**
    * True if no guide has signed the report, and it contradicts the record or the presence that this nara sees.
-   * Also true if it is unsigned and arrives before the guides have answered.
+   * Also true if it is unsigned, and there is no record because the guides have not answered yet.
    */
   refusesReport(report: SyncEventOf<"observation">, source: IntakeSource): boolean;
   /**
@@ -50,12 +50,12 @@ interface Claim {
 }
 
 /** After this time, a nara has fetched the earlier reports about a new neighbour. */
-const pastFetchedMs = 120_000;
+const historyFetchedAfterMs = 120_000;
 /**
  * This nara may have counted too much uptime or absence, because it notices a crash only after five minutes,
  * and may hear late of a return.
  */
-const certainShare = 0.8;
+const minShareOfCounted = 0.8;
 const uptimeToleranceS = Number(voterTolerance.startTimeS + voterTolerance.totalUptimeS);
 
 const isNearStart = (oneS: number, otherS: number): boolean =>
@@ -92,13 +92,13 @@ export function createOwnRecord(
 
   /**
    * Hearsay about a new neighbour is needed to learn its past, but not for restarts that this nara would
-   * have seen. Go naras often count those twice. A report with another start time tells an unknown past.
+   * have seen. Go naras often count those twice. A report with another start time is not checked.
    */
   const earlyRecordFor = ({ payload, tsNs }: SyncEventOf<"observation">): LifeFacts | undefined => {
     const life = lifeOf(payload.subject);
-    const knownThenForMs = knownForMsOf(payload.subject) - msOf(clock.nowNs() - tsNs);
+    const knownAtReportMs = knownForMsOf(payload.subject) - msOf(clock.nowNs() - tsNs);
     const isSameLife = life?.startTimeS && isNearStart(life.startTimeS, Number(payload.start_time));
-    return isSameLife && knownThenForMs >= pastFetchedMs ? life : undefined;
+    return isSameLife && knownAtReportMs >= historyFetchedAfterMs ? life : undefined;
   };
 
   const baselineOf = (subject: string, { startTimeS }: LifeFacts): Baseline => {
@@ -140,7 +140,7 @@ export function createOwnRecord(
     );
   };
 
-  /** The absences until `asOfS` that the last checkpoint and the reports after it show. */
+  /** The absences until `asOfS` that the last checkpoint and the reports after it show. An open period has `endS` 0. */
   const absentSOf = (subject: string, asOfS: number): number =>
     uptimePeriods(
       subject,
@@ -162,13 +162,15 @@ export function createOwnRecord(
     // Reports about this nara may not have reached it.
     const ownS = checkpoint.subject === me.name ? asOfS - listening.sinceS() : 0;
     const countedS = Math.max(ownS, untilNowS - (nowS(state) - asOfS));
-    const longestS = asOfS - life.startTimeS - certainShare * absentSOf(checkpoint.subject, asOfS);
+    const longestS =
+      asOfS - life.startTimeS - minShareOfCounted * absentSOf(checkpoint.subject, asOfS);
     return (
-      uptimeS - uptimeToleranceS > longestS || uptimeS + uptimeToleranceS < certainShare * countedS
+      uptimeS - uptimeToleranceS > longestS ||
+      uptimeS + uptimeToleranceS < minShareOfCounted * countedS
     );
   };
 
-  /** Whether a checkpoint has fewer restarts than the one before it. That one may have had a few too many. */
+  /** Whether a checkpoint has more than five restarts fewer than the one before it, which may have five too many. */
   const erasesRestarts = ({ subject, as_of_time, observation }: SignedFigures): boolean => {
     const previous = nara.projections.uptimes.checkpointOf(subject)?.payload;
     return (

@@ -10,6 +10,7 @@ import { eventKinds } from "../../events/event-kinds.ts";
 import type { ObservationPayload } from "../../events/observation.ts";
 import { observation } from "../../events/observation.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
+import type { OnlineState } from "../../identity/looks.ts";
 import { maxNeighbours, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import type { EmitEventOptions } from "../../runtime/service.ts";
 import { oldestFirst } from "../../sync/time-order.ts";
@@ -20,7 +21,7 @@ import {
   restartReportDelayMs,
   worthReporting,
 } from "./mark-online.ts";
-import { changeNeighbour, latestNsOf, nowS, type PresenceState } from "./state.ts";
+import { changeNeighbour, latestEventNs, nowS, type PresenceState } from "./state.ts";
 
 export interface Reports {
   /** Emits a report after a delay, if it is still needed then. */
@@ -195,10 +196,39 @@ export function createReports(
    */
   const returnAfter = (name: string, changedNs: bigint | undefined): bigint | undefined => {
     if (changedNs === undefined) return undefined;
-    const leftNs = latestNsOf(state, "chau", name);
+    const leftNs = latestEventNs(state, "chau", name);
     return oldestFirst(ledger.targeting("hey-there", name)).find(
       ({ tsNs }) => tsNs > changedNs && tsNs > leftNs,
     )?.tsNs;
+  };
+
+  /** @returns whether the report was emitted */
+  const reportChange = (name: string, presence: OnlineState, atNs: bigint): boolean => {
+    // The ledger may have refused the same report.
+    if (reportedNs.get(name) === atNs) return false;
+    // The next check reports the others.
+    if (!state.takeReport(name)) return false;
+    setNewest(reportedNs, name, atNs, maxNeighbours);
+    emitObservation(
+      state,
+      { subject: name, type: "status-change", importance: 2n, online_state: presence },
+      { atNs },
+    );
+    return true;
+  };
+
+  /**
+   * Nobody may have seen the last absence of a nara that is back, for example if all naras of a server
+   * were down together. Zines carry no reports that are so old, so a nara also does this for itself.
+   */
+  const reportMissedAbsence = (name: string): void => {
+    const changedNs = uptimes.lastChangeNs(name);
+    if (changedNs === undefined || !uptimes.isUp(name) || mayLearnMore()) return;
+    const leftNs = latestEventNs(state, "chau", name);
+    if (leftNs <= changedNs || leftNs <= (reportedNs.get(name) ?? 0n)) return;
+    const returnedNs = returnAfter(name, leftNs);
+    if (returnedNs !== undefined && reportChange(name, "OFFLINE", leftNs))
+      reportChange(name, "ONLINE", returnedNs);
   };
 
   const reportIfItCameOrLeft = ({ name, life: { online: presence } }: Neighbour): void => {
@@ -215,16 +245,7 @@ export function createReports(
     if (!isNews && mayLearnMore()) return;
     const returnedNs = presence === "ONLINE" ? returnAfter(name, changedNs) : undefined;
     const atNs = isSinceCheckpoint ? checkpointNs + nsPerS : (returnedNs ?? latest.tsNs);
-    // The ledger may have refused the same report.
-    if (reportedNs.get(name) === atNs) return;
-    // The next check reports the others.
-    if (!state.takeReport(name)) return;
-    setNewest(reportedNs, name, atNs, maxNeighbours);
-    emitObservation(
-      state,
-      { subject: name, type: "status-change", importance: 2n, online_state: presence },
-      { atNs },
-    );
+    reportChange(name, presence, atNs);
   };
 
   /** Only trusted reports count, because others could invent restarts in advance. */
@@ -248,8 +269,10 @@ export function createReports(
   return {
     check() {
       const inNewNetwork = isNetworkNew();
+      reportMissedAbsence(me.name);
       for (const neighbour of neighbourhood.all()) {
         if (!neighbour.isMet) continue;
+        reportMissedAbsence(neighbour.name);
         reportIfItCameOrLeft(neighbour);
         const { online: presence, startTimeS } = neighbour.life;
         const isStartKnown = startTimeS > 0 || scheduledNewcomers.has(neighbour.name);

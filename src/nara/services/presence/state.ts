@@ -46,7 +46,7 @@ export function changeNeighbour(
 }
 
 /** The time of a nara's latest chau or hey_there in the ledger; 0 if there is none. */
-export const latestNsOf = (
+export const latestEventNs = (
   { nara }: Pick<PresenceState, "nara">,
   kind: "chau" | "hey-there",
   name: string,

@@ -45,12 +45,12 @@ test("a neighbour without an answer is asked again after half a minute, and give
     expect(all()).toEqual(["alice"]);
     sources.markFailed("alice", { type: failure });
     expect(all()).toEqual([]);
-    expect(sources.restMs()).toBe(30_000);
+    expect(sources.remainingPauseMs()).toBe(30_000);
     now.ms += 30_000;
   }
   expect(all()).toEqual(["alice"]);
   sources.markFailed("alice", { type: "refused", status: 503 });
-  expect(sources.restMs()).toBeUndefined();
+  expect(sources.remainingPauseMs()).toBeUndefined();
   expect(sources.givenUp()).toEqual(["alice"]);
   sources.retrySilent();
   expect(all()).toEqual(["alice"]);

@@ -11,8 +11,8 @@ export interface MemorySources {
    * the following functions was called for it.
    */
   next(): string | undefined;
-  /** It has answered. @param isAll whether it has no more events */
-  markAnswered(name: string, isAll: boolean): void;
+  /** It has answered. @param hasSentAll whether it has no more events */
+  markAnswered(name: string, hasSentAll: boolean): void;
   /** It has not answered, or its answer was invalid. */
   markFailed(name: string, refusal: Pick<AskRefusal, "type" | "status">): void;
   markLied(name: string): void;
@@ -21,7 +21,7 @@ export interface MemorySources {
   /** The connection was lost and is back. Neighbours that did not answer may be asked again. */
   retrySilent(): void;
   /** Milliseconds until the next pause of a neighbour ends; undefined if there is none. */
-  restMs(): number | undefined;
+  remainingPauseMs(): number | undefined;
   /** Names of the neighbours that have sent events. */
   from(): readonly string[];
   givenUp(): readonly string[];
@@ -42,13 +42,13 @@ export interface MemorySourcesParts {
 /** Failures in a row after which a neighbour is no longer asked. */
 const maxFailures = 3;
 /** Pause after each failure. A relay that restarts is back within this time. */
-const restMs = 30_000;
+const pauseMs = 30_000;
 /** This many forged events are no accident, if there are also more of them than valid ones. */
 const minForged = 10;
 
 interface MemorySource {
   isBusy: boolean;
-  isAll: boolean;
+  hasSentAll: boolean;
   hasSentEvents: boolean;
   failures: number;
   readyAtMs: number;
@@ -67,7 +67,7 @@ export function createMemorySources({
   const sourceOf = (name: string): MemorySource =>
     sources.get(name) ?? {
       isBusy: false,
-      isAll: false,
+      hasSentAll: false,
       hasSentEvents: false,
       failures: 0,
       readyAtMs: 0,
@@ -75,8 +75,8 @@ export function createMemorySources({
     };
 
   const isFree = (name: string): boolean => {
-    const { isBusy, isAll, givenUp, readyAtMs } = sourceOf(name);
-    return !isBusy && !isAll && givenUp === "" && readyAtMs <= monotonicMs();
+    const { isBusy, hasSentAll, givenUp, readyAtMs } = sourceOf(name);
+    return !isBusy && !hasSentAll && givenUp === "" && readyAtMs <= monotonicMs();
   };
 
   const giveUp = (name: string, why: Exclude<MemorySource["givenUp"], "">): void => {
@@ -102,14 +102,19 @@ export function createMemorySources({
       sources.set(name, source);
       return name;
     },
-    markAnswered(name, isAll) {
-      Object.assign(sourceOf(name), { isBusy: false, isAll, hasSentEvents: true, failures: 0 });
+    markAnswered(name, hasSentAll) {
+      Object.assign(sourceOf(name), {
+        isBusy: false,
+        hasSentAll,
+        hasSentEvents: true,
+        failures: 0,
+      });
     },
     markFailed(name, { type, status }) {
       const source = sourceOf(name);
       source.isBusy = false;
       source.failures += 1;
-      source.readyAtMs = monotonicMs() + restMs;
+      source.readyAtMs = monotonicMs() + pauseMs;
       if (type === "untrusted" || type === "too_large") giveUp(name, "lied");
       else if (type === "refused" && !isOverloaded(status)) giveUp(name, "refused");
       else if (source.failures >= maxFailures) giveUp(name, "silent");
@@ -127,10 +132,10 @@ export function createMemorySources({
         if (source.givenUp === "silent") source.givenUp = "";
       }
     },
-    restMs() {
+    remainingPauseMs() {
       const paused = [...sources.values()].filter(
-        ({ givenUp, isAll, isBusy, readyAtMs }) =>
-          givenUp === "" && !isAll && !isBusy && readyAtMs > monotonicMs(),
+        ({ givenUp, hasSentAll, isBusy, readyAtMs }) =>
+          givenUp === "" && !hasSentAll && !isBusy && readyAtMs > monotonicMs(),
       );
       if (paused.length === 0) return undefined;
       return Math.min(...paused.map(({ readyAtMs }) => readyAtMs)) - monotonicMs();

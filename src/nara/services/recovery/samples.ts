@@ -133,10 +133,10 @@ export function createSampling(parts: SamplingParts): Sampling {
   };
 
   const waitOrEnd = (): void => {
-    const restMs = sources.restMs();
-    isWaiting = isUnreachable() || restMs !== undefined;
+    const pauseMs = sources.remainingPauseMs();
+    isWaiting = isUnreachable() || pauseMs !== undefined;
     if (isWaiting) {
-      if (restMs !== undefined) stopResting = nara.after(restMs, resume);
+      if (pauseMs !== undefined) stopResting = nara.after(pauseMs, resume);
       parts.onChange();
     } else {
       end();
