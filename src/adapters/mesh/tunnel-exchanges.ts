@@ -42,7 +42,7 @@ const relayTimeoutMs = 5000;
 
 /** @param streams returns undefined while there is no tunnel. */
 export const createTunnelSend =
-  (streams: () => Streams | undefined): MeshSend =>
+  (streams: () => Pick<Streams, "open"> | undefined): MeshSend =>
   async (baseUrl, request, bounds) => {
     const tunnel = streams();
     if (tunnel === undefined) {

@@ -10,7 +10,13 @@ import type { Outcome } from "./outcome.ts";
  */
 export type MeshHeaders = ReadonlyMap<string, string>;
 
-export interface MeshRequest {
+/** Lets a host with many naras decide when each of them reads a list of events, which needs much memory. */
+export interface ListTurn {
+  /** The nara calls it once before it decodes such a list, and waits for no other nara afterwards. */
+  readonly waitForTurn?: () => Promise<void>;
+}
+
+export interface MeshRequest extends ListTurn {
   readonly method: string;
   /** Path and query exactly as on the request line: `/peer/query?target=alice`. */
   readonly target: string;
@@ -27,7 +33,7 @@ export interface MeshResponse {
 /** Answers one request. Never rejects. */
 export type MeshHandler = (request: MeshRequest) => Promise<MeshResponse>;
 
-export interface MeshBounds {
+export interface MeshBounds extends ListTurn {
   /** Time for the whole exchange, including the body of the response. */
   readonly deadlineMs: number;
   /** Size of the response's body. */
@@ -97,6 +103,18 @@ export interface MeshTransport {
    * earlier one; "" only removes that. Absent if there is no relay.
    */
   readonly leaveChau?: (event: string) => void;
+  /**
+   * Calls `ask`, which asks a peer for a list of events and reads it. `turn` must be part of the bounds
+   * of that request. Absent if this nara shares its memory with no others.
+   *
+   * @param isUrgent whether `ask` must be called at once
+   */
+  readonly askForList?: <Value>(
+    ask: (turn: ListTurn) => Promise<Value>,
+    isUrgent?: boolean,
+  ) => Promise<Value>;
+  /** The events of an answer stay in memory until `taken` resolves. Absent like `askForList`. */
+  readonly onTaking?: (taken: Promise<unknown>) => void;
   /** Passes requests of peers to `handler`, also several at the same time, until cancelled. */
   serve(handler: MeshHandler): () => void;
   /**

@@ -160,8 +160,13 @@ export const pointer = <Value>(type: GoType<Value>): GoType<Value | undefined> =
   print: (value) => (value === undefined ? "null" : type.print(value)),
 });
 
-/** A Go slice: null if absent or null. Go prints null and an empty slice differently. */
-export const list = <Value>(type: GoType<Value>): GoType<readonly Value[] | null> => ({
+/**
+ * A Go slice: null if absent or null. Go prints null and an empty slice differently.
+ *
+ * @param most the longest list that the caller accepts. Of a longer one, only one more element is kept.
+ *   So the caller still refuses it, and it needs little memory.
+ */
+export const list = <Value>(type: GoType<Value>, most = Number.POSITIVE_INFINITY): GoType<readonly Value[] | null> => ({
   readsNull: true,
   zero: () => null,
   read: (reader, previous) => {
@@ -169,7 +174,8 @@ export const list = <Value>(type: GoType<Value>): GoType<readonly Value[] | null
     if (jsonKindOf(peek(reader)) !== "array") return wrongType(reader, null);
     const values: Value[] = [];
     readArray(reader, (index) => {
-      values.push(readInto(type, reader, previous?.[index] ?? type.zero()));
+      if (index > most) skipValue(reader);
+      else values.push(readInto(type, reader, previous?.[index] ?? type.zero()));
     });
     return values;
   },

@@ -39,9 +39,9 @@ const payload = struct({
   /** Unix seconds. */
   as_of_time: int64,
   round: int64,
-  voter_ids: omitEmpty(list(text)),
+  voter_ids: omitEmpty(list(text, maxVoters)),
   /** Base64, one per voter. */
-  signatures: omitEmpty(list(text)),
+  signatures: omitEmpty(list(text, maxVoters)),
 });
 
 export type CheckpointPayload = ValueOf<typeof payload>;

@@ -161,16 +161,16 @@ export function createAsk(parts: AskParts): Ask {
       return sent;
     }
     const { status, headers, body } = sent.value;
-    const answer = { status, headers, text: fromUtf8(body) };
-    if (!question.isAuthenticated) return accept(answer);
-    const isSigned = headers.has(signatureHeader);
-    const fault = isSigned || status === 200 ? await findFault(name, headers, body) : undefined;
-    if (fault !== undefined) {
-      countDrop(fault.reason);
-      return refuse({ type: "untrusted", why: fault.why });
+    if (question.isAuthenticated && (headers.has(signatureHeader) || status === 200)) {
+      const fault = await findFault(name, headers, body);
+      if (fault !== undefined) {
+        countDrop(fault.reason);
+        return refuse({ type: "untrusted", why: fault.why });
+      }
+      peers.setProven(name, address);
     }
-    if (isSigned) peers.setProven(name, address);
-    return accept(answer);
+    await question.waitForTurn?.();
+    return accept({ status, headers, text: fromUtf8(body) });
   };
 
   const addressesFor = (name: string, { onlyProvenAddress }: MeshQuestion): readonly string[] => {

@@ -5,6 +5,7 @@
 
 import type { DropReason } from "../base/drops.ts";
 import { maxBatchBytes, maxFrameBytes } from "../base/limits.ts";
+import type { MeshTransport } from "../base/mesh-transport.ts";
 import { nsPerS } from "../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { SignatureClaim } from "../base/ports.ts";
@@ -125,6 +126,7 @@ const batch = { deadlineMs: deliveryTimeoutMs, maxBodyBytes: maxBatchBytes };
 const success = struct({ from: text, success: bool });
 
 export interface MeshClientParts extends AskParts {
+  readonly transport?: Pick<MeshTransport, "askForList">;
   /**
    * In read-only mode, the nara sends no requests. Runtime messages are still sent, because `emit`
    * has checked them already.
@@ -139,6 +141,8 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
     parts.isReadOnly?.() === true
       ? refuse({ type: "read_only", why: "this nara is in read-only mode" })
       : askEvenIfReadOnly(name, question);
+
+  const askForList = parts.transport?.askForList ?? ((askNow) => askNow({}));
 
   const untrusted = (reason: DropReason, why: string) => {
     parts.countDrop?.(reason);
@@ -219,9 +223,9 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
       return accept({ type: "known", publicKey, meshIp });
     },
 
-    async fetchEvents(name, question) {
+    fetchEvents: (name, question) => askForList(async (turn) => {
       const body = encodeGo(syncRequest, toSyncRequest(me.name, question));
-      const answer = await ask(name, { ...post("/events/sync", body), ...batch });
+      const answer = await ask(name, { ...post("/events/sync", body), ...batch, ...turn });
       if (!answer.ok) return answer;
       const read = await runInTurns(readSyncResponse(answer.value.text), clock);
       if (!read.ok) return unreadable("answer", read.refusal);
@@ -232,11 +236,12 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
         return untrusted("invalid_signature", "the signature of the list of events is invalid");
       }
       return read;
-    },
+    }),
 
-    async exchangeZine(name, mine) {
+    // A zine is urgent, because the last one contains the chau.
+    exchangeZine: (name, mine) => askForList(async (turn) => {
       const zine = zineOf(mine);
-      const answer = await ask(name, { ...post("/gossip/zine", zine), ...batch });
+      const answer = await ask(name, { ...post("/gossip/zine", zine), ...batch, ...turn });
       if (!answer.ok) return answer;
       const read = await runInTurns(readZine(answer.value.text), clock);
       if (!read.ok) return unreadable("zine", read.refusal);
@@ -246,7 +251,7 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
         return untrusted("invalid_signature", "the signature of the zine is invalid");
       }
       return read;
-    },
+    }, true),
 
     async sendEvent(name, event) {
       const question = post("/dm", encodeSyncEvent(event));
@@ -271,15 +276,15 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
       return answer.ok ? undefined : answer.refusal.why;
     },
 
-    async fetchCheckpoints(name, limit, offset) {
+    fetchCheckpoints: (name, limit, offset) => askForList(async (turn) => {
       const question = { ...get("/api/checkpoints/all"), query: `limit=${limit}&offset=${offset}` };
-      const answer = await ask(name, { ...question, ...batch });
+      const answer = await ask(name, { ...question, ...batch, ...turn });
       if (!answer.ok) return answer;
       const read = decodeGoStream(checkpointsAnswer, answer.value.text, batchLimits);
       if (!read.ok) return unreadable("answer", read.refusal);
       const { checkpoints, total, has_more: hasMore } = read.value;
       return accept({ ...readEventList(checkpoints), total: Number(total), hasMore });
-    },
+    }),
 
     async fetchStanding(name) {
       const question = { ...get("/standing"), isAuthenticated: true };

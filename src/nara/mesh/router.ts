@@ -3,6 +3,7 @@
  * and signs the answer (docs/protocol/mesh-runtime-checkpoints.md §1).
  */
 
+import { maxFrameBytes } from "../base/limits.ts";
 import type { MeshHandler, MeshRequest, MeshResponse } from "../base/mesh-transport.ts";
 import { fromUtf8 } from "../codec/utf8.ts";
 import { checkpointsAllEndpoint } from "./endpoints/checkpoints-all.ts";
@@ -99,6 +100,7 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
     // Somebody else may have sent the same headers again, so the sender only pays for the first
     // use.
     const payer = use === "first" ? sender : "";
+    if (readsList(endpoint)) await request.waitForTurn?.();
     // Otherwise all answers would be made in one turn of the event loop, and block everything else.
     await clock.yieldToEventLoop();
     const refusal = refusalFor(payer, endpoint, body);
@@ -126,6 +128,7 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
     }
     if (endpoint.isAuthenticated) return answerAuthenticated(endpoint, request, target);
     if (isTooLarge(endpoint, request.body)) return bodyTooLarge();
+    if (readsList(endpoint)) await request.waitForTurn?.();
     if (endpoint.cost !== "free") await clock.yieldToEventLoop();
     const payer = unnamedCaller(request.headers);
     const refusal = refusalFor(payer, endpoint, request.body);
@@ -153,6 +156,9 @@ const endpointsOf = (parts: EndpointParts): readonly Endpoint[] => [
 
 const unauthorised = (why: string): MeshResponse =>
   textAnswer(401, `Authentication failed: ${why}`);
+
+/** Only lists of events may be larger than a message. */
+const readsList = ({ maxBodyBytes }: Endpoint): boolean => maxBodyBytes > maxFrameBytes;
 
 /** A body that is not used may have any size. The transport has its own limit. */
 const isTooLarge = ({ maxBodyBytes }: Endpoint, body: Uint8Array): boolean =>

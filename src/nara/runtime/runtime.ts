@@ -319,7 +319,11 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     standing,
     mesh,
     ...parts.vault,
-    take: intake.take,
+    take(events, source) {
+      const taken = intake.take(events, source);
+      ports.mesh.onTaking?.(taken);
+      return taken;
+    },
     isSecondHand: secondHand.has,
     // A handler only gets messages of its behaviour, so its type is correct.
     on(behaviour: AnyBehaviour, handler: never) {

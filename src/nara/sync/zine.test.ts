@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
-import { maxBatchEvents, maxSyncEvents } from "../base/limits.ts";
+import { maxBatchEvents, maxSyncEvents, maxVoters } from "../base/limits.ts";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { runAtOnce, zineText } from "../testing/event-lists.ts";
 import { checkZine, readZine, type Zine, zineClaim, zineEvents } from "./zine.ts";
@@ -32,6 +32,15 @@ test("a zine reads back as it was written, and its signature is valid", async ()
   expect(await hasValidSignature({ ...zine, from: "bob" })).toBe(false);
   expect(await hasValidSignature({ ...zine, ids: zine.ids.toReversed() })).toBe(false);
   expect(zineClaim({ ...zine, signature: "" }, keyPair.publicKey)).toBeUndefined();
+});
+
+test("of a very long list of voters, only enough to refuse the checkpoint stays in memory", () => {
+  const ids = JSON.stringify(Array(545).fill("abc"));
+  const event = `{"svc":"checkpoint","checkpoint":{"voter_ids":${ids},"signatures":${ids}}}`;
+  const kept = Array(maxVoters + 1).fill("abc");
+  expect(read(`{"events":[${event}]}`).events).toMatchObject([
+    { payload: { voter_ids: kept, signatures: kept } },
+  ]);
 });
 
 test("an answer without events is a signed empty zine", async () => {

@@ -43,8 +43,15 @@ test("one address can use a quarter of a shared budget, and an IPv6 /48 half of 
   expect(takenBy(() => "203.0.113.7")).toBe(20);
   expect(takenBy((count) => `2001:db8:1:${count.toString(16)}::1`)).toBe(40);
   expect(takenBy((count) => `2001:db8:2:${count.toString(16)}::1`)).toBe(20);
-  expect(shared.take("bob.example:7433", unlimitedSource)).toBe(false);
-  expect(shared.take("carol.example:7433", unlimitedSource)).toBe(true);
+  expect(takenBy(() => "203.0.113.8")).toBe(0);
+  expect(shared.take("carol.example:7433", sourceOfAddress("203.0.113.8"))).toBe(true);
+});
+
+test("residents have a limited budget of their own, which others cannot use up", () => {
+  const shared = createSharedBudgets({ perSecond: 1, burst: 80 }, () => 0);
+  for (let count = 0; count < 200; count++) shared.take("bob", sourceOfAddress(`203.0.113.${count}`));
+  const taken = Array.from({ length: 200 }, () => shared.take("bob", unlimitedSource));
+  expect(taken.filter((isTaken) => isTaken)).toHaveLength(80);
 });
 
 test("one address cannot use up what all may send to an IPv6 /48 by asking in many of its networks", () => {

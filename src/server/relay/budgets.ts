@@ -131,7 +131,7 @@ export interface SharedBudgets {
 
 /**
  * Creates a budget for each target, which all sources share. One address can use at most a quarter
- * of it.
+ * of it. Residents have a budget of the same size for themselves.
  *
  * @param alwaysPerAddress what one address can use in addition, whatever others use.
  */
@@ -147,6 +147,7 @@ export function createSharedBudgets(
   return {
     // Takes from the source's budget first, so that refused requests take nothing from others.
     take: (target, source) => {
+      if (source.keys.length === 0) return budgets.of(`residents ${target}`).take(1);
       const ofTarget = sourceFor(target, source);
       if (shares?.take(ofTarget) === true) return true;
       return ofSources.take(ofTarget) && budgets.of(target).take(1);
@@ -155,13 +156,23 @@ export function createSharedBudgets(
 }
 
 /**
- * The same for IP addresses as targets, from the rate of one of them. The networks that an IPv6
+ * What one address may always send of the requests to a target outside: a fortieth. Of `toTarget` that is 15
+ * requests at the same time, and then one in 2 s, which is enough for gossip.
+ */
+export const shareOfAddress = ({ perSecond, burst }: Rate): Rate => ({
+  perSecond: perSecond / 40,
+  burst: burst / 40,
+});
+
+/**
+ * Shared budgets for IP addresses as targets, from the rate of one of them. The networks that an IPv6
  * address belongs to have budgets, too, because one machine may have all of their addresses.
  */
 export function createAddressBudgets(ratePerAddress: Rate, nowMs: () => number): SharedBudgets {
   const bySize = limitFactors.map((factor) => {
     const { perSecond, burst } = ratePerAddress;
-    return createSharedBudgets({ perSecond: perSecond * factor, burst: burst * factor }, nowMs);
+    const rate = { perSecond: perSecond * factor, burst: burst * factor };
+    return createSharedBudgets(rate, nowMs, shareOfAddress(rate));
   });
   return {
     take: (address, source) =>

@@ -17,7 +17,7 @@ import { createTokenBucket, type TokenBucket } from "../entry/token-bucket.ts";
 import { readAheadOfPausedBytes } from "../limits.ts";
 import { type BatchingWriter, createBatchingWriter } from "../plaza/batching-writer.ts";
 import type { Authority } from "./authority.ts";
-import { type Budgets, createBudgets, createRateBudgets, createSharedBudgets } from "./budgets.ts";
+import { type Budgets, createBudgets, createRateBudgets, createSharedBudgets, shareOfAddress } from "./budgets.ts";
 import { type EgressRefusal, type EgressRules, tooManyToTarget } from "./egress-rules.ts";
 import { fieldsFromRaw, promisedLength, requestFields } from "./fields.ts";
 import { type EgressLimits, maxNames } from "./limits.ts";
@@ -58,7 +58,7 @@ interface Budget {
 
 export function createEgress(parts: EgressParts): Egress {
   const { nowMs, metrics, limits, connections, rules } = parts;
-  const requestsTo = createSharedBudgets(limits.toTarget, nowMs);
+  const requestsTo = createSharedBudgets(limits.toTarget, nowMs, shareOfAddress(limits.toTarget));
   const perMinute = (count: number) => ({ perSecond: count / 60, burst: count });
   const budgets = createBudgets<Budget>({
     nowMs,
@@ -100,6 +100,7 @@ export function createEgress(parts: EgressParts): Egress {
       return ignoringListener;
     };
     if (!target.ok) return refuseRequest(target.refusal);
+    if (!hasValidLength(head)) return refuseRequest(invalidLength);
     const stopCounting = connections.add(source, () =>
       outgoing.fail(tooManyAtOnce.counted, tooManyAtOnce.reason),
     );
@@ -146,6 +147,7 @@ export function createEgress(parts: EgressParts): Egress {
   };
 }
 
+const invalidLength: EgressRefusal = { counted: "egress: an invalid length", reason: "failed" };
 const tooManyAtOnce: EgressRefusal = { counted: "egress: too many at once", reason: "busy" };
 const tooManyRequests: EgressRefusal = { counted: "egress: too many requests", reason: "busy" };
 
@@ -320,5 +322,11 @@ function createOutgoingRequest(parts: OutgoingRequestParts): OutgoingRequest {
  * arrive at the same moment, so the limit is stricter than that for requests (body-flow.ts).
  */
 const maxPiecesOfAnswer = (bytes: number): number => 100 + bytes / 256;
+
+/** Some servers do not read the body of a GET, and would take it for another request. */
+function hasValidLength({ method, fields }: RequestHead): boolean {
+  const length = promisedLength(fields) ?? 0;
+  return length === 0 || (length > 0 && isBodied(method));
+}
 
 const isBodied = (method: string): boolean => ["POST", "PUT", "PATCH"].includes(method);

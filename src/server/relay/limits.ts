@@ -109,6 +109,43 @@ export const handshakes = { perSecond: 10, burst: 512 };
 /** A limit for each address, such as `handshakes`, is tracked for at most this many addresses. */
 export const maxSources = 20_000;
 
+/** Limits for the bodies that all residents together have in memory (resident-memory.ts). */
+export interface ResidentMemoryLimits {
+  /** Requests and answers that are not complete yet. A sample of 5000 events has about 3 MB. */
+  readonly arrivingBytes: number;
+  /** Complete zines that are not answered yet. Seven of the largest fit. */
+  readonly completeZineBytes: number;
+  /** All other complete requests. They are counted separately, because a postcard waits for its next carrier. */
+  readonly completeRequestBytes: number;
+  /** Complete lists in answers, until their events are verified. Five of the largest fit. */
+  readonly completeAnswerBytes: number;
+  /** Lists of up to 256 KB that are read at the same time. Larger ones are read one after the other. */
+  readonly smallListsAtOnce: number;
+  /**
+   * Residents ask for events only while the complete answers have fewer bytes. So residents that start
+   * together ask as fast as they can read, and no answer has to be refused.
+   */
+  readonly askBelowBytes: number;
+  /** Questions for events that wait for their answers at the same time. */
+  readonly questionsAtOnce: number;
+  /** A question no longer counts after this time, so that slow naras do not delay other questions. */
+  readonly questionPlaceMs: number;
+  /** Further questions of a resident do not wait, so that its own limit of open requests applies. */
+  readonly waitingQuestionsOfResident: number;
+}
+
+export const residentMemoryLimits: ResidentMemoryLimits = {
+  arrivingBytes: 64 * 1024 * 1024,
+  completeZineBytes: 32 * 1024 * 1024,
+  completeRequestBytes: 16 * 1024 * 1024,
+  completeAnswerBytes: 96 * 1024 * 1024,
+  smallListsAtOnce: 16,
+  askBelowBytes: 16 * 1024 * 1024,
+  questionsAtOnce: 8,
+  questionPlaceMs: 1_000,
+  waitingQuestionsOfResident: 64,
+};
+
 /** Limits for requests that naras with a tunnel send to other servers. */
 export interface EgressLimits {
   /**
@@ -118,6 +155,7 @@ export interface EgressLimits {
   readonly maxOpen: number;
   /**
    * Open requests of all naras. One source gets a quarter, as of `toTarget` and the rates below it.
+   * Of those rates, each address also has a small share of its own (`shareOfAddress`).
    */
   readonly maxOpenOfAll: number;
   /**

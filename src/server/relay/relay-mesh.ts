@@ -30,13 +30,15 @@ import type { EgressList } from "./egress-list.ts";
 import { createEgressRules } from "./egress-rules.ts";
 import { createFrameSender } from "./frame-sender.ts";
 import { createKeptChaus } from "./kept-chaus.ts";
-import { createLargeRequestQueue } from "./large-requests.ts";
+import { createResidentMemory } from "./resident-memory.ts";
 import {
   drainMs,
   type EgressLimits,
   egressLimits,
   type MeshLimits,
   meshLimits,
+  type ResidentMemoryLimits,
+  residentMemoryLimits,
   slowTunnels,
 } from "./limits.ts";
 import { createMetrics, type Metrics } from "./metrics.ts";
@@ -95,6 +97,7 @@ export interface RelayMeshParts {
   readonly metrics?: Metrics | undefined;
   readonly entries: EntryRules;
   readonly limits?: MeshLimits | undefined;
+  readonly residentMemoryLimits?: ResidentMemoryLimits | undefined;
   readonly streamLimits?: StreamLimits | undefined;
 }
 
@@ -127,7 +130,7 @@ export function createRelayMesh(parts: RelayMeshParts): RelayMesh {
     channel: () => tunnels.get(name)?.streams,
   });
 
-  const withLargeRequestQueue = createLargeRequestQueue(clock);
+  const residentMemory = createResidentMemory(clock, parts.residentMemoryLimits ?? residentMemoryLimits);
   const names = createNames(
     nowMs,
     (name) => tunnels.has(name),
@@ -233,7 +236,7 @@ export function createRelayMesh(parts: RelayMeshParts): RelayMesh {
         names.forget(name);
       }
       const limits = residentStreamLimits(parts.streamLimits);
-      const residentTunnel = createResidentTunnel(clock, limits, withLargeRequestQueue);
+      const residentTunnel = createResidentTunnel(clock, limits, residentMemory);
       const open = (): Tunnel => openResidentTunnel(name, residentTunnel, limits, openTunnel);
       void admission.admit(name, key, open).then((refusal) => {
         if (refusal !== undefined) residentTunnel.setAddress("", refusal.reason);

@@ -9,7 +9,7 @@ import {
   serveExchange,
 } from "../../adapters/mesh/tunnel-exchanges.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
-import type { MeshHandler, MeshTransport } from "../../nara/base/mesh-transport.ts";
+import type { MeshTransport } from "../../nara/base/mesh-transport.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { createServing } from "../../nara/mesh/serving.ts";
 import {
@@ -20,6 +20,7 @@ import {
   streamLimits,
 } from "../../tunnel/streams.ts";
 import { readingMsPerTurn } from "../limits.ts";
+import type { ResidentMemory } from "./resident-memory.ts";
 
 /** A resident's connection to the mesh. */
 export interface ResidentMesh extends MeshTransport {
@@ -47,12 +48,12 @@ export const residentStreamLimits = (limits: StreamLimits = streamLimits): Strea
 
 /**
  * @param limits from `residentStreamLimits`.
- * @param withQueue from `createLargeRequestQueue`.
+ * @param memory shared by all residents.
  */
 export function createResidentTunnel(
   clock: Clock,
   limits: StreamLimits,
-  withQueue: (handler: MeshHandler) => MeshHandler,
+  memory: ResidentMemory,
 ): ResidentTunnel {
   const serving = createServing();
   const requestMemory = createNaraRequestMemory();
@@ -70,7 +71,7 @@ export function createResidentTunnel(
       unsentBytes: () => 0,
       close: () => relaySide()?.connectionLost("the nara has left"),
     },
-    serve: (head, exchange) => serveExchange(serving.handler(), requestMemory, head, exchange),
+    serve: (head, exchange) => memory.countRequest(exchange, (counted) => serveExchange(serving.handler(), requestMemory, head, counted)),
     onClosed: (reason) => setAddress("", reason),
   });
   const toNara = createFrameQueue(streams.receive);
@@ -80,6 +81,7 @@ export function createResidentTunnel(
     changes.notify();
   };
   const openStreams = (): Streams | undefined => (address === "" ? undefined : streams);
+  const counted = memory.countAnswers(streams);
   return {
     streams,
     setAddress,
@@ -92,9 +94,9 @@ export function createResidentTunnel(
       };
     },
     mesh: {
-      send: createTunnelSend(openStreams),
+      ...memory.limitAnswers(createTunnelSend(() => openStreams() && counted)),
       hints: createTunnelHints(openStreams),
-      serve: (handler) => serving.serve(withQueue(handler)),
+      serve: (handler) => serving.serve(memory.limitRequests(handler)),
       address: () => address,
       trouble: () => trouble,
       onChange: changes.add,

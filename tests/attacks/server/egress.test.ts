@@ -395,6 +395,19 @@ test("one source cannot use up the budget of all naras for one machine outside",
   }
 });
 
+test("many addresses cannot use up the requests of another address to a nara outside", async () => {
+  const peer = await startHttpPeer((_, response) => response.end());
+  const few = { perSecond: 1e-3, burst: 40 };
+  for (const limits of [{ toTarget: few }, { toAddress: few }]) {
+    const relay = await openCrowdedRelay(limits);
+    for (let at = 0; at < 5; at++) {
+      const ask = await relay.joinFrom(`198.51.100.${at}`, `eve-${at}`, 20 + at);
+      for (let count = 0; count < 12; count++) await ask(peer.port);
+    }
+    expect([await relay.askAsAlice(peer.port), await relay.askAsAlice(peer.port)]).toEqual([true, false]);
+  }
+});
+
 test("one source cannot use up the connections of all naras to the outside", async () => {
   const silent = await startRawPeer("", () => {});
   const peer = await startHttpPeer((_, response) => response.end());
@@ -565,6 +578,22 @@ test("a nara cannot hide a second request behind a wrong length", async () => {
   await waitUntil(() => cancelled.length === tries.length);
   expect(peer.heard()).not.toContain("/secret");
   rude.socket.close();
+});
+
+test("requests to the outside with an invalid length, or a GET with a body, are refused", async () => {
+  const peer = await startHttpPeer((_, response) => response.end());
+  const relay = await openRelay([], { allowEgress: loopback });
+  const body = utf8("GET /secret HTTP/1.1\r\nHost: a\r\n\r\n");
+  for (const [method, target, length] of [
+    ["GET", "/coordinates", "0".repeat(16)],
+    ["POST", "/dm", "0".repeat(16)],
+    ["GET", "/coordinates", String(body.length)],
+  ] as const) {
+    const headers = new Map([["content-length", length]]);
+    await relay.ask(`127.0.0.1:${peer.port}`, { method, target, headers, body });
+  }
+  expect(peer.asked).toEqual([]);
+  expect(relay.refusals("egress: an invalid length")).toBe(3);
 });
 
 test("a server that never ends its answer delays only the request to it, until the deadline", async () => {

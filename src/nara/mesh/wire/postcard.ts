@@ -1,4 +1,5 @@
 /** The JSON format of a postcard (docs/protocol/mesh-runtime-checkpoints.md §2 "WorldMessage"). */
+import { maxPostcardHops } from "../../base/limits.ts";
 import { int64, list, struct, text, type ValueOf } from "../../codec/go-types.ts";
 
 export const postcardHop = struct({
@@ -14,7 +15,7 @@ export const postcard = struct({
   id: text,
   message: text,
   originator: text,
-  hops: list(postcardHop),
+  hops: list(postcardHop, maxPostcardHops),
 });
 
 export type Postcard = ValueOf<typeof postcard>;

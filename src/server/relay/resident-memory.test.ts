@@ -1,0 +1,171 @@
+import { expect, onTestFinished, test } from "vitest";
+import { maxFrameBytes } from "../../nara/base/limits.ts";
+import type { MeshHandler, MeshRequest } from "../../nara/base/mesh-transport.ts";
+import { accept } from "../../nara/base/outcome.ts";
+import { textAnswer } from "../../nara/mesh/wire/answers.ts";
+import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { ignoringListener } from "../../tunnel/streams.ts";
+import { createArrivingBodies } from "./arriving-bodies.ts";
+import { residentMemoryLimits as limits } from "./limits.ts";
+import { createResidentMemory } from "./resident-memory.ts";
+import { echo, keyOf, openTestRelay } from "./testing.ts";
+
+const mb = 1024 * 1024;
+const requestOf = (bytes: number, target = "/gossip/zine"): MeshRequest => ({
+  method: "POST",
+  target,
+  headers: new Map(),
+  body: new Uint8Array(bytes),
+});
+
+function createServer() {
+  const clock = createVirtualClock();
+  const memory = createResidentMemory(clock, limits);
+  /** What has happened to the lists, in order. */
+  const seen: string[] = [];
+  /** Each ends the verification of one list. */
+  const verifying: (() => void)[] = [];
+  const verify = (): Promise<void> => new Promise((resolve) => verifying.push(resolve));
+
+  /** A new resident asks for a list. Without `bytes`, it gets no answer. */
+  const ask = async (name: string, bytes?: number, isUrgent = false): Promise<void> => {
+    const mesh = memory.limitAnswers(async () =>
+      bytes === undefined
+        ? new Promise(() => {})
+        : accept({ status: 200, headers: new Map(), body: new Uint8Array(bytes) }),
+    );
+    const isRead = await mesh.askForList(async (turn) => {
+      const bounds = { deadlineMs: 15_000, maxBodyBytes: 16 * mb, ...turn };
+      const sent = await mesh.send("", requestOf(0), bounds);
+      if (sent.ok) await turn.waitForTurn?.();
+      return sent.ok;
+    }, isUrgent);
+    seen.push(`${name} ${isRead ? "read" : "refused"}`);
+    if (isRead) mesh.onTaking(verify());
+  };
+  const answerZine: MeshHandler = async (request) => {
+    await request.waitForTurn?.();
+    seen.push(`zine of ${request.body.length} read`);
+    await verify();
+    return textAnswer(200, "ok");
+  };
+  const finishVerifying = async (): Promise<void> => {
+    for (const finish of verifying.splice(0)) finish();
+    await new Promise(setImmediate);
+    await new Promise(setImmediate);
+    await clock.advance(1_000);
+  };
+  const sendZine = async (bytes: number): Promise<number> =>
+    (await memory.limitRequests(answerZine)(requestOf(bytes))).status;
+  return { clock, seen, ask, sendZine, finishVerifying };
+}
+
+test("all residents together answer one large request at a time, and small ones at once", async () => {
+  const { clock, seen, sendZine, finishVerifying } = createServer();
+  const statuses = [...Array(8).fill(4 * mb), 1_000].map(sendZine);
+  await clock.advance(1_000);
+  expect(seen.toSorted()).toEqual(["zine of 1000 read", `zine of ${4 * mb} read`]);
+  for (let count = 1; count <= 7; count++) {
+    expect(seen).toHaveLength(1 + count);
+    await finishVerifying();
+  }
+  expect(await Promise.all(statuses)).toEqual([...Array(7).fill(200), 503, 200]);
+});
+
+test("all residents together read one large answer at a time, until its events are verified", async () => {
+  const { clock, seen, ask, sendZine, finishVerifying } = createServer();
+  for (const name of ["alice", "bob"]) void ask(name, 3 * mb);
+  await clock.pass({ minutes: 1 });
+  void sendZine(mb);
+  await clock.pass({ minutes: 1 });
+  expect(seen).toEqual(["alice read"]);
+  await finishVerifying();
+  expect(seen).toEqual(["alice read", "bob read"]);
+  await finishVerifying();
+  expect(seen).toEqual(["alice read", "bob read", `zine of ${mb} read`]);
+});
+
+test("all residents together read only a few small lists at a time", async () => {
+  const { clock, seen, ask, finishVerifying } = createServer();
+  for (let count = 0; count < 50; count++) void ask("alice", maxFrameBytes, true);
+  await clock.pass({ minutes: 1 });
+  expect(seen).toHaveLength(limits.smallListsAtOnce);
+  for (let count = 0; count < 3; count++) await finishVerifying();
+  expect(seen).toEqual(Array(50).fill("alice read"));
+});
+
+test("large answers are refused first when residents have little room, and further questions wait", async () => {
+  const { clock, seen, ask, finishVerifying } = createServer();
+  for (let count = 0; count < 6; count++) void ask("eve", 16 * mb, true);
+  void ask("bob", 3 * mb, true);
+  await clock.advance(1_000);
+  void ask("carol", 1_000);
+  await clock.pass({ minutes: 1 });
+  expect(seen.toSorted()).toEqual(["eve read", "eve refused"]);
+  for (let count = 0; count < 6; count++) await finishVerifying();
+  expect(seen.slice(-2).toSorted()).toEqual(["bob read", "carol read"]);
+});
+
+test("sixty residents that ask for ten samples each at the same moment read all of them", async () => {
+  const { clock, seen, ask, finishVerifying } = createServer();
+  for (let count = 0; count < 600; count++) void ask("alice", 3 * mb);
+  await clock.advance(1_000);
+  for (let count = 0; count < 600; count++) await finishVerifying();
+  expect(seen).toEqual(Array(600).fill("alice read"));
+});
+
+test("questions that are not answered delay those of other residents only for a moment", async () => {
+  const { clock, seen, ask } = createServer();
+  for (let count = 0; count < limits.questionsAtOnce; count++) void ask("alice");
+  void ask("bob", 3 * mb);
+  await clock.advance(limits.questionPlaceMs);
+  expect(seen).toEqual(["bob read"]);
+});
+
+test("unfinished bodies for all residents have one limit, and the oldest loses its place", () => {
+  const arriving = createArrivingBodies(100);
+  const cancelled: string[] = [];
+  const exchangeOf = (name: string) => ({
+    respond: () => true,
+    write: () => true,
+    end: () => {},
+    consumed: () => {},
+    cancel: () => void cancelled.push(name),
+  });
+  const requestFrom = (name: string) =>
+    arriving.countRequest(exchangeOf(name), () => ignoringListener);
+  const answerFrom = (name: string) => {
+    let opened = ignoringListener;
+    const streams = arriving.countAnswers({
+      open: (_, listener) => {
+        opened = listener;
+        return exchangeOf(name);
+      },
+    });
+    streams.open({ method: "GET", authority: "a", target: "/", fields: [] }, ignoringListener);
+    return opened;
+  };
+  const [eve, trudy, bob] = [answerFrom("eve"), requestFrom("trudy"), answerFrom("bob")];
+  for (const sender of [eve, trudy, eve, bob]) sender.onBody(new Uint8Array(30));
+  expect(cancelled).toEqual(["eve"]);
+  bob.onBody(new Uint8Array(70));
+  bob.onEnd();
+  requestFrom("carol").onBody(new Uint8Array(100));
+  expect(cancelled).toEqual(["eve", "trudy"]);
+});
+
+test("the limit for unfinished bodies applies to the requests and answers of a resident", async () => {
+  const relay = await openTestRelay({ residentMemoryLimits: { ...limits, arrivingBytes: 1_000 } });
+  onTestFinished(relay.stop);
+  const eve = await relay.join("eve", 6, echo);
+  const alice = relay.mesh.connectResident({ name: "alice", publicKey: keyOf(1).publicKey });
+  await new Promise<void>((resolve) => alice.onChange(resolve));
+  alice.serve(echo);
+  const bounds = { deadlineMs: 20_000, maxBodyBytes: mb };
+  for (const bytes of [5_000, 100]) {
+    const request = requestOf(bytes);
+    const answer = await alice.send(`http://${eve.address}`, request, bounds);
+    const served = await eve.client.send(`http://${alice.address()}`, request, bounds);
+    expect([answer.ok, served.ok]).toEqual([bytes === 100, bytes === 100]);
+  }
+});
