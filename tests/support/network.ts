@@ -1,7 +1,7 @@
 /** Several naras on one plaza and one mesh, under virtual time. */
 import { chooseCrypto } from "../../src/adapters/crypto/choose-crypto.ts";
 import { noMesh } from "../../src/adapters/no-mesh.ts";
-import type { Guide } from "../../src/nara/base/mesh-transport.ts";
+import type { Guide, MeshTransport } from "../../src/nara/base/mesh-transport.ts";
 import type { Crypto, Plaza } from "../../src/nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
@@ -54,6 +54,8 @@ export interface Network {
       readonly texts?: CurrentTexts;
       /** Gets the chaus that the nara leaves with its relay. Without it, there is no relay. */
       readonly leaveChau?: (event: string) => void;
+      /** Changes the connection to the mesh, as a server does for its residents. */
+      readonly wrapMesh?: (mesh: MeshTransport) => MeshTransport;
       /** The caller starts the nara, because it needs memories first. */
       readonly startsLater?: boolean;
     },
@@ -94,8 +96,16 @@ export function createNetwork(settings: NetworkSettings = {}): Network {
     crypto: baseCrypto,
     join(name, options = {}) {
       const { seed = `${name} of the seed`, plaza = broker.plaza, meshIp, ...others } = options;
-      const { guides = [], leaveChau, device = name, startsLater = false, ...ways } = others;
-      const transport = meshIp === undefined ? noMesh : mesh.join(meshIp);
+      const {
+        guides = [],
+        leaveChau,
+        device = name,
+        startsLater = false,
+        wrapMesh,
+        ...ways
+      } = others;
+      const plain = meshIp === undefined ? noMesh : mesh.join(meshIp);
+      const transport = wrapMesh?.(plain) ?? plain;
       const nara = createNara({
         ...ways,
         identity: createIdentity(bindSoul(seedOf(seed), name), name),

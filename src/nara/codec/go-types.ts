@@ -166,7 +166,10 @@ export const pointer = <Value>(type: GoType<Value>): GoType<Value | undefined> =
  * @param most the longest list that the caller accepts. Of a longer one, only one more element is kept.
  *   So the caller still refuses it, and it needs little memory.
  */
-export const list = <Value>(type: GoType<Value>, most = Number.POSITIVE_INFINITY): GoType<readonly Value[] | null> => ({
+export const list = <Value>(
+  type: GoType<Value>,
+  most = Number.POSITIVE_INFINITY,
+): GoType<readonly Value[] | null> => ({
   readsNull: true,
   zero: () => null,
   read: (reader, previous) => {

@@ -223,35 +223,37 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
       return accept({ type: "known", publicKey, meshIp });
     },
 
-    fetchEvents: (name, question) => askForList(async (turn) => {
-      const body = encodeGo(syncRequest, toSyncRequest(me.name, question));
-      const answer = await ask(name, { ...post("/events/sync", body), ...batch, ...turn });
-      if (!answer.ok) return answer;
-      const read = await runInTurns(readSyncResponse(answer.value.text), clock);
-      if (!read.ok) return unreadable("answer", read.refusal);
-      if (read.value.from !== name) {
-        return untrusted("not_its_author", `the list of events is from ${read.value.from}`);
-      }
-      if (!(await isSignedBy(name, (key) => syncResponseClaim(read.value, key)))) {
-        return untrusted("invalid_signature", "the signature of the list of events is invalid");
-      }
-      return read;
-    }),
+    fetchEvents: (name, question) =>
+      askForList(async (turn) => {
+        const body = encodeGo(syncRequest, toSyncRequest(me.name, question));
+        const answer = await ask(name, { ...post("/events/sync", body), ...batch, ...turn });
+        if (!answer.ok) return answer;
+        const read = await runInTurns(readSyncResponse(answer.value.text), clock);
+        if (!read.ok) return unreadable("answer", read.refusal);
+        if (read.value.from !== name) {
+          return untrusted("not_its_author", `the list of events is from ${read.value.from}`);
+        }
+        if (!(await isSignedBy(name, (key) => syncResponseClaim(read.value, key)))) {
+          return untrusted("invalid_signature", "the signature of the list of events is invalid");
+        }
+        return read;
+      }),
 
     // A zine is urgent, because the last one contains the chau.
-    exchangeZine: (name, mine) => askForList(async (turn) => {
-      const zine = zineOf(mine);
-      const answer = await ask(name, { ...post("/gossip/zine", zine), ...batch, ...turn });
-      if (!answer.ok) return answer;
-      const read = await runInTurns(readZine(answer.value.text), clock);
-      if (!read.ok) return unreadable("zine", read.refusal);
-      const verdict = checkZine(read.value, name, clock.nowNs());
-      if (!verdict.ok) return untrusted(verdict.refusal, `the zine is ${verdict.refusal}`);
-      if (!(await isSignedBy(name, (key) => zineClaim(read.value, key)))) {
-        return untrusted("invalid_signature", "the signature of the zine is invalid");
-      }
-      return read;
-    }, true),
+    exchangeZine: (name, mine) =>
+      askForList(async (turn) => {
+        const zine = zineOf(mine);
+        const answer = await ask(name, { ...post("/gossip/zine", zine), ...batch, ...turn });
+        if (!answer.ok) return answer;
+        const read = await runInTurns(readZine(answer.value.text), clock);
+        if (!read.ok) return unreadable("zine", read.refusal);
+        const verdict = checkZine(read.value, name, clock.nowNs());
+        if (!verdict.ok) return untrusted(verdict.refusal, `the zine is ${verdict.refusal}`);
+        if (!(await isSignedBy(name, (key) => zineClaim(read.value, key)))) {
+          return untrusted("invalid_signature", "the signature of the zine is invalid");
+        }
+        return read;
+      }, true),
 
     async sendEvent(name, event) {
       const question = post("/dm", encodeSyncEvent(event));
@@ -276,15 +278,19 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
       return answer.ok ? undefined : answer.refusal.why;
     },
 
-    fetchCheckpoints: (name, limit, offset) => askForList(async (turn) => {
-      const question = { ...get("/api/checkpoints/all"), query: `limit=${limit}&offset=${offset}` };
-      const answer = await ask(name, { ...question, ...batch, ...turn });
-      if (!answer.ok) return answer;
-      const read = decodeGoStream(checkpointsAnswer, answer.value.text, batchLimits);
-      if (!read.ok) return unreadable("answer", read.refusal);
-      const { checkpoints, total, has_more: hasMore } = read.value;
-      return accept({ ...readEventList(checkpoints), total: Number(total), hasMore });
-    }),
+    fetchCheckpoints: (name, limit, offset) =>
+      askForList(async (turn) => {
+        const question = {
+          ...get("/api/checkpoints/all"),
+          query: `limit=${limit}&offset=${offset}`,
+        };
+        const answer = await ask(name, { ...question, ...batch, ...turn });
+        if (!answer.ok) return answer;
+        const read = decodeGoStream(checkpointsAnswer, answer.value.text, batchLimits);
+        if (!read.ok) return unreadable("answer", read.refusal);
+        const { checkpoints, total, has_more: hasMore } = read.value;
+        return accept({ ...readEventList(checkpoints), total: Number(total), hasMore });
+      }),
 
     async fetchStanding(name) {
       const question = { ...get("/standing"), isAuthenticated: true };

@@ -1,7 +1,8 @@
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
-import { maxBatchBytes, maxFrameBytes } from "../base/limits.ts";
+import { maxBatchBytes, maxFrameBytes, maxPostcardHops } from "../base/limits.ts";
 import type { MeshResponse } from "../base/mesh-transport.ts";
+import { refuse } from "../base/outcome.ts";
 import { utf8 } from "../codec/utf8.ts";
 import {
   encodeSyncEvent,
@@ -222,6 +223,14 @@ test("the key of an unknown caller is looked up before it gets an answer", async
   const answer = await nara.ask(signed(alice, "/events/sync", '{"from":"alice"}'));
   expect(answer.status).toBe(200);
   expect(nara.drops).toEqual([]);
+});
+
+test("a postcard with thousands of hops makes a nara look for few keys", async () => {
+  let lookups = 0;
+  const lookUpKey = async (): Promise<void> => void lookups++;
+  nara = naraBob({ more: { lookUpKey, carryPostcard: async () => refuse("too many hops") } });
+  await nara.ask(signed(alice, "/world/relay", JSON.stringify({ hops: Array(5000).fill({}) })));
+  expect(lookups).toBe(maxPostcardHops + 1);
 });
 
 test("a caller whose key is not found within 3 s is refused", async () => {

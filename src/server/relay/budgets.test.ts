@@ -49,7 +49,8 @@ test("one address can use a quarter of a shared budget, and an IPv6 /48 half of 
 
 test("residents have a limited budget of their own, which others cannot use up", () => {
   const shared = createSharedBudgets({ perSecond: 1, burst: 80 }, () => 0);
-  for (let count = 0; count < 200; count++) shared.take("bob", sourceOfAddress(`203.0.113.${count}`));
+  for (let count = 0; count < 200; count++)
+    shared.take("bob", sourceOfAddress(`203.0.113.${count}`));
   const taken = Array.from({ length: 200 }, () => shared.take("bob", unlimitedSource));
   expect(taken.filter((isTaken) => isTaken)).toHaveLength(80);
 });
@@ -59,6 +60,7 @@ test("one address cannot use up what all may send to an IPv6 /48 by asking in ma
   const take = (count: number, source: string): boolean =>
     shared.take(`2001:db8:1:${count.toString(16)}::1`, sourceOfAddress(source));
   const taken = Array.from({ length: 200 }, (_, count) => take(count, "203.0.113.7"));
-  expect(taken.filter((isTaken) => isTaken)).toHaveLength(10);
+  // A quarter of what the /56 gets, and the share that each address always has.
+  expect(taken.filter((isTaken) => isTaken)).toHaveLength(10 + 1);
   expect(take(0, "203.0.113.8")).toBe(true);
 });

@@ -17,7 +17,13 @@ import { createTokenBucket, type TokenBucket } from "../entry/token-bucket.ts";
 import { readAheadOfPausedBytes } from "../limits.ts";
 import { type BatchingWriter, createBatchingWriter } from "../plaza/batching-writer.ts";
 import type { Authority } from "./authority.ts";
-import { type Budgets, createBudgets, createRateBudgets, createSharedBudgets, shareOfAddress } from "./budgets.ts";
+import {
+  type Budgets,
+  createBudgets,
+  createRateBudgets,
+  createSharedBudgets,
+  shareOfAddress,
+} from "./budgets.ts";
 import { type EgressRefusal, type EgressRules, tooManyToTarget } from "./egress-rules.ts";
 import { fieldsFromRaw, promisedLength, requestFields } from "./fields.ts";
 import { type EgressLimits, maxNames } from "./limits.ts";

@@ -30,7 +30,6 @@ import type { EgressList } from "./egress-list.ts";
 import { createEgressRules } from "./egress-rules.ts";
 import { createFrameSender } from "./frame-sender.ts";
 import { createKeptChaus } from "./kept-chaus.ts";
-import { createResidentMemory } from "./resident-memory.ts";
 import {
   drainMs,
   type EgressLimits,
@@ -47,6 +46,7 @@ import { createNames } from "./names.ts";
 import { indexOfAnnounced, indexOfTunnels } from "./nara-indexes.ts";
 import { createOpenInternet, type OpenInternet, publicHostsOf } from "./open-internet.ts";
 import { createRequestBudgets } from "./request-budgets.ts";
+import { createResidentMemory } from "./resident-memory.ts";
 import {
   createResidentTunnel,
   type ResidentMesh,
@@ -130,7 +130,10 @@ export function createRelayMesh(parts: RelayMeshParts): RelayMesh {
     channel: () => tunnels.get(name)?.streams,
   });
 
-  const residentMemory = createResidentMemory(clock, parts.residentMemoryLimits ?? residentMemoryLimits);
+  const residentMemory = createResidentMemory(
+    clock,
+    parts.residentMemoryLimits ?? residentMemoryLimits,
+  );
   const names = createNames(
     nowMs,
     (name) => tunnels.has(name),

@@ -8,7 +8,7 @@ import { ignoringListener } from "../../tunnel/streams.ts";
 import { createArrivingBodies } from "./arriving-bodies.ts";
 import { residentMemoryLimits as limits } from "./limits.ts";
 import { createResidentMemory } from "./resident-memory.ts";
-import { echo, keyOf, openTestRelay } from "./testing.ts";
+import { keyOf, openTestRelay } from "./testing.ts";
 
 const mb = 1024 * 1024;
 const requestOf = (bytes: number, target = "/gossip/zine"): MeshRequest => ({
@@ -157,10 +157,11 @@ test("unfinished bodies for all residents have one limit, and the oldest loses i
 test("the limit for unfinished bodies applies to the requests and answers of a resident", async () => {
   const relay = await openTestRelay({ residentMemoryLimits: { ...limits, arrivingBytes: 1_000 } });
   onTestFinished(relay.stop);
-  const eve = await relay.join("eve", 6, echo);
+  const mirror: MeshHandler = async ({ body }) => ({ status: 200, headers: new Map(), body });
+  const eve = await relay.join("eve", 6, mirror);
   const alice = relay.mesh.connectResident({ name: "alice", publicKey: keyOf(1).publicKey });
   await new Promise<void>((resolve) => alice.onChange(resolve));
-  alice.serve(echo);
+  alice.serve(async () => textAnswer(200, "ok"));
   const bounds = { deadlineMs: 20_000, maxBodyBytes: mb };
   for (const bytes of [5_000, 100]) {
     const request = requestOf(bytes);

@@ -71,7 +71,10 @@ export function createResidentTunnel(
       unsentBytes: () => 0,
       close: () => relaySide()?.connectionLost("the nara has left"),
     },
-    serve: (head, exchange) => memory.countRequest(exchange, (counted) => serveExchange(serving.handler(), requestMemory, head, counted)),
+    serve: (head, exchange) =>
+      memory.countRequest(exchange, (counted) =>
+        serveExchange(serving.handler(), requestMemory, head, counted),
+      ),
     onClosed: (reason) => setAddress("", reason),
   });
   const toNara = createFrameQueue(streams.receive);

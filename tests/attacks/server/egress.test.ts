@@ -404,7 +404,10 @@ test("many addresses cannot use up the requests of another address to a nara out
       const ask = await relay.joinFrom(`198.51.100.${at}`, `eve-${at}`, 20 + at);
       for (let count = 0; count < 12; count++) await ask(peer.port);
     }
-    expect([await relay.askAsAlice(peer.port), await relay.askAsAlice(peer.port)]).toEqual([true, false]);
+    expect([await relay.askAsAlice(peer.port), await relay.askAsAlice(peer.port)]).toEqual([
+      true,
+      false,
+    ]);
   }
 });
 
