@@ -119,8 +119,13 @@ export interface ResidentMemoryLimits {
   readonly completeRequestBytes: number;
   /** Complete lists in answers, until their events are verified. Five of the largest fit. */
   readonly completeAnswerBytes: number;
-  /** Lists of up to 256 KB that are read at the same time. Larger ones are read one after the other. */
-  readonly smallListsAtOnce: number;
+  /**
+   * Another list of up to 256 KB is read only while those that are being read may need less heap than
+   * this. That allows 16 of the largest, or 64 zines of 20 KB.
+   */
+  readonly heapOfSmallLists: number;
+  /** The same for larger lists: three samples of 1000 events, or one of 5000. */
+  readonly heapOfLargeLists: number;
   /**
    * Residents ask for events only while the complete answers have fewer bytes. So residents that start
    * together ask as fast as they can read, and no answer has to be refused.
@@ -139,7 +144,8 @@ export const residentMemoryLimits: ResidentMemoryLimits = {
   completeZineBytes: 32 * 1024 * 1024,
   completeRequestBytes: 16 * 1024 * 1024,
   completeAnswerBytes: 96 * 1024 * 1024,
-  smallListsAtOnce: 16,
+  heapOfSmallLists: 64 * 1024 * 1024,
+  heapOfLargeLists: 16 * 1024 * 1024,
   askBelowBytes: 16 * 1024 * 1024,
   questionsAtOnce: 8,
   questionPlaceMs: 1_000,

@@ -89,7 +89,7 @@ test("all residents together read only a few small lists at a time", async () =>
   const { clock, seen, ask, finishVerifying } = createServer();
   for (let count = 0; count < 50; count++) void ask("alice", maxFrameBytes, true);
   await clock.pass({ minutes: 1 });
-  expect(seen).toHaveLength(limits.smallListsAtOnce);
+  expect(seen).toHaveLength(16);
   for (let count = 0; count < 3; count++) await finishVerifying();
   expect(seen).toEqual(Array(50).fill("alice read"));
 });

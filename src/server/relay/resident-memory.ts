@@ -32,6 +32,12 @@ const tinyBodyBytes = 4 * 1024;
 /** A large list is followed by a pause for everything else: 100 ms after 4 MB. */
 const bytesPerPauseMs = 40_000;
 
+/**
+ * Estimates the heap that reading a hostile list needs: its text, its strings, and an object for each
+ * event. An empty event has three bytes, but only 10 000 events are read.
+ */
+const heapFor = (bytes: number): number => 5 * bytes + Math.min(45 * bytes, 3_000_000);
+
 export function createResidentMemory(
   clock: Pick<Clock, "after">,
   limits: ResidentMemoryLimits,
@@ -39,16 +45,16 @@ export function createResidentMemory(
   const zines = createRoom(limits.completeZineBytes);
   const requests = createRoom(limits.completeRequestBytes);
   const answers = createRoom(limits.completeAnswerBytes);
-  const smallLists = createPlaces(limits.smallListsAtOnce);
-  const largeLists = createPlaces(1);
+  const smallLists = createPlaces(limits.heapOfSmallLists);
+  const largeLists = createPlaces(limits.heapOfLargeLists);
   const questions = createPlaces(
     limits.questionsAtOnce,
     () => answers.takenBytes() < limits.askBelowBytes,
   );
 
   const takeTurn = async (bytes: number): Promise<Release> => {
-    if (bytes <= maxFrameBytes) return smallLists.take();
-    const release = await largeLists.take();
+    if (bytes <= maxFrameBytes) return smallLists.take(heapFor(bytes));
+    const release = await largeLists.take(heapFor(bytes));
     return () => clock.after(bytes / bytesPerPauseMs, release);
   };
 
@@ -76,7 +82,7 @@ export function createResidentMemory(
 
     const waitUntilMayAsk = async (): Promise<Release> => {
       waitingQuestions += 1;
-      const release = await questions.take();
+      const release = await questions.take(1);
       waitingQuestions -= 1;
       const stopTimer = clock.after(limits.questionPlaceMs, release);
       return () => {
@@ -142,26 +148,28 @@ function createRoom(maxBytes: number) {
   };
 }
 
-/** Places that are given in the order of the calls. Call `fill` when `isOpen` may have become true. */
+/**
+ * Gives places in the order of the calls, as long as any are free. So the last caller may take more than
+ * there are. Call `fill` when `isOpen` may have become true.
+ */
 function createPlaces(count: number, isOpen = (): boolean => true) {
-  const waiting: ((release: Release) => void)[] = [];
+  const waiting: (() => void)[] = [];
   let free = count;
   const fill = (): void => {
-    while (free > 0 && waiting.length > 0 && isOpen()) {
-      free -= 1;
-      waiting.shift()?.(
-        once(() => {
-          free += 1;
-          fill();
-        }),
-      );
-    }
+    while (free > 0 && waiting.length > 0 && isOpen()) waiting.shift()?.();
   };
   return {
     fill,
-    take: (): Promise<Release> =>
+    take: (places: number): Promise<Release> =>
       new Promise((resolve) => {
-        waiting.push(resolve);
+        const release = once(() => {
+          free += places;
+          fill();
+        });
+        waiting.push(() => {
+          free -= places;
+          resolve(release);
+        });
         fill();
       }),
   };
