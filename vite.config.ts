@@ -22,7 +22,15 @@ const terse: Plugin = {
       ecma: 2020,
       // If terser inlines only simple functions, and keeps statements and comparisons as they are, the result
       // compresses better.
-      compress: { passes: 3, pure_getters: true, keep_fargs: false, inline: 1, sequences: false, conditionals: false, lhs_constants: false },
+      compress: {
+        passes: 3,
+        pure_getters: true,
+        keep_fargs: false,
+        inline: 1,
+        sequences: false,
+        conditionals: false,
+        lhs_constants: false,
+      },
     });
     return shorter === undefined ? null : { code: shorter, map: null };
   },
