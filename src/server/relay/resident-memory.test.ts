@@ -11,6 +11,7 @@ import { createResidentMemory } from "./resident-memory.ts";
 import { keyOf, openTestRelay } from "./testing.ts";
 
 const mb = 1024 * 1024;
+const zeros = new Uint8Array(16 * mb);
 const requestOf = (bytes: number, target = "/gossip/zine"): MeshRequest => ({
   method: "POST",
   target,
@@ -32,7 +33,7 @@ function createServer() {
     const mesh = memory.limitAnswers(async () =>
       bytes === undefined
         ? new Promise(() => {})
-        : accept({ status: 200, headers: new Map(), body: new Uint8Array(bytes) }),
+        : accept({ status: 200, headers: new Map(), body: zeros.subarray(0, bytes) }),
     );
     const isRead = await mesh.askForList(async (turn) => {
       const bounds = { deadlineMs: 15_000, maxBodyBytes: 16 * mb, ...turn };
