@@ -20,13 +20,14 @@ const terse: Plugin = {
     const { code: shorter } = await minify(code, {
       module: true,
       ecma: 2020,
-      // If terser inlines only simple functions, and keeps statements and comparisons as they are, the result
-      // compresses better.
+      // The result compresses better if terser inlines no functions, and leaves statements as they are.
       compress: {
         passes: 3,
         pure_getters: true,
         keep_fargs: false,
-        inline: 1,
+        inline: 0,
+        join_vars: false,
+        booleans: false,
         sequences: false,
         conditionals: false,
         lhs_constants: false,

@@ -5,7 +5,7 @@
 export function pick<Element>(list: readonly Element[], index: number): Element {
   const element = list[index];
   if (element === undefined) {
-    throw new RangeError(`The list has ${list.length} elements, but none at index ${index}.`);
+    throw new RangeError(`${index} is not in a list of ${list.length}`);
   }
   return element;
 }

@@ -120,6 +120,6 @@ function signedText(
 /** @throws RangeError outside the years 0–9999, which the reference cannot print either */
 function timeText(tsNs: bigint): string {
   const time = formatRfc3339(tsNs);
-  if (time === undefined) throw new RangeError(`${tsNs} ns lies outside the years 0–9999`);
+  if (time === undefined) throw new RangeError(`${tsNs} ns is not a valid time`);
   return time;
 }

@@ -209,7 +209,7 @@ export function service<Functions extends object>(
       return functions;
     },
     get running() {
-      if (running === undefined) throw new Error(`The service ${name} has not been set up.`);
+      if (running === undefined) throw new Error(`${name} is not set up`);
       return running;
     },
   };
