@@ -30,13 +30,14 @@ import type { EgressList } from "./egress-list.ts";
 import { createEgressRules } from "./egress-rules.ts";
 import { createFrameSender } from "./frame-sender.ts";
 import { createKeptChaus } from "./kept-chaus.ts";
-import { createLargeRequestQueue } from "./large-requests.ts";
 import {
   drainMs,
   type EgressLimits,
   egressLimits,
   type MeshLimits,
   meshLimits,
+  type ResidentMemoryLimits,
+  residentMemoryLimits,
   slowTunnels,
 } from "./limits.ts";
 import { createMetrics, type Metrics } from "./metrics.ts";
@@ -45,6 +46,7 @@ import { createNames } from "./names.ts";
 import { indexOfAnnounced, indexOfTunnels } from "./nara-indexes.ts";
 import { createOpenInternet, type OpenInternet, publicHostsOf } from "./open-internet.ts";
 import { createRequestBudgets } from "./request-budgets.ts";
+import { createResidentMemory } from "./resident-memory.ts";
 import {
   createResidentTunnel,
   type ResidentMesh,
@@ -95,6 +97,7 @@ export interface RelayMeshParts {
   readonly metrics?: Metrics | undefined;
   readonly entries: EntryRules;
   readonly limits?: MeshLimits | undefined;
+  readonly residentMemoryLimits?: ResidentMemoryLimits | undefined;
   readonly streamLimits?: StreamLimits | undefined;
 }
 
@@ -127,7 +130,10 @@ export function createRelayMesh(parts: RelayMeshParts): RelayMesh {
     channel: () => tunnels.get(name)?.streams,
   });
 
-  const withLargeRequestQueue = createLargeRequestQueue(clock);
+  const residentMemory = createResidentMemory(
+    clock,
+    parts.residentMemoryLimits ?? residentMemoryLimits,
+  );
   const names = createNames(
     nowMs,
     (name) => tunnels.has(name),
@@ -233,7 +239,7 @@ export function createRelayMesh(parts: RelayMeshParts): RelayMesh {
         names.forget(name);
       }
       const limits = residentStreamLimits(parts.streamLimits);
-      const residentTunnel = createResidentTunnel(clock, limits, withLargeRequestQueue);
+      const residentTunnel = createResidentTunnel(clock, limits, residentMemory);
       const open = (): Tunnel => openResidentTunnel(name, residentTunnel, limits, openTunnel);
       void admission.admit(name, key, open).then((refusal) => {
         if (refusal !== undefined) residentTunnel.setAddress("", refusal.reason);
