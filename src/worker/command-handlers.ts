@@ -187,8 +187,8 @@ export function createCommandHandlers(
 
     checkpoints: atOnce((nara, { name }) => accept(nara.checkpoints.chain(name))),
     recall: atOnce((nara, query) => accept(nara.recall.page(query))),
-    event: atOnce((nara, { id }) => accept(nara.recall.event(id) ?? null)),
-    beliefs: atOnce((nara, { name, agoMs }) => accept(nara.recall.beliefs(name, agoMs))),
+    event: fromDetails((details, { id }) => details.event(id) ?? null),
+    beliefs: fromDetails((details, { name, agoMs }) => details.beliefs(name, agoMs)),
     acquaintance: fromDetails((details, { name }) => details.acquaintance(name)),
     life: fromDetails((details, { name }) => details.life(name)),
     distances: fromDetails((details) => details.distances()),

@@ -259,7 +259,9 @@ test("the page knows how a tease arrived that the personality of its nara ignore
   void residents[0]?.tease(visitor.name, "soup");
   await clock.advance(1000);
   const tease = visitor.runtime.ignoredTeases.all().at(-1);
-  expect(visitor.recall.event(tease?.id ?? "")?.arrival).toMatchObject({ path: "direct" });
+  expect((await visitor.recall.details()).event(tease?.id ?? "")?.arrival).toMatchObject({
+    path: "direct",
+  });
 });
 
 test("residents in read-only mode do nothing", async () => {

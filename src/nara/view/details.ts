@@ -1,13 +1,13 @@
-/** Answers for the pages about clout, the map and single naras. `Recall` loads them on first use. */
+/** Answers for the pages about clout, the map, single naras and single events. `Recall` loads them on first use. */
 import type { Coordinate } from "../identity/barrio.ts";
-import type { CurrentTexts } from "../texts/texts.ts";
 import { type AcquaintanceParts, acquaintance } from "./acquaintance.ts";
 import { cloutLadder } from "./clout-ladder.ts";
 import { distances } from "./distances.ts";
+import { createExplanations, type Explanations, type ExplanationsParts } from "./explanations.ts";
 import { type LifeParts, lifeOf } from "./life.ts";
 import type { AcquaintanceView, CloutView, DistanceView, LifeView } from "./view.ts";
 
-export interface Details {
+export interface Details extends Explanations {
   clout(): CloutView;
   acquaintance(name: string): AcquaintanceView;
   life(name: string): LifeView;
@@ -15,13 +15,15 @@ export interface Details {
   distances(): readonly DistanceView[];
 }
 
-export interface DetailsParts extends LifeParts, AcquaintanceParts {
-  readonly texts: CurrentTexts;
-  /** The place of this nara on the map of round trips. */
-  place(): Coordinate | undefined;
-}
+export type DetailsParts = LifeParts &
+  AcquaintanceParts &
+  ExplanationsParts & {
+    /** The place of this nara on the map of round trips. */
+    place(): Coordinate | undefined;
+  };
 
 export const createDetails = (parts: DetailsParts): Details => ({
+  ...createExplanations(parts),
   clout: () => cloutLadder(parts, parts.texts()),
   acquaintance: (name) => acquaintance(name, parts),
   life: (name) => lifeOf(name, parts),

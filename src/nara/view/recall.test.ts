@@ -8,7 +8,8 @@ import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { alwaysEnglish } from "../texts/texts.ts";
 import { createIgnoredTeases } from "../trust/ignored-teases.ts";
-import { createRecall } from "./recall.ts";
+import { createExplanations } from "./explanations.ts";
+import { createRecall, type RecallParts } from "./recall.ts";
 import type { MemoryQuery, TimelineEntry } from "./view.ts";
 
 const s = 1_000_000_000n;
@@ -22,7 +23,7 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
   const projections = createProjections(ledger, giver, clock);
   const ignoredTeases = createIgnoredTeases("me");
   for (const event of events) addEvent(ledger, event);
-  const recall = createRecall({
+  const parts: RecallParts = {
     texts: alwaysEnglish,
     ...{ myName: "ann", clock, ledger, projections, ignoredTeases },
     neighbours: () => [],
@@ -31,8 +32,13 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
     arrivalOf: () => ({ path: "zine", from: "bob" }),
     projectionsAt: (name, atNs) =>
       pastProjections(name, atNs, { ledger, giver, trusted: allReportersCount }),
-  });
-  return { clock, ledger, ignoredTeases, recall };
+  };
+  return {
+    clock,
+    ledger,
+    ignoredTeases,
+    recall: { ...createRecall(parts), ...createExplanations(parts) },
+  };
 }
 
 const tease = (atS: number, actor: string, target: string): SyncEvent =>

@@ -15,7 +15,7 @@ import type { TimelineNote } from "../runtime/timeline-note.ts";
 import type { Presence } from "../services/presence/presence.ts";
 import type { CurrentTexts, Texts, Wording, Words } from "../texts/texts.ts";
 import type { KeyConflict } from "../trust/keyring.ts";
-import { descriptionOf, isReport, lineOf } from "./recall.ts";
+import { descriptionOf, isReport, lineOf } from "./event-entries.ts";
 import type { MeView, NeighbourView, PlazaView, TimelineEntry } from "./view.ts";
 import type { NaraView, NaraViewDelta } from "./view-parts.ts";
 import { viewParts } from "./view-parts.ts";

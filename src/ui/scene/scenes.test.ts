@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { naraObservation } from "../../nara/events/checkpoint.ts";
 import { type SocialPayload, socialActions } from "../../nara/events/social.ts";
 import { describeEvent, newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
-import { lineOf } from "../../nara/view/recall.ts";
+import { lineOf } from "../../nara/view/event-entries.ts";
 import type { TimelineEntry, TimelineKind } from "../../nara/view/view.ts";
 import { type NaraView, withDelta } from "../../nara/view/view-parts.ts";
 import { sampleNews } from "../testing/sample-news.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { SocialPayload } from "../../nara/events/social.ts";
 import { describeEvent, newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
-import { lineOf } from "../../nara/view/recall.ts";
+import { lineOf } from "../../nara/view/event-entries.ts";
 import { newsOf } from "../scene/read-news.ts";
 import { isResultOfMyAction, type News, sceneNameOf, scenes } from "../scene/scenes.ts";
 import { offlinePlaza } from "../testing/fake-host.ts";

@@ -100,9 +100,9 @@ function createFakeNara(
     },
     recall: {
       page: ({ cursor }) => pageAfter(cursor),
-      event: () => undefined,
-      beliefs: (name) => [{ ...noBelief, total: name.length }],
       details: async () => ({
+        event: () => undefined,
+        beliefs: (name) => [{ ...noBelief, total: name.length }],
         acquaintance: () => noAcquaintance,
         life: () => ({ bestFriends: { from: undefined, to: undefined }, place: 0, online: [] }),
         distances: () => [],
