@@ -89,6 +89,6 @@ test("hey_there, chau, seen and checkpoint events are described", () => {
   expect(describeNew("chau", { From: "a" })).toMatchObject({ icon: "👋", text: "a says chau" });
   expect(describeNew("seen", { observer: "a", subject: "b", via: "owl" }).detail).toContain("owl");
   expect(describeNew("checkpoint", { subject: "b", voter_ids: ["x", "y"] }).text).toBe(
-    "2 naras agreed how long b has lived",
+    "2 naras agreed how long b has been awake",
   );
 });

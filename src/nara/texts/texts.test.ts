@@ -13,7 +13,10 @@ const examples: { readonly [Kind in EventKindName]: readonly [Partial<Payloads[K
     "hey-there": [[{ From: "ana" }, "ana anuncia su llegada"]],
     chau: [[{ From: "ana" }, "ana dice chau"]],
     checkpoint: [
-      [{ subject: "bob", voter_ids: ["x", "y"] }, "2 naras acordaron cuánto ha vivido bob"],
+      [
+        { subject: "bob", voter_ids: ["x", "y"] },
+        "2 naras acordaron cuánto ha estado despierto bob",
+      ],
     ],
     ping: [[{ observer: "ana", target: "bob", rtt: 300 }, "ana midió la distancia hasta bob"]],
     seen: [[{ ...report, via: "zine" }, "ana se cruzó con bob"]],

@@ -180,12 +180,12 @@ test("the sentence about a checkpoint says the age that was agreed", () => {
     return [sceneTexts, spanish].map((texts) => sentenceOf(texts, news ? [news] : [], "me"));
   };
   expect(sentences("fox", 750n)).toEqual([
-    "the neighbours agree: fox has lived 12 min",
-    "los vecinos acuerdan: fox ha vivido 12 min",
+    "the neighbours agree: fox has been awake for 12 min",
+    "los vecinos acuerdan: fox ha estado despierto 12 min",
   ]);
   expect(sentences("me", 0n)).toEqual([
-    "the neighbours agree: you have lived under 1 min",
-    "los vecinos acuerdan: has vivido menos de 1 min",
+    "the neighbours agree: you have been awake for under 1 min",
+    "los vecinos acuerdan: has estado despierto menos de 1 min",
   ]);
 });
 

@@ -91,7 +91,7 @@ const sampleAt = (at: number, names: readonly string[]) => {
     [
       "checkpoint",
       "📸",
-      `5 naras agreed how long ${one} has lived`,
+      `5 naras agreed how long ${one} has been awake`,
       "checkpoint: 7 restarts, 12 h awake",
     ],
   ] as const;

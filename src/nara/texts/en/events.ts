@@ -8,7 +8,7 @@ export const eventTexts = {
     detail: "and leaves the door on the latch",
   }),
   checkpoint: (name: string, voters: number, restarts: bigint, hours: bigint) => ({
-    text: `${voters} naras agreed how long ${name} has lived`,
+    text: `${voters} naras agreed how long ${name} has been awake`,
     detail: `checkpoint: ${restarts} restarts, ${hours || "under 1"} h awake`,
   }),
   restart: (name: string, count: bigint) => ({

@@ -44,7 +44,7 @@ export const timelineTexts = {
   teasedYou: (name: string, times: number) =>
     `${name} teased you${times === 1 ? "" : ` ${times} times`}`,
   teased: (actor: string, target: string) => `${actor} teased ${target}`,
-  agreed: "your neighbours agreed how long your nara has lived",
+  agreed: "your neighbours agreed how long your nara has been awake",
   // These get a list of names, and whether it has only one.
   waved: (names: string, _isOne: boolean) => `${names} waved at you`,
   stamped: (names: string, _isOne: boolean) => `${names} answered your postcard`,

@@ -5,7 +5,7 @@ export const events: typeof eventTexts = {
   heyThere: (name) => ({ text: `${name} anuncia su llegada`, detail: "y acerca una silla" }),
   chau: (name) => ({ text: `${name} dice chau`, detail: "y deja la puerta entornada" }),
   checkpoint: (name, voters, restarts, hours) => ({
-    text: `${voters} naras acordaron cuánto ha vivido ${name}`,
+    text: `${voters} naras acordaron cuánto ha estado despierto ${name}`,
     detail: `acta: ${restarts} ${restarts === 1n ? "reinicio" : "reinicios"}, ${hours || "menos de 1"} h despierto`,
   }),
   restart: (name, count) => ({

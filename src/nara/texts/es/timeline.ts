@@ -37,7 +37,7 @@ export const timeline: typeof timelineTexts = {
     new Intl.ListFormat("es").format(others > 0 ? [...names, `${others} más`] : names),
   teasedYou: (name, times) => `${name} te hizo ${times === 1 ? "una broma" : `${times} bromas`}`,
   teased: (actor, target) => `${actor} le hizo una broma a ${target}`,
-  agreed: "tus vecinos acordaron cuánto ha vivido tu nara",
+  agreed: "tus vecinos acordaron cuánto ha estado despierto tu nara",
   waved: (names, isOne) => `${names} te ${isOne ? "saludó" : "saludaron"}`,
   stamped: (names, isOne) => `${names} ${isOne ? "respondió" : "respondieron"} a tu postal`,
   noticed: (names, isOne) => `${names} ${isOne ? "notó" : "notaron"} tu ausencia`,

@@ -27,7 +27,7 @@ export const diaryTexts = {
   aboutYou: {
     "hey-there": () => "you say hey there",
     chau: () => "you say chau",
-    checkpoint: () => "your neighbours agreed how long you have lived",
+    checkpoint: () => "your neighbours agreed how long you have been awake",
     "observation restart": () => "you woke up again",
     "observation first-seen": () => "you are new around here",
     "observation MISSING": () => "you were missing",

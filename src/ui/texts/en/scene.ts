@@ -61,7 +61,7 @@ export const sceneTexts = {
     wakes: ({ target }) => `${says(target, "wake")} up from a nap`,
     isMissing: ({ target }) => `nobody has heard of ${named(target)} for a while`,
     checkpoint: ({ target, ageMs }) =>
-      `the neighbours agree: ${target === null ? "you have" : `${target} has`} lived ${age(ageMs)}`,
+      `the neighbours agree: ${target === null ? "you have" : `${target} has`} been awake for ${age(ageMs)}`,
     gameBegins: ({ actor }) => `your nara and ${named(actor)} play rock-paper-scissors…`,
     gameWon: ({ actor }) => `your nara wins rock-paper-scissors against ${named(actor)}`,
     gameLost: ({ actor }) => `${says(actor, "win")} rock-paper-scissors against your nara`,

@@ -24,7 +24,7 @@ export const diary: typeof diaryTexts = {
   aboutYou: {
     "hey-there": () => "anuncias tu llegada",
     chau: () => "dices chau",
-    checkpoint: () => "tus vecinos acordaron cuánto has vivido",
+    checkpoint: () => "tus vecinos acordaron cuánto has estado despierto",
     "observation restart": () => "despertaste de nuevo",
     "observation first-seen": () => "eres nuevo por aquí",
     "observation MISSING": () => "habías desaparecido",

@@ -53,7 +53,7 @@ export const scene: typeof sceneTexts = {
     wakes: ({ target }) => `${says(target, "despierta")} de la siesta`,
     isMissing: ({ target }) => `hace rato que nadie sabe de ${target ?? "ti"}`,
     checkpoint: ({ target, ageMs }) =>
-      `los vecinos acuerdan: ${target === null ? "has" : `${target} ha`} vivido ${age(ageMs)}`,
+      `los vecinos acuerdan: ${target === null ? "has" : `${target} ha`} estado despierto ${age(ageMs)}`,
     gameBegins: ({ actor }) => `tu nara y ${actor ?? "otro"} juegan piedra, papel o tijera…`,
     gameWon: ({ actor }) => `tu nara vence a ${actor ?? "otro"} en piedra, papel o tijera`,
     gameLost: ({ actor }) => `${says(actor, "vence")} a tu nara en piedra, papel o tijera`,
