@@ -186,7 +186,7 @@ export function createCommandHandlers(
     "while-away-read": afterChanges(({ visits }) => accept(visits.markRead())),
 
     checkpoints: atOnce((nara, { name }) => accept(nara.checkpoints.chain(name))),
-    recall: atOnce((nara, query) => accept(nara.recall.page(query))),
+    recall: fromDetails((details, query) => details.page(query)),
     event: fromDetails((details, { id }) => details.event(id) ?? null),
     beliefs: fromDetails((details, { name, agoMs }) => details.beliefs(name, agoMs)),
     acquaintance: fromDetails((details, { name }) => details.acquaintance(name)),

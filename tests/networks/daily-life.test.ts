@@ -312,7 +312,9 @@ test("a teased visitor finds the tease in its memories by the words of the joke"
   void residents[0]?.tease(visitor.name, "soup");
   await clock.advance(1000);
   for (const jokes of [jokeTexts, spanishJokes]) {
-    const ask = askWithJokes(jokes, async (query) => accept(visitor.recall.page(query)));
+    const ask = askWithJokes(jokes, async (query) =>
+      accept((await visitor.recall.details()).page(query)),
+    );
     const words = jokes.about.soup.slice(-20);
     expect(await ask({ kinds: [], name: "", words, cursor: "", limit: 10 })).toMatchObject({
       value: { entries: [{ action: "tease", target: visitor.name }] },

@@ -1,13 +1,22 @@
-/** Answers for the pages about clout, the map, single naras and single events. `Recall` loads them on first use. */
+/** Answers for the pages about clout, the map, single naras and events. `Recall` loads them on first use. */
 import type { Coordinate } from "../identity/barrio.ts";
 import { type AcquaintanceParts, acquaintance } from "./acquaintance.ts";
 import { cloutLadder } from "./clout-ladder.ts";
 import { distances } from "./distances.ts";
 import { createExplanations, type Explanations, type ExplanationsParts } from "./explanations.ts";
 import { type LifeParts, lifeOf } from "./life.ts";
-import type { AcquaintanceView, CloutView, DistanceView, LifeView } from "./view.ts";
+import { type MemoryPageParts, memoryPage } from "./memory-pages.ts";
+import type {
+  AcquaintanceView,
+  CloutView,
+  DistanceView,
+  LifeView,
+  MemoryPage,
+  MemoryQuery,
+} from "./view.ts";
 
 export interface Details extends Explanations {
+  page(query: MemoryQuery): MemoryPage;
   clout(): CloutView;
   acquaintance(name: string): AcquaintanceView;
   life(name: string): LifeView;
@@ -17,13 +26,15 @@ export interface Details extends Explanations {
 
 export type DetailsParts = LifeParts &
   AcquaintanceParts &
-  ExplanationsParts & {
+  ExplanationsParts &
+  MemoryPageParts & {
     /** The place of this nara on the map of round trips. */
     place(): Coordinate | undefined;
   };
 
 export const createDetails = (parts: DetailsParts): Details => ({
   ...createExplanations(parts),
+  page: (query) => memoryPage(query, parts),
   clout: () => cloutLadder(parts, parts.texts()),
   acquaintance: (name) => acquaintance(name, parts),
   life: (name) => lifeOf(name, parts),

@@ -8,7 +8,7 @@ import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { alwaysEnglish } from "../texts/texts.ts";
 import { createIgnoredTeases } from "../trust/ignored-teases.ts";
-import { createExplanations } from "./explanations.ts";
+import { createDetails } from "./details.ts";
 import { createRecall, type RecallParts } from "./recall.ts";
 import type { MemoryQuery, TimelineEntry } from "./view.ts";
 
@@ -37,7 +37,7 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
     clock,
     ledger,
     ignoredTeases,
-    recall: { ...createRecall(parts), ...createExplanations(parts) },
+    recall: { ...createRecall(parts), ...createDetails(parts) },
   };
 }
 

@@ -99,8 +99,8 @@ function createFakeNara(
       return () => listeners.delete(listener);
     },
     recall: {
-      page: ({ cursor }) => pageAfter(cursor),
       details: async () => ({
+        page: ({ cursor }) => pageAfter(cursor),
         event: () => undefined,
         beliefs: (name) => [{ ...noBelief, total: name.length }],
         acquaintance: () => noAcquaintance,
