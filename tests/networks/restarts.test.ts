@@ -199,3 +199,26 @@ test("a nara counts a restart whose hey_there was lost on the plaza", async () =
     expect(restartsOf("bob", [alice])).toEqual({ alice: restarts });
   }
 });
+
+test("a crash that nobody has reported is a restart and an absence, also for a nara that started later", async () => {
+  const network = createFastNetwork();
+  const { clock, mesh, join } = network;
+  const witness = join("alice", { meshIp: "100.64.0.1" });
+  const crashing = openTab(network, "dave", "100.64.0.8");
+  await clock.pass({ minutes: 8 });
+  crashing.machine.die();
+  mesh.cut("100.64.0.8");
+  await Promise.all([witness.stop(), clock.pass({ minutes: 20 })]);
+  const alice = join("alice", { meshIp: "100.64.0.1", startsLater: true });
+  await Promise.all([alice.remember(witness.memories()), clock.pass({ seconds: 1 })]);
+  alice.start();
+  await clock.pass({ minutes: 4 });
+  openTab(network, "dave", "100.64.0.9");
+  await clock.pass({ minutes: 2 });
+  expect(restartsOf("dave", [alice])).toEqual({ alice: 1 });
+  const nowS = Number(clock.nowNs() / 1_000_000_000n);
+  // A nara that crashes counts as online for five more minutes.
+  const uptimeMinutes = alice.runtime.projections.uptimes.uptimeOf("dave", nowS) / 60;
+  expect(uptimeMinutes).toBeGreaterThan(8 + 2);
+  expect(uptimeMinutes).toBeLessThanOrEqual(8 + 5 + 2);
+});

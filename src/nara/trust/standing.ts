@@ -26,6 +26,8 @@ export interface GuideReport extends Acquaintance {
 export interface EarlierAcquaintance extends Pick<Acquaintance, "onlineMinutes"> {
   /** Base64. */
   readonly publicKey: string;
+  /** What this nara knew about its life. Undefined if that may be out of date. */
+  readonly life?: LifeFacts | undefined;
 }
 
 export interface Standing {
@@ -40,6 +42,8 @@ export interface Standing {
   waitsForGuides(): boolean;
   /** A report with the life of a nara. It is from the guide that has known the nara for longest. */
   reportWithLifeOf(name: string): GuideReport | undefined;
+  /** See `EarlierAcquaintance`. */
+  earlierLifeOf(name: string): LifeFacts | undefined;
   /** A number that changes whenever somebody has gained or lost standing. */
   version(): number;
   /** The longest acquaintance that this nara or one of its guides has with a nara. */
@@ -94,7 +98,8 @@ export function createStanding({ me, keyOf }: StandingParts): Standing {
   let minutesWithNeighbours = 0;
   const admittedByAge = new Set<string>();
   let acquaintances: ReadonlyMap<string, Acquaintance> = new Map();
-  let earlierAcquaintances: ReadonlyMap<string, Acquaintance> = new Map();
+  let earlierAcquaintances: ReadonlyMap<string, Acquaintance & Pick<EarlierAcquaintance, "life">> =
+    new Map();
   /** Grows by the number of naras with standing each minute. */
   let sponsoredMinutes = 0;
   let version = 0;
@@ -173,6 +178,7 @@ export function createStanding({ me, keyOf }: StandingParts): Standing {
       const publicKey = keyOf(name);
       return publicKey === undefined || publicKey === report?.publicKey ? report : undefined;
     },
+    earlierLifeOf: (name) => earlierAcquaintances.get(keyOf(name) ?? "")?.life,
     version: () => version,
     acquaintanceWith,
     acquaintanceWithKey,
@@ -180,9 +186,9 @@ export function createStanding({ me, keyOf }: StandingParts): Standing {
     ownKeys,
     setEarlierAcquaintances(earlier) {
       earlierAcquaintances = new Map(
-        earlier.map(({ publicKey, onlineMinutes }) => [
+        earlier.map(({ publicKey, onlineMinutes, life }) => [
           publicKey,
-          { knownMinutes: onlineMinutes, onlineMinutes },
+          { knownMinutes: onlineMinutes, onlineMinutes, life },
         ]),
       );
     },

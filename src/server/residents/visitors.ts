@@ -1,12 +1,15 @@
 /**
  * Remembers the visitors of the last week in a file beside the souls of the residents. Otherwise
  * anybody could take their names when the server restarts, and the residents would not know who has
- * left. Each line contains for how many minutes a visitor was online, and its latest hey_there or
- * chau, which it has signed together with its key.
+ * left. Each line contains for how many minutes a visitor was online, its life, and its latest hey_there or
+ * chau, which it has signed together with its key. The residents have such lines, too.
  */
 import type { MemoryOwner } from "../../nara/backup/restore.ts";
+import { newForMs } from "../../nara/base/limits.ts";
+import { secondsOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock, Log } from "../../nara/base/ports.ts";
 import { decodeSyncEvent, encodeSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
+import type { LifeFacts } from "../../nara/projections/opinion.ts";
 import type { AskedResident } from "./embedded-naras.ts";
 import { createLineFile } from "./line-file.ts";
 
@@ -31,21 +34,27 @@ interface Visitor {
   readonly onlineMinutes: number;
   /** The latest one. */
   readonly event: SyncEvent;
+  /** Without it, residents must believe what others say about its life. */
+  readonly life: LifeFacts | undefined;
 }
 
+/** Nobody counts restarts while the server is down. So after this time, the stored lives are not used. */
+const maxDowntimeS = 3600;
 const weekNs = 7n * 86_400_000_000_000n;
 /** As many as a nara has places for neighbours. */
 const maxVisitors = 2000;
 
 export function createVisitors({ file, clock, log, residentCount }: VisitorsParts): Visitors {
+  const nowS = (): number => secondsOf(clock.nowNs());
   const lineFile = createLineFile(file, log);
-  const visitors = new Map(lineFile.read(readVisitor));
+  const visitors = new Map(lineFile.read((line) => readVisitor(line, nowS())));
 
   const meet = (event: SyncEvent, onlineMinutes: number): void => {
     const known = visitors.get(event.emitter);
     visitors.set(event.emitter, {
       onlineMinutes: Math.max(onlineMinutes, known?.onlineMinutes ?? 0),
       event: known === undefined || event.tsNs > known.event.tsNs ? event : known.event,
+      life: known?.life,
     });
   };
 
@@ -63,9 +72,10 @@ export function createVisitors({ file, clock, log, residentCount }: VisitorsPart
     async introduceTo({ remember, runtime }) {
       await remember([...visitors.values()].map(({ event }) => event));
       runtime.standing.setEarlierAcquaintances(
-        [...visitors].map(([name, { onlineMinutes }]) => ({
+        [...visitors].map(([name, { onlineMinutes, life }]) => ({
           publicKey: runtime.keyring.keyOf(name) ?? "",
           onlineMinutes,
+          life,
         })),
       );
     },
@@ -79,23 +89,55 @@ export function createVisitors({ file, clock, log, residentCount }: VisitorsPart
         }
       }
       const oldestNs = clock.nowNs() - weekNs;
-      for (const [name, { event }] of visitors) {
+      for (const [name, visitor] of visitors) {
+        const { event } = visitor;
+        visitors.set(name, { ...visitor, life: watchedLife(visitor, residents) ?? visitor.life });
         const isHere = residents.some((resident) => resident.neighbour(name) !== undefined);
         if (event.tsNs < oldestNs && !isHere) visitors.delete(name);
       }
       forgetLeastImportant();
-      await lineFile.write([...visitors.values()].map(lineOf));
+      await lineFile.write([...visitors.values()].map((visitor) => lineOf(visitor, nowS())));
     },
   };
 }
 
-const lineOf = ({ onlineMinutes, event }: Visitor): string =>
-  `${onlineMinutes} ${encodeSyncEvent(event)}`;
+/** The life with most restarts that a resident has watched for long enough. */
+function watchedLife(
+  { event, life: earlier }: Visitor,
+  residents: readonly Pick<AskedResident, "runtime" | "neighbour">[],
+): LifeFacts | undefined {
+  const [life] = residents
+    .filter(({ runtime }) => {
+      const { knownMinutes } = runtime.standing.acquaintanceWith(event.emitter);
+      return earlier !== undefined || knownMinutes * 60_000 >= newForMs;
+    })
+    .flatMap((resident) => resident.neighbour(event.emitter)?.life ?? [])
+    .filter(({ startTimeS }) => startTimeS > 0)
+    .sort((one, other) => other.restarts - one.restarts);
+  if (life === undefined) return undefined;
+  // Residents count a chau after this time as another restart. Earlier ones must not count again.
+  const countedS = event.kind === "hey-there" ? secondsOf(event.tsNs) : 0;
+  const { startTimeS, restarts, lastRestartS } = life;
+  return { startTimeS, restarts, lastRestartS: Math.max(lastRestartS, countedS) };
+}
 
-/** @returns undefined if the line is damaged. Files of earlier versions contain no minutes */
-function readVisitor(line: string): [string, Visitor] | undefined {
-  const [, minutes = "0", text = ""] = /^(?:(\d+) )?(.*)$/.exec(line) ?? [];
+/** `MINUTES [SAVED_AT,START,RESTARTS,LAST_RESTART] EVENT`, with times in Unix seconds. */
+function lineOf({ onlineMinutes, life, event }: Visitor, nowS: number): string {
+  const figures = life && [nowS, life.startTimeS, life.restarts, life.lastRestartS].join();
+  return [onlineMinutes, figures, encodeSyncEvent(event)]
+    .filter((part) => part !== undefined)
+    .join(" ");
+}
+
+/** @returns undefined if the line is damaged. Files of earlier versions contain only the event */
+function readVisitor(line: string, nowS: number): [string, Visitor] | undefined {
+  const [, minutes = "0", figures = "", text = ""] =
+    /^(?:(\d+) )?(?:(\d{1,10}(?:,\d{1,10}){3}) )?(.*)$/.exec(line) ?? [];
   const event = decodeSyncEvent(text);
   if (!event.ok) return undefined;
-  return [event.value.emitter, { onlineMinutes: Number(minutes), event: event.value }];
+  const [savedAtS = 0, startTimeS = 0, restarts = 0, lastRestartS = 0] = figures
+    .split(",")
+    .map(Number);
+  const life = nowS - savedAtS <= maxDowntimeS ? { startTimeS, restarts, lastRestartS } : undefined;
+  return [event.value.emitter, { onlineMinutes: Number(minutes), event: event.value, life }];
 }

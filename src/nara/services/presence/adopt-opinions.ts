@@ -38,7 +38,7 @@ export function adoptOpinions(state: PresenceState): void {
  * @param believed may contain this restart already
  */
 function ownRestartsByChau(state: PresenceState, believed: number): number {
-  const { ledger, me } = state.nara;
+  const { ledger, me, standing } = state.nara;
   const chauNs = latestEventNs(state, "chau", me.name);
   if (chauNs === 0n || secondsOf(chauNs) > state.own.life().lastRestartS) return 0;
   const reports = ledger
@@ -49,14 +49,21 @@ function ownRestartsByChau(state: PresenceState, believed: number): number {
   const before = numbersIn(reports.filter((report) => report.tsNs < chauNs && isSigned(report)));
   const after = numbersIn(reports.filter(({ tsNs }) => tsNs >= chauNs));
   // A signer can backdate a number. So the result is no higher than what anybody has reported since.
-  return Math.min(believed + 1, Math.max(0, ...before) + 1, ...after);
+  return Math.min(
+    believed + 1,
+    Math.max(standing.earlierLifeOf(me.name)?.restarts ?? 0, ...before) + 1,
+    ...after,
+  );
 }
 
-/** What the ledger says about the life of a nara. */
+/** What the ledger says about the life of a nara, unless this nara knew more before its start. */
 export function lifeFactsOf(state: Pick<PresenceState, "nara">, name: string): LifeFacts {
   const { opinions } = state.nara.projections;
   const { startTimeS, lastRestartS } = opinions.opinionOf(name, nowS(state));
-  return { startTimeS, restarts: believedRestarts(state, name), lastRestartS };
+  const restarts = believedRestarts(state, name);
+  const earlier = state.nara.standing.earlierLifeOf(name);
+  if (earlier !== undefined && earlier.restarts >= restarts) return earlier;
+  return { startTimeS: startTimeS || (earlier?.startTimeS ?? 0), restarts, lastRestartS };
 }
 
 function believedRestarts({ nara }: Pick<PresenceState, "nara">, name: string): number {

@@ -10,6 +10,7 @@ import { isEvidence, social } from "../../events/social.ts";
 import type { SyncEvent, SyncEventOf } from "../../events/sync-event.ts";
 import { isAbsent, noLife, onlineWithoutRestart } from "../../neighbours/life-record.ts";
 import { hasToldStatus, type Neighbour } from "../../neighbours/neighbourhood.ts";
+import { missingAfterNs } from "../../projections/online-status.ts";
 import type { Message } from "../../runtime/message.ts";
 import type { EventArrival } from "../../runtime/service.ts";
 import { withoutBadTrend } from "../trends/trend-names.ts";
@@ -56,7 +57,7 @@ export interface MessageHandlers {
 
 export interface MessageHandlersParts {
   readonly howdySender: Pick<HowdySender, "answer" | "introduceMyself">;
-  readonly listening: Pick<Listening, "hasJustReturned">;
+  readonly listening: Pick<Listening, "hasJustReturned" | "hasMissedMessages">;
   readonly reports: Reports;
   readonly keptKeys: KeptKeys;
   /** This nara goes on from another device or worker, where it has met most neighbours already. */
@@ -158,9 +159,16 @@ export function createMessageHandlers(
     // A booting nara reports no restarts. It counts and reports them afterwards (missed-restarts.ts).
     if (known?.life.online || own.booting()) return known;
     const latest = nara.projections.online.latestPresenceOf(emitter, id);
-    if (latest === undefined || latest.state === "ONLINE" || latest.tsNs > tsNs) return known;
+    if (latest === undefined || latest.tsNs > tsNs) return known;
+    const online = latest.state === "ONLINE" ? "MISSING" : latest.state;
+    if (latest.state === "ONLINE") {
+      const missingSinceNs = latest.tsNs + missingAfterNs;
+      if (missingSinceNs > tsNs || listening.hasMissedMessages()) return known;
+      // It has crashed, and nobody with standing was there to report it.
+      reports.reportChange(emitter, online, missingSinceNs);
+    }
     const record = known ?? stranger(emitter);
-    return { ...record, life: { ...record.life, online: latest.state } };
+    return { ...record, life: { ...record.life, online } };
   };
 
   const onHeyThere = (event: SyncEventOf<"hey-there">, arrival: EventArrival): void => {

@@ -81,9 +81,11 @@ export function createOwnRecord(
   const recordOf = (subject: string): LifeFacts | undefined => {
     const life = lifeOf(subject);
     const knownForMs = knownForMsOf(subject);
-    const watched = life?.startTimeS && knownForMs >= newForMs ? life : undefined;
+    const earlier = standing.earlierLifeOf(subject);
+    const watched = life?.startTimeS && (earlier || knownForMs >= newForMs) ? life : earlier;
     const { life: byGuide, knownMinutes = 0 } = standing.reportWithLifeOf(subject) ?? {};
-    if (byGuide === undefined || (watched && knownForMs > knownMinutes * 60_000)) return watched;
+    const isLongerThanGuide = earlier !== undefined || knownForMs > knownMinutes * 60_000;
+    if (byGuide === undefined || (watched && isLongerThanGuide)) return watched;
     // The answer of the guide may be older than the last restart.
     return life && life.restarts > byGuide.restarts
       ? { ...life, startTimeS: byGuide.startTimeS }

@@ -31,6 +31,8 @@ export interface Reports {
    * whose start nobody has reported. To be called every few seconds.
    */
   check(): void;
+  /** Reports that a nara came or left at this time. @returns false if it was not reported */
+  reportChange(name: string, presence: OnlineState, atNs: bigint): boolean;
 }
 
 export interface ReportsParts {
@@ -202,8 +204,7 @@ export function createReports(
     )?.tsNs;
   };
 
-  /** @returns whether the report was emitted */
-  const reportChange = (name: string, presence: OnlineState, atNs: bigint): boolean => {
+  const reportChange: Reports["reportChange"] = (name, presence, atNs) => {
     // The ledger may have refused the same report.
     if (reportedNs.get(name) === atNs) return false;
     // The next check reports the others.
@@ -267,6 +268,7 @@ export function createReports(
       );
 
   return {
+    reportChange,
     check() {
       const inNewNetwork = isNetworkNew();
       reportMissedAbsence(me.name);
@@ -275,9 +277,12 @@ export function createReports(
         reportMissedAbsence(neighbour.name);
         reportIfItCameOrLeft(neighbour);
         const { online: presence, startTimeS } = neighbour.life;
-        const isStartKnown = startTimeS > 0 || scheduledNewcomers.has(neighbour.name);
+        // The ledger may not contain what this nara knew before its start.
+        const earlierS = nara.standing.earlierLifeOf(neighbour.name)?.startTimeS;
+        const knownS = earlierS === undefined ? startTimeS : startTimeOf(neighbour.name);
+        const isStartKnown = knownS > 0 || scheduledNewcomers.has(neighbour.name);
         if (isStartKnown || presence !== "ONLINE" || own.booting()) continue;
-        const startS = firstEventS(neighbour.name);
+        const startS = earlierS ?? firstEventS(neighbour.name);
         if (startS > 0) scheduleFirstSeen(neighbour.name, startS, inNewNetwork);
       }
     },

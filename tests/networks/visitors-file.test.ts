@@ -1,0 +1,117 @@
+/** What residents believe after a restart of their server, with the help of its file of visitors. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
+import type { Nara } from "../../src/nara/nara.ts";
+import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createVisitors } from "../../src/server/residents/visitors.ts";
+import { createNetwork } from "../support/network.ts";
+
+const residentNames = ["alice", "bob", "carol"];
+
+/** A server whose residents have no guides, like one that joins a plaza elsewhere. */
+function createServer() {
+  const network = createNetwork({
+    crypto: createSimulatedCrypto(),
+    plazaLatencyMs: 20,
+    meshLatencyMs: 20,
+  });
+  const { clock } = network;
+  const folder = mkdtempSync(join(tmpdir(), "nara-visitors-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const openFile = () =>
+    createVisitors({
+      file: join(folder, "visitors"),
+      clock,
+      log: () => {},
+      residentCount: residentNames.length,
+    });
+  let visitors = openFile();
+  let residents: readonly Nara[] = [];
+  return {
+    network,
+    async start(): Promise<readonly Nara[]> {
+      visitors = openFile();
+      residents = residentNames.map((name, at) =>
+        network.join(name, { meshIp: `100.64.0.${at + 1}`, startsLater: true }),
+      );
+      await Promise.all([...residents.map(visitors.introduceTo), clock.pass({ seconds: 1 })]);
+      for (const resident of residents) resident.start();
+      return residents;
+    },
+    async stop(): Promise<void> {
+      await Promise.all([...residents.map((nara) => nara.stop()), clock.pass({ seconds: 5 })]);
+      await visitors.write(residents);
+    },
+  };
+}
+
+const livesOf = (subject: string, naras: readonly Nara[]) =>
+  naras
+    .filter(({ name }) => name !== subject)
+    .map((nara) => nara.neighbour(subject)?.life)
+    .map((life) => ({ startTimeS: life?.startTimeS, restarts: life?.restarts }));
+
+test("residents go on counting their restarts, and tell newcomers", async () => {
+  const { network, start, stop } = createServer();
+  let residents = await start();
+  await network.clock.pass({ minutes: 12 });
+  const startTimeS = livesOf("bob", residents)[0]?.startTimeS;
+  for (const restarts of [1, 2]) {
+    await stop();
+    residents = await start();
+    await network.clock.pass({ minutes: 4 });
+    expect(livesOf("bob", residents)).toEqual(Array(2).fill({ startTimeS, restarts }));
+    expect(residents.map((nara) => nara.me().restarts)).toEqual(Array(3).fill(restarts));
+  }
+  const newcomer = network.join("heidi", { meshIp: "100.64.0.20" });
+  await network.clock.pass({ minutes: 3 });
+  expect(livesOf("bob", [newcomer])).toEqual([{ startTimeS, restarts: 2 }]);
+});
+
+test.each([
+  { downMinutes: 1, isBelieved: false },
+  { downMinutes: 61, isBelieved: true },
+])(
+  "after $downMinutes minutes without the server, old hearsay is believed: $isBelieved",
+  async ({ downMinutes, isBelieved }) => {
+    const { network, start, stop } = createServer();
+    const { clock } = network;
+    const before = await start();
+    network.join("gopher", { meshIp: "100.64.0.9" });
+    await clock.pass({ minutes: 12 });
+    const startTimeS = livesOf("gopher", before)[0]?.startTimeS ?? 0;
+    const tellLies = (resident: Nara) =>
+      [
+        { start_time: BigInt(startTimeS - 31_000_000), restart_num: 0n },
+        { start_time: BigInt(startTimeS), restart_num: 4n },
+      ].map(async (lie) => {
+        const report = { observer: "mallory", subject: "gopher", type: "restart", importance: 3n };
+        const event = newSyncEvent("observation", clock.nowNs(), { ...report, ...lie });
+        return (
+          (await resident.runtime.intake.take([event], { path: "sync", from: "gopher" })).added > 0
+        );
+      });
+    await stop();
+    await clock.pass({ minutes: downMinutes });
+    const after = await start();
+    await clock.pass({ seconds: 30 });
+    expect(await Promise.all(after.flatMap(tellLies))).toEqual(Array(6).fill(isBelieved));
+  },
+);
+
+test("residents report a start time that only their file still knows", async () => {
+  const { network, start, stop } = createServer();
+  const before = await start();
+  const gopher = network.join("gopher");
+  await network.clock.pass({ minutes: 12 });
+  const startTimeS = livesOf("gopher", before)[0]?.startTimeS;
+  await stop();
+  gopher.runtime.ledger.removeNaras(residentNames);
+  const [alice] = await start();
+  await network.clock.pass({ minutes: 9 });
+  const nowS = Number(network.clock.nowNs() / 1_000_000_000n);
+  expect(alice?.runtime.projections.opinions.opinionOf("gopher", nowS).startTimeS).toBe(startTimeS);
+});
