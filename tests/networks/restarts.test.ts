@@ -208,11 +208,11 @@ test("a crash that nobody has reported is a restart and an absence, also for a n
   await clock.pass({ minutes: 8 });
   crashing.machine.die();
   mesh.cut("100.64.0.8");
-  await Promise.all([witness.stop(), clock.pass({ minutes: 20 })]);
+  await Promise.all([witness.stop(), clock.pass({ minutes: 2 })]);
   const alice = join("alice", { meshIp: "100.64.0.1", startsLater: true });
   await Promise.all([alice.remember(witness.memories()), clock.pass({ seconds: 1 })]);
   alice.start();
-  await clock.pass({ minutes: 4 });
+  await clock.pass({ minutes: 12 });
   openTab(network, "dave", "100.64.0.9");
   await clock.pass({ minutes: 2 });
   expect(restartsOf("dave", [alice])).toEqual({ alice: 1 });

@@ -150,3 +150,26 @@ test("the time in which all naras were down together is no uptime", async () => 
   const checkpoint = after[1]?.runtime.projections.uptimes.checkpointOf("alice");
   expect(Math.round(Number(checkpoint?.payload.observation.total_uptime) / 60)).toBe(13);
 });
+
+test("a false chau of a relay costs a page neither uptime nor its checkpoint", async () => {
+  const home = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
+  const residents = createAll(home);
+  for (const nara of residents) nara.start();
+  let keptChau = "";
+  const leaveChau = (event: string): void => {
+    keptChau = event;
+  };
+  const page = home.join("heidi", { meshIp: "100.64.0.20", guides, leaveChau });
+  await home.clock.pass({ minutes: 6, seconds: 2 });
+  const falseChau = utf8(keptChau);
+  await home.clock.pass({ seconds: 26 });
+  home.broker.inject("nara/plaza/chau", falseChau);
+  await home.clock.pass({ minutes: 8 });
+  // The page sends a hey_there when it has reconnected.
+  home.broker.cut("heidi");
+  await home.clock.pass({ minutes: 6 });
+  expect(page.checkpoints.ask().ok).toBe(true);
+  await home.clock.pass({ minutes: 2 });
+  const checkpoint = residents[0]?.runtime.projections.uptimes.checkpointOf("heidi");
+  expect(Math.floor(Number(checkpoint?.payload.observation.total_uptime) / 60)).toBe(20);
+});

@@ -115,3 +115,41 @@ test("residents report a start time that only their file still knows", async () 
   const nowS = Number(network.clock.nowNs() / 1_000_000_000n);
   expect(alice?.runtime.projections.opinions.opinionOf("gopher", nowS).startTimeS).toBe(startTimeS);
 });
+
+test("residents report no absence for the time before their restart, of which they know only a hey_there", async () => {
+  const { network, start, stop } = createServer();
+  const { clock, broker, join } = network;
+  const [witness] = await start();
+  await clock.pass({ minutes: 1 });
+  const page = join("page");
+  await clock.pass({ minutes: 12 });
+  const reports = witness?.runtime.ledger.targeting("observation", "page") ?? [];
+  await stop();
+  broker.down();
+  await Promise.all([page.stop(), clock.pass({ seconds: 10 })]);
+  broker.up();
+  const restartedNs = clock.nowNs();
+  const [alice] = await start();
+  // Another page has kept the report that this one came online, but not its signs of life.
+  await Promise.all([alice?.remember(reports), clock.pass({ minutes: 4 })]);
+  join("page");
+  await clock.pass({ minutes: 1 });
+  const absences = alice?.runtime.ledger
+    .targeting("observation", "page")
+    .filter(({ payload }) => payload.online_state === "MISSING");
+  expect(absences?.map(({ tsNs }) => tsNs >= restartedNs)).toEqual([true]);
+});
+
+test("residents store no life that they have watched for less than ten minutes", async () => {
+  const { network, start, stop } = createServer();
+  await start();
+  network.join("gopher", { meshIp: "100.64.0.9" });
+  await network.clock.pass({ minutes: 12 });
+  await stop();
+  await network.clock.pass({ minutes: 61 });
+  await start();
+  await network.clock.pass({ minutes: 4 });
+  await stop();
+  const [alice] = await start();
+  expect(alice?.runtime.standing.storedLifeOf("gopher")).toBeUndefined();
+});

@@ -43,7 +43,7 @@ export interface Standing {
   /** A report with the life of a nara. It is from the guide that has known the nara for longest. */
   reportWithLifeOf(name: string): GuideReport | undefined;
   /** See `EarlierAcquaintance`. */
-  earlierLifeOf(name: string): LifeFacts | undefined;
+  storedLifeOf(name: string): LifeFacts | undefined;
   /** A number that changes whenever somebody has gained or lost standing. */
   version(): number;
   /** The longest acquaintance that this nara or one of its guides has with a nara. */
@@ -178,7 +178,7 @@ export function createStanding({ me, keyOf }: StandingParts): Standing {
       const publicKey = keyOf(name);
       return publicKey === undefined || publicKey === report?.publicKey ? report : undefined;
     },
-    earlierLifeOf: (name) => earlierAcquaintances.get(keyOf(name) ?? "")?.life,
+    storedLifeOf: (name) => earlierAcquaintances.get(keyOf(name) ?? "")?.life,
     version: () => version,
     acquaintanceWith,
     acquaintanceWithKey,

@@ -46,6 +46,7 @@ const maxVisitors = 2000;
 
 export function createVisitors({ file, clock, log, residentCount }: VisitorsParts): Visitors {
   const nowS = (): number => secondsOf(clock.nowNs());
+  const startedS = nowS();
   const lineFile = createLineFile(file, log);
   const visitors = new Map(lineFile.read((line) => readVisitor(line, nowS())));
 
@@ -88,10 +89,13 @@ export function createVisitors({ file, clock, log, residentCount }: VisitorsPart
           }
         }
       }
+      // The minutes for which residents know a visitor include those before their start.
+      const hasWatchedLongEnough = (nowS() - startedS) * 1000 >= newForMs;
       const oldestNs = clock.nowNs() - weekNs;
       for (const [name, visitor] of visitors) {
         const { event } = visitor;
-        visitors.set(name, { ...visitor, life: watchedLife(visitor, residents) ?? visitor.life });
+        if (visitor.life !== undefined || hasWatchedLongEnough)
+          visitors.set(name, { ...visitor, life: watchedLife(visitor, residents) ?? visitor.life });
         const isHere = residents.some((resident) => resident.neighbour(name) !== undefined);
         if (event.tsNs < oldestNs && !isHere) visitors.delete(name);
       }

@@ -48,10 +48,10 @@ function ownRestartsByChau(state: PresenceState, believed: number): number {
     some.map(({ payload }) => Number(payload.restart_num));
   const before = numbersIn(reports.filter((report) => report.tsNs < chauNs && isSigned(report)));
   const after = numbersIn(reports.filter(({ tsNs }) => tsNs >= chauNs));
-  // A signer can backdate a number. So the result is no higher than what anybody has reported since.
+  // Never count more than the lowest number reported after the chau, because signers can backdate reports.
   return Math.min(
     believed + 1,
-    Math.max(standing.earlierLifeOf(me.name)?.restarts ?? 0, ...before) + 1,
+    Math.max(standing.storedLifeOf(me.name)?.restarts ?? 0, ...before) + 1,
     ...after,
   );
 }
@@ -61,7 +61,7 @@ export function lifeFactsOf(state: Pick<PresenceState, "nara">, name: string): L
   const { opinions } = state.nara.projections;
   const { startTimeS, lastRestartS } = opinions.opinionOf(name, nowS(state));
   const restarts = believedRestarts(state, name);
-  const earlier = state.nara.standing.earlierLifeOf(name);
+  const earlier = state.nara.standing.storedLifeOf(name);
   if (earlier !== undefined && earlier.restarts >= restarts) return earlier;
   return { startTimeS: startTimeS || (earlier?.startTimeS ?? 0), restarts, lastRestartS };
 }

@@ -10,7 +10,7 @@ import { isEvidence, social } from "../../events/social.ts";
 import type { SyncEvent, SyncEventOf } from "../../events/sync-event.ts";
 import { isAbsent, noLife, onlineWithoutRestart } from "../../neighbours/life-record.ts";
 import { hasToldStatus, type Neighbour } from "../../neighbours/neighbourhood.ts";
-import { missingAfterNs } from "../../projections/online-status.ts";
+import { type LatestPresence, missingAfterNs } from "../../projections/online-status.ts";
 import type { Message } from "../../runtime/message.ts";
 import type { EventArrival } from "../../runtime/service.ts";
 import { withoutBadTrend } from "../trends/trend-names.ts";
@@ -151,24 +151,20 @@ export function createMessageHandlers(
   };
 
   /**
-   * The record of the author before its hey_there. If the author left before this nara could meet it,
-   * only the ledger knows that this is a return.
+   * How the author of a hey_there was absent, if it left before this nara could meet it. Only the ledger
+   * knows then that this is a return. Undefined if it is none, or if this nara has met the author.
    */
-  const recordBefore = ({ id, tsNs, emitter }: SyncEvent): Neighbour | undefined => {
-    const known = neighbourhood.get(emitter);
+  const absenceBefore = ({ id, tsNs, emitter }: SyncEvent): LatestPresence | undefined => {
     // A booting nara reports no restarts. It counts and reports them afterwards (missed-restarts.ts).
-    if (known?.life.online || own.booting()) return known;
+    if (neighbourhood.get(emitter)?.life.online || own.booting()) return undefined;
     const latest = nara.projections.online.latestPresenceOf(emitter, id);
-    if (latest === undefined || latest.tsNs > tsNs) return known;
-    const online = latest.state === "ONLINE" ? "MISSING" : latest.state;
-    if (latest.state === "ONLINE") {
-      const missingSinceNs = latest.tsNs + missingAfterNs;
-      if (missingSinceNs > tsNs || listening.hasMissedMessages()) return known;
-      // It has crashed, and nobody with standing was there to report it.
-      reports.reportChange(emitter, online, missingSinceNs);
-    }
-    const record = known ?? stranger(emitter);
-    return { ...record, life: { ...record.life, online } };
+    if (latest === undefined || latest.tsNs > tsNs) return undefined;
+    if (latest.state !== "ONLINE") return latest;
+    const silentNs = latest.tsNs + missingAfterNs;
+    if (silentNs > tsNs || listening.hasMissedMessages()) return undefined;
+    // The ledger may lack later signs of life from before the start of this nara.
+    const isBeforeMyStart = silentNs < startedAtNs;
+    return { ...latest, state: "MISSING", tsNs: isBeforeMyStart ? startedAtNs : silentNs };
   };
 
   const onHeyThere = (event: SyncEventOf<"hey-there">, arrival: EventArrival): void => {
@@ -176,7 +172,15 @@ export function createMessageHandlers(
     const { From: from, PublicKey: publicKey, MeshIP: meshIp } = event.payload;
     const sentAtS = secondsOf(event.tsNs);
     const isLive = arrival.source.path === "plaza" && isRecent(event);
-    const before = isLive ? recordBefore(event) : neighbourhood.get(from);
+    let before = neighbourhood.get(from);
+    const absence = isLive ? absenceBefore(event) : undefined;
+    if (absence !== undefined) {
+      before ??= stranger(from);
+      before = { ...before, life: { ...before.life, online: absence.state } };
+      // Perhaps nobody with standing was there to report that it has left.
+      if (nara.projections.uptimes.isUp(from))
+        reports.reportChange(from, absence.state, absence.tsNs);
+    }
     // Naras send evidence before a hey_there that is no restart. A nara that has just
     // returned may have missed that evidence.
     let known = before && listening.hasJustReturned() ? withoutRestart(before) : before;

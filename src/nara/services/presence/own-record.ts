@@ -81,7 +81,7 @@ export function createOwnRecord(
   const recordOf = (subject: string): LifeFacts | undefined => {
     const life = lifeOf(subject);
     const knownForMs = knownForMsOf(subject);
-    const earlier = standing.earlierLifeOf(subject);
+    const earlier = standing.storedLifeOf(subject);
     const watched = life?.startTimeS && (earlier || knownForMs >= newForMs) ? life : earlier;
     const { life: byGuide, knownMinutes = 0 } = standing.reportWithLifeOf(subject) ?? {};
     const isLongerThanGuide = earlier !== undefined || knownForMs > knownMinutes * 60_000;
@@ -142,13 +142,13 @@ export function createOwnRecord(
     );
   };
 
-  /** The absences until `asOfS` that the last checkpoint and the reports after it show. An open period has `endS` 0. */
+  /** The absences until `asOfS` that the last checkpoint and the reports after it show. A chau alone is none, because it may be a false one of a relay. An open period has `endS` 0. */
   const absentSOf = (subject: string, asOfS: number): number =>
     uptimePeriods(
       subject,
       nara,
       asOfS,
-      ({ emitter }) => emitter === subject || standing.has(emitter),
+      ({ kind, emitter }) => kind === "observation" && standing.has(emitter),
     )
       .periods.filter(({ startS, endS }) => endS <= asOfS && startS <= asOfS)
       .reduce((sum, { type, startS, endS, durationS }) => {
@@ -172,7 +172,7 @@ export function createOwnRecord(
     );
   };
 
-  /** Whether a checkpoint has more than five restarts fewer than the one before it, which may have five too many. */
+  /** Whether a checkpoint has fewer restarts than the one before it, beyond the tolerance of voters. */
   const erasesRestarts = ({ subject, as_of_time, observation }: SignedFigures): boolean => {
     const previous = nara.projections.uptimes.checkpointOf(subject)?.payload;
     return (

@@ -154,16 +154,18 @@ export function createReports(
     });
   };
 
+  /** What a nara has said, the oldest first. Observations are left out, because they may be backdated. */
+  const ownEventsOf = (name: string): readonly SyncEvent[] =>
+    oldestFirst(
+      ledger.about(name).filter(({ emitter, kind }) => emitter === name && kind !== "observation"),
+    );
+
   /**
    * When a nara started, by its earliest event in the ledger, Unix seconds; 0 if this nara cannot
-   * know it. Somebody who was here before this nara may be much older than its events. Observations
-   * do not count, because they may be dated before the birth of their author.
+   * know it. Somebody who was here before this nara may be much older than its events.
    */
   const firstEventS = (name: string): number => {
-    const own = ledger
-      .about(name)
-      .filter(({ emitter, kind }) => emitter === name && kind !== "observation");
-    const [first] = oldestFirst(own);
+    const [first] = ownEventsOf(name);
     if (first === undefined) return 0;
     const canAskOthers = nara.mesh.address() !== "";
     return canAskOthers || isFirstContact(first) ? secondsOf(first.tsNs) : 0;
@@ -227,9 +229,11 @@ export function createReports(
     if (changedNs === undefined || !uptimes.isUp(name) || mayLearnMore()) return;
     const leftNs = latestEventNs(state, "chau", name);
     if (leftNs <= changedNs || leftNs <= (reportedNs.get(name) ?? 0n)) return;
-    const returnedNs = returnAfter(name, leftNs);
-    if (returnedNs !== undefined && reportChange(name, "OFFLINE", leftNs))
-      reportChange(name, "ONLINE", returnedNs);
+    // After a false chau of its relay, a nara sends evidence first. This nara may lack evidence from
+    // before its start, so it only reports later returns.
+    const next = ownEventsOf(name).find(({ tsNs }) => tsNs > leftNs);
+    const isReturn = next?.kind === "hey-there" && next.tsNs > startedNs - startTogetherNs;
+    if (isReturn && reportChange(name, "OFFLINE", leftNs)) reportChange(name, "ONLINE", next.tsNs);
   };
 
   const reportIfItCameOrLeft = ({ name, life: { online: presence } }: Neighbour): void => {
@@ -278,7 +282,7 @@ export function createReports(
         reportIfItCameOrLeft(neighbour);
         const { online: presence, startTimeS } = neighbour.life;
         // The ledger may not contain what this nara knew before its start.
-        const earlierS = nara.standing.earlierLifeOf(neighbour.name)?.startTimeS;
+        const earlierS = nara.standing.storedLifeOf(neighbour.name)?.startTimeS;
         const knownS = earlierS === undefined ? startTimeS : startTimeOf(neighbour.name);
         const isStartKnown = knownS > 0 || scheduledNewcomers.has(neighbour.name);
         if (isStartKnown || presence !== "ONLINE" || own.booting()) continue;
