@@ -3,8 +3,7 @@ import type { Server as HttpsServer } from "node:https";
 import { createServer, type Server, type Socket } from "node:net";
 import type { Hono } from "hono";
 import { createSystemClock } from "../adapters/clock.ts";
-import { chooseCrypto } from "../adapters/crypto/choose-crypto.ts";
-import { createServerCrypto } from "../adapters/crypto/server-crypto.ts";
+import { createNodeCrypto, createServerCrypto } from "../adapters/crypto/server-crypto.ts";
 import { noMesh } from "../adapters/no-mesh.ts";
 import { createStreamPlaza } from "../adapters/plaza/mqtt-node.ts";
 import type { PlazaUrl } from "../adapters/plaza/plaza-url.ts";
@@ -173,7 +172,7 @@ async function startWith(
 
   const clock = createSystemClock();
   const random = createSystemRandom();
-  const crypto = createServerCrypto(await chooseCrypto(globalThis.crypto.subtle, clock));
+  const crypto = createServerCrypto(createNodeCrypto(clock));
   const villages = createVillages({
     clock,
     random,

@@ -6,6 +6,7 @@ import { Point } from "@noble/ed25519";
 import { hexToBytes } from "@noble/hashes/utils.js";
 import { expect } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
+import { createNodeCrypto } from "../../src/adapters/crypto/server-crypto.ts";
 import { createWebCrypto } from "../../src/adapters/crypto/web-crypto.ts";
 import type { Crypto } from "../../src/nara/base/ports.ts";
 import { coverSections, testCases } from "./support.ts";
@@ -23,6 +24,7 @@ const { subtle } = globalThis.crypto;
 const noble = createNobleCrypto();
 const implementations: readonly Crypto[] = [
   noble,
+  createNodeCrypto({ yieldToEventLoop: async () => {} }),
   createWebCrypto(subtle, noble),
   createWebCrypto(refusingSmallOrder(), noble),
 ];

@@ -1,8 +1,10 @@
-import { expect, test } from "vitest";
+import { Point } from "@noble/ed25519";
+import { expect, onTestFinished, test, vi } from "vitest";
 import type { SignatureClaim } from "../../nara/base/ports.ts";
+import { createSystemClock } from "../clock.ts";
 import { cryptoAcceptance } from "./crypto-acceptance.ts";
 import { createNobleCrypto } from "./noble-crypto.ts";
-import { createServerCrypto } from "./server-crypto.ts";
+import { createNodeCrypto, createServerCrypto } from "./server-crypto.ts";
 
 const noble = createNobleCrypto();
 const keys = noble.keyPair(new Uint8Array(32).fill(7));
@@ -10,7 +12,9 @@ const message = Uint8Array.of(1, 2, 3);
 const good = { publicKey: keys.publicKey, message, signature: keys.sign(message) };
 const bad = { ...good, message: Uint8Array.of(1, 2, 4) };
 
-cryptoAcceptance("the server's crypto", () => createServerCrypto(noble));
+cryptoAcceptance("the server's crypto", () =>
+  createServerCrypto(createNodeCrypto(createSystemClock())),
+);
 
 test("a signature is verified once, whether naras ask at the same time or later", async () => {
   const verified: SignatureClaim[] = [];
@@ -35,4 +39,18 @@ test("the bytes of a valid signature prove nothing if they are divided different
   await crypto.verify([good]);
   const signature = Uint8Array.of(...good.signature, 1);
   expect(await crypto.verify([{ ...good, signature, message: message.slice(1) }])).toEqual([false]);
+});
+
+test("the server verifies signatures with points of small order without slow arithmetic", async () => {
+  const decode = vi.spyOn(Point, "fromBytes");
+  onTestFinished(() => decode.mockRestore());
+  const neutral = Uint8Array.of(1, ...new Uint8Array(31));
+  const claims = [
+    { ...good, signature: Uint8Array.of(...neutral, ...good.signature.subarray(32)) },
+    { ...good, publicKey: neutral },
+  ];
+  expect(await createNodeCrypto(createSystemClock()).verify(claims)).toEqual([false, false]);
+  expect(decode).not.toHaveBeenCalled();
+  await noble.verify(claims);
+  expect(decode).toHaveBeenCalled();
 });

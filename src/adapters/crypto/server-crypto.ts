@@ -1,7 +1,8 @@
 /** Ed25519 for a process with many naras (docs/decisions/ed25519.md, On a server). */
-import { createHash, createPrivateKey, createPublicKey, sign } from "node:crypto";
+import { createHash, createPrivateKey, createPublicKey, sign, verify } from "node:crypto";
 import { createBoundedSet } from "../../nara/base/bounded-set.ts";
-import type { Crypto, KeyPair, SignatureClaim } from "../../nara/base/ports.ts";
+import type { Clock, Crypto, KeyPair, SignatureClaim } from "../../nara/base/ports.ts";
+import { createWebCrypto } from "./web-crypto.ts";
 
 /** Sixty naras make about this many signatures in a few minutes. They take about 2 MB. */
 const maxRememberedSignatures = 20_000;
@@ -43,6 +44,33 @@ export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
       return Promise.all(digests.map((digest) => beingVerified.get(digest) ?? valid.has(digest)));
     },
   };
+}
+
+/**
+ * Verifies all signatures with Node. `noble` needs fifty times as long, and anybody can write signatures
+ * that browsers leave to it.
+ *
+ * @param clock lets other work run between verifications.
+ */
+export function createNodeCrypto(clock: Pick<Clock, "yieldToEventLoop">): Crypto {
+  const oneByOne: Crypto["verify"] = async (claims) => {
+    const verdicts: boolean[] = [];
+    for (const claim of claims) {
+      await clock.yieldToEventLoop();
+      verdicts.push(isValid(claim));
+    }
+    return verdicts;
+  };
+  return createWebCrypto(globalThis.crypto.subtle, { keyPair, verify: oneByOne }, clock);
+}
+
+function isValid({ publicKey, message, signature }: SignatureClaim): boolean {
+  const key = { kty: "OKP", crv: "Ed25519", x: Buffer.from(publicKey).toString("base64url") };
+  try {
+    return verify(null, message, { key, format: "jwk" }, signature);
+  } catch {
+    return false;
+  }
 }
 
 /** It includes the lengths, so that no bytes can be moved from one part to the next. */

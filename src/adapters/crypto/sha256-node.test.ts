@@ -70,3 +70,11 @@ test("naras on Node use Node's hash functions", async () => {
 function fromUnits(units: readonly number[]): string {
   return String.fromCharCode(...units);
 }
+
+test("a growing hash gives the digests of the whole texts, on Node and in browsers", () => {
+  const start = "🌟".repeat(40);
+  for (const digestWith of [node.createGrowingHash(), browsers.createGrowingHash()]) {
+    expect(digestWith(start, "a")).toEqual(node.sha256(`${start}a`));
+    expect(digestWith("b", "c")).toEqual(node.sha256(`${start}bc`));
+  }
+});

@@ -21,6 +21,15 @@ export function sha256(...parts: readonly (string | Uint8Array)[]): Uint8Array {
 
 export const sha256Hex = (text: string): string => hash("sha256", text, "hex");
 
+export function createGrowingHash(): (more: string, end: string) => Uint8Array {
+  const beginning = createHash("sha256");
+  return (more, end) =>
+    copyDigest(
+      new Uint8Array(digestBytes),
+      beginning.update(more).copy().update(end).digest("binary"),
+    );
+}
+
 export const createTextHasher = (): TextHasher => ({
   digest: (text) => copyDigest(new Uint8Array(digestBytes), hash("sha256", text, "binary")),
   digestInto: (text, out) => void copyDigest(out, hash("sha256", text, "binary")),

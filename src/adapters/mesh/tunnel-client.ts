@@ -21,6 +21,7 @@ import {
   createTunnelHints,
   createTunnelLeaveChau,
   createTunnelSend,
+  limitRunning,
   serveExchange,
 } from "./tunnel-exchanges.ts";
 
@@ -94,7 +95,7 @@ export function createTunnelClient(settings: TunnelSettings): TunnelClient {
     hints: createTunnelHints(() => streams),
     leaveChau: createTunnelLeaveChau(() => streams),
     guides: () => guides,
-    serve: serving.serve,
+    serve: (handler) => serving.serve(limitRunning(handler)),
     address: () => address,
     trouble: () => trouble,
     onChange: changes.add,

@@ -29,6 +29,7 @@ import {
   type RequestMemory,
   sendWholeRequest,
   serveWholeRequest,
+  shortRequestBytes,
   type WholeResponse,
 } from "../../tunnel/whole-bodies.ts";
 
@@ -37,6 +38,8 @@ import {
  * (src/server/relay/limits.ts).
  */
 const maxRequestBytes = 4 * 1024 * 1024;
+/** Enough for 1024 short requests, or 15 of the largest. */
+const maxRunningBytes = 16 * maxRequestBytes;
 /** The same as for every request over the mesh (docs/protocol/mesh-runtime-checkpoints.md §1). */
 const relayTimeoutMs = 5000;
 
@@ -110,6 +113,19 @@ export function serveExchange(
     return { head: { status: response.status, fields }, body: response.body };
   };
   return serveWholeRequest(exchange, maxRequestBytes, answer, memory);
+}
+
+/**
+ * Limits the memory of requests until their handlers return. A caller can cancel its exchange earlier,
+ * and then open the next one. Residents have a common limit instead (src/server/relay/resident-memory.ts).
+ */
+export function limitRunning(handler: MeshHandler): MeshHandler {
+  const memory = createRequestMemory(maxRunningBytes);
+  return (request) => {
+    // The decoded head needs at most as much as a short request.
+    const release = memory.reserve(shortRequestBytes + request.body.length);
+    return release === undefined ? answerUnavailable(request) : handler(request).finally(release);
+  };
 }
 
 export const createNaraRequestMemory = (): RequestMemory =>

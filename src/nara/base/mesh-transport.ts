@@ -12,7 +12,10 @@ export type MeshHeaders = ReadonlyMap<string, string>;
 
 /** Lets a host with many naras decide when each of them reads a list of events, which needs much memory. */
 export interface ListTurn {
-  /** The nara calls it once before it decodes such a list, and waits for no other nara afterwards. */
+  /**
+   * The nara calls it once before it decodes such a list, and waits for no other nara afterwards. For a
+   * request, it rejects if the caller has left. The handler then rejects, too.
+   */
   readonly waitForTurn?: () => Promise<void>;
 }
 
@@ -22,6 +25,8 @@ export interface MeshRequest extends ListTurn {
   readonly target: string;
   readonly headers: MeshHeaders;
   readonly body: Uint8Array;
+  /** Takes an import from the budget that a host with many naras has for those without a proof. */
+  readonly mayReadUnproven?: () => boolean;
 }
 
 export interface MeshResponse {
@@ -30,7 +35,7 @@ export interface MeshResponse {
   readonly body: Uint8Array;
 }
 
-/** Answers one request. Never rejects. */
+/** Answers one request. Never rejects, unless `waitForTurn` does. */
 export type MeshHandler = (request: MeshRequest) => Promise<MeshResponse>;
 
 export interface MeshBounds extends ListTurn {

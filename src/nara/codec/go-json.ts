@@ -5,7 +5,10 @@ import { compareUtf8 } from "./utf8.ts";
 export function goString(text: string): string {
   if (!needsEscape.test(text)) return `"${text}"`;
   const parts = text.split(/\p{Surrogate}/u).map((part) => JSON.stringify(part).slice(1, -1));
-  return `"${parts.join("\\ufffd").replace(htmlUnsafe, unicodeEscape)}"`;
+  let escaped = parts.join("\\ufffd");
+  // A function that is called for each match would be several times slower.
+  for (const unsafe of htmlUnsafe) escaped = escaped.replaceAll(unsafe, unicodeEscape(unsafe));
+  return `"${escaped}"`;
 }
 
 /** Prints a float64. JavaScript and Go print the same digits and exponents, except for −0. */
@@ -24,7 +27,7 @@ export function goMap<Value>(
 }
 
 const needsEscape = /["\\\p{Cc}<>&\u2028\u2029\ud800-\udfff]/u;
-const htmlUnsafe = /[<>&\u2028\u2029]/g;
+const htmlUnsafe = "<>&\u2028\u2029";
 
 const unicodeEscape = (character: string): string =>
   `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;

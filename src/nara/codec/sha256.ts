@@ -17,3 +17,12 @@ export function sha256(...parts: readonly (string | Uint8Array)[]): Uint8Array {
 
 /** The digest of a text as 64 lower-case hex digits. */
 export const sha256Hex = (text: string): string => bytesToHex(noble(utf8(text)));
+
+/**
+ * Hashes texts that begin alike. Each call adds `more` to their beginning, and returns the digest of
+ * that beginning followed by `end`.
+ */
+export function createGrowingHash(): (more: string, end: string) => Uint8Array {
+  const hash = noble.create();
+  return (more, end) => hash.update(utf8(more)).clone().update(utf8(end)).digest();
+}

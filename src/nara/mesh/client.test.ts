@@ -196,6 +196,14 @@ describe("answers that alice refuses", () => {
     expect(peers.isProven("bob")).toBe(false);
   });
 
+  test("an answer that repeats its list of checkpoints is refused", async () => {
+    const body = utf8(`{${Array(11).fill(`"checkpoints":[${Array(10_000).fill("{}")}]`)}}`);
+    mesh.tamper((answer) => ({ ...answer, body }));
+    expect(await refusalOf(client.fetchCheckpoints("bob", 1000, 0))).toMatchObject({
+      type: "untrusted",
+    });
+  });
+
   test("an unsigned answer", async () => {
     mesh.tamper(({ status, body }) => ({ status, headers: new Map(), body }));
     expect(await askSync()).toMatchObject({ why: "missing auth headers in response" });

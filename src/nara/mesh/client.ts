@@ -10,13 +10,21 @@ import { nsPerS } from "../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { SignatureClaim } from "../base/ports.ts";
 import { decodeBase64 } from "../codec/base64.ts";
-import { bool, decodeGoStream, encodeGo, type GoType, struct, text } from "../codec/go-types.ts";
+import {
+  bool,
+  decodeGoStream,
+  encodeGo,
+  type GoType,
+  int64,
+  struct,
+  text,
+} from "../codec/go-types.ts";
 import type { JsonRefusal } from "../codec/json-reader.ts";
 import { syncRequest } from "../events/event-messages.ts";
 import { encodeSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import type { Coordinate } from "../identity/barrio.ts";
-import { batchLimits, type EventList, readEventList } from "../sync/event-list.ts";
-import { runInTurns } from "../sync/list-message.ts";
+import { type EventList, readEventList } from "../sync/event-list.ts";
+import { readListMessage, runInTurns } from "../sync/list-message.ts";
 import { readSyncResponse, type SyncResponse, syncResponseClaim } from "../sync/sync-response.ts";
 import {
   checkZine,
@@ -27,7 +35,6 @@ import {
   zineClaim,
 } from "../sync/zine.ts";
 import { type Ask, type AskParts, type AskRefusal, createAsk, type MeshQuestion } from "./ask.ts";
-import { checkpointsAnswer } from "./endpoints/checkpoints-all.ts";
 import { coordinatesAnswer } from "./endpoints/coordinates.ts";
 import type { GuideEntry } from "./endpoints/endpoint.ts";
 import { peerAnswer, redirectHeader } from "./endpoints/peer-query.ts";
@@ -286,10 +293,14 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
         };
         const answer = await ask(name, { ...question, ...batch, ...turn });
         if (!answer.ok) return answer;
-        const read = decodeGoStream(checkpointsAnswer, answer.value.text, batchLimits);
+        const read = await runInTurns(readListMessage(answer.value.text, checkpointsPage), clock);
         if (!read.ok) return unreadable("answer", read.refusal);
-        const { checkpoints, total, has_more: hasMore } = read.value;
-        return accept({ ...readEventList(checkpoints), total: Number(total), hasMore });
+        const { events, ids, head } = read.value;
+        return accept({
+          ...readEventList(events, ids),
+          total: Number(head.total),
+          hasMore: head.has_more,
+        });
       }),
 
     async fetchStanding(name) {
@@ -300,6 +311,8 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
     },
   };
 }
+
+const checkpointsPage = { list: "checkpoints", head: { total: int64, has_more: bool } };
 
 const get = (path: PathOf<"GET">): MeshQuestion => ({
   ...brief,

@@ -19,6 +19,7 @@ import {
   textOf,
 } from "../testing/mesh-nara.ts";
 import { createVirtualClock, type VirtualClock } from "../testing/virtual-clock.ts";
+import { costOfAdding, costOfReading } from "./endpoints/cost-of-events.ts";
 import type { WorkBudget } from "./endpoints/work-budget.ts";
 import { signRequest, verifyResponse } from "./wire/auth.ts";
 
@@ -301,25 +302,57 @@ test("a directly sent event is kept if it is signed, valid and new", async () =>
   expect(nara.drops).toEqual(["duplicate", "future"]);
 });
 
-test("work for an answer is counted once, by an estimate or by the measured time", async () => {
-  const charged: string[] = [];
+/** The milliseconds that bob charges for a request, if decoding its body and each other measured part take this long. */
+async function chargeFor(path: string, body: string, partMs = 0): Promise<number> {
+  let chargedMs = 0;
+  let nowMs = 0;
   const workBudget: WorkBudget = {
     retryAfterS: () => undefined,
-    spend: () => void charged.push("estimate"),
-    measure: (_, work) => {
-      charged.push("time");
-      return work();
+    spend: (_, workMs) => {
+      chargedMs += workMs;
     },
+    measure: (_, work) => work(),
   };
-  nara = naraBob({ more: { workBudget } });
-  const zine = zineText([teaseBy(alice)], alice, clock.nowNs());
-  expect((await nara.ask(signed(alice, "/gossip/zine", zine))).status).toBe(200);
-  // Estimates for reading and for taking in, and the time that the signature took.
-  expect(charged.splice(0)).toEqual(["estimate", "estimate", "time"]);
-  expect(
-    (await nara.ask(signed(alice, "/events/sync", '{"from":"alice","mode":"sample"}'))).status,
-  ).toBe(200);
-  expect(charged).toEqual(["time", "time"]);
+  const monotonicMs = (): number => (nowMs += partMs);
+  const carryPostcard = async () => refuse("not valid");
+  const more = { workBudget, carryPostcard, clock: { ...clock, monotonicMs } };
+  await naraBob({ more }).ask(signed(alice, path, body));
+  return chargedMs;
+}
+
+test("work for an answer is counted once, by an estimate or by the measured time", async () => {
+  const zine = zineOf(alice, [teaseBy(alice)]);
+  const estimateMs = costOfReading(zine.length) + costOfAdding(1, 0);
+  expect(await chargeFor("/gossip/zine", zine, 0.25)).toBeCloseTo(estimateMs);
+  expect(await chargeFor("/events/sync", '{"from":"alice","mode":"sample"}', 7)).toBe(7);
+});
+
+test("a sender pays for the real time if its body is slower to read than estimated", async () => {
+  for (const path of ["/dm", "/world/relay", "/mesh/message"]) {
+    expect(await chargeFor(path, "{}", 100)).toBeCloseTo(100);
+  }
+  // The first part, and four steps of reading.
+  const zine = `{"events":[${Array(1000).fill("{}")}]}`;
+  expect(await chargeFor("/gossip/zine", zine, 100)).toBeCloseTo(500);
+});
+
+test("a sender pays for each hop of a postcard and each vote of a checkpoint", async () => {
+  const card = `{"hops":[${Array(200).fill("{}")}]}`;
+  expect(await chargeFor("/world/relay", card)).toBeGreaterThan(costOfAdding(200, 0));
+  const checkpoint = newSyncEvent("checkpoint", clock.nowNs(), { signatures: Array(20).fill("") });
+  const zine = zineOf(alice, Array(10).fill(checkpoint));
+  expect(await chargeFor("/gossip/zine", zine)).toBeGreaterThan(costOfAdding(200, 0));
+});
+
+test("a host can refuse unproven imports before they are read, but not those of the owner", async () => {
+  const statusOf = async (body: string): Promise<number> => {
+    const request = unsigned("/api/events/import", "POST", body);
+    return (await nara.ask({ ...request, mayReadUnproven: () => false })).status;
+  };
+  expect(await statusOf("not JSON")).toBe(403);
+  expect(await statusOf(writeImportRequest([teaseBy(alice)], bob.keyPair, clock.nowNs()))).toBe(
+    200,
+  );
 });
 
 test("a body that the endpoint does not use is not decoded, because anybody may send megabytes", async () => {

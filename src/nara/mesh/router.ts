@@ -34,12 +34,34 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
   const { me, keyPair, clock, crypto, keyring, workBudget, countDrop } = parts;
   const auth = { keyOf: keyring.keyOf, crypto };
 
-  const runEndpoint = async (endpoint: Endpoint, asked: EndpointRequest): Promise<MeshResponse> => {
-    const { cost } = endpoint;
-    if (typeof cost === "function") workBudget.spend(asked.payer, cost(asked.body.length));
+  const runEndpoint = async (
+    { cost, maxBodyBytes, answer }: Endpoint,
+    request: MeshRequest,
+    { rawQuery }: Target,
+    sender: string,
+    payer: string,
+  ): Promise<MeshResponse> => {
+    let paidMs = typeof cost === "function" ? cost(request.body.length) : 0;
+    if (cost !== "free") workBudget.spend(payer, paidMs);
+    let measuredMs = 0;
+    // A sender can always find a body that is slower than the estimate. It then pays the difference.
+    const measure: EndpointRequest["measure"] = (work) => {
+      const beganMs = clock.monotonicMs();
+      try {
+        return work();
+      } finally {
+        measuredMs += clock.monotonicMs() - beganMs;
+        if (cost !== "free" && measuredMs > paidMs) {
+          workBudget.spend(payer, measuredMs - paidMs);
+          paidMs = measuredMs;
+        }
+      }
+    };
     try {
-      if (cost !== "measured") return await endpoint.answer(asked);
-      return await workBudget.measure(asked.payer, () => endpoint.answer(asked));
+      return await measure(() => {
+        const body = maxBodyBytes > 0 ? fromUtf8(request.body) : "";
+        return answer({ ...request, rawQuery, body, sender, payer, measure });
+      });
     } catch {
       return textAnswer(500, "Internal Server Error");
     }
@@ -107,10 +129,7 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
     if (refusal !== undefined) return refusal;
     const answer = isTooLarge(endpoint, body)
       ? bodyTooLarge()
-      : await runEndpoint(
-          endpoint,
-          toEndpointRequest(endpoint, request, target, { sender, payer }),
-        );
+      : await runEndpoint(endpoint, request, target, sender, payer);
     const signed = workBudget.measure(payer, () =>
       signResponse({ name: me.name, keyPair }, clock.nowNs(), answer.body),
     );
@@ -133,10 +152,7 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
     const payer = unnamedCaller(request.headers);
     const refusal = refusalFor(payer, endpoint, request.body);
     if (refusal !== undefined) return refusal;
-    return runEndpoint(
-      endpoint,
-      toEndpointRequest(endpoint, request, target, { sender: "", payer }),
-    );
+    return runEndpoint(endpoint, request, target, "", payer);
   };
 }
 
@@ -163,20 +179,6 @@ const readsList = ({ maxBodyBytes }: Endpoint): boolean => maxBodyBytes > maxFra
 /** A body that is not used may have any size. The transport has its own limit. */
 const isTooLarge = ({ maxBodyBytes }: Endpoint, body: Uint8Array): boolean =>
   maxBodyBytes > 0 && body.length > maxBodyBytes;
-
-const toEndpointRequest = (
-  { maxBodyBytes }: Endpoint,
-  request: MeshRequest,
-  { rawQuery }: Target,
-  { sender, payer }: Pick<EndpointRequest, "sender" | "payer">,
-): EndpointRequest => ({
-  method: request.method,
-  headers: request.headers,
-  rawQuery,
-  body: maxBodyBytes > 0 ? fromUtf8(request.body) : "",
-  sender,
-  payer,
-});
 
 /**
  * Go's server does the same, but adds an HTML page. Browsers would show it under the host name of

@@ -1,8 +1,6 @@
 /** A list of events from another nara, divided into readable and unreadable events. */
 
 import type { DropReason } from "../base/drops.ts";
-import { maxBatchBytes, maxBatchEvents, maxDepth, maxStringBytes } from "../base/limits.ts";
-import type { JsonLimits } from "../codec/json-reader.ts";
 import { fromWire, type SyncEvent, type WireEvent } from "../events/sync-event.ts";
 
 export interface EventList {
@@ -14,22 +12,14 @@ export interface EventList {
   readonly drops: ReadonlyMap<DropReason, number>;
 }
 
-/** Limits for a message with a list of events (base/limits.ts). */
-export const batchLimits: JsonLimits = {
-  size: maxBatchBytes,
-  depth: maxDepth,
-  entries: maxBatchEvents,
-  stringBytes: maxStringBytes,
-};
-
 /**
  * An unreadable event does not affect the others.
  *
- * @param ids the ids of all events that were sent, if there were more than in `wire`
+ * @param ids the ids of all events that were sent. They may be more than those in `wire`
  */
 export function readEventList(
   wire: readonly WireEvent[] | null,
-  ids: readonly string[] = (wire ?? []).map(({ id }) => id),
+  ids: readonly string[],
 ): EventList {
   const events: SyncEvent[] = [];
   const drops = new Map<DropReason, number>();

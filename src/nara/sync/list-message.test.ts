@@ -1,12 +1,13 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { maxBatchEvents } from "../base/limits.ts";
+import { maxBatchBytes, maxBatchEvents } from "../base/limits.ts";
 import { decodeGoStream, int64, text } from "../codec/go-types.ts";
+import { plazaLimits } from "../codec/json-reader.ts";
 import { encodeSyncEvent, newSyncEvent } from "../events/sync-event.ts";
 import { runAtOnce, zineType as wireZine } from "../testing/event-lists.ts";
-import { batchLimits } from "./event-list.ts";
 import { readListMessage, runInTurns } from "./list-message.ts";
 
+const batchLimits = { ...plazaLimits, size: maxBatchBytes, entries: maxBatchEvents };
 const zineType = {
   list: "events",
   head: { from: text, created_at: int64, signature: text },
@@ -72,6 +73,14 @@ test("events beyond the limit are counted, but not read", () => {
   expect(found.ok && found.value.ids.length).toBe(100_000);
   const tooMany = `{"events":[${Array(100_001).fill("{}").join(",")}]}`;
   expect(read(tooMany)).toEqual({ ok: false, refusal: "too_many_entries" });
+});
+
+test("the limits for events apply to all repetitions of their key together", () => {
+  const lists = (count: number) =>
+    `{${Array(count).fill(`"events":[${Array(maxBatchEvents).fill("{}")}]`)}}`;
+  const twice = read(lists(2));
+  expect(twice.ok && twice.value.events?.length).toBe(0);
+  expect(read(lists(11)).ok).toBe(false);
 });
 
 test("a value that is longer than a piece is refused", () => {

@@ -83,6 +83,8 @@ export function* readListMessage<Head>(
   }
   let events: WireEvent[] | null = null;
   let ids: string[] = [];
+  /** A message may repeat the key of the list, so the limits apply to all its lists together. */
+  let count = 0;
 
   const isNull = readNull(reader);
   if (!isNull && jsonKindOf(peek(reader)) !== "object") {
@@ -99,14 +101,15 @@ export function* readListMessage<Head>(
         if (jsonKindOf(peek(reader)) !== "array") refuseJson(reader, "mistyped");
         events = [];
         for (let at = 0; nextElement(reader, at); at++) {
-          if (at < maxBatchEvents) {
+          if (++count > maxCountedEvents) refuseJson(reader, "too_many_entries");
+          if (count <= maxBatchEvents) {
             const event = readInto(wireEvent, reader, previous?.[at] ?? wireEvent.zero());
             events.push(event);
             ids.push(event.id);
           } else {
             ids.push(readInto(idOnly, reader, idOnly.zero()).id);
           }
-          if (pieces.isDone(at + 1)) {
+          if (pieces.isDone(count)) {
             yield;
             pieces.next();
           }
@@ -128,14 +131,19 @@ export function* readListMessage<Head>(
   return refuse(pieces.isLast() ? reader.refusal : "too_large");
 }
 
-/** Does one step after the other, and lets other tasks run in between. */
+/**
+ * Does one step after the other, and lets other tasks run in between.
+ *
+ * @param measure runs a step and counts its time
+ */
 export async function runInTurns<Value>(
   pieces: InSteps<Value>,
   clock: Pick<Clock, "yieldToEventLoop">,
+  measure = <Result>(step: () => Result): Result => step(),
 ): Promise<Value> {
   for (;;) {
     await clock.yieldToEventLoop();
-    const step = pieces.next();
+    const step = measure(() => pieces.next());
     if (step.done === true) return step.value;
   }
 }
@@ -146,7 +154,7 @@ interface Pieces {
   /**
    * Whether the current step should end.
    *
-   * @param elements number of elements that were read from the current list
+   * @param elements number of elements that were read
    */
   isDone(elements: number): boolean;
   isLast(): boolean;

@@ -113,6 +113,10 @@ export const maxSources = 20_000;
 export interface ResidentMemoryLimits {
   /** Requests and answers that are not complete yet. A sample of 5000 events has about 3 MB. */
   readonly arrivingBytes: number;
+  /** Complete requests with their heads, until their handlers return. 3000 short ones of one source fit. */
+  readonly runningRequestBytes: number;
+  /** Imports that are read before they are proven. Each 256 KB count as one, and take up to 50 ms. */
+  readonly unprovenImportsPerMinute: number;
   /** Complete zines that are not answered yet. Seven of the largest fit. */
   readonly completeZineBytes: number;
   /** All other complete requests. They are counted separately, because a postcard waits for its next carrier. */
@@ -141,6 +145,8 @@ export interface ResidentMemoryLimits {
 
 export const residentMemoryLimits: ResidentMemoryLimits = {
   arrivingBytes: 64 * 1024 * 1024,
+  runningRequestBytes: 64 * 1024 * 1024,
+  unprovenImportsPerMinute: 20,
   completeZineBytes: 32 * 1024 * 1024,
   completeRequestBytes: 16 * 1024 * 1024,
   completeAnswerBytes: 96 * 1024 * 1024,

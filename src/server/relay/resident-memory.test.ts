@@ -3,11 +3,14 @@ import { maxFrameBytes } from "../../nara/base/limits.ts";
 import type { MeshHandler, MeshRequest } from "../../nara/base/mesh-transport.ts";
 import { accept } from "../../nara/base/outcome.ts";
 import { textAnswer } from "../../nara/mesh/wire/answers.ts";
+import { sourceHeader } from "../../nara/mesh/wire/source.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { encodeFrame, type Frame } from "../../tunnel/frames.ts";
 import { ignoringListener } from "../../tunnel/streams.ts";
 import { createArrivingBodies } from "./arriving-bodies.ts";
 import { residentMemoryLimits as limits } from "./limits.ts";
 import { createResidentMemory } from "./resident-memory.ts";
+import { createResidentTunnel, residentStreamLimits } from "./resident-tunnel.ts";
 import { keyOf, openTestRelay } from "./testing.ts";
 
 const mb = 1024 * 1024;
@@ -17,6 +20,14 @@ const requestOf = (bytes: number, target = "/gossip/zine"): MeshRequest => ({
   target,
   headers: new Map(),
   body: new Uint8Array(bytes),
+});
+
+const requestFromSource = (source: string, bytes: number, padding = ""): MeshRequest => ({
+  ...requestOf(bytes),
+  headers: new Map([
+    [sourceHeader, source],
+    ["x-nara-padding", padding],
+  ]),
 });
 
 function createServer() {
@@ -58,7 +69,7 @@ function createServer() {
   };
   const sendZine = async (bytes: number): Promise<number> =>
     (await memory.limitRequests(answerZine)(requestOf(bytes))).status;
-  return { clock, seen, ask, sendZine, finishVerifying };
+  return { clock, memory, seen, ask, answerZine, sendZine, finishVerifying };
 }
 
 test("all residents together answer one large request at a time, and small ones at once", async () => {
@@ -170,4 +181,77 @@ test("the limit for unfinished bodies applies to the requests and answers of a r
     const served = await eve.client.send(`http://${alice.address()}`, request, bounds);
     expect([answer.ok, served.ok]).toEqual([bytes === 100, bytes === 100]);
   }
+});
+
+test("requests count with their heads until their handlers return, and leave room for other sources", async () => {
+  const { memory } = createServer();
+  const running: (() => void)[] = [];
+  const handler: MeshHandler = () =>
+    new Promise((resolve) => running.push(() => resolve(textAnswer(200, "ok"))));
+  const head = "a".repeat(16_000);
+  const countAccepted = (source: string): number => {
+    const before = running.length;
+    for (let count = 0; count < 2_000; count++) {
+      void memory.limitRequests(handler, () => true)(requestFromSource(source, 0, head));
+    }
+    return running.length - before;
+  };
+  const first = countAccepted("eve");
+  expect(first).toBeLessThan(500);
+  expect(countAccepted("trudy")).toBeLessThan(250);
+  expect(countAccepted("bob")).toBeGreaterThan(100);
+  for (const finish of running.splice(0)) finish();
+  await new Promise(setImmediate);
+  expect(countAccepted("eve")).toBe(first);
+});
+
+test("the lists of one source leave turns for other sources", async () => {
+  const { clock, memory, seen, answerZine } = createServer();
+  const answer = memory.limitRequests(answerZine);
+  for (let count = 0; count < 40; count++) void answer(requestFromSource("eve", 200_000));
+  void answer(requestFromSource("bob", 1_000));
+  await clock.advance(1_000);
+  expect(seen).toContain("zine of 1000 read");
+});
+
+test("a resident does not read a list whose caller has left before its turn", async () => {
+  const clock = createVirtualClock();
+  const tunnel = createResidentTunnel(
+    clock,
+    residentStreamLimits(),
+    createResidentMemory(clock, limits),
+  );
+  const receive = (frame: Frame): void => tunnel.streams.receive(encodeFrame(frame)!);
+  const cancel = (): void => receive({ type: "cancel", stream: 2, reason: "gone" });
+  const outcome = new Promise((resolve) => {
+    tunnel.mesh.serve(async ({ waitForTurn }) => {
+      const turn = waitForTurn?.();
+      cancel();
+      resolve(
+        turn?.then(
+          () => "read",
+          () => "not read",
+        ),
+      );
+      await turn;
+      return textAnswer(200, "ok");
+    });
+  });
+  const head = { method: "POST", authority: "a", target: "/gossip/zine", fields: [] };
+  receive({ type: "request", stream: 2, head });
+  receive({ type: "end", stream: 2 });
+  expect(await outcome).toBe("not read");
+});
+
+test("all residents together read only a few unproven imports", async () => {
+  const { memory } = createServer();
+  let read = 0;
+  const handler: MeshHandler = async ({ mayReadUnproven }) => {
+    if (mayReadUnproven?.() !== false) read += 1;
+    return textAnswer(403, "no");
+  };
+  for (let count = 0; count < 100; count++) {
+    await memory.limitRequests(handler)(requestFromSource(`source ${count}`, 100));
+  }
+  expect(read).toBe(limits.unprovenImportsPerMinute);
 });

@@ -8,18 +8,29 @@
  * | is complete | bytes | it may take half of the free room, so large ones are refused first |
  * | is read, if it has a list of events | text and events, many times its size | it waits for its turn |
  *
+ * A request counts with its head until its handler returns, also if its caller has left. One source gets
+ * at most half of the room that others leave, and a quarter of the turns.
+ *
  * Reading never waits for another nara, so nobody can keep a turn by being slow.
  */
 import { maxFrameBytes } from "../../nara/base/limits.ts";
-import type { MeshHandler, MeshSend, MeshTransport } from "../../nara/base/mesh-transport.ts";
+import type {
+  MeshHandler,
+  MeshRequest,
+  MeshSend,
+  MeshTransport,
+} from "../../nara/base/mesh-transport.ts";
 import { refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
+import { createRateLimit } from "../../nara/base/rate-limit.ts";
 import { textAnswer } from "../../nara/mesh/wire/answers.ts";
+import { unnamedCaller } from "../../nara/mesh/wire/source.ts";
 import { type ArrivingBodies, createArrivingBodies } from "./arriving-bodies.ts";
 import type { ResidentMemoryLimits } from "./limits.ts";
 
 export interface ResidentMemory extends ArrivingBodies {
-  limitRequests(handler: MeshHandler): MeshHandler;
+  /** @param isCancelled whether the caller has left. Its list is then not read */
+  limitRequests(handler: MeshHandler, isCancelled?: () => boolean): MeshHandler;
   /** Call it once for each resident. */
   limitAnswers(send: MeshSend): Required<Pick<MeshTransport, "send" | "askForList" | "onTaking">>;
 }
@@ -27,7 +38,7 @@ export interface ResidentMemory extends ArrivingBodies {
 /** Gives back a place or some room. Further calls do nothing. */
 type Release = () => void;
 
-/** Such bodies always have room, so that pings and short questions are answered during a flood. */
+/** The limits for bodies never refuse these, so that pings and short questions are answered during a flood. */
 const tinyBodyBytes = 4 * 1024;
 /** A large list is followed by a pause for everything else: 100 ms after 4 MB. */
 const bytesPerPauseMs = 40_000;
@@ -38,8 +49,22 @@ const bytesPerPauseMs = 40_000;
  */
 const heapFor = (bytes: number): number => 5 * bytes + Math.min(45 * bytes, 3_000_000);
 
+/** Estimates the memory of a running request. Its head is kept twice, with two bytes for each character. */
+function memoryFor({ target, headers, body }: MeshRequest): number {
+  let bytes = 8 * 1024 + 4 * target.length + body.length;
+  for (const [name, value] of headers) bytes += 128 + 4 * (name.length + value.length);
+  return bytes;
+}
+
+/** What the running requests of one source use. */
+interface SourceUse {
+  bytes: number;
+  readonly smallLists: Places;
+  readonly largeLists: Places;
+}
+
 export function createResidentMemory(
-  clock: Pick<Clock, "after">,
+  clock: Pick<Clock, "after" | "monotonicMs">,
   limits: ResidentMemoryLimits,
 ): ResidentMemory {
   const zines = createRoom(limits.completeZineBytes);
@@ -58,21 +83,64 @@ export function createResidentMemory(
     return () => clock.after(bytes / bytesPerPauseMs, release);
   };
 
-  const limitRequests: ResidentMemory["limitRequests"] = (handler) => async (request) => {
-    const room = request.target === "/gossip/zine" ? zines : requests;
-    const releaseRoom = room.take(request.body.length);
-    if (releaseRoom === undefined) return textAnswer(503, "too many large requests");
-    let endTurn: Release | undefined;
+  const sources = new Map<string, SourceUse>();
+  let runningBytes = 0;
+  const isWithinRate = createRateLimit(clock, 1);
+
+  const answerInTurn = async (
+    handler: MeshHandler,
+    request: MeshRequest,
+    use: SourceUse,
+    isCancelled: () => boolean,
+  ): ReturnType<MeshHandler> => {
+    const bytes = request.body.length;
+    const releases: Release[] = [];
     const waitForTurn = async (): Promise<void> => {
-      endTurn = await takeTurn(request.body.length);
+      const ownPlaces = bytes <= maxFrameBytes ? use.smallLists : use.largeLists;
+      releases.push(await ownPlaces.take(heapFor(bytes)));
+      if (!isCancelled()) releases.push(await takeTurn(bytes));
+      if (isCancelled()) throw new Error("the caller has left");
     };
+    const mayReadUnproven = (): boolean =>
+      isWithinRate("", limits.unprovenImportsPerMinute, Math.max(1, bytes / maxFrameBytes));
     try {
-      return await handler({ ...request, waitForTurn });
+      return await handler({ ...request, waitForTurn, mayReadUnproven });
+    } catch (error) {
+      if (!isCancelled()) throw error;
+      return textAnswer(503, "the caller has left");
     } finally {
-      releaseRoom();
-      endTurn?.();
+      for (const release of releases) release();
     }
   };
+
+  const limitRequests: ResidentMemory["limitRequests"] =
+    (handler, isCancelled = () => false) =>
+    async (request) => {
+      const source = unnamedCaller(request.headers);
+      const use = sources.get(source) ?? {
+        bytes: 0,
+        smallLists: createPlaces(limits.heapOfSmallLists / 4),
+        largeLists: createPlaces(limits.heapOfLargeLists / 4),
+      };
+      const bytes = memoryFor(request);
+      if (use.bytes + bytes > limits.runningRequestBytes - runningBytes) {
+        return textAnswer(503, "too many requests wait for their answers");
+      }
+      const room = request.target === "/gossip/zine" ? zines : requests;
+      const releaseRoom = room.take(request.body.length);
+      if (releaseRoom === undefined) return textAnswer(503, "too many large requests");
+      sources.set(source, use);
+      use.bytes += bytes;
+      runningBytes += bytes;
+      try {
+        return await answerInTurn(handler, request, use, isCancelled);
+      } finally {
+        releaseRoom();
+        use.bytes -= bytes;
+        runningBytes -= bytes;
+        if (use.bytes === 0) sources.delete(source);
+      }
+    };
 
   const limitAnswers: ResidentMemory["limitAnswers"] = (send) => {
     const taking = createTakingCounter();
@@ -147,6 +215,8 @@ function createRoom(maxBytes: number) {
     },
   };
 }
+
+type Places = ReturnType<typeof createPlaces>;
 
 /**
  * Gives places in the order of the calls, as long as any are free. So the last caller may take more than

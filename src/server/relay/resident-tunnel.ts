@@ -72,9 +72,19 @@ export function createResidentTunnel(
       close: () => relaySide()?.connectionLost("the nara has left"),
     },
     serve: (head, exchange) =>
-      memory.countRequest(exchange, (counted) =>
-        serveExchange(serving.handler(), requestMemory, head, counted),
-      ),
+      memory.countRequest(exchange, (counted) => {
+        let isCancelled = false;
+        const handler = serving.handler();
+        const limited = handler && memory.limitRequests(handler, () => isCancelled);
+        const listener = serveExchange(limited, requestMemory, head, counted);
+        return {
+          ...listener,
+          onCancel: (reason) => {
+            isCancelled = true;
+            listener.onCancel(reason);
+          },
+        };
+      }),
     onClosed: (reason) => setAddress("", reason),
   });
   const toNara = createFrameQueue(streams.receive);
@@ -99,7 +109,7 @@ export function createResidentTunnel(
     mesh: {
       ...memory.limitAnswers(createTunnelSend(() => openStreams() && counted)),
       hints: createTunnelHints(openStreams),
-      serve: (handler) => serving.serve(memory.limitRequests(handler)),
+      serve: serving.serve,
       address: () => address,
       trouble: () => trouble,
       onChange: changes.add,

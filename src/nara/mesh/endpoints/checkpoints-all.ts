@@ -11,7 +11,7 @@ import { queryValue } from "../wire/target.ts";
 import type { Endpoint, EndpointParts } from "./endpoint.ts";
 import { createRecentAnswers } from "./recent-answers.ts";
 
-export const checkpointsAnswer = struct({
+const checkpointsAnswer = struct({
   /** Null if there is no checkpoint. */
   checkpoints: list(wireEvent),
   count: int64,

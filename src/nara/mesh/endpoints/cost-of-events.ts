@@ -1,6 +1,6 @@
 /**
  * Estimates how long it takes to read and add events. This work is done in parts, and other work
- * happens between them, so it cannot be measured. Reading, verifying and adding an event of 500
+ * happens between them, so only the reading can be measured (router.ts). Reading, verifying and adding an event of 500
  * bytes takes 0.1 ms. Signing the answer takes about 1 ms (`npm run bench -- answers`).
  */
 export const costOfEvents = (bodyBytes: number): number => 1 + bodyBytes / 5_000;
@@ -9,8 +9,9 @@ export const costOfReading = (bodyBytes: number): number => 1 + bodyBytes / 20_0
 /**
  * The time for verifying and adding.
  *
+ * @param signatures one for each event, for each vote of a checkpoint, or for each hop of a postcard
  * @param arrivals how many of the events are new hey_theres and chaus. Each brings a key, and changes
  * what the nara knows about a neighbour
  */
-export const costOfAdding = (events: number, arrivals: number): number =>
-  0.08 * events + 0.5 * arrivals;
+export const costOfAdding = (signatures: number, arrivals: number): number =>
+  0.08 * signatures + 0.5 * arrivals;

@@ -1,7 +1,7 @@
 /** An endpoint answers one kind of request from peers. */
 
 import type { DropReason } from "../../base/drops.ts";
-import type { MeshHeaders, MeshResponse } from "../../base/mesh-transport.ts";
+import type { MeshRequest, MeshResponse } from "../../base/mesh-transport.ts";
 import type { Outcome } from "../../base/outcome.ts";
 import type { Clock, Crypto, KeyPair, Random } from "../../base/ports.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
@@ -34,13 +34,12 @@ export interface Endpoint {
  * |---|---|
  * | `"free"` | answers that everybody gets at any time |
  * | `"measured"` | answers that are made without a break |
- * | a function | answers that are made in parts. It estimates the milliseconds from the size of the body |
+ * | a function | answers that are made in parts. It estimates the milliseconds from the size of the body. If the measured parts take longer, their time counts |
  */
 export type AnswerCost = "free" | "measured" | ((bodyBytes: number) => number);
 
-export interface EndpointRequest {
-  readonly method: string;
-  readonly headers: MeshHeaders;
+export interface EndpointRequest
+  extends Pick<MeshRequest, "method" | "headers" | "mayReadUnproven"> {
   readonly rawQuery: string;
   /** UTF-8 text of the body. */
   readonly body: string;
@@ -51,6 +50,8 @@ export interface EndpointRequest {
    * a sender (wire/source.ts). "" if the signature was used before.
    */
   readonly payer: string;
+  /** Runs a later part of the answer, and counts its time. The first part is always measured. */
+  measure<Result>(work: () => Result): Result;
 }
 
 /** What peers may know about a neighbour. */

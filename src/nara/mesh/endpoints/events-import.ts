@@ -78,13 +78,14 @@ export function eventsImportEndpoint(parts: Parts): Endpoint {
     isAuthenticated: false,
     onlyReads: false,
     maxBodyBytes: maxBatchBytes,
-    // The owner's requests are always read. All others share one limit, see `allow`.
+    // The owner's requests are always read. All others share one limit.
     cost: "free",
-    async answer({ method, body }) {
+    async answer({ method, body, mayReadUnproven }) {
       if (method !== "POST") return methodNotAllowed();
       const mayRead =
         (await isNewFromOwner(body)) ||
-        isWithinRate(sharedKey, batchUnitsPerMinute, batchUnits(body));
+        (isWithinRate(sharedKey, batchUnitsPerMinute, batchUnits(body)) &&
+          mayReadUnproven?.() !== false);
       if (!mayRead) {
         countDrop("rate_limited");
         return refused(403, "Authentication failed: too many failed attempts");

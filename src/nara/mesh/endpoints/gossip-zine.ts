@@ -51,9 +51,9 @@ export function gossipZineEndpoint(parts: Parts): Endpoint {
     // The headers do not prove who wrote the body. So the sender pays for reading, and for the rest
     // only after the signature of the zine was verified.
     cost: costOfReading,
-    async answer({ method, body, sender, payer }) {
+    async answer({ method, body, sender, payer, measure }) {
       if (method !== "POST") return methodNotAllowed();
-      const read = await runInTurns(readZine(body), clock);
+      const read = await runInTurns(readZine(body), clock, measure);
       if (!read.ok) {
         parts.countDrop(read.refusal);
         return textAnswer(400, "Invalid JSON");
@@ -70,7 +70,10 @@ export function gossipZineEndpoint(parts: Parts): Endpoint {
       const arrivals = zine.events.filter(
         (event) => bringsKey(event) && intake.whyNotWanted(event) === undefined,
       );
-      const addingMs = costOfAdding(zine.events.length, arrivals.length);
+      const signatures = zine.events.flatMap((event) =>
+        event.kind === "checkpoint" ? event.payload.signatures : event.sig,
+      );
+      const addingMs = costOfAdding(signatures.length, arrivals.length);
       const retryAfterS = workBudget.retryAfterS(payer, addingMs);
       if (retryAfterS !== undefined) {
         parts.countDrop("rate_limited");

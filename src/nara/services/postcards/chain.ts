@@ -4,10 +4,11 @@
  * of a hop covers neither its own stamp nor its own time. The next hop covers them, so nothing
  * covers those of the last one.
  */
-import { sha256 } from "#sha256";
+import { createGrowingHash, sha256 } from "#sha256";
 import type { Crypto, KeyPair, SignatureClaim } from "../../base/ports.ts";
 import { decodeBase64, encodeBase64 } from "../../codec/base64.ts";
 import { base64ErrorIndex } from "../../codec/base64-error.ts";
+import { goString } from "../../codec/go-json.ts";
 import { encodeGo, list, struct, text, type ValueOf } from "../../codec/go-types.ts";
 import { stamps } from "../../events/stamps.ts";
 import { type Postcard, postcardHop } from "../../mesh/wire/postcard.ts";
@@ -98,13 +99,17 @@ export async function chainFault(
   const hops = hopsOf(card);
   const claims: SignatureClaim[] = [];
   let unreadable: string | undefined;
+  // The signed texts begin alike. So each hop is printed and hashed once, not for each later hop again.
+  const digestWith = createGrowingHash();
+  let newText = hopText(card, [], "").slice(0, -endOfText("").length);
   for (const [index, hop] of hops.entries()) {
     const publicKey = keyOf(hop.nara);
     const signature = decodeBase64(hop.signature);
     if (publicKey === undefined) unreadable = `unknown public key for ${hop.nara}`;
     else if (signature === undefined) unreadable = badEncoding(hop);
-    else claims.push({ publicKey, message: digestAt(card, index), signature });
+    else claims.push({ publicKey, message: digestWith(newText, endOfText(hop.nara)), signature });
     if (unreadable !== undefined) break;
+    newText = (index === 0 ? "" : ",") + encodeGo(postcardHop, hop);
   }
   const invalidIndex = (await verify(claims)).indexOf(false);
   const invalidHop = hops[invalidIndex];
@@ -117,6 +122,9 @@ export function digestAt(card: Postcard, index: number): Uint8Array {
   const hops = hopsOf(card);
   return hopDigest(card, hops.slice(0, index), hops[index]?.nara ?? "");
 }
+
+/** What follows the earlier hops in {@link hopText}. */
+const endOfText = (nara: string): string => `],"current_nara":${goString(nara)}}`;
 
 const badEncoding = ({ nara, signature }: Hop): string =>
   `invalid signature encoding for ${nara}: ` +

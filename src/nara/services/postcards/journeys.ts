@@ -30,6 +30,8 @@ const maxStarted = 100;
 const maxPending = 1000;
 /** The reference fails if an id is shorter (§2, Weaknesses, Know and avoid). */
 const minIdBytes = 8;
+/** A stamp is one emoji, and those of the reference have up to 4 bytes (§2, Next). */
+const maxStampBytes = 32;
 
 /** How much a postcard adds to the buzz (docs/protocol/presence-and-life.md §4). */
 export const buzzOfPassing = 2;
@@ -142,8 +144,10 @@ function whyInvalid(card: Postcard): string | undefined {
   if (utf8Length(card.message) > maxStringBytes) return "postcard message is too long";
   if (!isNameWeAccept(card.originator)) return "the originator's name is not valid";
   if (hops.length >= maxPostcardHops) return "postcard has too many hops";
-  const isLong = hops.some(({ nara, signature, stamp }) =>
-    [nara, signature, stamp].some((field) => utf8Length(field) > maxFieldBytes),
+  const isLong = hops.some(
+    ({ nara, signature, stamp }) =>
+      utf8Length(stamp) > maxStampBytes ||
+      [nara, signature].some((field) => utf8Length(field) > maxFieldBytes),
   );
   return isLong ? "postcard hop is too long" : undefined;
 }

@@ -75,6 +75,19 @@ test("each change of a signed field makes the chain invalid", async () => {
   );
 });
 
+test("each hop of a postcard is printed once, however many hops follow it", async () => {
+  let prints = 0;
+  const hop = {
+    ...hopBy("bob", ""),
+    get stamp() {
+      prints += 1;
+      return "<";
+    },
+  };
+  await faultOf({ ...greeting, hops: Array(200).fill(hop) });
+  expect(prints).toBe(200);
+});
+
 test("the rules throw no exception for any postcard", async () => {
   const hop = fc.record({
     nara: fc.oneof(fc.constantFrom(...names), fc.string({ unit: "binary" })),
@@ -162,7 +175,7 @@ const refusals: readonly [string, string, Postcard, string, string, Journeys?][]
   [
     "one with a stamp too long",
     "carol",
-    { ...greeting, hops: [hopBy("bob", "x".repeat(257))] },
+    { ...greeting, hops: [hopBy("bob", "x".repeat(33))] },
     "bob",
     "postcard hop is too long",
   ],
