@@ -41,19 +41,21 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
     sender: string,
     payer: string,
   ): Promise<MeshResponse> => {
-    let paidMs = typeof cost === "function" ? cost(request.body.length) : 0;
-    if (cost !== "free") workBudget.spend(payer, paidMs);
-    let measuredMs = 0;
+    let creditMs = 0;
+    if (typeof cost === "function") {
+      creditMs = cost(request.body.length);
+      workBudget.spend(payer, creditMs);
+    }
     // A sender can always find a body that is slower than the estimate. It then pays the difference.
     const measure: EndpointRequest["measure"] = (work) => {
       const beganMs = clock.monotonicMs();
       try {
         return work();
       } finally {
-        measuredMs += clock.monotonicMs() - beganMs;
-        if (cost !== "free" && measuredMs > paidMs) {
-          workBudget.spend(payer, measuredMs - paidMs);
-          paidMs = measuredMs;
+        creditMs -= clock.monotonicMs() - beganMs;
+        if (cost !== "free" && creditMs < 0) {
+          workBudget.spend(payer, -creditMs);
+          creditMs = 0;
         }
       }
     };
