@@ -58,7 +58,9 @@ test("each attack on the mesh has its test", () => {
     textIn(`${root}tests`, isTest),
     textIn(`${root}tests/networks`, isTest),
     textIn(folder, isTest, true),
-    ...["adapters", "server", "tunnel", "nara"].map((path) => textIn(`${root}src/${path}`, isTest, true)),
+    ...["adapters", "server", "tunnel", "nara"].map((path) =>
+      textIn(`${root}src/${path}`, isTest, true),
+    ),
   ].join("\n");
   expect(meshRows.length).toBeGreaterThan(40);
   expect(meshRows.filter(({ name }) => !tests.includes(`test("${name}"`))).toEqual([]);

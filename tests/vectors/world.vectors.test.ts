@@ -16,7 +16,6 @@ import {
   hopText,
   isComplete,
   newPostcard,
-  rewardsOf,
   stampAfter,
   withHop,
 } from "../../src/nara/services/postcards/chain.ts";
@@ -34,6 +33,7 @@ import {
   readNotice,
 } from "../../src/nara/services/postcards/notice.ts";
 import { receivePostcard } from "../../src/nara/services/postcards/receive-postcard.ts";
+import { rewardsOf } from "../../src/nara/services/postcards/rewards.ts";
 import {
   forwardText,
   rankNextCarriers,

@@ -11,7 +11,8 @@ import type { Coordinate } from "../identity/barrio.ts";
 import { areInSameBarrio, type BarrioGrid, monthAt } from "../identity/barrio.ts";
 import { jsonText } from "../mesh/wire/answers.ts";
 import type { Postcard } from "../mesh/wire/postcard.ts";
-import { hopsOf, isComplete, rewardsOf } from "../services/postcards/chain.ts";
+import { hopsOf, isComplete } from "../services/postcards/chain.ts";
+import { rewardsOf } from "../services/postcards/rewards.ts";
 import { nowS, type WebApiParts, type WebRoute } from "./parts.ts";
 import { listOf, listOrNull, mapOf, structOf } from "./printed.ts";
 

@@ -71,20 +71,6 @@ export const isComplete = (card: Postcard): boolean =>
 export const hasVisited = (card: Postcard, nara: string): boolean =>
   hopsOf(card).some((hop) => hop.nara === nara);
 
-/** Rewards as the reference shows them. Clout is computed from events instead (§2). */
-const originatorReward = 10;
-const carrierReward = 2;
-
-/** The reward of each nara by name; empty until the postcard has come home. */
-export function rewardsOf(card: Postcard): ReadonlyMap<string, number> {
-  if (!isComplete(card)) return new Map();
-  const carriers = hopsOf(card).filter((hop) => hop.nara !== card.originator);
-  return new Map([
-    [card.originator, originatorReward],
-    ...carriers.map((hop): [string, number] => [hop.nara, carrierReward]),
-  ]);
-}
-
 /**
  * Finds the first invalid hop, and describes it in the reference's words. Undefined if all hops are
  * valid.
