@@ -2,7 +2,7 @@
 import { createHash, createPrivateKey, createPublicKey, sign, verify } from "node:crypto";
 import { createBoundedSet } from "../../nara/base/bounded-set.ts";
 import type { Clock, Crypto, KeyPair, SignatureClaim } from "../../nara/base/ports.ts";
-import { createWebCrypto } from "./web-crypto.ts";
+import { claimsAtOnce, createWebCrypto } from "./web-crypto.ts";
 
 /** Sixty naras make about this many signatures in a few minutes. They take about 2 MB. */
 const maxRememberedSignatures = 20_000;
@@ -53,25 +53,25 @@ export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
  * @param clock lets other work run between verifications.
  */
 export function createNodeCrypto(clock: Pick<Clock, "yieldToEventLoop">): Crypto {
-  const oneByOne: Crypto["verify"] = async (claims) => {
+  const verifyCornerCases: Crypto["verify"] = async (claims) => {
     const verdicts: boolean[] = [];
-    for (const claim of claims) {
-      await clock.yieldToEventLoop();
-      verdicts.push(isValid(claim));
+    for (let start = 0; start < claims.length; start += claimsAtOnce) {
+      if (start > 0) await clock.yieldToEventLoop();
+      verdicts.push(...(await Promise.all(claims.slice(start, start + claimsAtOnce).map(isValid))));
     }
     return verdicts;
   };
-  return createWebCrypto(globalThis.crypto.subtle, { keyPair, verify: oneByOne }, clock);
+  return createWebCrypto(globalThis.crypto.subtle, { keyPair, verify: verifyCornerCases }, clock);
 }
 
-function isValid({ publicKey, message, signature }: SignatureClaim): boolean {
-  const key = { kty: "OKP", crv: "Ed25519", x: Buffer.from(publicKey).toString("base64url") };
-  try {
-    return verify(null, message, { key, format: "jwk" }, signature);
-  } catch {
-    return false;
-  }
-}
+/** Verifies in Node's thread pool, as WebCrypto does. A key that Node refuses proves nothing. */
+const isValid = ({ publicKey, message, signature }: SignatureClaim): Promise<boolean> =>
+  new Promise<boolean>((resolve) => {
+    const key = { kty: "OKP", crv: "Ed25519", x: Buffer.from(publicKey).toString("base64url") };
+    verify(null, message, { key, format: "jwk" }, signature, (_, result) =>
+      resolve(result === true),
+    );
+  }).catch(() => false);
 
 /** It includes the lengths, so that no bytes can be moved from one part to the next. */
 const digestOf = ({ publicKey, signature, message }: SignatureClaim): string =>

@@ -22,7 +22,7 @@ const maxKeptKeys = 1024;
  * each is verified synchronously in about 50 µs, and waiting for its promise does not let other
  * work run (docs/decisions/ed25519.md).
  */
-const claimsAtOnce = 64;
+export const claimsAtOnce = 64;
 
 /**
  * @param fallback signs, and verifies the signatures that the engine does not decide.

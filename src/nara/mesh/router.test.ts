@@ -19,7 +19,7 @@ import {
   textOf,
 } from "../testing/mesh-nara.ts";
 import { createVirtualClock, type VirtualClock } from "../testing/virtual-clock.ts";
-import { costOfAdding, costOfReading } from "./endpoints/cost-of-events.ts";
+import { costOfAdding, costOfEvents, costOfReading } from "./endpoints/cost-of-events.ts";
 import type { WorkBudget } from "./endpoints/work-budget.ts";
 import { signRequest, verifyResponse } from "./wire/auth.ts";
 
@@ -302,46 +302,53 @@ test("a directly sent event is kept if it is signed, valid and new", async () =>
   expect(nara.drops).toEqual(["duplicate", "future"]);
 });
 
-/** The milliseconds that bob charges for a request, if decoding its body and each other measured part take this long. */
-async function chargeFor(path: string, body: string, partMs = 0): Promise<number> {
-  let chargedMs = 0;
-  let nowMs = 0;
+/** What bob charges for a request: the sum of his estimates, and the credit of each measured part. */
+async function chargeFor(path: string, body: string) {
+  const charge = { estimateMs: 0, creditsMs: [] as number[] };
   const workBudget: WorkBudget = {
     retryAfterS: () => undefined,
     spend: (_, workMs) => {
-      chargedMs += workMs;
+      charge.estimateMs += workMs;
     },
-    measure: (_, work) => work(),
+    measure: (_, work, credit) => {
+      charge.creditsMs.push(credit?.workMs ?? 0);
+      return work();
+    },
   };
-  const monotonicMs = (): number => (nowMs += partMs);
   const carryPostcard = async () => refuse("not valid");
-  const more = { workBudget, carryPostcard, clock: { ...clock, monotonicMs } };
-  await naraBob({ more }).ask(signed(alice, path, body));
-  return chargedMs;
+  await naraBob({ more: { workBudget, carryPostcard } }).ask(signed(alice, path, body));
+  return charge;
 }
 
 test("work for an answer is counted once, by an estimate or by the measured time", async () => {
   const zine = zineOf(alice, [teaseBy(alice)]);
-  const estimateMs = costOfReading(zine.length) + costOfAdding(1, 0);
-  expect(await chargeFor("/gossip/zine", zine, 0.25)).toBeCloseTo(estimateMs);
-  expect(await chargeFor("/events/sync", '{"from":"alice","mode":"sample"}', 7)).toBe(7);
+  const readingMs = costOfReading(zine.length);
+  // The last measured part is the signature of the answer.
+  expect(await chargeFor("/gossip/zine", zine)).toEqual({
+    estimateMs: readingMs + costOfAdding(1, 0),
+    creditsMs: [readingMs, readingMs, 0],
+  });
+  expect(await chargeFor("/events/sync", '{"from":"alice","mode":"sample"}')).toEqual({
+    estimateMs: 0,
+    creditsMs: [0, 0],
+  });
 });
 
 test("a sender pays for the real time if its body is slower to read than estimated", async () => {
   for (const path of ["/dm", "/world/relay", "/mesh/message"]) {
-    expect(await chargeFor(path, "{}", 100)).toBeCloseTo(100);
+    expect((await chargeFor(path, "{}")).creditsMs).toEqual([costOfEvents(2), 0]);
   }
-  // The first part, and four steps of reading.
+  // The first part, four steps of reading, and the signature.
   const zine = `{"events":[${Array(1000).fill("{}")}]}`;
-  expect(await chargeFor("/gossip/zine", zine, 100)).toBeCloseTo(500);
+  expect((await chargeFor("/gossip/zine", zine)).creditsMs).toHaveLength(6);
 });
 
 test("a sender pays for each hop of a postcard and each vote of a checkpoint", async () => {
   const card = `{"hops":[${Array(200).fill("{}")}]}`;
-  expect(await chargeFor("/world/relay", card)).toBeGreaterThan(costOfAdding(200, 0));
+  expect((await chargeFor("/world/relay", card)).estimateMs).toBeGreaterThan(costOfAdding(200, 0));
   const checkpoint = newSyncEvent("checkpoint", clock.nowNs(), { signatures: Array(20).fill("") });
   const zine = zineOf(alice, Array(10).fill(checkpoint));
-  expect(await chargeFor("/gossip/zine", zine)).toBeGreaterThan(costOfAdding(200, 0));
+  expect((await chargeFor("/gossip/zine", zine)).estimateMs).toBeGreaterThan(costOfAdding(200, 0));
 });
 
 test("a host can refuse unproven imports before they are read, but not those of the owner", async () => {

@@ -41,24 +41,14 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
     sender: string,
     payer: string,
   ): Promise<MeshResponse> => {
-    let creditMs = 0;
+    const credit = { workMs: 0 };
     if (typeof cost === "function") {
-      creditMs = cost(request.body.length);
-      workBudget.spend(payer, creditMs);
+      credit.workMs = cost(request.body.length);
+      workBudget.spend(payer, credit.workMs);
     }
     // A sender can always find a body that is slower than the estimate. It then pays the difference.
-    const measure: EndpointRequest["measure"] = (work) => {
-      const beganMs = clock.monotonicMs();
-      try {
-        return work();
-      } finally {
-        creditMs -= clock.monotonicMs() - beganMs;
-        if (cost !== "free" && creditMs < 0) {
-          workBudget.spend(payer, -creditMs);
-          creditMs = 0;
-        }
-      }
-    };
+    const measure: EndpointRequest["measure"] = (work) =>
+      cost === "free" ? work() : workBudget.measure(payer, work, credit);
     try {
       return await measure(() => {
         const body = maxBodyBytes > 0 ? fromUtf8(request.body) : "";

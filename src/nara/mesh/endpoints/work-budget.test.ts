@@ -120,3 +120,16 @@ test("work that fails is measured, too", () => {
   expect(() => slow.measure("alice", fail)).toThrow("no");
   expect(slow.retryAfterS("alice")).toBeGreaterThan(0);
 });
+
+test("measured time is taken from a credit first, and the rest is counted", () => {
+  let nowMs = 0;
+  const clock = { monotonicMs: () => nowMs };
+  const timed = createWorkBudget({ clock, knownSinceMs: () => undefined });
+  const credit = { workMs: 10_000 };
+  const workFor = (workMs: number) => timed.measure("alice", () => (nowMs += workMs), credit);
+  workFor(9_000);
+  expect(timed.retryAfterS("alice")).toBeUndefined();
+  workFor(6_000);
+  expect(timed.retryAfterS("alice")).toBeDefined();
+  expect(credit.workMs).toBe(0);
+});

@@ -33,8 +33,12 @@ export interface WorkBudget {
   retryAfterS(caller: string, expectedMs?: number): number | undefined;
   /** Counts work for this caller, before or after it is done. */
   spend(caller: string, workMs: number): void;
-  /** Runs `work` for a caller, and counts the time until it returns. */
-  measure<Result>(caller: string, work: () => Result): Result;
+  /**
+   * Runs `work` for a caller, and counts the time until it returns.
+   *
+   * @param credit what the caller has paid in advance. The time is taken from it first
+   */
+  measure<Result>(caller: string, work: () => Result, credit?: { workMs: number }): Result;
 }
 
 export interface WorkBudgetParts {
@@ -114,12 +118,16 @@ export function createWorkBudget({ clock, knownSinceMs }: WorkBudgetParts): Work
       return waitS;
     },
     spend,
-    measure(caller, work) {
+    measure(caller, work, credit = { workMs: 0 }) {
       const beganMs = clock.monotonicMs();
       try {
         return work();
       } finally {
-        spend(caller, clock.monotonicMs() - beganMs);
+        credit.workMs -= clock.monotonicMs() - beganMs;
+        if (credit.workMs < 0) {
+          spend(caller, -credit.workMs);
+          credit.workMs = 0;
+        }
       }
     },
   };
