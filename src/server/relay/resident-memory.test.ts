@@ -5,7 +5,7 @@ import { accept } from "../../nara/base/outcome.ts";
 import { textAnswer } from "../../nara/mesh/wire/answers.ts";
 import { sourceHeader } from "../../nara/mesh/wire/source.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
-import { encodeFrame, type Frame } from "../../tunnel/frames.ts";
+import { encodeFrame, type TunnelFrame } from "../../tunnel/frames.ts";
 import { ignoringListener } from "../../tunnel/streams.ts";
 import { createArrivingBodies } from "./arriving-bodies.ts";
 import { residentMemoryLimits as limits } from "./limits.ts";
@@ -221,7 +221,7 @@ test("a resident does not read a list whose caller has left before its turn", as
     residentStreamLimits(),
     createResidentMemory(clock, limits),
   );
-  const receive = (frame: Frame): void => tunnel.streams.receive(encodeFrame(frame)!);
+  const receive = (frame: TunnelFrame): void => tunnel.streams.receive(encodeFrame(frame)!);
   const cancel = (): void => receive({ type: "cancel", stream: 2, reason: "gone" });
   const outcome = new Promise((resolve) => {
     tunnel.mesh.serve(async ({ waitForTurn }) => {
