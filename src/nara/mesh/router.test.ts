@@ -19,6 +19,7 @@ import {
   textOf,
 } from "../testing/mesh-nara.ts";
 import { createVirtualClock, type VirtualClock } from "../testing/virtual-clock.ts";
+import { costOfAdding, costOfEvents, costOfReading } from "./endpoints/cost-of-events.ts";
 import type { WorkBudget } from "./endpoints/work-budget.ts";
 import { signRequest, verifyResponse } from "./wire/auth.ts";
 
@@ -301,25 +302,64 @@ test("a directly sent event is kept if it is signed, valid and new", async () =>
   expect(nara.drops).toEqual(["duplicate", "future"]);
 });
 
-test("work for an answer is counted once, by an estimate or by the measured time", async () => {
-  const charged: string[] = [];
+/** What bob charges for a request: the sum of his estimates, and the credit of each measured part. */
+async function chargeFor(path: string, body: string) {
+  const charge = { estimateMs: 0, creditsMs: [] as number[] };
   const workBudget: WorkBudget = {
     retryAfterS: () => undefined,
-    spend: () => void charged.push("estimate"),
-    measure: (_, work) => {
-      charged.push("time");
+    spend: (_, workMs) => {
+      charge.estimateMs += workMs;
+    },
+    measure: (_, work, credit) => {
+      charge.creditsMs.push(credit?.workMs ?? 0);
       return work();
     },
   };
-  nara = naraBob({ more: { workBudget } });
-  const zine = zineText([teaseBy(alice)], alice, clock.nowNs());
-  expect((await nara.ask(signed(alice, "/gossip/zine", zine))).status).toBe(200);
-  // Estimates for reading and for taking in, and the time that the signature took.
-  expect(charged.splice(0)).toEqual(["estimate", "estimate", "time"]);
-  expect(
-    (await nara.ask(signed(alice, "/events/sync", '{"from":"alice","mode":"sample"}'))).status,
-  ).toBe(200);
-  expect(charged).toEqual(["time", "time"]);
+  const carryPostcard = async () => refuse("not valid");
+  await naraBob({ more: { workBudget, carryPostcard } }).ask(signed(alice, path, body));
+  return charge;
+}
+
+test("work for an answer is counted once, by an estimate or by the measured time", async () => {
+  const zine = zineOf(alice, [teaseBy(alice)]);
+  const readingMs = costOfReading(zine.length);
+  // The last measured part is the signature of the answer.
+  expect(await chargeFor("/gossip/zine", zine)).toEqual({
+    estimateMs: readingMs + costOfAdding(1, 0),
+    creditsMs: [readingMs, readingMs, 0],
+  });
+  expect(await chargeFor("/events/sync", '{"from":"alice","mode":"sample"}')).toEqual({
+    estimateMs: 0,
+    creditsMs: [0, 0],
+  });
+});
+
+test("a sender pays for the real time if its body is slower to read than estimated", async () => {
+  for (const path of ["/dm", "/world/relay", "/mesh/message"]) {
+    expect((await chargeFor(path, "{}")).creditsMs).toEqual([costOfEvents(2), 0]);
+  }
+  // The first part, four steps of reading, and the signature.
+  const zine = `{"events":[${Array(1000).fill("{}")}]}`;
+  expect((await chargeFor("/gossip/zine", zine)).creditsMs).toHaveLength(6);
+});
+
+test("a sender pays for each hop of a postcard and each vote of a checkpoint", async () => {
+  const card = `{"hops":[${Array(200).fill("{}")}]}`;
+  expect((await chargeFor("/world/relay", card)).estimateMs).toBeGreaterThan(costOfAdding(200, 0));
+  const checkpoint = newSyncEvent("checkpoint", clock.nowNs(), { signatures: Array(20).fill("") });
+  const zine = zineOf(alice, Array(10).fill(checkpoint));
+  expect((await chargeFor("/gossip/zine", zine)).estimateMs).toBeGreaterThan(costOfAdding(200, 0));
+});
+
+test("a host can refuse unproven imports before they are read, but not those of the owner", async () => {
+  const statusOf = async (body: string): Promise<number> => {
+    const request = unsigned("/api/events/import", "POST", body);
+    return (await nara.ask({ ...request, mayReadUnproven: () => false })).status;
+  };
+  expect(await statusOf("not JSON")).toBe(403);
+  expect(await statusOf(writeImportRequest([teaseBy(alice)], bob.keyPair, clock.nowNs()))).toBe(
+    200,
+  );
 });
 
 test("a body that the endpoint does not use is not decoded, because anybody may send megabytes", async () => {
