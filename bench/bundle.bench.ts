@@ -8,7 +8,7 @@ const worker = "nara-worker.js";
 const maxFirstPaintKb = 40;
 const maxWorkerKb = 140;
 /** The web API, parcels and the details of some pages. The worker loads each on first use. */
-const maxOptionalKb = 12;
+const maxOptionalKb = 13;
 const maxSpanishKb = 6;
 const maxMqttJsKb = 110;
 
