@@ -7,6 +7,7 @@ import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createVisitors } from "../../src/server/residents/visitors.ts";
+import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork } from "../support/network.ts";
 
 const residentNames = ["alice", "bob", "carol"];
@@ -152,4 +153,43 @@ test("residents store no life that they have watched for less than ten minutes",
   await stop();
   const [alice] = await start();
   expect(alice?.runtime.standing.storedLifeOf("gopher")).toBeUndefined();
+});
+
+test("after a restart, new keys cannot change the uptime of a nara that the residents have watched", async () => {
+  const { network, start, stop } = createServer();
+  const { clock, broker, crypto } = network;
+  await start();
+  network.join("gopher", { meshIp: "100.64.0.9" });
+  const sleeper = inventedNara("sleeper", crypto);
+  await clock.pass({ seconds: 10 });
+  broker.inject("nara/plaza/hey_there", sleeper.heyThere(clock.nowNs()));
+  await clock.pass({ minutes: 20 });
+  await stop();
+  const [alice] = await start();
+  const mallory = inventedNara("mallory", crypto);
+  await clock.pass({ seconds: 30 });
+  broker.inject("nara/plaza/hey_there", mallory.heyThere(clock.nowNs()));
+  await clock.pass({ seconds: 1 });
+  const accepts = async (signer: typeof mallory, online_state: string, agoS: bigint) => {
+    const fields = { subject: "gopher", type: "status-change", importance: 2n, online_state };
+    const report = signer.observation(fields, clock.nowNs() - agoS * 1_000_000_000n);
+    const taken = await alice?.runtime.intake.take([report], { path: "sync", from: "gopher" });
+    return taken?.added === 1;
+  };
+  expect(await accepts(mallory, "MISSING", 900n)).toBe(false);
+  expect(await accepts(sleeper, "ONLINE", 31_000_000n)).toBe(false);
+  // The residents need old reports of naras that they knew before, to learn the uptime again.
+  expect(await accepts(sleeper, "ONLINE", 900n)).toBe(true);
+});
+
+test("residents count their restarts soon, and also those after which they ran only for a moment", async () => {
+  const { network, start, stop } = createServer();
+  let residents = await start();
+  await network.clock.pass({ minutes: 12 });
+  for (const seconds of [20, 20, 80]) {
+    await stop();
+    residents = await start();
+    await network.clock.pass({ seconds });
+  }
+  expect(livesOf("bob", residents).map(({ restarts }) => restarts)).toEqual([3, 3]);
 });

@@ -3,7 +3,6 @@
  * and how much it remembers and has forgotten.
  */
 
-import { nsOfMs } from "../base/nanoseconds.ts";
 import type { EventKindName } from "../events/event-kinds.ts";
 import type { MemoryMode } from "../identity/memory-mode.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
@@ -22,31 +21,13 @@ export type RecallParts = DetailsParts & { readonly ledger: Remembered };
 
 type Remembered = Pick<
   Ledger,
-  "capacity" | "count" | "countNaming" | "countsByKind" | "forgotten" | "newest" | "vouchedCount"
+  "capacity" | "count" | "countNaming" | "countsByKind" | "forgotten" | "vouchedCount"
 >;
 
-/** The newest events of the time in which a person was away. Older ones are not summed up. */
-const maxEventsWhileAway = 5000;
 export function createRecall(parts: RecallParts): Recall {
-  const { clock, ledger, projections, ignoredTeases, texts } = parts;
+  const { ledger } = parts;
   return {
-    async whileAway({ fromMs, toMs, ...query }) {
-      const { whileAway } = await import("./while-away.ts");
-      const fromNs = nsOfMs(fromMs);
-      const upToNs = nsOfMs(toMs);
-      const remembered = ledger.newest(
-        maxEventsWhileAway,
-        ({ kind, tsNs }) => kind !== "ping" && tsNs > fromNs,
-        { upToNs },
-      );
-      const ignored = ignoredTeases.all().filter(({ tsNs }) => tsNs > fromNs && tsNs <= upToNs);
-      const events = [...remembered, ...ignored].sort((one, other) =>
-        Number(other.tsNs - one.tsNs),
-      );
-      const isOnline = (name: string): boolean =>
-        projections.online.statusOf(name, clock.nowNs()) === "ONLINE";
-      return whileAway({ ...query, events, isOnline }, texts());
-    },
+    whileAway: async (query) => (await import("./while-away.ts")).recallAbsence(query, parts),
     details: async () => (await import("./details.ts")).createDetails(parts),
     memory: (mode) => ({
       mode,

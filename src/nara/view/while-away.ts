@@ -1,7 +1,9 @@
 /** Sums up what happened while a person was away: at most seven lines, the most personal first. */
+import { nsOfMs } from "../base/nanoseconds.ts";
 import { socialAction } from "../events/social.ts";
 import { actorOf, describeEvent, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { Texts } from "../texts/texts.ts";
+import type { DetailsParts } from "./details.ts";
 import type { AwayLine, AwayQuery } from "./view.ts";
 
 export interface AwayParts extends Pick<AwayQuery, "myName" | "before" | "seenIds"> {
@@ -20,6 +22,26 @@ const maxTeasers = 3;
 const maxNames = 3;
 /** Restarts and further teases are only added while the list is shorter than this. */
 const enoughLines = 3;
+
+/** The newest events of the time in which a person was away. Older ones are not summed up. */
+const maxEventsWhileAway = 5000;
+export function recallAbsence(
+  { fromMs, toMs, ...query }: AwayQuery,
+  { clock, ledger, projections, ignoredTeases, texts }: DetailsParts,
+): readonly AwayLine[] {
+  const fromNs = nsOfMs(fromMs);
+  const upToNs = nsOfMs(toMs);
+  const remembered = ledger.newest(
+    maxEventsWhileAway,
+    ({ kind, tsNs }) => kind !== "ping" && tsNs > fromNs,
+    { upToNs },
+  );
+  const ignored = ignoredTeases.all().filter(({ tsNs }) => tsNs > fromNs && tsNs <= upToNs);
+  const events = [...remembered, ...ignored].sort((one, other) => Number(other.tsNs - one.tsNs));
+  const isOnline = (name: string): boolean =>
+    projections.online.statusOf(name, clock.nowNs()) === "ONLINE";
+  return whileAway({ ...query, events, isOnline }, texts());
+}
 
 export function whileAway(
   { myName, events: all, before, seenIds, isOnline }: AwayParts,

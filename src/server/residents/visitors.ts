@@ -48,7 +48,10 @@ export function createVisitors({ file, clock, log, residentCount }: VisitorsPart
   const nowS = (): number => secondsOf(clock.nowNs());
   const startedS = nowS();
   const lineFile = createLineFile(file, log);
-  const visitors = new Map(lineFile.read((line) => readVisitor(line, nowS())));
+  const stored: ReadonlyMap<string, Visitor> = new Map(
+    lineFile.read((line) => readVisitor(line, startedS)),
+  );
+  const visitors = new Map(stored);
 
   const meet = (event: SyncEvent, onlineMinutes: number): void => {
     const known = visitors.get(event.emitter);
@@ -57,6 +60,15 @@ export function createVisitors({ file, clock, log, residentCount }: VisitorsPart
       event: known === undefined || event.tsNs > known.event.tsNs ? event : known.event,
       life: known?.life,
     });
+  };
+
+  /** The server may stop again before the residents have counted each other's restarts. */
+  const countOwnRestart = (name: string): void => {
+    const [before, visitor] = [stored.get(name), visitors.get(name)];
+    const hasRestarted = before?.event.kind === "chau" && visitor?.event !== before.event;
+    if (!hasRestarted || before.life === undefined || visitor === undefined) return;
+    const life = { ...before.life, restarts: before.life.restarts + 1, lastRestartS: startedS };
+    if (life.restarts > (visitor.life?.restarts ?? 0)) visitors.set(name, { ...visitor, life });
   };
 
   /**
@@ -89,6 +101,7 @@ export function createVisitors({ file, clock, log, residentCount }: VisitorsPart
           }
         }
       }
+      for (const { runtime } of residents) countOwnRestart(runtime.me.name);
       // The minutes for which residents know a visitor include those before their start.
       const hasWatchedLongEnough = (nowS() - startedS) * 1000 >= newForMs;
       const oldestNs = clock.nowNs() - weekNs;
@@ -118,7 +131,7 @@ function watchedLife(
     .flatMap((resident) => resident.neighbour(event.emitter)?.life ?? [])
     .filter(({ startTimeS }) => startTimeS > 0)
     .sort((one, other) => other.restarts - one.restarts);
-  if (life === undefined) return undefined;
+  if (life === undefined || life.restarts < (earlier?.restarts ?? 0)) return undefined;
   // Residents count a chau after this time as another restart. Earlier ones must not count again.
   const countedS = event.kind === "hey-there" ? secondsOf(event.tsNs) : 0;
   const { startTimeS, restarts, lastRestartS } = life;

@@ -309,7 +309,10 @@ export function createMessageHandlers(
       listener.onSeenAlive(known, neighbour);
       // Its hey_there may have been lost. Invented naras are not asked, because they could cause much traffic.
       if (nara.standing.hasStayed(known.name))
-        nara.after(catchingUpMs, () => void countMissedRestarts(state, reports, known.name));
+        nara.after(
+          catchingUpMs,
+          () => void countMissedRestarts(state, reports, (name) => name === known.name),
+        );
     } else listener.onNeighbour(known.name);
   };
 

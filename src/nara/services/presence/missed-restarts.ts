@@ -17,11 +17,11 @@ const maxAsked = 50;
 /** Events that are accepted from one neighbour. */
 const maxEvents = 500;
 
-/** @param onlyName the only neighbour to check. Default: all */
+/** @param isWanted which neighbours are checked. Default: all */
 export async function countMissedRestarts(
   state: PresenceState,
   reports: Pick<Reports, "schedule">,
-  onlyName?: string,
+  isWanted: (name: string) => boolean = () => true,
 ): Promise<void> {
   const { neighbourhood } = state;
   const countRestart = async ({ name, life }: Neighbour): Promise<void> => {
@@ -41,7 +41,7 @@ export async function countMissedRestarts(
   };
   const mayHaveRestarted = neighbourhood
     .all()
-    .filter(({ name }) => onlyName === undefined || name === onlyName)
+    .filter(({ name }) => isWanted(name))
     .filter((neighbour) => isOnline(neighbour) && hasUncountedChau(state, neighbour));
   await Promise.all(mayHaveRestarted.slice(0, maxAsked).map(countRestart));
 }

@@ -183,14 +183,20 @@ export function createOwnRecord(
   };
 
   /**
-   * Whether a status change is old, or calls a nara absent although it is here. This nara reports the true
+   * Whether a status change is old or from before the birth, or calls a nara absent although it is here. This nara reports the true
    * changes itself while it listens.
    */
-  const contradictsPresence = ({ payload, tsNs }: SyncEventOf<"observation">): boolean => {
+  const contradictsPresence = (
+    { payload, tsNs, emitter }: SyncEventOf<"observation">,
+    life: LifeFacts,
+  ): boolean => {
     const { subject, type, online_state } = payload;
-    if (type !== "status-change" || listening.isPaused() || knownForMsOf(subject) < newForMs)
-      return false;
+    if (type !== "status-change") return false;
+    if (life.startTimeS - secondsOf(tsNs) > voterTolerance.startTimeS) return true;
     const isOld = msOf(clock.nowNs() - tsNs) > newForMs;
+    // After a restart of its server, it learns old changes again, but only from naras that it knew before.
+    if (isOld && standing.storedLifeOf(subject) && !standing.storedLifeOf(emitter)) return true;
+    if (listening.isPaused() || knownForMsOf(subject) < newForMs) return false;
     return isOld || (online_state !== "ONLINE" && lifeOf(subject)?.online === "ONLINE");
   };
 
@@ -213,7 +219,9 @@ export function createOwnRecord(
         restartTolerance: 0,
         latestRestartS: Number(last_restart + voterTolerance.startTimeS),
       };
-      return contradicts(claim, life) || (signer !== undefined && contradictsPresence(report));
+      return (
+        contradicts(claim, life) || (signer !== undefined && contradictsPresence(report, life))
+      );
     },
     refusesCheckpoint(checkpoint, source) {
       const { subject, subject_id, observation, voter_ids } = checkpoint;

@@ -241,6 +241,14 @@ export function createPresence(parts: PresenceParts): Presence {
           ownRecord.refusesReport(report, source) ? "not_as_observed" : undefined,
         );
         if (state.gossipsOnly) announcer.plazaOpened();
+        // With a stored life, it need not wait for the reports of others.
+        nara.after(catchingUpMs, () => {
+          void countMissedRestarts(
+            state,
+            reports,
+            (name) => standing.storedLifeOf(name) !== undefined,
+          );
+        });
         nara.after(acquaintedMs, learnRestarts);
         nara.every(
           () => adoptOpinionsPeriodMs,
