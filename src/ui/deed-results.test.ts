@@ -1,17 +1,25 @@
 import { expect, test } from "vitest";
 import { teaseResult } from "./deed-results.ts";
 import { deedResultsTexts as texts } from "./texts/en/deed-results.ts";
+import { jokeTexts } from "./texts/en/jokes.ts";
 
 test("a tease says how it travelled", () => {
   const teased = { words: "hey, fox", isKept: true };
-  expect(teaseResult(texts, { ...teased, way: "direct" }, "fox")).toBe(
+  expect(teaseResult(texts, jokeTexts, { ...teased, way: "direct" }, "fox")).toBe(
     "“hey, fox”, you whisper to fox.",
   );
-  expect(teaseResult(texts, { ...teased, way: "direct", isKept: false }, "fox")).toBe(
+  expect(teaseResult(texts, jokeTexts, { ...teased, way: "direct", isKept: false }, "fox")).toBe(
     "“hey, fox”, you whisper to fox. It will not remember this.",
   );
-  expect(teaseResult(texts, { ...teased, way: "plaza" }, "fox")).toBe(
+  expect(teaseResult(texts, jokeTexts, { ...teased, way: "plaza" }, "fox")).toBe(
     "“hey, fox”, you call to fox.",
   );
-  expect(teaseResult(texts, { ...teased, way: "zine" }, "fox")).toMatch(/from your neighbours/);
+  expect(teaseResult(texts, jokeTexts, { ...teased, way: "zine" }, "fox")).toMatch(
+    /from your neighbours/,
+  );
+});
+
+test("a plain tease is told with its joke", () => {
+  const teased = { words: "joke-10", isKept: true, way: "direct" } as const;
+  expect(teaseResult(texts, jokeTexts, teased, "fox")).toContain(jokeTexts.plain[0]);
 });

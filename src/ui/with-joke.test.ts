@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { plainJoke } from "../nara/events/quips.ts";
 import { jokeTexts } from "./texts/en/jokes.ts";
 import { jokes as spanish } from "./texts/es/jokes.ts";
 import { withJoke } from "./with-joke.ts";
@@ -10,6 +11,19 @@ test("the topic of a tease becomes a joke, and all other details stay as they ar
 });
 
 test("a joke is short enough to be read during its scene", () => {
-  const jokes = [jokeTexts, spanish].flatMap(({ about }) => Object.values(about));
+  const jokes = [jokeTexts, spanish].flatMap(({ about, plain }) => [
+    ...Object.values(about),
+    ...plain,
+  ]);
   expect(jokes.filter((joke) => joke.split(" ").length > 12)).toEqual([]);
+});
+
+test("the ids of plain teases lead to all plain jokes, in each language", () => {
+  const ids = Array.from({ length: 400 }, (_, at) =>
+    at.toString(16).padStart(8, "0").padEnd(32, "f"),
+  );
+  for (const jokes of [jokeTexts, spanish]) {
+    const told = ids.map((id) => withJoke(jokes, { action: "tease", detail: plainJoke(id) }));
+    expect(new Set(told)).toEqual(new Set(jokes.plain));
+  }
 });

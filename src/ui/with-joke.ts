@@ -1,10 +1,18 @@
-/** The nara has no quips for the topics of residents. It gives the topic as the detail of such a tease. */
-import type { TeaseTopic } from "../nara/events/tease-topics.ts";
+/**
+ * The jokes are texts of the page, which keeps them out of the worker. The nara gives only a key as the detail
+ * of a tease: the topic of a resident, or the number of a plain joke, such as `joke-17`.
+ */
 import type { jokeTexts } from "./texts/en/jokes.ts";
 
-/** The joke if the detail of a tease is a topic; otherwise the detail itself. */
+/** The numbers begin at 10, so that no key is a part of another one in a search. */
+export const jokesByKey = ({ about, plain }: typeof jokeTexts): ReadonlyMap<string, string> =>
+  new Map([
+    ...Object.entries(about),
+    ...plain.map((joke, at) => [`joke-${10 + at}`, joke] as const),
+  ]);
+
+/** The joke if the detail of a tease is a key; otherwise the detail itself. */
 export const withJoke = (
-  { about }: typeof jokeTexts,
+  jokes: typeof jokeTexts,
   { action, detail }: { readonly action?: string; readonly detail: string },
-): string =>
-  action === "tease" && Object.hasOwn(about, detail) ? about[detail as TeaseTopic] : detail;
+): string => (action === "tease" && jokesByKey(jokes).get(detail)) || detail;

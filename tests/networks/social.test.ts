@@ -61,7 +61,33 @@ test("a nara with automatic teases switched off still teases when its owner asks
   expect((await waitFor(clock, naras[0]!.tease("bob"))).ok).toBe(true);
 });
 
-test("manual and automatic teases share one cooldown", async () => {
+test("a tease of the nara does not make its owner wait, and a refusal says the time that is left", async () => {
+  const { clock, naras } = startNaras(["ana", "bob"]);
+  const ana = naras[0]!;
+  ana.setManners({ ...openManners, teasesOthers: false });
+  await clock.pass({ minutes: 3 });
+  expect((await waitFor(clock, ana.tease("bob", "comeback"))).ok).toBe(true);
+  expect((await waitFor(clock, ana.tease("bob"))).ok).toBe(true);
+  await clock.pass({ seconds: 190 });
+  expect(await waitFor(clock, ana.tease("bob"))).toEqual({
+    ok: false,
+    refusal: "Your nara has just teased bob. Try again in 2 min.",
+  });
+});
+
+test("a plain tease has the same joke in its answer and in the timeline of the teased nara", async () => {
+  const { clock, naras } = startNaras(["ana", "bob"]);
+  await clock.pass({ minutes: 3 });
+  const said = await waitFor(clock, naras[0]!.tease("bob"));
+  await clock.pass({ seconds: 5 });
+  const heard = naras[1]!
+    .view()
+    .timeline.findLast(({ action, actor }) => action === "tease" && actor === "ana");
+  expect(heard?.detail).toMatch(/^joke-\d\d$/);
+  expect(said).toMatchObject({ value: { words: heard?.detail } });
+});
+
+test("after a tease of the owner, neither the owner nor the nara teases that neighbour again at once", async () => {
   const { clock, naras } = startNaras();
   const [ana] = naras;
   if (ana === undefined) throw new Error("ana or bob is missing");

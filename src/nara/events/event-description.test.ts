@@ -84,7 +84,7 @@ test("ordinals are correct English", () => {
 
 test("hey_there, chau, seen and checkpoint events are described", () => {
   expect(describeNew("hey-there", { From: "a", MeshIP: "10.0.0.1:9" })).toMatchObject({
-    ...{ text: "a says hey there", detail: "and pulls up a chair" },
+    ...{ text: "a says hey there", detail: "one more chair" },
   });
   expect(describeNew("chau", { From: "a" })).toMatchObject({ icon: "👋", text: "a says chau" });
   expect(describeNew("seen", { observer: "a", subject: "b", via: "owl" }).detail).toContain("owl");

@@ -1,6 +1,7 @@
 /** How an event appears in the timeline and in other lists of a page. */
 import { msOf } from "../base/nanoseconds.ts";
 import type { EventDescription } from "../events/event-kind.ts";
+import { plainJoke } from "../events/quips.ts";
 import { isEvidence, isNotice, socialAction } from "../events/social.ts";
 import { actorOf, describeEvent, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
@@ -29,7 +30,12 @@ export const entryOf = (
 export const descriptionOf = (event: SyncEvent, texts: Texts): EventDescription =>
   event.kind === "social" && isEvidence(event.payload)
     ? { icon: "🕯️", ...texts.events.stillHere(event.payload.actor) }
-    : describeEvent(event, texts);
+    : {
+        ...describeEvent(event, texts),
+        ...(event.kind === "social" &&
+          event.payload.type === "tease" &&
+          event.payload.reason === "random" && { detail: plainJoke(event.id) }),
+      };
 
 /** A timeline entry without its icon and words. */
 export function lineOf(

@@ -1,7 +1,8 @@
 /** Sums up what happened while a person was away: at most seven lines, the most personal first. */
 import { socialAction } from "../events/social.ts";
-import { actorOf, describeEvent, type SyncEvent, targetOf } from "../events/sync-event.ts";
+import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { Texts } from "../texts/texts.ts";
+import { descriptionOf } from "./event-entries.ts";
 import type { AwayLine, AwayQuery } from "./view.ts";
 
 export interface AwayParts extends Pick<AwayQuery, "myName" | "before" | "seenIds"> {
@@ -31,7 +32,7 @@ export function whileAway(
     eventId: event.id,
     icon,
     text,
-    detail: isTease(event) ? describeEvent(event, texts).detail : "",
+    detail: isTease(event) ? descriptionOf(event, texts).detail : "",
   });
   /** One line for all of them, or none. */
   const together = (
@@ -97,7 +98,7 @@ export function whileAway(
   const amongKnown = teases.filter(
     (event) => known.has(actorOf(event)) && known.has(targetOf(event)),
   );
-  // One line for each target, because teases with the same target often have the same words.
+  // One line for each target, so that the note tells of different naras.
   const gossip = [...byName(amongKnown, targetOf)]
     .slice(0, Math.max(1, enoughLines - mine.length - changes.length))
     .map(([name, [latest]]) => lineAbout(latest, "😈", timeline.teased(actorOf(latest), name)));

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { createNetwork } from "../../../tests/support/network.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
+import { chosenQuip } from "../../nara/events/quips.ts";
 import { openManners } from "../../nara/identity/manners.ts";
 import { zeroStatus } from "../../nara/neighbours/status.ts";
-import { quips } from "../../nara/texts/en/quips.ts";
 import { type AskedResident, createEmbeddedNaras } from "./embedded-naras.ts";
 import { createLineFile, type LineFile } from "./line-file.ts";
 
@@ -30,14 +30,14 @@ test("residents know how a nara looks, whether it is online, and what it did las
   expect(JSON.stringify(known.find("carol"))).not.toContain("Caro");
 
   const atMs = msOf(network.clock.nowNs());
-  const teased = await carol.tease("bob");
+  await carol.tease("bob");
   await network.clock.advance(10_000);
   expect(known.find("carol")?.lastAction).toEqual({
     action: "tease",
     reason: "random",
     target: "",
-    // The frame says the same as the page, although it does not learn the name of the target.
-    quipIndex: quips.random.indexOf(teased.ok ? teased.value.words : ""),
+    // The frame cannot choose the quip, because it does not learn the name of the target.
+    quipIndex: chosenQuip("random", "bob", "carol"),
     atMs,
   });
 

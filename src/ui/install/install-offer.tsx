@@ -1,5 +1,5 @@
 /** Offers to install the page as an app: after two minutes of the first visit, or on the next one. */
-import { createSignal, onCleanup, onMount, Show } from "solid-js";
+import { createEffect, createSignal, onCleanup, onMount, Show } from "solid-js";
 import { Notice } from "../notice.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { installTexts } from "../texts/en/install.ts";
@@ -7,6 +7,10 @@ import { HowToInstall } from "./how-to-install.tsx";
 
 /** Well after the line about the seed has appeared (scene/hint.tsx). */
 const offeredAfterMs = 120_000;
+/** Then the diary gets its room back. The page "Me" keeps the offer. */
+const staysForMs = 60_000;
+/** It is offered once in each visit. */
+let hasExpired = false;
 
 /** It stands above the diary, so it covers nothing. */
 export const InstallOffer = () => {
@@ -14,7 +18,7 @@ export const InstallOffer = () => {
   const texts = useTexts(installTexts);
   const [isOffered, setOffered] = createSignal(false);
   onMount(() => {
-    if (flags.has("install-offer-closed")) return;
+    if (hasExpired || flags.has("install-offer-closed")) return;
     const timer = window.setTimeout(
       () => setOffered(true),
       lastLooks === undefined ? offeredAfterMs - performance.now() : 0,
@@ -25,8 +29,18 @@ export const InstallOffer = () => {
     flags.set("install-offer-closed", true);
     setOffered(false);
   };
+  const isShown = (): boolean =>
+    isOffered() && absence[0]() === undefined && installer.way() !== "no";
+  createEffect(() => {
+    if (!isShown()) return;
+    const timer = window.setTimeout(() => {
+      hasExpired = document.querySelector(".install-offer:is(:hover, :focus-within)") === null;
+      if (hasExpired) setOffered(false);
+    }, staysForMs);
+    onCleanup(() => window.clearTimeout(timer));
+  });
   return (
-    <Show when={isOffered() && absence[0]() === undefined && installer.way() !== "no"}>
+    <Show when={isShown()}>
       <div class="install-offer">
         <Notice icon="📲">
           <HowToInstall />{" "}

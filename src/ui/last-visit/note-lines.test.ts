@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { noticesTexts } from "../texts/en/notices.ts";
-import { fashionLines, postcardLines, rememberedLine } from "./note-lines.ts";
+import { fashionLines, myStyleLines, postcardLines, rememberedLine } from "./note-lines.ts";
 
 test("a line about several naras opens its latest event", () => {
   const line = { topic: "me", eventId: "e1", icon: "👋", detail: "" } as const;
@@ -26,4 +26,15 @@ test("a postcard that names my nara is about it, and one other is a story of the
     { topic: "me", quote: "welcome back, fox" },
     { topic: "village", quote: "snail news" },
   ]);
+});
+
+test("the style of my nara is news about it if more neighbours wear it than before", () => {
+  const wearers = ["ann", "bob"].map(
+    (name) => ({ name, online: "ONLINE", trend: "fox-style", trendEmoji: "🎹" }) as const,
+  );
+  expect(myStyleLines(noticesTexts, wearers, ["fox-style", ""], "fox")).toMatchObject([
+    { topic: "me", icon: "🎹", text: "your style has caught on: two neighbours wear it" },
+  ]);
+  expect(myStyleLines(noticesTexts, wearers, ["fox-style", "fox-style"], "fox")).toEqual([]);
+  expect(myStyleLines(noticesTexts, wearers, [], "owl")).toEqual([]);
 });

@@ -24,6 +24,31 @@ export const rememberedLine = (
   link: { view: "event", subject: eventId },
 });
 
+type Wearer = Pick<NeighbourView, "name" | "online" | "trend" | "trendEmoji">;
+
+/** A line if more neighbours than before wear the style that my nara has started, or none. */
+export const myStyleLines = (
+  texts: typeof noticesTexts,
+  neighbours: readonly Wearer[],
+  trendsBefore: readonly (string | undefined)[],
+  myName: string,
+): readonly NoteLine[] => {
+  const isMine = (trend: string | undefined): boolean => trend === `${myName}-style`;
+  const wearers = neighbours.filter(({ online, trend }) => online === "ONLINE" && isMine(trend));
+  const [first] = wearers;
+  if (first === undefined || wearers.length <= trendsBefore.filter(isMine).length) return [];
+  return [
+    {
+      key: "my style",
+      topic: "me",
+      icon: first.trendEmoji,
+      text: texts.myStyle(first.name, wearers.length),
+      quote: "",
+      link: wearers.length === 1 ? { view: "nara", subject: first.name } : { view: "neighbours" },
+    },
+  ];
+};
+
 /**
  * A line about a trend that no neighbour wore before, or none.
  *
@@ -31,7 +56,7 @@ export const rememberedLine = (
  */
 export const fashionLines = (
   texts: typeof noticesTexts,
-  neighbours: readonly Pick<NeighbourView, "name" | "online" | "trend" | "trendEmoji">[],
+  neighbours: readonly Wearer[],
   trendsBefore: readonly (string | undefined)[],
 ): readonly NoteLine[] => {
   if (trendsBefore.length === 0 || trendsBefore.includes(undefined)) return [];

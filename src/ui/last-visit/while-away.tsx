@@ -5,7 +5,13 @@ import { jokeTexts } from "../texts/en/jokes.ts";
 import { noticesTexts } from "../texts/en/notices.ts";
 import { Link } from "../views/navigation.tsx";
 import { hasHeardAll, idsBefore } from "./has-heard-all.ts";
-import { fashionLines, type NoteLine, postcardLines, rememberedLine } from "./note-lines.ts";
+import {
+  fashionLines,
+  myStyleLines,
+  type NoteLine,
+  postcardLines,
+  rememberedLine,
+} from "./note-lines.ts";
 import { withNewLines } from "./with-new-lines.ts";
 import "./last-visit.css";
 
@@ -47,8 +53,11 @@ export const WhileAway = () => {
     // A nara only carries postcards while a page is open.
     const { fromMs = 0, toMs = 0 } = absence()?.hidden ?? {};
     const cards = postcards.carriedCards.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs);
+    const before = await trendsBefore();
+    const inOtherStyles = neighbours.filter(({ trend }) => trend !== `${me.name}-style`);
     return [
-      ...fashionLines(texts, neighbours, await trendsBefore()),
+      ...myStyleLines(texts, neighbours, before, me.name),
+      ...fashionLines(texts, inOtherStyles, before),
       ...postcardLines(texts, cards, me.name),
     ];
   };

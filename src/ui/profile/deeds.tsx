@@ -5,7 +5,9 @@ import { Answer, createAnswer } from "../answer.tsx";
 import { teaseResult, waveResult } from "../deed-results.ts";
 import { hiddenWords } from "../hidden-words.tsx";
 import { usePage, useTexts } from "../page-context.ts";
+import { teaseByHand } from "../tease-by-hand.ts";
 import { deedResultsTexts } from "../texts/en/deed-results.ts";
+import { jokeTexts } from "../texts/en/jokes.ts";
 import { profileTexts } from "../texts/en/profile.ts";
 import { Link } from "../views/navigation.tsx";
 
@@ -20,6 +22,7 @@ interface DeedsProps {
 export const Deeds = (props: DeedsProps) => {
   const { client } = usePage();
   const results = useTexts(deedResultsTexts);
+  const jokes = useTexts(jokeTexts);
   const texts = useTexts(profileTexts);
   const answer = createAnswer();
   const wave = async (): Promise<void> => {
@@ -33,8 +36,8 @@ export const Deeds = (props: DeedsProps) => {
   const tease = async (): Promise<void> => {
     const { name } = props;
     const sent = await answer.send(
-      () => client.ask("tease", { name }),
-      (result) => teaseResult(results, result, name),
+      () => teaseByHand(client, name),
+      (result) => teaseResult(results, jokes, result, name),
     );
     if (sent?.isKept) props.onReceived();
   };

@@ -1,5 +1,12 @@
 import { expect, test } from "vitest";
-import { isFarAway, isGoodbyeOfStranger, withNaras, withNarasFirst } from "./cast.ts";
+import {
+  isFarAway,
+  isGoodbyeOfStranger,
+  namedOnHill,
+  visitorsAmong,
+  withNaras,
+  withNarasFirst,
+} from "./cast.ts";
 import type { News } from "./scenes.ts";
 
 const places = (cast: ReturnType<typeof withNaras>) =>
@@ -54,4 +61,21 @@ test("only a nara on the hill says goodbye in a scene", () => {
   expect(isLeftOut("chau", "owl")).toBe(true);
   expect(isLeftOut("chau", "fox")).toBe(false);
   expect(isLeftOut("hey-there", "owl")).toBe(false);
+});
+
+test("those in the sentence and visitors show their names, unless they are a crowd", () => {
+  const hill = ["a", "b", "c", "d"];
+  const toMe = (...actors: string[]) => actors.map((actor) => ({ actor, target: "me" }));
+  expect(namedOnHill(hill, toMe("a"), ["d"])).toEqual(["a", "d"]);
+  expect(namedOnHill(hill, toMe("a", "b", "c"), ["d"])).toEqual(["d"]);
+  expect(namedOnHill(hill, toMe("a"), ["b", "c", "d"])).toEqual(["a"]);
+});
+
+test("a neighbour is only called a visitor if my nara knows all residents", () => {
+  const among = (guides: number) =>
+    visitorsAmong(
+      ["0", "friend"],
+      Array.from({ length: guides }, (_, at) => ({ name: `${at}`, isGuide: true })),
+    );
+  expect([0, 7, 8].map(among)).toEqual([[], ["friend"], []]);
 });

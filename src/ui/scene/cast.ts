@@ -1,4 +1,5 @@
 /** Which neighbours stand on the hill, and where. A neighbour keeps its place, except on a phone. */
+import type { NeighbourView } from "../../nara/view/view.ts";
 import { type News, narasIn } from "./scenes.ts";
 
 export interface PlacedNara {
@@ -72,3 +73,31 @@ export const isGoodbyeOfStranger = (
   { name, actor }: News,
   isOnHill: (name: string) => boolean,
 ): boolean => name === "chau" && !isOnHill(actor);
+
+/** A nara has at most this many guides (docs/decisions/standing.md). Further residents look like visitors. */
+const maxGuides = 8;
+
+/** Those that are no residents; none if my nara cannot tell. */
+export const visitorsAmong = (
+  names: readonly string[],
+  neighbours: readonly Pick<NeighbourView, "name" | "isGuide">[],
+): readonly string[] => {
+  const guides = neighbours.filter(({ isGuide }) => isGuide).map(({ name }) => name);
+  const knowsResidents = guides.length > 0 && guides.length < maxGuides;
+  return knowsResidents ? names.filter((name) => !guides.includes(name)) : [];
+};
+
+/** More names of one group would cover each other. */
+const maxNames = 2;
+
+/** Who shows its name: those in the sentence, and visitors. */
+export const namedOnHill = (
+  names: readonly string[],
+  told: readonly Pick<News, "actor" | "target">[],
+  visitors: readonly string[],
+): readonly string[] => {
+  const inSentence = names.filter((name) =>
+    told.some(({ actor, target }) => name === actor || name === target),
+  );
+  return [inSentence, visitors].filter(({ length }) => length <= maxNames).flat();
+};

@@ -1,8 +1,8 @@
 /**
  * The line below the sentence. It invites a new person to touch their nara. After that, it says what the
- * plant beside my nara does tomorrow.
+ * plant beside my nara does tomorrow. Once, it explains what a fashion is.
  */
-import { createMemo, createSignal, onCleanup, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, onCleanup, Show } from "solid-js";
 import { usePage, useTexts } from "../page-context.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
@@ -13,8 +13,14 @@ const readAfterMs = 10_000;
 /** Then the invitation ends also without a touch. */
 const invitesForMs = 40_000;
 
-/** @param props.isNew the person has not touched the nara yet */
-export const Hint = (props: { readonly isNew: boolean }) => {
+interface HintProps {
+  /** The person has not touched the nara yet. */
+  readonly isNew: boolean;
+  /** The emoji of a fashion that somebody on the hill wears; "" for none. */
+  readonly fashion: string;
+}
+
+export const Hint = (props: HintProps) => {
   const { client, flags, now } = usePage();
   const texts = useTexts(sceneTexts);
   const [isInviting, setInviting] = createSignal(true);
@@ -24,6 +30,17 @@ export const Hint = (props: { readonly isNew: boolean }) => {
   ];
   onCleanup(() => {
     for (const timer of timers) window.clearTimeout(timer);
+  });
+  const [isExplained, setExplained] = createSignal(flags.has("fashion-explained"));
+  const explainsFashion = createMemo(() => !isInviting() && !isExplained() && props.fashion !== "");
+  createEffect(() => {
+    if (!explainsFashion()) return;
+    const timer = window.setTimeout(() => {
+      // Nobody has read it in a hidden page, so the next visit shows it again.
+      flags.set("fashion-explained", document.visibilityState === "visible");
+      setExplained(true);
+    }, readAfterMs);
+    onCleanup(() => window.clearTimeout(timer));
   });
   const day = createMemo(() => dayOf(now()));
   const garden = createMemo(() => visitGarden(window, client.view.me.id, day()));
@@ -35,7 +52,9 @@ export const Hint = (props: { readonly isNew: boolean }) => {
             <span class="flowers">{today().flowers.join("")}</span>
             <span>{today().plant}</span>
           </p>
-          <p class="hint">{texts.tomorrow[today().stage]}</p>
+          <p class="hint">
+            {explainsFashion() ? texts.fashion(props.fashion) : texts.tomorrow[today().stage]}
+          </p>
         </>
       )}
     </Show>

@@ -47,7 +47,7 @@ export const createNewsReader = (jokes: typeof jokeTexts) => {
       .filter(({ id }) => (known ? !known.has(id) : hasJustStarted))
       // Neighbours also tell what happened before my nara started.
       .filter(({ atMs }) => atMs >= me.lastStartAtMs)
-      .filter((entry) => !isStepOfCarried(entry, postcards))
+      .filter((entry) => !isStepOfCarried(entry, postcards) && !repeatsArrival(entry, timeline))
       .flatMap((entry) => newsOf({ ...entry, detail: withJoke(jokes, entry) }, me.name) ?? []);
     seen = new Set(timeline.map(({ id }) => id));
 
@@ -107,6 +107,17 @@ const isStepOfCarried = (
   (action === "journey-pass" || action === "journey-complete") &&
   carriedCards.some((card) => card.from === target && Math.abs(card.atMs - atMs) < sameJourneyMs);
 
+/** Neighbours report a restart some time after its hey_there, which had its own scene. */
+const repeatsArrival = (
+  { action, target, atMs }: TimelineEntry,
+  timeline: readonly TimelineEntry[],
+): boolean =>
+  action === "restart" &&
+  timeline.some(
+    (one) => one.kind === "hey-there" && one.actor === target && atMs - one.atMs < sameStartMs,
+  );
+
+const sameStartMs = 300_000;
 /** Most journeys take less than a second, but the clocks of naras differ. */
 const sameJourneyMs = 15_000;
 const newbornMs = 45_000;

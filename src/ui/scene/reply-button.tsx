@@ -1,8 +1,9 @@
 /** Replies to what a neighbour did. The next scene shows the result. */
-import { createSignal } from "solid-js";
+import { createSignal, Show } from "solid-js";
 import { Answer, createAnswer } from "../answer.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { answerLink } from "../postcards/answer-link.ts";
+import { teaseByHand } from "../tease-by-hand.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
 import type { Reply } from "./reply.ts";
@@ -14,8 +15,8 @@ interface ReplyButtonProps {
 }
 
 export const ReplyButton = (props: ReplyButtonProps) => {
-  const { client } = usePage();
-  const { kind, name } = props.reply;
+  const { client, now } = usePage();
+  const { kind, name, nextTeaseAtMs = 0 } = props.reply;
   const texts = useTexts(sceneTexts);
   const label = texts.replies[kind];
   // The person chooses a hand or a stamp first.
@@ -30,16 +31,21 @@ export const ReplyButton = (props: ReplyButtonProps) => {
   const answer = createAnswer();
   const [wasClicked, setClicked] = createSignal(false);
   const isSent = (): boolean => wasClicked() && !answer.refused();
+  const minutesLeft = (): number =>
+    Math.ceil((nextTeaseAtMs - Math.max(now(), Date.now())) / 60_000);
   const send = (): void => {
     if (isSent()) return;
     setClicked(true);
     props.onSend(name);
-    void answer.waitFor(client.ask(kind, { name }));
+    void answer.waitFor(kind === "tease" ? teaseByHand(client, name) : client.ask(kind, { name }));
   };
   return (
     <>
       <button type="button" class="reply" aria-disabled={isSent()} onClick={send}>
         {isSent() ? texts.replySent : label}
+        <Show when={!isSent() && minutesLeft() > 0}>
+          <small>{texts.nextTease(minutesLeft())}</small>
+        </Show>
       </button>
       <Answer answer={answer} />
     </>

@@ -23,14 +23,15 @@ test("the person can reply to what a neighbour did to their nara", () => {
   expect(names.map((name) => offered(name))).toEqual(["tease", "wave", "game", "post"]);
 });
 
-test("a wave is offered if my nara has just teased this neighbour, and may not do so again", () => {
-  const afterMyTease = (agoMs: number) => (view: NaraView) => {
-    const theirs = view.timeline.at(-1)!;
-    const mine = { ...theirs, actor: view.me.name, target: theirs.actor!, atMs: nowMs - agoMs };
-    return { ...view, timeline: [mine, ...view.timeline] };
-  };
-  expect(offered("social tease", true, afterMyTease(180_000))).toBe("wave");
-  expect(offered("social tease", true, afterMyTease(400_000))).toBe("tease");
+test("a wave is offered, with its reason, only while the person may not tease this neighbour again", () => {
+  const before = sampleView(8, nowMs);
+  const read = createNewsReader(jokeTexts);
+  read(before, nowMs);
+  const view = withDelta(before, sampleNews("social tease", before, nowMs, true));
+  const news = read(view, nowMs)[0]!;
+  const nextTeaseAtMs = nowMs + 120_000;
+  expect(replyTo(news, view, nextTeaseAtMs)).toMatchObject({ kind: "wave", nextTeaseAtMs });
+  expect(replyTo(news, view, nowMs - 120_000)).toEqual({ kind: "tease", name: news.actor });
 });
 
 test("nothing is offered after a victory, or after what others did to each other", () => {

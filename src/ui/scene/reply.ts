@@ -1,6 +1,5 @@
 /** The one thing that the person is offered to do after a scene. */
 import type { NaraView } from "../../nara/view/view-parts.ts";
-import { teaseCooldownS } from "../../worker/protocol.ts";
 import { shownOnline } from "../shown-online.ts";
 import type { sceneTexts } from "../texts/en/scene.ts";
 import type { News, SceneName } from "./scenes.ts";
@@ -9,6 +8,8 @@ export interface Reply {
   readonly kind: keyof typeof sceneTexts.replies;
   /** The neighbour that gets the reply. */
   readonly name: string;
+  /** Only if a wave is offered because the person may not tease yet. */
+  readonly nextTeaseAtMs?: number;
 }
 
 const kinds: Readonly<Partial<Record<SceneName, Reply["kind"]>>> = {
@@ -19,27 +20,21 @@ const kinds: Readonly<Partial<Record<SceneName, Reply["kind"]>>> = {
   "postcard-passes": "post",
 };
 
-/** Only for what a neighbour did to my nara, and while that neighbour is online. */
-export const replyTo = (news: News, view: NaraView): Reply | undefined => {
+/**
+ * Only for what a neighbour did to my nara, and while that neighbour is online.
+ *
+ * @param nextTeaseAtMs when the person may tease the actor again
+ */
+export const replyTo = (news: News, view: NaraView, nextTeaseAtMs = 0): Reply | undefined => {
   const { name, actor, isMine } = news;
-  const kind = name === "social tease" && answersMyTease(news, view) ? "wave" : kinds[name];
+  const mustWait = name === "social tease" && news.atMs < nextTeaseAtMs;
+  const kind = mustWait ? "wave" : kinds[name];
   const neighbour = view.neighbours.find((one) => one.name === actor);
   if (kind === undefined || !isMine || neighbour === undefined) return undefined;
   const isAnswered =
     kind === "post" &&
     view.postcards.carriedCards.find(({ from }) => from === actor)?.answer !== "";
   return shownOnline(neighbour, view) === "ONLINE" && !isAnswered
-    ? { kind, name: actor }
+    ? { kind, name: actor, ...(mustWait && { nextTeaseAtMs }) }
     : undefined;
 };
-
-/** Whether my nara teased this neighbour less than five minutes before this news. */
-const answersMyTease = ({ actor, atMs }: News, { me, timeline }: NaraView): boolean =>
-  timeline.some(
-    (mine) =>
-      mine.action === "tease" &&
-      mine.actor === me.name &&
-      mine.target === actor &&
-      mine.atMs < atMs &&
-      atMs - mine.atMs <= teaseCooldownS * 1000,
-  );

@@ -109,3 +109,11 @@ test("after a tease of a person, there is time to reply before residents are sho
   expect(actors(queue.next(startMs + 9000))).toEqual(["me"]);
   expect(actors(queue.next(startMs + 16_000))).toEqual(["fox"]);
 });
+
+test("news about others is skipped after half a minute, but not news about my nara", () => {
+  const queue = createSceneQueue("me", () => 6);
+  queue.add(news("social tease", "fox", "owl"));
+  queue.add(news("game won", "bear"));
+  expect(actors(queue.next(startMs + 30_000))).toEqual(["bear"]);
+  expect(queue.nextAtMs()).toBeUndefined();
+});

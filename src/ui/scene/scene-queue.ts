@@ -17,6 +17,8 @@ export interface SceneQueue {
 
 /** Older news is only told in the timeline. */
 export const outdatedAfterMs = 60_000;
+/** News about others is not worth such a delay. */
+const othersOutdatedAfterMs = 30_000;
 /** Pause after a scene. With longer pauses, the page falls behind the residents (daily-life.ts). */
 const pauseMs = { mine: 1000, others: 1500 } as const;
 /** Neighbours answer a hey_there one after the other. The later ones come to the hill without a scene. */
@@ -68,8 +70,15 @@ export const createSceneQueue = (
     next(nowMs) {
       const mayGreet = nowMs - greetedAtMs >= greetingPauseMs;
       const isRecent = ({ atMs }: News): boolean => nowMs - atMs < outdatedAfterMs;
+      // A late goodbye is still played, because its nara leaves the hill.
+      const isLate = ({ name, atMs, isMine }: News): boolean =>
+        !isMine && name !== "chau" && nowMs - atMs >= othersOutdatedAfterMs;
       waiting = waiting.filter(
-        (news) => isRecent(news) && !isBeforeGoodbye(news) && (news.name !== "howdy" || mayGreet),
+        (news) =>
+          isRecent(news) &&
+          !isLate(news) &&
+          !isBeforeGoodbye(news) &&
+          (news.name !== "howdy" || mayGreet),
       );
       const news = first();
       if (news === undefined || nowMs < startsAtMs(news)) return undefined;

@@ -2,7 +2,7 @@
  * Plays on the first screen what happens among the naras (docs/decisions/living-scene.md): neighbours
  * on the hill, the scenes, and the sentence that says what is happening.
  */
-import { createEffect, createSignal, For, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, For, Show } from "solid-js";
 import { Avatar } from "../avatar/Avatar.tsx";
 import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
 import { usePage, useTexts } from "../page-context.ts";
@@ -11,6 +11,7 @@ import { createVoice } from "../sound/voice.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
+import { namedOnHill, visitorsAmong } from "./cast.ts";
 import { habitAt, habitLastsMs, habitPauseMs, playHabit } from "./habits.ts";
 import { Hint } from "./hint.tsx";
 import type { LinePicker } from "./line-picker.ts";
@@ -45,6 +46,7 @@ export const Scene = (props: SceneProps) => {
   const me = view.me.name;
   const [shown, setShown] = createSignal<readonly News[]>(latestNews(view, useTexts(jokeTexts)));
   const [mine, setMine] = createSignal(shown());
+  const [told, setTold] = createSignal(shown());
   let hill!: HTMLUListElement;
   let things!: HTMLDivElement;
   const mood = createMood();
@@ -109,7 +111,7 @@ export const Scene = (props: SceneProps) => {
     if (hidden) newsWaitsUntilMs = habitAtMs + habitLastsMs;
   });
 
-  const { cast, neighbour, isActing } = createScenePlayer({
+  const { cast, neighbour } = createScenePlayer({
     stage: () => ({
       area: props.area,
       things,
@@ -135,11 +137,21 @@ export const Scene = (props: SceneProps) => {
     const button = props.area.querySelector<HTMLElement>(".pat");
     if (button !== null) button.dataset.mood = moodShown();
   });
+  const onHill = createMemo(() => cast().map(({ name }) => name));
+  const visitors = createMemo(() => visitorsAmong(onHill(), view.neighbours));
+  const named = createMemo(() => namedOnHill(onHill(), told(), visitors()));
+  const fashion = (): string =>
+    [view.me, ...onHill().map(neighbour)].find((one) => one?.trendEmoji)?.trendEmoji ?? "";
 
   return (
     <>
-      <Sentence played={shown()} mine={mine()} onReply={(name) => (repliedTo = name)} />
-      <Hint isNew={isNew()} />
+      <Sentence
+        played={shown()}
+        mine={mine()}
+        onReply={(name) => (repliedTo = name)}
+        onTell={setTold}
+      />
+      <Hint isNew={isNew()} fashion={fashion()} />
       <Show when={props.area.querySelector<HTMLElement>(".pat")}>
         {(button) => (
           <Touch area={props.area} button={button()} avatar={props.avatar} onTouch={onTouch} />
@@ -150,7 +162,11 @@ export const Scene = (props: SceneProps) => {
           {({ name, place }) => (
             <Show when={neighbour(name)}>
               {(looks) => (
-                <li data-nara={name} data-place={place} classList={{ acting: isActing(name) }}>
+                <li
+                  data-nara={name}
+                  data-place={place}
+                  classList={{ named: named().includes(name) }}
+                >
                   <Link view="nara" subject={name} label={texts.onHill(name)}>
                     <span class="figure">
                       <Avatar looks={looks()} size={110} />
@@ -158,6 +174,9 @@ export const Scene = (props: SceneProps) => {
                     </span>
                     <span class="name-tag" aria-hidden="true">
                       {name}
+                      <Show when={visitors().includes(name)}>
+                        <small>{texts.visitor}</small>
+                      </Show>
                     </span>
                   </Link>
                 </li>

@@ -1,6 +1,7 @@
 /** The sentence under the name of my nara: what is happening, or what happened to my nara last. */
 import { createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
 import { usePage, useTexts } from "../page-context.ts";
+import { nextTeaseAtMs } from "../tease-by-hand.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
@@ -20,6 +21,8 @@ interface SentenceProps {
   readonly mine: readonly News[];
   /** The person teases this neighbour back, or waves back at it. */
   readonly onReply: (name: string) => void;
+  /** Called with the news that the sentence tells now. */
+  readonly onTell: (news: readonly News[]) => void;
 }
 
 /** A click opens the event, or the nara that the sentence is about. */
@@ -49,6 +52,7 @@ export const Sentence = (props: SentenceProps) => {
   const isRepeated = (): boolean =>
     isLongOver() && props.mine.length > 0 && props.mine !== props.played;
   const shown = (): readonly News[] => (isRepeated() ? props.mine : props.played);
+  createEffect(() => props.onTell(shown()));
   const news = () => shown().at(-1);
   const isOffline = (): boolean => client.view.plaza.state === "offline";
   /** A still picture shows the ending at once. */
@@ -73,7 +77,9 @@ export const Sentence = (props: SentenceProps) => {
       const one = news();
       if (one === undefined || isOffline()) return undefined;
       // The button would show the result before the scene does.
-      return isOpening() && sceneOf(one).opening ? undefined : replyTo(one, client.view);
+      return isOpening() && sceneOf(one).opening
+        ? undefined
+        : replyTo(one, client.view, nextTeaseAtMs(one.actor));
     },
     undefined,
     // The button keeps the focus while it offers the same.
@@ -90,8 +96,10 @@ export const Sentence = (props: SentenceProps) => {
           )}
         </Show>
       </span>
-      <Show when={isOld()}>
-        <span class="soft">{common.timeAgo(now(), news()?.atMs ?? 0)}</span>
+      <Show when={isOld() || (isRepeated() && !isOffline())}>
+        <span class="soft">
+          {isOld() ? common.timeAgo(now(), news()?.atMs ?? 0) : texts.earlier}
+        </span>
       </Show>
       <div class="quote-and-reply" classList={{ joke: news()?.name === "social tease" }}>
         <Show when={quote()}>

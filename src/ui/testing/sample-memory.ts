@@ -85,9 +85,9 @@ const sampleAt = (at: number, names: readonly string[]) => {
     ["social", "😈", `${one} teases ${other}`, "back again? we kept your chair warm"],
     ["ping", "🏓", `${one} measured the distance to ${other}`, "23.4 ms, a stone's throw"],
     ["observation", "🔄", `${one} woke up again`, "for the 4th time"],
-    ["hey-there", "👋", `${one} says hey there`, "and pulls up a chair"],
+    ["hey-there", "👋", `${one} says hey there`, "one more chair"],
     ["seen", "👀", `${one} came across ${other}`, "between the lines of a zine"],
-    ["chau", "👋", `${one} says chau`, "and leaves the door on the latch"],
+    ["chau", "👋", `${one} says chau`, "the door stays open"],
     [
       "checkpoint",
       "📸",

@@ -25,6 +25,7 @@ import { touchAnswer } from "../scene/touch-answer.ts";
 import { deedResultsTexts } from "../texts/en/deed-results.ts";
 import { embedTexts } from "../texts/en/embed.ts";
 import { gameTexts } from "../texts/en/games.ts";
+import { jokeTexts } from "../texts/en/jokes.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { touchTexts } from "../texts/en/touch.ts";
 import { villageTexts } from "../texts/en/village.ts";
@@ -268,6 +269,7 @@ const Actions = (props: ActionsProps) => {
   const { client } = usePage();
   const texts = useTexts(villageTexts);
   const results = useTexts(deedResultsTexts);
+  const jokes = useTexts(jokeTexts);
   const scene = useTexts(sceneTexts);
   const { answer } = props;
   const game = useTexts(gameTexts);
@@ -283,7 +285,7 @@ const Actions = (props: ActionsProps) => {
     const { name } = props;
     await answer.send(
       () => client.ask("tease", { name }),
-      (sent) => teaseResult(results, sent, name),
+      (sent) => teaseResult(results, jokes, sent, name),
     );
   };
   const play = async (hand: Hand): Promise<void> => {

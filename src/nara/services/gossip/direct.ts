@@ -31,14 +31,17 @@ export interface Delivery {
 
 /** The result of a tease (services/social/social.ts). */
 export interface TeaseDelivery extends Delivery {
-  /** The text of the tease (quips.ts). */
+  /** The text of the tease, or the key of its joke (quips.ts). */
   readonly words: string;
 }
 
 export interface DirectMessages {
   readonly service: Service;
-  /** Signs a social event and delivers it to `name`. Refused if there is no way to deliver it. */
-  deliver(name: string, payload: Partial<SocialPayload>): Promise<Outcome<Delivery>>;
+  /** Signs a social event and delivers it to `name`. Gives its id, or a refusal if there is no way to deliver it. */
+  deliver(
+    name: string,
+    payload: Partial<SocialPayload>,
+  ): Promise<Outcome<Delivery & { readonly id: string }>>;
 }
 
 export interface DirectMessagesParts {
@@ -59,15 +62,16 @@ export function createDirectMessages(parts: DirectMessagesParts): DirectMessages
         const { saidSame, notSent } = nara.texts().refusals;
         return refuse(emitted.refusal === "duplicate" ? saidSame : notSent);
       }
+      const { id } = emitted.value;
       const sent = isCallable ? await nara.mesh.client.sendEvent(name, emitted.value) : undefined;
-      if (sent?.ok) return accept({ way: "direct", isKept: sent.value });
+      if (sent?.ok) return accept({ id, way: "direct", isKept: sent.value });
       if (nara.plazaIsOpen()) {
         nara.publish(social, emitted.value);
-        return accept({ way: "plaza", isKept: false });
+        return accept({ id, way: "plaza", isKept: false });
       }
       // Zines contain only what the nara remembers, and its personality may ignore the event.
-      if (hasZines() && nara.ledger.has(emitted.value.id)) {
-        return accept({ way: "zine", isKept: false });
+      if (hasZines() && nara.ledger.has(id)) {
+        return accept({ id, way: "zine", isKept: false });
       }
       return refuse(nara.texts().refusals.cannotReach(name));
     };

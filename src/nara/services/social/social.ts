@@ -1,7 +1,8 @@
 /**
  * Teases neighbours. When a neighbour is seen and there is a reason, this nara waits, and teases it
  * unless another one has done so. The owner can also ask for a tease. The same neighbour is teased
- * at most once in five minutes. (docs/protocol/presence-and-life.md §7; reasons: teases.ts; texts:
+ * at most once in five minutes, but automatic teases do not make the owner wait.
+ * (docs/protocol/presence-and-life.md §7; reasons: teases.ts; texts:
  * events/quips.ts)
  */
 
@@ -9,7 +10,7 @@ import { setNewest } from "../../base/bounded-map.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
-import { quip, type TeaseReason } from "../../events/quips.ts";
+import { plainJoke, quip, type TeaseReason } from "../../events/quips.ts";
 import { type WaveOrStamp, waveOrStampPayload } from "../../events/social.ts";
 import type { TeaseTopic } from "../../events/tease-topics.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
@@ -40,13 +41,15 @@ export interface Social {
   /**
    * Teases a neighbour, at most once in five minutes. A refusal is a sentence for people.
    *
-   * @param reason without it, the nara finds one itself
+   * @param reason without it, this is a plain tease of the owner, which only waits for the owner's last one
    */
   tease(name: string, reason?: TeaseReason | TeaseTopic): Promise<Outcome<TeaseDelivery>>;
   /** Waves at a neighbour, or stamps its postcard. A refusal is a sentence for people. */
   waveOrStamp(name: string, action: WaveOrStamp): Promise<Outcome<Delivery>>;
 }
 
+/** Stands for the owner in the cooldown. No nara has this name. */
+const owner = "";
 /** Longest wait for a tease of another nara (§7). */
 const maxDelayMs = 5_000;
 /** How much a tease adds to the buzz (§4). */
@@ -104,6 +107,7 @@ export function createSocial(parts: SocialParts): Social {
     const sendTease = async (
       target: string,
       reason: TeaseReason | TeaseTopic,
+      asker = me.name,
     ): Promise<Outcome<TeaseDelivery>> => {
       if (!isWithinRate("any", teasesPerMinute)) {
         nara.countDrop("rate_limited");
@@ -116,12 +120,19 @@ export function createSocial(parts: SocialParts): Social {
       if (!delivery.ok) return delivery;
       cooldown.forgetOld();
       cooldown.record(me.name, target);
+      cooldown.record(asker, target);
       parts.addBuzz(buzzOfTease);
-      return accept({ ...delivery.value, words: quip(reason, target, nara.texts(), nara.me.name) });
+      return accept({
+        ...delivery.value,
+        words:
+          reason === "random"
+            ? plainJoke(delivery.value.id)
+            : quip(reason, target, nara.texts(), me.name),
+      });
     };
 
-    const mayTease = (target: string): boolean =>
-      !teasing.has(target) && cooldown.mayTease(me.name, target);
+    const mayTease = (target: string, asker = me.name): boolean =>
+      !teasing.has(target) && cooldown.mayTease(asker, target);
 
     const isRepeatedRemark = (reason: TeaseReason, { name, life }: Neighbour): boolean => {
       if (reason !== "high-restarts" && reason !== "nice-number") return false;
@@ -156,14 +167,13 @@ export function createSocial(parts: SocialParts): Social {
     };
 
     const tease: Social["tease"] = async (name, reason) => {
-      const known = parts.neighbour(name);
       if (name === me.name) return refuse(nara.texts().refusals.teasesItself);
-      if (known?.isMet !== true) return refuse(nara.texts().refusals.notMet(name));
-      if (!mayTease(name)) {
-        return refuse(nara.texts().refusals.justTeased(name));
+      if (parts.neighbour(name)?.isMet !== true) return refuse(nara.texts().refusals.notMet(name));
+      const asker = reason ? me.name : owner;
+      if (!mayTease(name, asker)) {
+        return refuse(nara.texts().refusals.justTeased(name, cooldown.minutesLeft(asker, name)));
       }
-      const found = reason ?? teaseReason(parts.teaser, occasionFor(known, known));
-      return sendTease(name, found ?? "random");
+      return sendTease(name, reason ?? "random", asker);
     };
 
     const waveOrStamp: Social["waveOrStamp"] = async (name, action) => {

@@ -6,6 +6,8 @@ import { teaseCooldownS } from "../../base/limits.ts";
 
 export interface TeaseCooldown {
   mayTease(actor: string, target: string): boolean;
+  /** The time until the next tease, rounded up; at least 1. */
+  minutesLeft(actor: string, target: string): number;
   record(actor: string, target: string): void;
   /** Forgets old entries. */
   forgetOld(): void;
@@ -26,6 +28,11 @@ export function createTeaseCooldown(nowS: () => number): TeaseCooldown {
       const lastS = teasedAtS.get(keyOf(actor, target));
       return lastS === undefined || nowS() - lastS > teaseCooldownS;
     },
+    minutesLeft: (actor, target) =>
+      Math.max(
+        1,
+        Math.ceil(((teasedAtS.get(keyOf(actor, target)) ?? 0) + teaseCooldownS - nowS()) / 60),
+      ),
     record: (actor, target) => void teasedAtS.set(keyOf(actor, target), nowS()),
     forgetOld() {
       for (const [key, atS] of teasedAtS) {

@@ -2,10 +2,10 @@
 export const eventTexts = {
   /** What a nara itself says with these events. */
   said: { "hey-there": "hey there", chau: "chau" },
-  heyThere: (name: string) => ({ text: `${name} says hey there`, detail: "and pulls up a chair" }),
+  heyThere: (name: string) => ({ text: `${name} says hey there`, detail: "one more chair" }),
   chau: (name: string) => ({
     text: `${name} says chau`,
-    detail: "and leaves the door on the latch",
+    detail: "the door stays open",
   }),
   checkpoint: (name: string, voters: number, restarts: bigint, hours: bigint) => ({
     text: `${voters} naras agreed how long ${name} has been awake`,

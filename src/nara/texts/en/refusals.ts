@@ -7,7 +7,8 @@ export const refusalTexts = {
   cannotReach: (name: string) => `Your nara cannot reach ${name}. Try again in a minute.`,
   notMet: (name: string) => `Your nara has not met ${name} yet. Try again when it is online.`,
   teasesItself: "Your nara cannot tease itself. Choose a neighbour.",
-  justTeased: (name: string) => `Your nara has just teased ${name}. Try again in five minutes.`,
+  justTeased: (name: string, minutes: number) =>
+    `Your nara has just teased ${name}. Try again in ${minutes} min.`,
   tooManyTeases: "Your nara has teased too often. Try again in a minute.",
   tooManyWaves: "Your nara has sent too many greetings. Try again in a minute.",
   nobodyKeepsNote: "Nobody can keep your note right now. Try again in a minute.",

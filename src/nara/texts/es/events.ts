@@ -2,8 +2,8 @@ import type { eventTexts } from "../en/events.ts";
 
 export const events: typeof eventTexts = {
   said: { "hey-there": "buenas", chau: "chau" },
-  heyThere: (name) => ({ text: `${name} anuncia su llegada`, detail: "y acerca una silla" }),
-  chau: (name) => ({ text: `${name} dice chau`, detail: "y deja la puerta entornada" }),
+  heyThere: (name) => ({ text: `${name} anuncia su llegada`, detail: "una silla más" }),
+  chau: (name) => ({ text: `${name} dice chau`, detail: "la puerta queda abierta" }),
   checkpoint: (name, voters, restarts, hours) => ({
     text: `${voters} naras acordaron cuánto ha estado despierto ${name}`,
     detail: `acta: ${restarts} ${restarts === 1n ? "reinicio" : "reinicios"}, ${hours || "menos de 1"} h despierto`,

@@ -1,4 +1,4 @@
-/** What a nara says when it teases about a topic. At most twelve words. */
+/** What a nara says when it teases. At most twelve words. */
 import type { TeaseTopic } from "../../../nara/events/tease-topics.ts";
 
 export const jokeTexts = {
@@ -35,4 +35,47 @@ export const jokeTexts = {
     hands: "even a rock would beat your paper",
     clouds: "that cloud looks like you, but busier",
   } satisfies Readonly<Record<TeaseTopic, string>>,
+  /** For teases without a topic. The nara chooses one of `plainJokes` by the id of the event. */
+  plain: [
+    "i found your marbles. i am keeping them",
+    "just checking that you still blush",
+    "a small pebble, thrown with affection",
+    "the snail beat you. it was asleep",
+    "a bird asked me if you are ripe yet",
+    "you waved at your reflection. twice",
+    "i like your shape. is it finished?",
+    "you lost a staring contest. without eyes",
+    "even the moss is asking you to hurry",
+    "you are my favourite. i know few naras",
+    "your pet rock has run away",
+    "you whisper like a falling piano",
+    "i saw you trip over a shadow",
+    "your to-do list just says 'sit'",
+    "you held the door for the wind",
+    "is that your best side? which is the front?",
+    "the ants have put you on their map",
+    "you burnt the salad again",
+    "i told a duck your joke. it left",
+    "you came second in a game of solitaire",
+    "your kite prefers to walk",
+    "you packed a lunch to cross the garden",
+    "a mushroom says you copied its pose",
+    "you clapped for the sunset. it was a lamp",
+    "your cactus says you are too clingy",
+    "you rehearsed that wobble, didn't you?",
+    "your alarm clock has given up and gone fishing",
+    "you planted a noodle. i admire the hope",
+    "the frogs do an impression of you. it is good",
+    "you hid behind a daisy. we were polite",
+    "you still owe the worm a rematch",
+    "somebody tried to put you on toast",
+    "you ironed a leaf. we all saw",
+    "when you are angry, you look like a cushion",
+    "you asked the river to wait a moment",
+    "i missed you. my next pebble will not",
+    "your snowman was a puddle from the start",
+    "you read the map upside down and arrived",
+    "a hen sat on you and you said nothing",
+    "you jumped for joy. nobody could tell",
+  ],
 };

@@ -35,6 +35,10 @@ export const noticesTexts = {
   whileAway: "While you were away…",
   listeningForNews: "Your nara is listening for news…",
   noNewsWhileAway: "Your nara has heard no news from that time.",
+  myStyle: (wearer: string, wearers: number) =>
+    wearers === 1
+      ? `${wearer} now wears your style`
+      : `your style has caught on: ${commonTexts.countInWords(wearers)} neighbours wear it`,
   newFashion: (wearer: string, founder: string) =>
     wearer === founder
       ? `${founder} has started a new fashion`

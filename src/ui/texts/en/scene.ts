@@ -39,7 +39,15 @@ export const sceneTexts = {
     game: "Play a round yourself",
     post: "Answer with a stamp",
   },
+  /** Below "Wave", if the person has teased that neighbour a moment ago. */
+  nextTease: (minutes: number) => `next tease in ${minutes} min`,
   replySent: "Sent",
+  /** After a sentence that is shown for the second time. */
+  earlier: "a moment ago",
+  /** Below the name of a neighbour that is no resident. */
+  visitor: "visitor",
+  /** It fits into one line on a phone. */
+  fashion: (emoji: string) => `${emoji} is a fashion. Naras copy each other.`,
   hill: "On the hill",
   onHill: (name: string) => `${name}, on the hill`,
   /** At most ten words, in the present tense. */

@@ -29,6 +29,10 @@ export const notices: typeof noticesTexts = {
   whileAway: "Mientras no estabas…",
   listeningForNews: "Tu nara está atento a las noticias…",
   noNewsWhileAway: "Tu nara no ha oído ninguna noticia de ese tiempo.",
+  myStyle: (wearer, wearers) =>
+    wearers === 1
+      ? `${wearer} ahora lleva tu estilo`
+      : `tu estilo triunfa: lo llevan ${common.countInWords(wearers)} vecinos`,
   newFashion: (wearer, founder) =>
     wearer === founder
       ? `${founder} ha lanzado una moda nueva`

@@ -25,7 +25,11 @@ export const scene: typeof sceneTexts = {
     game: "Jugar tú una ronda",
     post: "Responder con un sello",
   },
+  nextTease: (minutes) => `otra broma en ${minutes} min`,
   replySent: "Enviado",
+  earlier: "hace un momento",
+  visitor: "de visita",
+  fashion: (emoji) => `${emoji} es una moda. Los naras se copian.`,
   hill: "En la colina",
   onHill: (name) => `${name}, en la colina`,
   sentences: {

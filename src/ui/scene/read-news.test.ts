@@ -1,0 +1,26 @@
+import { expect, test } from "vitest";
+import { withDelta } from "../../nara/view/view-parts.ts";
+import { sampleNews } from "../testing/sample-news.ts";
+import { sampleView } from "../testing/sample-view.ts";
+import { jokeTexts } from "../texts/en/jokes.ts";
+import { createNewsReader } from "./read-news.ts";
+
+const nowMs = 1e12;
+
+test("a restart has no scene if its nara has just come online", () => {
+  const afterArrival = (agoMs: number) => {
+    const empty = { ...sampleView(8, nowMs), timeline: [] };
+    const restart = withDelta(empty, sampleNews("observation restart", empty, nowMs, false))
+      .timeline[0]!;
+    const arrival = {
+      ...restart,
+      ...({ id: "arrival", kind: "hey-there", action: "" } as const),
+      ...{ actor: restart.target!, atMs: nowMs - agoMs },
+    };
+    const read = createNewsReader(jokeTexts);
+    read({ ...empty, timeline: [arrival] }, nowMs);
+    return read({ ...empty, timeline: [arrival, restart] }, nowMs).map(({ name }) => name);
+  };
+  expect(afterArrival(48_000)).toEqual([]);
+  expect(afterArrival(600_000)).toEqual(["observation restart"]);
+});
