@@ -71,7 +71,7 @@ test("a tease of the nara does not make its owner wait, and a refusal says the t
   await clock.pass({ seconds: 190 });
   expect(await waitFor(clock, ana.tease("bob"))).toEqual({
     ok: false,
-    refusal: "Your nara has just teased bob. Try again in 2 min.",
+    refusal: "Your nara has teased bob. Try again in 2 min.",
   });
 });
 

@@ -52,9 +52,3 @@ test("a translated quip names the teased nara if the English one does", () => {
     Object.entries(quips).map(([reason, four]) => [reason, four.map((one) => one.includes("{}"))]);
   expect(naming(spanish.quips)).toEqual(naming(english.quips));
 });
-
-test("a nara does not call its own style by its name", () => {
-  expect(english.timeline.trend.leave("ana", "ana").text).toBe("you give up your own style");
-  expect(english.timeline.trend.leave("bob", "ana").text).toBe("you give up bob's style");
-  expect(spanish.timeline.trend.leave("ana", "ana").text).toBe("dejas tu propio estilo");
-});

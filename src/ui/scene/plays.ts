@@ -379,8 +379,10 @@ const waveHand = (stage: Stage, body: HTMLElement, { x, y }: Point, timing: Timi
   const side = x < stage.width / 2 - 1 ? 1 : -1;
   // Beside a small body, and at the edge of a large one.
   const reach = body.offsetWidth * 0.3 + stage.scaled(26);
+  // The hand of a large body stays below the name of the neighbour beside it.
+  const lower = Math.max(0, body.offsetHeight - 150) * 0.45;
   stage.move(body, wave, timing);
-  stage.add("sign", "👋", wavingHand({ x: x + side * reach, y }), timing);
+  stage.add("sign", "👋", wavingHand({ x: x + side * reach, y: y + lower }), timing);
 };
 
 /**

@@ -123,6 +123,8 @@ export const Scene = (props: SceneProps) => {
     actingPlaces: () => (isPhone() ? 2 : 0),
     regulars: () => view.neighbours.filter(({ greetedMe }) => greetedMe),
     waitsForOwnScene: true,
+    // A friend does not make room for residents.
+    keptName: (): string => visitors()[0] ?? "",
     isAwaited,
     mayBePerson: (name) => view.neighbours.some((one) => one.name === name && !one.isGuide),
     onScene,

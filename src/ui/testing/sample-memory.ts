@@ -87,7 +87,7 @@ const sampleAt = (at: number, names: readonly string[]) => {
     ["observation", "🔄", `${one} woke up again`, "for the 4th time"],
     ["hey-there", "👋", `${one} says hey there`, "one more chair"],
     ["seen", "👀", `${one} came across ${other}`, "between the lines of a zine"],
-    ["chau", "👋", `${one} says chau`, "the door stays open"],
+    ["chau", "👋", `${one} says chau`, "see you later"],
     [
       "checkpoint",
       "📸",

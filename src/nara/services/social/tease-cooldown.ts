@@ -22,17 +22,12 @@ export function createTeaseCooldown(nowS: () => number): TeaseCooldown {
   const teasedAtS = new Map<string, number>();
   /** Names cannot contain spaces. */
   const keyOf = (actor: string, target: string): string => `${actor} ${target}`;
+  const leftS = (actor: string, target: string): number =>
+    (teasedAtS.get(keyOf(actor, target)) ?? Number.NEGATIVE_INFINITY) + teaseCooldownS - nowS();
 
   return {
-    mayTease(actor, target) {
-      const lastS = teasedAtS.get(keyOf(actor, target));
-      return lastS === undefined || nowS() - lastS > teaseCooldownS;
-    },
-    minutesLeft: (actor, target) =>
-      Math.max(
-        1,
-        Math.ceil(((teasedAtS.get(keyOf(actor, target)) ?? 0) + teaseCooldownS - nowS()) / 60),
-      ),
+    mayTease: (actor, target) => leftS(actor, target) < 0,
+    minutesLeft: (actor, target) => Math.max(1, Math.ceil(leftS(actor, target) / 60)),
     record: (actor, target) => void teasedAtS.set(keyOf(actor, target), nowS()),
     forgetOld() {
       for (const [key, atS] of teasedAtS) {

@@ -26,13 +26,12 @@ export const trendNameOf = (founder: string): string => `${founder}${suffix}`;
 export const trendNote = (
   step: "join" | "start" | "leave",
   { name, emoji }: Trend,
-  myName: string,
 ): TimelineNote => ({
   kind: "trend",
   about: "",
   action: step,
   icon: emoji,
-  words: ({ timeline }) => timeline.trend[step](name.slice(0, -suffix.length), myName),
+  words: ({ timeline }) => timeline.trend[step](name.slice(0, -suffix.length)),
 });
 
 /**

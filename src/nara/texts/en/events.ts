@@ -5,7 +5,7 @@ export const eventTexts = {
   heyThere: (name: string) => ({ text: `${name} says hey there`, detail: "one more chair" }),
   chau: (name: string) => ({
     text: `${name} says chau`,
-    detail: "the door stays open",
+    detail: "see you later",
   }),
   checkpoint: (name: string, voters: number, restarts: bigint, hours: bigint) => ({
     text: `${voters} naras agreed how long ${name} has been awake`,

@@ -34,7 +34,7 @@ export const quips = {
   ],
   random: [
     "i found your marbles. i am keeping them",
-    "just checking that you still blush",
+    "you still blush",
     "a small pebble, thrown with affection",
     "the snail beat you. it was asleep",
   ],

@@ -8,7 +8,7 @@ export const refusalTexts = {
   notMet: (name: string) => `Your nara has not met ${name} yet. Try again when it is online.`,
   teasesItself: "Your nara cannot tease itself. Choose a neighbour.",
   justTeased: (name: string, minutes: number) =>
-    `Your nara has just teased ${name}. Try again in ${minutes} min.`,
+    `Your nara has teased ${name}. Try again in ${minutes} min.`,
   tooManyTeases: "Your nara has teased too often. Try again in a minute.",
   tooManyWaves: "Your nara has sent too many greetings. Try again in a minute.",
   nobodyKeepsNote: "Nobody can keep your note right now. Try again in a minute.",

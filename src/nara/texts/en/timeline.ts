@@ -19,13 +19,13 @@ export const timelineTexts = {
     detail: "you did not ask for it: not believed",
   },
   trend: {
-    join: (founder: string, me: string) => ({
-      text: `you copy ${founder === me ? "your own" : `${founder}'s`} style`,
-      detail: "everybody seems to wear it",
+    join: (founder: string) => ({
+      text: `you copy ${founder}'s style`,
+      detail: "others wear it",
     }),
     start: () => ({ text: "you start a style of your own", detail: "somebody has to begin" }),
-    leave: (founder: string, me: string) => ({
-      text: `you give up ${founder === me ? "your own" : `${founder}'s`} style`,
+    leave: (founder: string) => ({
+      text: `you give up ${founder}'s style`,
       detail: "it was nice while it lasted",
     }),
   },

@@ -3,7 +3,7 @@ import type { eventTexts } from "../en/events.ts";
 export const events: typeof eventTexts = {
   said: { "hey-there": "buenas", chau: "chau" },
   heyThere: (name) => ({ text: `${name} anuncia su llegada`, detail: "una silla más" }),
-  chau: (name) => ({ text: `${name} dice chau`, detail: "la puerta queda abierta" }),
+  chau: (name) => ({ text: `${name} dice chau`, detail: "hasta luego" }),
   checkpoint: (name, voters, restarts, hours) => ({
     text: `${voters} naras acordaron cuánto ha estado despierto ${name}`,
     detail: `acta: ${restarts} ${restarts === 1n ? "reinicio" : "reinicios"}, ${hours || "menos de 1"} h despierto`,

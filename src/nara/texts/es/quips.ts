@@ -33,7 +33,7 @@ export const quips: typeof english = {
   ],
   random: [
     "encontré tu tornillo. me lo quedo",
-    "solo quería ver si aún te sonrojas",
+    "aún te sonrojas",
     "una piedrita, lanzada con cariño",
     "el caracol te ganó. iba dormido",
   ],

@@ -9,7 +9,7 @@ export const refusals: typeof refusalTexts = {
   notMet: (name) => `Tu nara aún no conoce a ${name}. Inténtalo cuando esté en línea.`,
   teasesItself: "Tu nara no puede hacerse una broma a sí mismo. Elige a un vecino.",
   justTeased: (name, minutes) =>
-    `Tu nara acaba de hacerle una broma a ${name}. Inténtalo de nuevo en ${minutes} min.`,
+    `Tu nara ya le hizo una broma a ${name}. Inténtalo de nuevo en ${minutes} min.`,
   tooManyTeases: "Tu nara ha hecho demasiadas bromas. Inténtalo de nuevo en un minuto.",
   tooManyWaves: "Tu nara ha enviado demasiados saludos. Inténtalo de nuevo en un minuto.",
   nobodyKeepsNote: "Ahora nadie puede guardar tu nota. Inténtalo de nuevo en un minuto.",

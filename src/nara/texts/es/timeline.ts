@@ -18,13 +18,13 @@ export const timeline: typeof timelineTexts = {
     detail: "no la pediste, así que no te la crees",
   },
   trend: {
-    join: (founder, me) => ({
-      text: founder === me ? "copias tu propio estilo" : `copias el estilo de ${founder}`,
-      detail: "parece que todos lo llevan",
+    join: (founder) => ({
+      text: `copias el estilo de ${founder}`,
+      detail: "otros lo llevan",
     }),
     start: () => ({ text: "estrenas un estilo propio", detail: "alguien tiene que empezar" }),
-    leave: (founder, me) => ({
-      text: founder === me ? "dejas tu propio estilo" : `dejas el estilo de ${founder}`,
+    leave: (founder) => ({
+      text: `dejas el estilo de ${founder}`,
       detail: "fue bonito mientras duró",
     }),
   },
