@@ -26,7 +26,7 @@ export const timelineTexts = {
     start: () => ({ text: "you start a style of your own", detail: "somebody has to begin" }),
     leave: (founder: string) => ({
       text: `you give up ${founder}'s style`,
-      detail: "it was nice while it lasted",
+      detail: "it was fun",
     }),
   },
   /** @param theirs undefined if it was not shown */

@@ -25,7 +25,7 @@ export const timeline: typeof timelineTexts = {
     start: () => ({ text: "estrenas un estilo propio", detail: "alguien tiene que empezar" }),
     leave: (founder) => ({
       text: `dejas el estilo de ${founder}`,
-      detail: "fue bonito mientras duró",
+      detail: "fue divertido",
     }),
   },
   game: (name, mine, theirs, outcome) => ({
