@@ -21,12 +21,12 @@ export const timelineTexts = {
   trend: {
     join: (founder: string) => ({
       text: `you copy ${founder}'s style`,
-      detail: "everybody seems to wear it",
+      detail: "others wear it",
     }),
     start: () => ({ text: "you start a style of your own", detail: "somebody has to begin" }),
     leave: (founder: string) => ({
       text: `you give up ${founder}'s style`,
-      detail: "it was nice while it lasted",
+      detail: "it was fun",
     }),
   },
   /** @param theirs undefined if it was not shown */

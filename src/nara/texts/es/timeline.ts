@@ -20,12 +20,12 @@ export const timeline: typeof timelineTexts = {
   trend: {
     join: (founder) => ({
       text: `copias el estilo de ${founder}`,
-      detail: "parece que todos lo llevan",
+      detail: "otros lo llevan",
     }),
     start: () => ({ text: "estrenas un estilo propio", detail: "alguien tiene que empezar" }),
     leave: (founder) => ({
       text: `dejas el estilo de ${founder}`,
-      detail: "fue bonito mientras duró",
+      detail: "fue divertido",
     }),
   },
   game: (name, mine, theirs, outcome) => ({

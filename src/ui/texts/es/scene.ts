@@ -1,5 +1,6 @@
 import type { sceneTexts, Who } from "../en/scene.ts";
 import { common } from "./common.ts";
+import { diary } from "./diary.ts";
 
 const { age, countInWords } = common;
 /** "fox saluda", or "saludas" for my own nara. */
@@ -25,7 +26,12 @@ export const scene: typeof sceneTexts = {
     game: "Jugar tú una ronda",
     post: "Responder con un sello",
   },
+  nextTease: (minutes) => `otra broma en ${minutes} min`,
   replySent: "Enviado",
+  earlier: "hace un momento",
+  visitor: "de visita",
+  fashion: (emoji) => `${emoji} es una moda. Los naras se copian.`,
+  withOwnStyle: diary.withOwnStyle,
   hill: "En la colina",
   onHill: (name) => `${name}, en la colina`,
   sentences: {
