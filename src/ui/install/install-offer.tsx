@@ -9,8 +9,6 @@ import { HowToInstall } from "./how-to-install.tsx";
 const offeredAfterMs = 120_000;
 /** Then the diary gets its room back. The page "Me" keeps the offer. */
 const staysForMs = 60_000;
-/** It is offered once in each visit. */
-let hasExpired = false;
 
 /** It stands above the diary, so it covers nothing. */
 export const InstallOffer = () => {
@@ -18,7 +16,7 @@ export const InstallOffer = () => {
   const texts = useTexts(installTexts);
   const [isOffered, setOffered] = createSignal(false);
   onMount(() => {
-    if (hasExpired || flags.has("install-offer-closed")) return;
+    if (flags.has("install-offer-closed")) return;
     const timer = window.setTimeout(
       () => setOffered(true),
       lastLooks === undefined ? offeredAfterMs - performance.now() : 0,
@@ -34,8 +32,8 @@ export const InstallOffer = () => {
   createEffect(() => {
     if (!isShown()) return;
     const timer = window.setTimeout(() => {
-      hasExpired = document.querySelector(".install-offer:is(:hover, :focus-within)") === null;
-      if (hasExpired) setOffered(false);
+      const isInUse = document.querySelector(".install-offer:is(:hover, :focus-within)") !== null;
+      if (!isInUse) setOffered(false);
     }, staysForMs);
     onCleanup(() => window.clearTimeout(timer));
   });

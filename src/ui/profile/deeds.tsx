@@ -20,7 +20,7 @@ interface DeedsProps {
 }
 
 export const Deeds = (props: DeedsProps) => {
-  const { client } = usePage();
+  const { client, nextTeasesAtMs } = usePage();
   const results = useTexts(deedResultsTexts);
   const jokes = useTexts(jokeTexts);
   const texts = useTexts(profileTexts);
@@ -36,7 +36,7 @@ export const Deeds = (props: DeedsProps) => {
   const tease = async (): Promise<void> => {
     const { name } = props;
     const sent = await answer.send(
-      () => teaseByHand(client, name),
+      () => teaseByHand({ client, nextTeasesAtMs }, name),
       (result) => teaseResult(results, jokes, result, name),
     );
     if (sent?.isKept) props.onReceived();

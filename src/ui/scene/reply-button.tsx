@@ -15,7 +15,7 @@ interface ReplyButtonProps {
 }
 
 export const ReplyButton = (props: ReplyButtonProps) => {
-  const { client, now } = usePage();
+  const { client, now, nextTeasesAtMs } = usePage();
   const { kind, name, nextTeaseAtMs = 0 } = props.reply;
   const texts = useTexts(sceneTexts);
   const label = texts.replies[kind];
@@ -37,7 +37,9 @@ export const ReplyButton = (props: ReplyButtonProps) => {
     if (isSent()) return;
     setClicked(true);
     props.onSend(name);
-    void answer.waitFor(kind === "tease" ? teaseByHand(client, name) : client.ask(kind, { name }));
+    void answer.waitFor(
+      kind === "tease" ? teaseByHand({ client, nextTeasesAtMs }, name) : client.ask(kind, { name }),
+    );
   };
   return (
     <>

@@ -1,7 +1,6 @@
 /** The sentence under the name of my nara: what is happening, or what happened to my nara last. */
 import { createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
 import { usePage, useTexts } from "../page-context.ts";
-import { nextTeaseAtMs } from "../tease-by-hand.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
@@ -27,7 +26,7 @@ interface SentenceProps {
 
 /** A click opens the event, or the nara that the sentence is about. */
 export const Sentence = (props: SentenceProps) => {
-  const { client, now, reducedMotion } = usePage();
+  const { client, now, reducedMotion, nextTeasesAtMs } = usePage();
   const texts = useTexts(sceneTexts);
   const common = useTexts(commonTexts);
   const [isLongOver, setLongOver] = createSignal(false);
@@ -79,7 +78,7 @@ export const Sentence = (props: SentenceProps) => {
       // The button would show the result before the scene does.
       return isOpening() && sceneOf(one).opening
         ? undefined
-        : replyTo(one, client.view, nextTeaseAtMs(one.actor));
+        : replyTo(one, client.view, nextTeasesAtMs.get(one.actor));
     },
     undefined,
     // The button keeps the focus while it offers the same.
