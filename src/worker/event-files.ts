@@ -1,7 +1,7 @@
 /** Exports remembered events to a file, and imports them from one. */
 
 import { dumpLines } from "../nara/backup/dump.ts";
-import { type MemoryOwner, type RestoreReport, restoreMemories } from "../nara/backup/restore.ts";
+import type { MemoryOwner, RestoreReport } from "../nara/backup/restore.ts";
 import { errorMessage } from "../nara/base/error-message.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Clock } from "../nara/base/ports.ts";
@@ -47,6 +47,8 @@ export async function importEvents(
     return nara.remember(events);
   };
   try {
+    // Loaded on first use, because most naras never import a file.
+    const { restoreMemories } = await import("../nara/backup/restore.ts");
     return accept(await restoreMemories(textOf, remember));
   } catch (error) {
     return refuse(texts.host.importStopped(errorMessage(error)));

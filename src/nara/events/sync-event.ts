@@ -132,19 +132,6 @@ export function fromWire(wire: WireEvent): Outcome<SyncEvent, "unknown_kind" | "
   );
 }
 
-export function toWire(event: SyncEvent): WireEvent {
-  return {
-    ...wireEvent.zero(),
-    id: event.id,
-    ts: event.tsNs,
-    svc: event.kind,
-    emitter: event.emitter,
-    emitter_id: event.emitterId,
-    sig: event.sig,
-    [eventKinds[event.kind].payloadKey]: event.payload,
-  };
-}
-
 /** Creates an unsigned event with its id. Missing payload fields are empty. */
 export function newSyncEvent<Kind extends EventKindName>(
   kind: Kind,

@@ -8,6 +8,7 @@ import { priorityOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import { createColumn } from "./columns.ts";
 import { createEvictionQueue, type EvictionQueue, type KnownNaras } from "./eviction-queue.ts";
 import { createIdIndex } from "./id-index.ts";
+import { isLarge } from "./large-events.ts";
 import type { EventTrust } from "./ledger-types.ts";
 import { createNameIndex, type NameIndex } from "./name-index.ts";
 import { type SamplePool, sampleImportance } from "./sample-pool.ts";
@@ -31,6 +32,8 @@ export interface EventStore
   size(): number;
   vouchedSize(): number;
   criticalSize(): number;
+  /** Number of large events (large-events.ts). */
+  largeSize(): number;
   sizeOf(kind: EventKindName): number;
   /** All slots in order of arrival. */
   all(): Iterable<number>;
@@ -63,6 +66,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
   const importances = createColumn(Uint8Array);
   let arrivalCount = 0;
   let criticalCount = 0;
+  let largeCount = 0;
 
   const eventAt = (slot: number): SyncEvent => {
     const event = events[slot];
@@ -118,6 +122,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
       timeline.add(slot);
       queue.add(slot, event, trust);
       if (priorityOf(event) === 0) criticalCount++;
+      if (isLarge(event)) largeCount++;
     },
     remove(slot) {
       const event = eventAt(slot);
@@ -129,6 +134,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
       ids.remove(event.id);
       vouchers.delete(slot);
       if (priorityOf(event) === 0) criticalCount--;
+      if (isLarge(event)) largeCount--;
       events[slot] = undefined;
       freeSlots.push(slot);
       return event;
@@ -141,6 +147,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
     size: () => allSlots.size,
     vouchedSize: () => vouchers.size,
     criticalSize: () => criticalCount,
+    largeSize: () => largeCount,
     sizeOf: (kind) => listOf(kind).size,
     *all() {
       for (let slot = allSlots.first; slot !== noSlot; slot = arrivalOrder.next(slot)) yield slot;

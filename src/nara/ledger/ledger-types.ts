@@ -79,7 +79,7 @@ export type ForgottenCounts = {
 /**
  * | refusal | meaning |
  * |---|---|
- * | ledger_full | all events in the ledger are more important |
+ * | ledger_full | all events in the ledger are more important, or there is no place for another large event |
  * | outdated | there are newer pings to the same target, or better proven observations by the same observer about the same subject |
  * | known_fact | this nara observed something that is already proven |
  */

@@ -9,6 +9,7 @@
  * |---|---|
  * | `event-store.ts` | stores events and finds them |
  * | `retention.ts`, `eviction-queue.ts` | decide which event is forgotten |
+ * | `large-events.ts` | limits events with unusually long texts |
  * | `queries.ts` | computes restarts, uptime and round trips from the events about a nara |
  */
 
@@ -21,6 +22,7 @@ import { createEventStore, type EventStore, provenTrust } from "./event-store.ts
 import { isTrusted, reportersOf } from "./event-trust.ts";
 import type { KnownNaras } from "./eviction-queue.ts";
 import { createForgottenCounters } from "./forgotten-counters.ts";
+import { isLarge, maxLargeEvents } from "./large-events.ts";
 import type {
   AddedEvent,
   AddOptions,
@@ -159,6 +161,9 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
   const add = (event: CheckedEvent, options = noOptions): AddOutcome => {
     const slot = store.find(event.id);
     const trust = trustFor(options);
+    // Copies are checked too, because a large copy could replace a small one.
+    const hasNoPlace = store.largeSize() >= maxLargeEvents && isLarge(event);
+    if (hasNoPlace && !isTrusted(event, trust, hasStanding)) return refuse("ledger_full");
     if (slot !== noSlot) return addCopy(slot, event, trust);
     const isMine = options.tier !== "vouched" && options.isOwnObservation === true;
     if (isMine && isKnownFact(store, event, hasStanding)) return refuse("known_fact");

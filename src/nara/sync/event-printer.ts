@@ -8,6 +8,28 @@ import { hasIdField, withKnownId } from "../events/unsigned-fields.ts";
 export type PrintEvent = (event: SyncEvent) => string;
 
 /**
+ * UTF-16 units of the events in one answer. A page of 5000 usual events has 2.5 million. A unit has
+ * three bytes at most, so an answer always fits into `maxBatchBytes`.
+ */
+export const maxListUnits = 4 * 1024 * 1024;
+
+/** Prints the first events, as many as fit into {@link maxListUnits} with their commas. */
+export function printFirstThatFit(
+  events: readonly SyncEvent[],
+  printEvent: PrintEvent = encodeSyncEvent,
+): string[] {
+  const texts: string[] = [];
+  let units = 0;
+  for (const event of events) {
+    const text = printEvent(event);
+    units += text.length + 1;
+    if (units > maxListUnits) break;
+    texts.push(text);
+  }
+  return texts;
+}
+
+/**
  * When the memory is full, all texts are forgotten. Finding the oldest ones would take longer than
  * printing them.
  *

@@ -8,9 +8,8 @@ import type { SignatureClaim } from "../base/ports.ts";
 import { encodeGo, int64, text } from "../codec/go-types.ts";
 import type { JsonRefusal } from "../codec/json-reader.ts";
 import { syncResponse } from "../events/event-messages.ts";
-import { encodeSyncEvent } from "../events/sync-event.ts";
 import { type EventList, idsOf, readEventList } from "./event-list.ts";
-import type { PrintEvent } from "./event-printer.ts";
+import { type PrintEvent, printFirstThatFit } from "./event-printer.ts";
 import { type InSteps, readListMessage } from "./list-message.ts";
 import type { EventPage } from "./page.ts";
 import { type Author, listClaim, signList } from "./signed-list.ts";
@@ -26,20 +25,30 @@ export interface SyncResponse extends EventList {
   readonly signature: string;
 }
 
-/** Writes the response. @param printEvent prints one event; it may remember the texts */
+/**
+ * Writes the response. If the events are too large for one answer, it contains the first ones and
+ * always a cursor.
+ *
+ * @param printEvent prints one event; it may remember the texts
+ */
 export function writeSyncResponse(
   { events, nextCursor }: EventPage,
   author: Author,
   nowNs: bigint,
-  printEvent: PrintEvent = encodeSyncEvent,
+  printEvent?: PrintEvent,
 ): string {
   const atS = nowNs / nsPerS;
+  const texts = printFirstThatFit(events, printEvent);
+  const leftOutNs = events[texts.length]?.tsNs;
+  // A cursor is a time, so events of the same time stay together, unless they alone are too large.
+  const end = events.findIndex(({ tsNs }) => tsNs === leftOutNs);
+  const sent = events.slice(0, end > 0 ? end : texts.length);
   return encodeGo(syncResponse, {
     from: author.name,
-    events: events.length === 0 ? null : events.map(printEvent),
-    next_cursor: nextCursor,
+    events: sent.length === 0 ? null : texts.slice(0, sent.length),
+    next_cursor: leftOutNs === undefined ? nextCursor : String(sent.at(-1)?.tsNs),
     ts: atS,
-    sig: signList(headOf(author.name, atS), idsOf(events), author.keyPair),
+    sig: signList(headOf(author.name, atS), idsOf(sent), author.keyPair),
   });
 }
 

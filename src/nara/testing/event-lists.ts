@@ -4,7 +4,13 @@
  */
 import type { KeyPair } from "../base/ports.ts";
 import { encodeGo, int64, list, omitEmpty, struct, text } from "../codec/go-types.ts";
-import { encodeSyncEvent, type SyncEvent, toWire, wireEvent } from "../events/sync-event.ts";
+import { eventKinds } from "../events/event-kinds.ts";
+import {
+  encodeSyncEvent,
+  type SyncEvent,
+  type WireEvent,
+  wireEvent,
+} from "../events/sync-event.ts";
 import { idsOf } from "../sync/event-list.ts";
 import type { InSteps } from "../sync/list-message.ts";
 import { type Author, signList } from "../sync/signed-list.ts";
@@ -57,3 +63,16 @@ export const syncResponseType = struct({
 
 /** `POST /api/events/import` (docs/protocol/mesh-runtime-checkpoints.md §1). */
 export const importRequestType = struct({ events: list(wireEvent), ts: int64, sig: text });
+
+function toWire(event: SyncEvent): WireEvent {
+  return {
+    ...wireEvent.zero(),
+    id: event.id,
+    ts: event.tsNs,
+    svc: event.kind,
+    emitter: event.emitter,
+    emitter_id: event.emitterId,
+    sig: event.sig,
+    [eventKinds[event.kind].payloadKey]: event.payload,
+  };
+}

@@ -4,16 +4,16 @@
  */
 
 import type { MeshResponse } from "../../base/mesh-transport.ts";
-import { bool, int64, list, struct, text } from "../../codec/go-types.ts";
-import { toWire, wireEvent } from "../../events/sync-event.ts";
+import { bool, int64, list, raw, struct, text } from "../../codec/go-types.ts";
+import { printFirstThatFit } from "../../sync/event-printer.ts";
 import { jsonAnswer } from "../wire/answers.ts";
 import { queryValue } from "../wire/target.ts";
 import type { Endpoint, EndpointParts } from "./endpoint.ts";
 import { createRecentAnswers } from "./recent-answers.ts";
 
 const checkpointsAnswer = struct({
-  /** Null if there is no checkpoint. */
-  checkpoints: list(wireEvent),
+  /** Already printed as JSON. Null if there is no checkpoint. */
+  checkpoints: list(raw),
   count: int64,
   has_more: bool,
   limit: int64,
@@ -35,9 +35,9 @@ export function checkpointsAllEndpoint(
   const write = (limit: bigint, offset: bigint): MeshResponse => {
     const all = provenCheckpoints(ledger);
     const first = Math.min(Number(offset), all.length);
-    const page = all.slice(first, first + Number(limit));
+    const page = printFirstThatFit(all.slice(first, first + Number(limit)));
     return jsonAnswer(checkpointsAnswer, {
-      checkpoints: all.length === 0 ? null : page.map(toWire),
+      checkpoints: all.length === 0 ? null : page,
       count: BigInt(page.length),
       has_more: first + page.length < all.length,
       limit,

@@ -17,10 +17,10 @@ type Parts = Pick<
 >;
 
 /**
- * Size of the cache of printed events, in UTF-16 units. All 20 000 events of a short memory fit in,
- * with 500 bytes each.
+ * Size of the cache of printed events, in UTF-16 units. A page of 5000 events fits in, with 500 units
+ * each. It needs up to 6 MB, and each resident of a server has its own.
  */
-const maxPrintedUnits = 12 * 1024 * 1024;
+const maxPrintedUnits = 3 * 1024 * 1024;
 
 export function eventsSyncEndpoint(parts: Parts): Endpoint {
   const { me, keyPair, clock, random, ledger } = parts;

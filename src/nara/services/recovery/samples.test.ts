@@ -32,6 +32,7 @@ async function sampled(...asked: Parameters<typeof began>) {
 function began(
   names: readonly string[],
   tell: (name: string, question: SyncQuestion) => readonly SyncEvent[],
+  nextCursor = "",
 ) {
   const clock = createVirtualClock();
   const log: string[] = [];
@@ -45,7 +46,7 @@ function began(
           log.push(`${question.mode} of ${name}`);
           const events = tell(name, question);
           const ids = events.map(({ id }) => id);
-          return accept({ events, ids, drops: new Map(), nextCursor: "" });
+          return accept({ events, ids, drops: new Map(), nextCursor });
         },
       },
     },
@@ -92,6 +93,11 @@ test("if a sample mostly contains events that are in all samples, pages are requ
     "sample of alice",
     "page of alice",
   ]);
+});
+
+test("a short sample with a cursor does not end the requests to its neighbour", async () => {
+  const { log } = await sampled(["alice"], (name) => [restart(name, 0)], "1");
+  expect(log).toContain("page of alice");
 });
 
 test("if a sample is mostly random, another one is requested", async () => {

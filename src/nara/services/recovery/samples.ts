@@ -114,7 +114,8 @@ export function createSampling(parts: SamplingParts): Sampling {
     if (cursorNs === undefined) {
       const isMostlyRandom = isLessThanHalf(answer.events.filter(isAlwaysSampled).length);
       if (!isMostlyNew || !isMostlyRandom) cursors.set(name, 0n);
-      return answer.ids.length < plan.page;
+      // A sample has a cursor if it is short only because its events are large.
+      return answer.ids.length < plan.page && answer.nextCursor === "";
     }
     const nextNs = cursorAfter(answer, cursorNs);
     if (nextNs === undefined) return true;

@@ -1,0 +1,121 @@
+/** Valid events that need several times the memory and the bytes of honest ones. */
+import { expect, test } from "vitest";
+import { utf8 } from "../../src/nara/codec/utf8.ts";
+import { encodeSyncEvent, newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
+import { maxLargeEvents } from "../../src/nara/ledger/large-events.ts";
+import { createLedger } from "../../src/nara/ledger/ledger.ts";
+import { maxListUnits } from "../../src/nara/sync/event-printer.ts";
+import { readSyncRequest, writeSyncAnswer } from "../../src/nara/sync/sync-answer.ts";
+import { addEvent } from "../../src/nara/testing/add-event.ts";
+import { createMeshNara, textOf } from "../../src/nara/testing/mesh-nara.ts";
+import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
+import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
+import { alice, bob, checkpointOf, missingPayload, nowNs, repeat } from "./attacked-nara.ts";
+
+const longText = `ā${"<".repeat(249)}`;
+/** The room for the names, numbers and signature around a list. */
+const maxAnswerUnits = maxListUnits + 1000;
+
+const socialEvent = (actor: string, reason: string, tsNs: bigint): SyncEvent => ({
+  ...newSyncEvent("social", tsNs, { type: "observation", actor, target: actor, reason }),
+  emitter: actor,
+});
+
+const largeEvents = (count: number): SyncEvent[] =>
+  repeat(count, (index) => socialEvent(`key-${index}`, longText, nowNs - BigInt(index)));
+
+function ledgerFullOfLargeEvents() {
+  const ledger = createLedger({ capacity: 20_000, hasStanding: (name) => name === "bob" });
+  for (const event of largeEvents(maxLargeEvents + 10)) addEvent(ledger, event);
+  return ledger;
+}
+
+test("naras without standing share a few places for large events", () => {
+  const ledger = ledgerFullOfLargeEvents();
+  expect(ledger.count()).toBe(maxLargeEvents);
+  const large = socialEvent("mallory", longText, nowNs);
+  expect(addEvent(ledger, large)).toEqual({ ok: false, refusal: "ledger_full" });
+  ledger.removeNaras(["key-0"]);
+  expect(addEvent(ledger, large).ok).toBe(true);
+});
+
+test("hearsay with long unsigned fields counts as a large event", () => {
+  const ledger = ledgerFullOfLargeEvents();
+  const payload = { ...missingPayload, observer: "dave", cluster_name: longText };
+  const hearsay = newSyncEvent("observation", nowNs, payload);
+  expect(addEvent(ledger, hearsay, { tier: "vouched", voucher: "mallory" }).ok).toBe(false);
+  expect(addEvent(ledger, hearsay, { tier: "vouched", voucher: "bob" }).ok).toBe(true);
+});
+
+test("large events leave room for long names, checkpoints and naras with standing", () => {
+  const ledger = ledgerFullOfLargeEvents();
+  const honest = [
+    socialEvent("n".repeat(63), "journey-complete", nowNs),
+    socialEvent("ñ".repeat(60), "journey-complete", nowNs),
+    socialEvent("bob", longText, nowNs),
+    newSyncEvent("checkpoint", nowNs, checkpointOf(bob, Array(10).fill(alice))),
+  ];
+  expect(honest.map((event) => addEvent(ledger, event).ok)).toEqual([true, true, true, true]);
+});
+
+function answer(events: readonly SyncEvent[], question: object) {
+  const request = readSyncRequest(JSON.stringify({ from: "bob", ...question }));
+  if (!request.ok) throw new Error(request.refusal);
+  let printed = 0;
+  const text = writeSyncAnswer(request.value, events, {
+    ...{ name: alice.name, keyPair: alice.keyPair, nowNs, random: createSeededRandom("a") },
+    printEvent(event) {
+      printed++;
+      return encodeSyncEvent(event);
+    },
+  });
+  const sent: { events: { id: string }[] | null; next_cursor?: string } = JSON.parse(text);
+  const ids = (sent.events ?? []).map(({ id }) => id);
+  return { units: text.length, printed, ids, cursor: sent.next_cursor ?? "" };
+}
+
+test("a sync answer stops printing at its size limit, in every mode", () => {
+  const events = largeEvents(3000);
+  for (const mode of ["page", "sample", "recent", ""]) {
+    const { units, printed, ids, cursor } = answer(events, { mode, limit: 5000 });
+    expect(units).toBeLessThan(maxAnswerUnits);
+    expect(printed).toBe(ids.length + 1);
+    expect(cursor).not.toBe("");
+  }
+});
+
+test("pages that end at the size limit leave out no event", () => {
+  const events = repeat(3000, (index) =>
+    socialEvent(`key-${index}`, longText, nowNs + BigInt(Math.floor(index / 1000))),
+  );
+  const first = answer(events, { mode: "page" });
+  const second = answer(events, { mode: "page", cursor: first.cursor });
+  expect(first.units).toBeLessThan(maxAnswerUnits);
+  expect([...first.ids, ...second.ids]).toEqual(events.map(({ id }) => id));
+  expect(second.cursor).toBe("");
+});
+
+test("too many large events of one time do not hide later pages", () => {
+  const later = socialEvent("bob", "online", nowNs + 1n);
+  const events = [...repeat(3000, (index) => socialEvent(`key-${index}`, longText, nowNs)), later];
+  const first = answer(events, { mode: "page", page_size: 1 });
+  expect(first.units).toBeLessThan(maxAnswerUnits);
+  expect(answer(events, { mode: "page", cursor: first.cursor }).ids).toEqual([later.id]);
+});
+
+test("a list of checkpoints ends at the size limit, and says that there are more", async () => {
+  const clock = createVirtualClock({ startNs: nowNs });
+  const nara = createMeshNara({ me: alice, keyPair: alice.keyPair, clock, known: [bob] });
+  const texts = Array(20).fill(longText);
+  const payload = checkpointOf(bob, [], { voter_ids: texts, signatures: texts });
+  for (let index = 0n; index < 100n; index++) {
+    addEvent(nara.ledger, newSyncEvent("checkpoint", nowNs - index, payload));
+  }
+  const target = "/api/checkpoints/all";
+  const text = textOf(
+    await nara.ask({ method: "GET", target, headers: new Map(), body: utf8("") }),
+  );
+  expect(text.length).toBeLessThan(maxAnswerUnits);
+  const sent = JSON.parse(text);
+  expect(sent).toMatchObject({ count: sent.checkpoints.length, has_more: true, total: 100 });
+});
