@@ -15,12 +15,25 @@ export const maxLargeEvents = 500;
 const maxUsualBytes = 400;
 
 /** Checkpoints never count as large, because naras with standing have voted for them. */
-export function isLarge({ kind, emitter, emitterId, payload }: SyncEvent): boolean {
-  let bytes = bytesOf(emitter) + bytesOf(emitterId);
-  for (const field in payload) bytes += bytesOf(payload[field as keyof typeof payload]);
-  return bytes > maxUsualBytes && kind !== "checkpoint";
+export const isLarge = (event: SyncEvent): boolean =>
+  // Most events are so short that it is not necessary to look at their characters.
+  2 * sumOfTexts(event, lengthOf) > maxUsualBytes &&
+  sumOfTexts(event, bytesOf) > maxUsualBytes &&
+  event.kind !== "checkpoint";
+
+function sumOfTexts(
+  { emitter, emitterId, payload }: SyncEvent,
+  measure: (text: string) => number,
+): number {
+  let sum = measure(emitter) + measure(emitterId);
+  for (const field in payload) {
+    const value: unknown = payload[field as keyof typeof payload];
+    if (typeof value === "string") sum += measure(value);
+  }
+  return sum;
 }
 
+const lengthOf = (text: string): number => text.length;
+
 /** One character outside of ASCII can make the engine store the whole text with two bytes a unit. */
-const bytesOf = (value: unknown): number =>
-  typeof value === "string" ? value.length * (/[^ -~]/.test(value) ? 2 : 1) : 0;
+const bytesOf = (text: string): number => text.length * (/[^ -~]/.test(text) ? 2 : 1);
