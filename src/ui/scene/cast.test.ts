@@ -63,12 +63,11 @@ test("only a nara on the hill says goodbye in a scene", () => {
   expect(isLeftOut("hey-there", "owl")).toBe(false);
 });
 
-test("those in the sentence and visitors show their names, unless they are a crowd", () => {
+test("one or two naras in the sentence show their names", () => {
   const hill = ["a", "b", "c", "d"];
   const toMe = (...actors: string[]) => actors.map((actor) => ({ actor, target: "me" }));
-  expect(namedOnHill(hill, toMe("a"), ["d"])).toEqual(["a", "d"]);
-  expect(namedOnHill(hill, toMe("a", "b", "c"), ["d"])).toEqual(["d"]);
-  expect(namedOnHill(hill, toMe("a"), ["b", "c", "d"])).toEqual(["a"]);
+  expect(namedOnHill(hill, toMe("a", "b"))).toEqual(["a", "b"]);
+  expect(namedOnHill(hill, toMe("a", "b", "c"))).toEqual([]);
 });
 
 test("a neighbour is only called a visitor if my nara knows all residents", () => {

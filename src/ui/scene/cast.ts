@@ -87,17 +87,16 @@ export const visitorsAmong = (
   return knowsResidents ? names.filter((name) => !guides.includes(name)) : [];
 };
 
-/** More names of one group would cover each other. */
+/** More names would cover each other. */
 const maxNames = 2;
 
-/** Who shows its name: those in the sentence, and visitors. */
+/** Who shows its name: those in the sentence. Names that stay would cover those of others. */
 export const namedOnHill = (
   names: readonly string[],
   told: readonly Pick<News, "actor" | "target">[],
-  visitors: readonly string[],
 ): readonly string[] => {
   const inSentence = names.filter((name) =>
     told.some(({ actor, target }) => name === actor || name === target),
   );
-  return [inSentence, visitors].filter(({ length }) => length <= maxNames).flat();
+  return inSentence.length <= maxNames ? inSentence : [];
 };

@@ -141,7 +141,7 @@ export const Scene = (props: SceneProps) => {
   });
   const onHill = createMemo(() => cast().map(({ name }) => name));
   const visitors = createMemo(() => visitorsAmong(onHill(), view.neighbours));
-  const named = createMemo(() => namedOnHill(onHill(), told(), visitors()));
+  const named = createMemo(() => namedOnHill(onHill(), told()));
   const fashion = (): string =>
     [view.me, ...onHill().map(neighbour)].find((one) => one?.trendEmoji)?.trendEmoji ?? "";
 

@@ -61,9 +61,9 @@ export function lifeFactsOf(state: Pick<PresenceState, "nara">, name: string): L
   const { opinions } = state.nara.projections;
   const { startTimeS, lastRestartS } = opinions.opinionOf(name, nowS(state));
   const restarts = believedRestarts(state, name);
-  const earlier = state.nara.standing.storedLifeOf(name);
-  if (earlier !== undefined && earlier.restarts >= restarts) return earlier;
-  return { startTimeS: startTimeS || (earlier?.startTimeS ?? 0), restarts, lastRestartS };
+  const stored = state.nara.standing.storedLifeOf(name);
+  if (stored !== undefined && stored.restarts >= restarts) return stored;
+  return { startTimeS: startTimeS || (stored?.startTimeS ?? 0), restarts, lastRestartS };
 }
 
 function believedRestarts({ nara }: Pick<PresenceState, "nara">, name: string): number {

@@ -1,6 +1,6 @@
 /**
- * News of naras that left or came back may arrive late: in a zine, or with the events that a nara fetches after its
- * start or a sleep. So the latest event in the ledger decides whether a neighbour is still here.
+ * News of naras that left or came back may arrive late: in a zine, or with the events that a nara
+ * fetches after its start or a sleep. So the latest event in the ledger decides whether a neighbour is here.
  */
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { type LifeRecord, onlineWithoutRestart } from "../../neighbours/life-record.ts";

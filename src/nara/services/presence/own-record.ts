@@ -81,10 +81,10 @@ export function createOwnRecord(
   const recordOf = (subject: string): LifeFacts | undefined => {
     const life = lifeOf(subject);
     const knownForMs = knownForMsOf(subject);
-    const earlier = standing.storedLifeOf(subject);
-    const watched = life?.startTimeS && (earlier || knownForMs >= newForMs) ? life : earlier;
+    const stored = standing.storedLifeOf(subject);
+    const watched = life?.startTimeS && (stored || knownForMs >= newForMs) ? life : stored;
     const { life: byGuide, knownMinutes = 0 } = standing.reportWithLifeOf(subject) ?? {};
-    const isLongerThanGuide = earlier !== undefined || knownForMs > knownMinutes * 60_000;
+    const isLongerThanGuide = stored !== undefined || knownForMs > knownMinutes * 60_000;
     if (byGuide === undefined || (watched && isLongerThanGuide)) return watched;
     // The answer of the guide may be older than the last restart.
     return life && life.restarts > byGuide.restarts
@@ -142,7 +142,10 @@ export function createOwnRecord(
     );
   };
 
-  /** The absences until `asOfS` that the last checkpoint and the reports after it show. A chau alone is none, because it may be a false one of a relay. An open period has `endS` 0. */
+  /**
+   * The absences until `asOfS` that the last checkpoint and the reports after it show. A chau alone is no
+   * absence, because a relay may have sent it by mistake. An open period has `endS` 0.
+   */
   const absentSOf = (subject: string, asOfS: number): number =>
     uptimePeriods(
       subject,
@@ -156,7 +159,7 @@ export function createOwnRecord(
         return sum + Number(type === "offline" ? durationS : endS - startS - durationS);
       }, 0);
 
-  /** Whether the uptime is longer than the life without its absences, or much shorter than what this nara has counted. */
+  /** Whether the uptime exceeds the life without its absences, or is much shorter than the counted one. */
   const contradictsUptime = (checkpoint: SignedFigures, life: LifeFacts): boolean => {
     const asOfS = Number(checkpoint.as_of_time);
     const uptimeS = Number(checkpoint.observation.total_uptime);
@@ -183,8 +186,8 @@ export function createOwnRecord(
   };
 
   /**
-   * Whether a status change is old or from before the birth, or calls a nara absent although it is here. This nara reports the true
-   * changes itself while it listens.
+   * Whether a status change is old or from before the birth, or calls a nara absent although it is here.
+   * This nara reports the true changes itself while it listens.
    */
   const contradictsPresence = (
     { payload, tsNs, emitter }: SyncEventOf<"observation">,

@@ -11,6 +11,7 @@ import type { ObservationPayload } from "../../events/observation.ts";
 import { observation } from "../../events/observation.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import type { OnlineState } from "../../identity/looks.ts";
+import type { LifeRecord } from "../../neighbours/life-record.ts";
 import { maxNeighbours, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import type { EmitEventOptions } from "../../runtime/service.ts";
 import { oldestFirst } from "../../sync/time-order.ts";
@@ -224,9 +225,11 @@ export function createReports(
    * Nobody may have seen the last absence of a nara that is back, for example if all naras of a server
    * were down together. Zines carry no reports that are so old, so a nara also does this for itself.
    */
-  const reportMissedAbsence = (name: string): void => {
+  const reportMissedAbsence = (name: string, { lastRestartS }: LifeRecord): void => {
     const changedNs = uptimes.lastChangeNs(name);
-    if (changedNs === undefined || !uptimes.isUp(name) || mayLearnMore()) return;
+    // This runs for all neighbours every few seconds, so the ledger is searched only after a restart.
+    if (changedNs === undefined || lastRestartS <= secondsOf(changedNs)) return;
+    if (!uptimes.isUp(name) || mayLearnMore()) return;
     const leftNs = latestEventNs(state, "chau", name);
     if (leftNs <= changedNs || leftNs <= (reportedNs.get(name) ?? 0n)) return;
     // After a false chau of its relay, a nara sends evidence first. This nara may lack evidence from
@@ -275,18 +278,18 @@ export function createReports(
     reportChange,
     check() {
       const inNewNetwork = isNetworkNew();
-      reportMissedAbsence(me.name);
+      reportMissedAbsence(me.name, own.life());
       for (const neighbour of neighbourhood.all()) {
         if (!neighbour.isMet) continue;
-        reportMissedAbsence(neighbour.name);
+        reportMissedAbsence(neighbour.name, neighbour.life);
         reportIfItCameOrLeft(neighbour);
         const { online: presence, startTimeS } = neighbour.life;
         // The ledger may not contain what this nara knew before its start.
-        const earlierS = nara.standing.storedLifeOf(neighbour.name)?.startTimeS;
-        const knownS = earlierS === undefined ? startTimeS : startTimeOf(neighbour.name);
+        const storedS = nara.standing.storedLifeOf(neighbour.name)?.startTimeS;
+        const knownS = storedS === undefined ? startTimeS : startTimeOf(neighbour.name);
         const isStartKnown = knownS > 0 || scheduledNewcomers.has(neighbour.name);
         if (isStartKnown || presence !== "ONLINE" || own.booting()) continue;
-        const startS = earlierS ?? firstEventS(neighbour.name);
+        const startS = storedS ?? firstEventS(neighbour.name);
         if (startS > 0) scheduleFirstSeen(neighbour.name, startS, inNewNetwork);
       }
     },
