@@ -170,7 +170,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
     neighbours: presence.neighbours,
     addBuzz,
     mayBeSocialNow,
-    onStep: (step, trend) => feed.addNote(trendNote(step, trend)),
+    onStep: (step, trend) => feed.addNote(trendNote(step, trend, identity.name)),
   });
   const games = createRockPaperScissors({
     personality: identity.personality,

@@ -15,7 +15,7 @@ import { encodeBase64 } from "../nara/codec/base64.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import { minMemoryEvents } from "../nara/identity/memory-bounds.ts";
 import { type MemoryProfile, memoryProfile } from "../nara/identity/memory-mode.ts";
-import { maxGuides } from "../tunnel/handshake.ts";
+import { maxGuides } from "../nara/base/limits.ts";
 import { createBrokerBus } from "./bus/broker-bus.ts";
 import type { Bus } from "./bus/bus.ts";
 import { connectNats } from "./bus/nats-broker.ts";

@@ -4,6 +4,7 @@
  * challenge, so it is not valid at another relay, in another connection or later.
  */
 
+import { maxGuides } from "../nara/base/limits.ts";
 import type { Guide } from "../nara/base/mesh-transport.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { KeyPair, SignatureClaim } from "../nara/base/ports.ts";
@@ -24,8 +25,6 @@ export const handshakeTimeoutMs = 10_000;
 export const addressKeptMs = 30_000;
 /** A name of 63 code points with 4 bytes each and a host of 255 characters fit easily. */
 export const maxHandshakeBytes = 4 * 1024;
-/** Guides in a welcome. More would not make a majority safer, and the welcome must stay short. */
-export const maxGuides = 8;
 const nonceBytes = 32;
 
 export interface Challenge {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { plainJoke } from "../nara/events/quips.ts";
+import { plainJokeKey } from "../nara/events/joke-keys.ts";
 import { jokeTexts } from "./texts/en/jokes.ts";
 import { jokes as spanish } from "./texts/es/jokes.ts";
 import { withJoke } from "./with-joke.ts";
@@ -23,7 +23,7 @@ test("the ids of plain teases lead to all plain jokes, in each language", () => 
     at.toString(16).padStart(8, "0").padEnd(32, "f"),
   );
   for (const jokes of [jokeTexts, spanish]) {
-    const told = ids.map((id) => withJoke(jokes, { action: "tease", detail: plainJoke(id) }));
+    const told = ids.map((id) => withJoke(jokes, { action: "tease", detail: plainJokeKey("random", id) ?? "" }));
     expect(new Set(told)).toEqual(new Set(jokes.plain));
   }
 });

@@ -119,6 +119,7 @@ export const commands = {
       kinds: v.pipe(v.array(text), v.maxLength(32), v.readonly()),
       name: text,
       words: text,
+      jokeKeys: v.optional(v.pipe(v.array(text), v.maxLength(256), v.readonly())),
       cursor: text,
       limit: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
     }),

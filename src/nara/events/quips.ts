@@ -43,10 +43,3 @@ export function quipIndex(reason: string, target: string): number | undefined {
   for (const character of target) sum += character.codePointAt(0) ?? 0;
   return sum % quipsPerReason;
 }
-
-/**
- * The key of the page's joke for a tease with the reason `random`: one of 40 (src/ui/with-joke.ts). It follows
- * from the id of the event, so all devices show the same joke.
- */
-export const plainJoke = (eventId: string): string =>
-  `joke-${10 + (Number.parseInt(eventId.slice(0, 8), 16) % 40)}`;

@@ -1,7 +1,7 @@
 /** How an event appears in the timeline and in other lists of a page. */
 import { msOf } from "../base/nanoseconds.ts";
 import type { EventDescription } from "../events/event-kind.ts";
-import { plainJoke } from "../events/quips.ts";
+import { plainJokeKey } from "../events/joke-keys.ts";
 import { isEvidence, isNotice, socialAction } from "../events/social.ts";
 import { actorOf, describeEvent, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
@@ -27,15 +27,16 @@ export const entryOf = (
 });
 
 /** The icon and the words of an event in the timeline. */
-export const descriptionOf = (event: SyncEvent, texts: Texts): EventDescription =>
-  event.kind === "social" && isEvidence(event.payload)
-    ? { icon: "🕯️", ...texts.events.stillHere(event.payload.actor) }
-    : {
-        ...describeEvent(event, texts),
-        ...(event.kind === "social" &&
-          event.payload.type === "tease" &&
-          event.payload.reason === "random" && { detail: plainJoke(event.id) }),
-      };
+export function descriptionOf(event: SyncEvent, texts: Texts): EventDescription {
+  if (event.kind === "social" && isEvidence(event.payload)) {
+    return { icon: "🕯️", ...texts.events.stillHere(event.payload.actor) };
+  }
+  const description = describeEvent(event, texts);
+  return { ...description, detail: plainJokeKeyOf(event) ?? description.detail };
+}
+
+export const plainJokeKeyOf = ({ kind, payload, id }: SyncEvent): string | undefined =>
+  kind === "social" && payload.type === "tease" ? plainJokeKey(payload.reason, id) : undefined;
 
 /** A timeline entry without its icon and words. */
 export function lineOf(

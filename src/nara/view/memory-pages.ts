@@ -2,7 +2,7 @@
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import type { Texts } from "../texts/texts.ts";
-import { descriptionOf, type EntryParts, entryOf } from "./event-entries.ts";
+import { descriptionOf, type EntryParts, entryOf, plainJokeKeyOf } from "./event-entries.ts";
 import type { MemoryPage, MemoryQuery } from "./view.ts";
 
 export interface MemoryPageParts extends EntryParts {
@@ -20,13 +20,13 @@ const maxLines = 500;
 const maxSearched = 20_000;
 
 export function memoryPage(
-  { kinds, name, words, cursor, limit }: MemoryQuery,
+  { kinds, name, words, jokeKeys = [], cursor, limit }: MemoryQuery,
   parts: MemoryPageParts,
 ): MemoryPage {
   const { ledger, texts } = parts;
   const start = readCursor(cursor);
   const isWanted = ofKinds(kinds);
-  const found = words === "" ? undefined : idsWith(words, ledger, texts());
+  const found = words === "" ? undefined : idsWith(words, jokeKeys, ledger, texts());
   const fits = (event: SyncEvent): boolean =>
     isWanted(event) && (found === undefined || found.has(event.id));
   const named = name === "" ? undefined : (other: string) => other.includes(name);
@@ -46,15 +46,16 @@ export function memoryPage(
   };
 }
 
-/** The ids of the events whose text contains these words. */
-function idsWith(words: string, ledger: Remembered, texts: Texts): ReadonlySet<string> {
+/** The ids of the events whose text contains these words, or that have one of these jokes. */
+function idsWith(words: string, jokeKeys: readonly string[], ledger: Remembered, texts: Texts): ReadonlySet<string> {
   const wanted = words.toLowerCase();
   return new Set(
     ledger
       .newest(maxSearched)
       .filter((event) => {
         const { text, detail } = descriptionOf(event, texts);
-        return `${text} ${detail}`.toLowerCase().includes(wanted);
+        const shown = plainJokeKeyOf(event) ? text : `${text} ${detail}`;
+        return jokeKeys.includes(detail) || shown.toLowerCase().includes(wanted);
       })
       .map(({ id }) => id),
   );

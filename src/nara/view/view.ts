@@ -213,6 +213,8 @@ export interface MemoryQuery {
   readonly name: string;
   /** A part of the text of the event, in any case; "" for all texts. */
   readonly words: string;
+  /** The keys of the page's jokes that contain `words`. The nara does not have the texts of jokes. */
+  readonly jokeKeys?: readonly string[] | undefined;
   /** The cursor of the page before; "" for the first page. */
   readonly cursor: string;
   /** Largest number of lines. */

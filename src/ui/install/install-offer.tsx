@@ -31,11 +31,11 @@ export const InstallOffer = () => {
     isOffered() && absence[0]() === undefined && installer.way() !== "no";
   createEffect(() => {
     if (!isShown()) return;
-    const timer = window.setTimeout(() => {
+    const timer = window.setInterval(() => {
       const isInUse = document.querySelector(".install-offer:is(:hover, :focus-within)") !== null;
-      if (!isInUse) setOffered(false);
+      if (!isInUse && document.visibilityState === "visible") setOffered(false);
     }, staysForMs);
-    onCleanup(() => window.clearTimeout(timer));
+    onCleanup(() => window.clearInterval(timer));
   });
   return (
     <Show when={isShown()}>

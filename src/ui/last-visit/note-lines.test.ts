@@ -36,5 +36,8 @@ test("the style of my nara is news about it if more neighbours wear it than befo
     { topic: "me", icon: "🎹", text: "your style has caught on: two neighbours wear it" },
   ]);
   expect(myStyleLines(noticesTexts, wearers, ["fox-style", "fox-style"], "fox")).toEqual([]);
-  expect(myStyleLines(noticesTexts, wearers, [], "owl")).toEqual([]);
+  expect(myStyleLines(noticesTexts, wearers, ["", ""], "owl")).toEqual([]);
+  // Without the earlier trends, nobody can say that the style has spread.
+  expect(myStyleLines(noticesTexts, wearers, [], "fox")).toEqual([]);
+  expect(myStyleLines(noticesTexts, wearers, [undefined, ""], "fox")).toEqual([]);
 });

@@ -1,6 +1,7 @@
 /** The lines of the note "While you were away": those from the nara's memory, and those that the page adds. */
 import type { ViewName } from "../../addresses.ts";
 import type { AwayLine, CarriedPostcard, NeighbourView } from "../../nara/view/view.ts";
+import { founderOf, trendNameOf } from "../../worker/protocol.ts";
 import { answerLink } from "../postcards/answer-link.ts";
 import type { jokeTexts } from "../texts/en/jokes.ts";
 import type { noticesTexts } from "../texts/en/notices.ts";
@@ -26,14 +27,21 @@ export const rememberedLine = (
 
 type Wearer = Pick<NeighbourView, "name" | "online" | "trend" | "trendEmoji">;
 
+/** One trend for each neighbour of the last visit; undefined if it is unknown. */
+type TrendsBefore = readonly (string | undefined)[];
+
+const areKnown = (trends: TrendsBefore): boolean =>
+  trends.length > 0 && !trends.includes(undefined);
+
 /** A line if more neighbours than before wear the style that my nara has started, or none. */
 export const myStyleLines = (
   texts: typeof noticesTexts,
   neighbours: readonly Wearer[],
-  trendsBefore: readonly (string | undefined)[],
+  trendsBefore: TrendsBefore,
   myName: string,
 ): readonly NoteLine[] => {
-  const isMine = (trend: string | undefined): boolean => trend === `${myName}-style`;
+  if (!areKnown(trendsBefore)) return [];
+  const isMine = (trend: string | undefined): boolean => trend === trendNameOf(myName);
   const wearers = neighbours.filter(({ online, trend }) => online === "ONLINE" && isMine(trend));
   const [first] = wearers;
   if (first === undefined || wearers.length <= trendsBefore.filter(isMine).length) return [];
@@ -49,17 +57,13 @@ export const myStyleLines = (
   ];
 };
 
-/**
- * A line about a trend that no neighbour wore before, or none.
- *
- * @param trendsBefore one for each neighbour; undefined if it is unknown.
- */
+/** A line about a trend that no neighbour wore before, or none. */
 export const fashionLines = (
   texts: typeof noticesTexts,
   neighbours: readonly Wearer[],
-  trendsBefore: readonly (string | undefined)[],
+  trendsBefore: TrendsBefore,
 ): readonly NoteLine[] => {
-  if (trendsBefore.length === 0 || trendsBefore.includes(undefined)) return [];
+  if (!areKnown(trendsBefore)) return [];
   return neighbours
     .filter(({ online, trend }) => online === "ONLINE" && !["", ...trendsBefore].includes(trend))
     .slice(0, 1)
@@ -67,7 +71,7 @@ export const fashionLines = (
       key: "fashion",
       topic: "village",
       icon: trendEmoji,
-      text: texts.newFashion(name, trend.replace(/-style$/, "")),
+      text: texts.newFashion(name, founderOf(trend)),
       quote: "",
       link: { view: "nara", subject: name },
     }));

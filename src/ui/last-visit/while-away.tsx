@@ -1,5 +1,6 @@
 /** Welcomes a person who returns, and tells in a few lines what happened in the meantime. */
 import { createEffect, createMemo, createResource, For, onCleanup, Show } from "solid-js";
+import { trendNameOf } from "../../worker/protocol.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { noticesTexts } from "../texts/en/notices.ts";
@@ -54,7 +55,7 @@ export const WhileAway = () => {
     const { fromMs = 0, toMs = 0 } = absence()?.hidden ?? {};
     const cards = postcards.carriedCards.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs);
     const before = await trendsBefore();
-    const inOtherStyles = neighbours.filter(({ trend }) => trend !== `${me.name}-style`);
+    const inOtherStyles = neighbours.filter(({ trend }) => trend !== trendNameOf(me.name));
     return [
       ...myStyleLines(texts, neighbours, before, me.name),
       ...fashionLines(texts, inOtherStyles, before),

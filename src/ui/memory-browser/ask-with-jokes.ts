@@ -2,18 +2,17 @@
 import type { Outcome } from "../../nara/base/outcome.ts";
 import type { MemoryPage, MemoryQuery } from "../../nara/view/view.ts";
 import type { jokeTexts } from "../texts/en/jokes.ts";
-import { jokesByKey } from "../with-joke.ts";
+import { keyedJokes } from "../with-joke.ts";
 
 type AskForPage = (query: MemoryQuery) => Promise<Outcome<MemoryPage>>;
 
-/** If the words are in no memory, but in exactly one joke, this searches for the key of that joke. */
+/** Adds the keys of the jokes that contain the words to each query. */
 export const askWithJokes =
   (jokes: typeof jokeTexts, ask: AskForPage): AskForPage =>
-  async (query) => {
-    const answer = await ask(query);
-    if (!answer.ok || answer.value.total > 0) return answer;
-    const [found, another] = [...jokesByKey(jokes)].filter(([, joke]) =>
-      joke.includes(query.words.toLowerCase()),
-    );
-    return found && !another ? ask({ ...query, words: found[0] }) : answer;
+  (query) => {
+    const wanted = query.words.toLowerCase();
+    const jokeKeys = keyedJokes(jokes)
+      .filter(([, joke]) => joke.toLowerCase().includes(wanted))
+      .map(([key]) => key);
+    return ask({ ...query, jokeKeys });
   };

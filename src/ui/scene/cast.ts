@@ -1,5 +1,6 @@
 /** Which neighbours stand on the hill, and where. A neighbour keeps its place, except on a phone. */
 import type { NeighbourView } from "../../nara/view/view.ts";
+import { maxGuides } from "../../worker/protocol.ts";
 import { type News, narasIn } from "./scenes.ts";
 
 export interface PlacedNara {
@@ -74,10 +75,10 @@ export const isGoodbyeOfStranger = (
   isOnHill: (name: string) => boolean,
 ): boolean => name === "chau" && !isOnHill(actor);
 
-/** A nara has at most this many guides (docs/decisions/standing.md). Further residents look like visitors. */
-const maxGuides = 8;
-
-/** Those that are no residents; none if my nara cannot tell. */
+/**
+ * The names that do not belong to residents of the server. Residents are known as guides. If there are no
+ * guides, or perhaps more residents than guides, the result is empty.
+ */
 export const visitorsAmong = (
   names: readonly string[],
   neighbours: readonly Pick<NeighbourView, "name" | "isGuide">[],
@@ -90,7 +91,7 @@ export const visitorsAmong = (
 /** More names would cover each other. */
 const maxNames = 2;
 
-/** Who shows its name: those in the sentence. Names that stay would cover those of others. */
+/** The naras that show their name tag. Only those in the current sentence do, because tags overlap. */
 export const namedOnHill = (
   names: readonly string[],
   told: readonly Pick<News, "actor" | "target">[],

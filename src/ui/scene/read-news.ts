@@ -114,9 +114,10 @@ const repeatsArrival = (
 ): boolean =>
   action === "restart" &&
   timeline.some(
-    (one) => one.kind === "hey-there" && one.actor === target && atMs - one.atMs < sameStartMs,
+    (one) => one.kind === "hey-there" && one.actor === target && Math.abs(atMs - one.atMs) < sameStartMs,
   );
 
+/** A report of a restart within this time of a hey_there is about the same start. */
 const sameStartMs = 300_000;
 /** Most journeys take less than a second, but the clocks of naras differ. */
 const sameJourneyMs = 15_000;

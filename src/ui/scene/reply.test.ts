@@ -15,7 +15,7 @@ const offered = (name: SceneName, isMine = true, later = (view: NaraView) => vie
   const read = createNewsReader(jokeTexts);
   read(before, nowMs);
   const view = withDelta(before, sampleNews(name, before, nowMs, isMine));
-  return replyTo(read(view, nowMs)[0]!, later(view))?.kind;
+  return replyTo(read(view, nowMs)[0]!, later(view), nowMs)?.kind;
 };
 
 test("the person can reply to what a neighbour did to their nara", () => {
@@ -30,8 +30,8 @@ test("a wave is offered, with its reason, only while the person may not tease th
   const view = withDelta(before, sampleNews("social tease", before, nowMs, true));
   const news = read(view, nowMs)[0]!;
   const nextTeaseAtMs = nowMs + 120_000;
-  expect(replyTo(news, view, nextTeaseAtMs)).toMatchObject({ kind: "wave", nextTeaseAtMs });
-  expect(replyTo(news, view, nowMs - 120_000)).toEqual({ kind: "tease", name: news.actor });
+  expect(replyTo(news, view, nowMs, nextTeaseAtMs)).toMatchObject({ kind: "wave", nextTeaseAtMs });
+  expect(replyTo(news, view, nextTeaseAtMs + 1, nextTeaseAtMs)).toEqual({ kind: "tease", name: news.actor });
 });
 
 test("nothing is offered after a victory, or after what others did to each other", () => {

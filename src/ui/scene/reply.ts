@@ -25,9 +25,9 @@ const kinds: Readonly<Partial<Record<SceneName, Reply["kind"]>>> = {
  *
  * @param nextTeaseAtMs when the person may tease the actor again
  */
-export const replyTo = (news: News, view: NaraView, nextTeaseAtMs = 0): Reply | undefined => {
+export const replyTo = (news: News, view: NaraView, nowMs: number, nextTeaseAtMs = 0): Reply | undefined => {
   const { name, actor, isMine } = news;
-  const mustWait = name === "social tease" && news.atMs < nextTeaseAtMs;
+  const mustWait = name === "social tease" && nowMs < nextTeaseAtMs;
   const kind = mustWait ? "wave" : kinds[name];
   const neighbour = view.neighbours.find((one) => one.name === actor);
   if (kind === undefined || !isMine || neighbour === undefined) return undefined;

@@ -123,9 +123,10 @@ export const Scene = (props: SceneProps) => {
     actingPlaces: () => (isPhone() ? 2 : 0),
     regulars: () => view.neighbours.filter(({ greetedMe }) => greetedMe),
     waitsForOwnScene: true,
-    // A friend does not make room for residents.
+    // One visitor stays on the hill when it is full, because it may be a friend of the person.
     keptName: (): string => visitors()[0] ?? "",
     isAwaited,
+    // Unlike `visitors`, this is also true if residents cannot be recognised.
     mayBePerson: (name) => view.neighbours.some((one) => one.name === name && !one.isGuide),
     onScene,
     idleAnimation: {

@@ -242,7 +242,7 @@ export const sentenceOf = (
   const scene = sceneOf(news);
   if (crowd.length > 1 && scene.crowd !== undefined) return texts.crowds[scene.crowd](crowd.length);
   // My nara tells of its own trends in its own words.
-  if (scene.play === "wear" && news.words !== "") return texts.withOwnStyle(news.words, myName);
+  if (scene.play === "wear" && news.words !== "") return news.words;
   const who = (name: string): Who => (name === myName ? null : name);
   const stamps = news.route?.length ?? 0;
   const { sentence } = (isOpening && scene.opening) || scene;

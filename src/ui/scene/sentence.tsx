@@ -78,7 +78,7 @@ export const Sentence = (props: SentenceProps) => {
       // The button would show the result before the scene does.
       return isOpening() && sceneOf(one).opening
         ? undefined
-        : replyTo(one, client.view, nextTeasesAtMs.get(one.actor));
+        : replyTo(one, client.view, Date.now(), nextTeasesAtMs.get(one.actor));
     },
     undefined,
     // The button keeps the focus while it offers the same.

@@ -1,10 +1,7 @@
 import { expect, test } from "vitest";
-import { timelineTexts } from "../../nara/texts/en/timeline.ts";
-import { spanish } from "../../nara/texts/es/spanish.ts";
 import type { TimelineEntry } from "../../nara/view/view.ts";
 import { sampleEntry } from "../testing/sample-view.ts";
 import { diaryTexts } from "../texts/en/diary.ts";
-import { diary as spanishDiary } from "../texts/es/diary.ts";
 import { entryOf, storiesOf, timesOf } from "./stories.ts";
 
 const nowMs = 1e12;
@@ -107,13 +104,4 @@ test("a postcard that has returned is one line, and a later one has its own", ()
     ["owl passed on your postcard", 1],
     ["your postcard has returned", 1],
   ]);
-});
-
-test("the style that my nara has started is its own", () => {
-  const left = (founder: string) =>
-    told(said(timelineTexts.trend.leave(founder).text, 0, { kind: "trend", about: "" }));
-  expect(left("me")).toEqual([["you give up your own style", 1]]);
-  expect(left("acme")).toEqual([["you give up acme's style", 1]]);
-  const inSpanish = spanish.timeline.trend.leave("me").text;
-  expect(spanishDiary.withOwnStyle(inSpanish, "me")).toBe("dejas tu propio estilo");
 });

@@ -119,7 +119,6 @@ export const entryOf = (
 /** Events call my nara by its name. The diary says "you", as in all its other lines. */
 const withYou = (texts: typeof diaryTexts, entry: TimelineEntry, myName: string): string => {
   const { about, actor = "", target = "", text } = entry;
-  if (entry.kind === "trend") return texts.withOwnStyle(text, myName);
   const among = (lines: Readonly<Record<string, (other: string) => string>>) =>
     new Map(Object.entries(lines)).get(whatHappened(entry));
   const aboutMe = about === myName ? among(texts.aboutYou)?.(target) : undefined;

@@ -22,6 +22,7 @@ import { usePage, useTexts } from "../page-context.ts";
 import { createScenePlayer } from "../scene/scene-player.ts";
 import { isResultOfMyAction, isUrgent, type News } from "../scene/scenes.ts";
 import { touchAnswer } from "../scene/touch-answer.ts";
+import { teaseByHand } from "../tease-by-hand.ts";
 import { deedResultsTexts } from "../texts/en/deed-results.ts";
 import { embedTexts } from "../texts/en/embed.ts";
 import { gameTexts } from "../texts/en/games.ts";
@@ -266,7 +267,7 @@ interface ActionsProps {
 
 /** What my nara can do to the chosen one. */
 const Actions = (props: ActionsProps) => {
-  const { client } = usePage();
+  const { client, nextTeasesAtMs } = usePage();
   const texts = useTexts(villageTexts);
   const results = useTexts(deedResultsTexts);
   const jokes = useTexts(jokeTexts);
@@ -284,7 +285,7 @@ const Actions = (props: ActionsProps) => {
   const tease = async (): Promise<void> => {
     const { name } = props;
     await answer.send(
-      () => client.ask("tease", { name }),
+      () => teaseByHand({ client, nextTeasesAtMs }, name),
       (sent) => teaseResult(results, jokes, sent, name),
     );
   };

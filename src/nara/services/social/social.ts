@@ -10,7 +10,8 @@ import { setNewest } from "../../base/bounded-map.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
-import { plainJoke, quip, type TeaseReason } from "../../events/quips.ts";
+import { plainJokeKey } from "../../events/joke-keys.ts";
+import { quip, type TeaseReason } from "../../events/quips.ts";
 import { type WaveOrStamp, waveOrStampPayload } from "../../events/social.ts";
 import type { TeaseTopic } from "../../events/tease-topics.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
@@ -41,15 +42,15 @@ export interface Social {
   /**
    * Teases a neighbour, at most once in five minutes. A refusal is a sentence for people.
    *
-   * @param reason without it, this is a plain tease of the owner, which only waits for the owner's last one
+   * @param reason missing if the owner asks for the tease. Then earlier automatic teases do not count.
    */
   tease(name: string, reason?: TeaseReason | TeaseTopic): Promise<Outcome<TeaseDelivery>>;
   /** Waves at a neighbour, or stamps its postcard. A refusal is a sentence for people. */
   waveOrStamp(name: string, action: WaveOrStamp): Promise<Outcome<Delivery>>;
 }
 
-/** Stands for the owner in the cooldown. No nara has this name. */
-const owner = "";
+/** The cooldown records the teases that the owner asked for under this name, which no nara has. */
+const ownerInCooldown = "";
 /** Longest wait for a tease of another nara (§7). */
 const maxDelayMs = 5_000;
 /** How much a tease adds to the buzz (§4). */
@@ -124,10 +125,7 @@ export function createSocial(parts: SocialParts): Social {
       parts.addBuzz(buzzOfTease);
       return accept({
         ...delivery.value,
-        words:
-          reason === "random"
-            ? plainJoke(delivery.value.id)
-            : quip(reason, target, nara.texts(), me.name),
+        words: plainJokeKey(reason, delivery.value.id) ?? quip(reason, target, nara.texts(), me.name),
       });
     };
 
@@ -169,7 +167,7 @@ export function createSocial(parts: SocialParts): Social {
     const tease: Social["tease"] = async (name, reason) => {
       if (name === me.name) return refuse(nara.texts().refusals.teasesItself);
       if (parts.neighbour(name)?.isMet !== true) return refuse(nara.texts().refusals.notMet(name));
-      const asker = reason ? me.name : owner;
+      const asker = reason ? me.name : ownerInCooldown;
       if (!mayTease(name, asker)) {
         return refuse(nara.texts().refusals.justTeased(name, cooldown.minutesLeft(asker, name)));
       }

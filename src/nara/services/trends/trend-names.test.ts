@@ -1,9 +1,12 @@
 import { expect, test } from "vitest";
+import { trendNameOf } from "../../base/trend-founder.ts";
+import { english } from "../../texts/en/english.ts";
+import { spanish } from "../../texts/es/spanish.ts";
 import { zeroStatus } from "../../neighbours/status.ts";
 import {
   isValidTrend,
   trendEmojis,
-  trendNameOf,
+  trendNote,
   validEmoji,
   withoutBadTrend,
 } from "./trend-names.ts";
@@ -33,4 +36,12 @@ test("an invalid trend is removed, and an invalid emoji is replaced by the defau
   expect(withoutBadTrend(wearing("<i>-style", "🎷"))).toEqual(wearing("", ""));
   expect(withoutBadTrend(wearing("", "🎷"))).toEqual(wearing("", ""));
   expect(withoutBadTrend(wearing("bob-style", "<i>"))).toEqual(wearing("bob-style", "🕶️"));
+});
+
+test("a nara calls the style that it has started its own", () => {
+  const left = (founder: string) =>
+    trendNote("leave", { name: trendNameOf(founder), emoji: "🎹" }, "me").words;
+  expect(left("me")(english).text).toBe("you give up your own style");
+  expect(left("me")(spanish).text).toBe("dejas tu propio estilo");
+  expect(left("acme")(english).text).toBe("you give up acme's style");
 });

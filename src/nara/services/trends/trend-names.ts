@@ -1,4 +1,5 @@
 /** The names and emojis of trends (docs/protocol/tables/trends.json; identity.md §8). */
+import { founderOf, trendNameOf } from "../../base/trend-founder.ts";
 import { isNameWeAccept } from "../../identity/names.ts";
 import type { NaraStatus } from "../../neighbours/status.ts";
 import type { TimelineNote } from "../../runtime/timeline-note.ts";
@@ -11,7 +12,6 @@ export interface Trend {
 
 export const noTrend: Trend = { name: "", emoji: "" };
 
-const suffix = "-style";
 export const trendEmojis = [
   ...["✨", "🌈", "🔥", "💎", "🍄", "☄️", "🎨", "🎭", "🧶"],
   ...["🎬", "🎤", "🎧", "🎹", "🎷", "🎸", "🎻", "🎺", "🥁"],
@@ -20,18 +20,17 @@ const fallbackEmoji = "🕶️";
 /** Length of the longest emoji with joiners, in UTF-16 units. */
 const longestEmoji = 16;
 
-export const trendNameOf = (founder: string): string => `${founder}${suffix}`;
-
 /** The line of the timeline when this nara joins, starts or leaves a trend. */
 export const trendNote = (
   step: "join" | "start" | "leave",
   { name, emoji }: Trend,
+  myName: string,
 ): TimelineNote => ({
   kind: "trend",
   about: "",
   action: step,
   icon: emoji,
-  words: ({ timeline }) => timeline.trend[step](name.slice(0, -suffix.length)),
+  words: ({ timeline }) => timeline.trend[step](name === trendNameOf(myName) ? "" : founderOf(name)),
 });
 
 /**
@@ -39,7 +38,7 @@ export const trendNote = (
  * allowed name.
  */
 export const isValidTrend = (trend: string): boolean =>
-  trend.endsWith(suffix) && isNameWeAccept(trend.slice(0, -suffix.length));
+  trend !== founderOf(trend) && isNameWeAccept(founderOf(trend));
 
 /** The emoji in a Status, or the default one if it is invalid. */
 export const validEmoji = (emoji: string): string => (isEmoji(emoji) ? emoji : fallbackEmoji);

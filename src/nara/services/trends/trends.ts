@@ -4,6 +4,7 @@
  * (docs/protocol/presence-and-life.md §7, Trends; chances: services/trends/chances.ts)
  */
 
+import { trendNameOf } from "../../base/trend-founder.ts";
 import { accept } from "../../base/outcome.ts";
 import { shuffled } from "../../base/shuffled.ts";
 import { monthAt, vibeOf } from "../../identity/barrio.ts";
@@ -16,7 +17,6 @@ import {
   noTrend,
   type Trend,
   trendEmojis,
-  trendNameOf,
   validEmoji,
 } from "./trend-names.ts";
 

@@ -1,5 +1,8 @@
 type Hand = "rock" | "paper" | "scissors";
 
+/** @param founder "" if this nara has started the style */
+const styleOf = (founder: string): string => (founder ? `${founder}'s style` : "your own style");
+
 /** Lines of the timeline that are not events, and lines about the time in which a person was away. */
 export const timelineTexts = {
   plazaOpen: { text: "you step onto the plaza", detail: "" },
@@ -20,12 +23,12 @@ export const timelineTexts = {
   },
   trend: {
     join: (founder: string) => ({
-      text: `you copy ${founder}'s style`,
+      text: `you copy ${styleOf(founder)}`,
       detail: "others wear it",
     }),
     start: () => ({ text: "you start a style of your own", detail: "somebody has to begin" }),
     leave: (founder: string) => ({
-      text: `you give up ${founder}'s style`,
+      text: `you give up ${styleOf(founder)}`,
       detail: "it was fun",
     }),
   },

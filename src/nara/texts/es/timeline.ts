@@ -1,5 +1,8 @@
 import type { timelineTexts } from "../en/timeline.ts";
 
+const styleOf = (founder: string): string =>
+  founder ? `el estilo de ${founder}` : "tu propio estilo";
+
 export const timeline: typeof timelineTexts = {
   plazaOpen: { text: "llegas a la plaza", detail: "" },
   plazaLost: { text: "no se puede llegar a la plaza", detail: "" },
@@ -19,12 +22,12 @@ export const timeline: typeof timelineTexts = {
   },
   trend: {
     join: (founder) => ({
-      text: `copias el estilo de ${founder}`,
+      text: `copias ${styleOf(founder)}`,
       detail: "otros lo llevan",
     }),
     start: () => ({ text: "estrenas un estilo propio", detail: "alguien tiene que empezar" }),
     leave: (founder) => ({
-      text: `dejas el estilo de ${founder}`,
+      text: `dejas ${styleOf(founder)}`,
       detail: "fue divertido",
     }),
   },

@@ -1,5 +1,6 @@
 /** Numbers, times and words that many views use. */
 import type { Personality } from "../../../nara/view/view.ts";
+import { founderOf, trendNameOf } from "../../../worker/protocol.ts";
 import { fifthOf, largestUnit, roundedAgeMs, withThinSpaces } from "../amounts.ts";
 
 const smallNumbers = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
@@ -35,9 +36,9 @@ export const commonTexts = {
   buzz: { quiet: "quiet", humming: "humming", buzzing: "buzzing", allAbuzz: "all abuzz" },
   /** "copies bob's style" for the trend `bob-style`, unless bob wears it. */
   trend: (trend: string, wearer: string): string =>
-    trend === `${wearer}-style`
+    trend === trendNameOf(wearer)
       ? "has started a fashion"
-      : `copies ${trend.replace(/-style$/, "'s style")}`,
+      : `copies ${founderOf(trend)}'s style`,
   online: {
     ONLINE: "online",
     OFFLINE: "offline",

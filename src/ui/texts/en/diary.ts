@@ -50,9 +50,6 @@ export const diaryTexts = {
     "social stash-stored": (name: string) => `${name} keeps your note`,
     seen: (name: string) => `${name} came across you`,
   },
-  /** The nara calls each style by the name of its founder, also its own. */
-  withOwnStyle: (line: string, myName: string) =>
-    line.replace(` ${myName}'s style`, " your own style"),
   youNoticed: "you noticed it",
   notSigned: "not signed",
   notSignedMeaning: "Another nara told it. Its author did not sign it.",

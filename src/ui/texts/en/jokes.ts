@@ -35,7 +35,7 @@ export const jokeTexts = {
     hands: "even a rock would beat your paper",
     clouds: "that cloud looks like you, but busier",
   } satisfies Readonly<Record<TeaseTopic, string>>,
-  /** For teases without a topic. The nara chooses one of `plainJokes` by the id of the event. */
+  /** For teases without a topic. The nara chooses one by the id of the event (src/nara/events/joke-keys.ts). */
   plain: [
     "i found your marbles. i am keeping them",
     "just checking that you still blush",

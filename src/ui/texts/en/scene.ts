@@ -1,6 +1,5 @@
 /** What happens on the first screen, and what the naras say there. */
 import { commonTexts } from "./common.ts";
-import { diaryTexts } from "./diary.ts";
 
 /** The name of a nara. Null for my own nara, which is "you". */
 export type Who = string | null;
@@ -49,7 +48,6 @@ export const sceneTexts = {
   visitor: "visitor",
   /** It fits into one line on a phone. */
   fashion: (emoji: string) => `${emoji} is a fashion. Naras copy each other.`,
-  withOwnStyle: diaryTexts.withOwnStyle,
   hill: "On the hill",
   onHill: (name: string) => `${name}, on the hill`,
   /** At most ten words, in the present tense. */

@@ -1,3 +1,4 @@
+import { founderOf, trendNameOf } from "../../../worker/protocol.ts";
 import { fifthOf, largestUnit, roundedAgeMs, withThinSpaces } from "../amounts.ts";
 import type { commonTexts } from "../en/common.ts";
 
@@ -48,9 +49,9 @@ export const common: typeof commonTexts = {
   ],
   buzz: { quiet: "en calma", humming: "animado", buzzing: "muy animado", allAbuzz: "alborotado" },
   trend: (trend, wearer) =>
-    trend === `${wearer}-style`
+    trend === trendNameOf(wearer)
       ? "ha lanzado una moda"
-      : `copia el estilo de ${trend.replace(/-style$/, "")}`,
+      : `copia el estilo de ${founderOf(trend)}`,
   online: {
     ONLINE: "en línea",
     OFFLINE: "desconectado",

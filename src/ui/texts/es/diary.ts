@@ -46,10 +46,6 @@ export const diary: typeof diaryTexts = {
     "social stash-stored": (name) => `${name} guarda tu nota`,
     seen: (name) => `${name} se cruzó contigo`,
   },
-  withOwnStyle: (line, myName) =>
-    line.endsWith(` de ${myName}`)
-      ? line.replace(`el estilo de ${myName}`, "tu propio estilo")
-      : line,
   youNoticed: "tú lo notaste",
   notSigned: "sin firma",
   notSignedMeaning: "Lo contó otro nara. Su autor no lo firmó.",

@@ -1,6 +1,5 @@
 import type { sceneTexts, Who } from "../en/scene.ts";
 import { common } from "./common.ts";
-import { diary } from "./diary.ts";
 
 const { age, countInWords } = common;
 /** "fox saluda", or "saludas" for my own nara. */
@@ -31,7 +30,6 @@ export const scene: typeof sceneTexts = {
   earlier: "hace un momento",
   visitor: "de visita",
   fashion: (emoji) => `${emoji} es una moda. Los naras se copian.`,
-  withOwnStyle: diary.withOwnStyle,
   hill: "En la colina",
   onHill: (name) => `${name}, en la colina`,
   sentences: {

@@ -1,0 +1,36 @@
+import { expect, test } from "vitest";
+import { accept } from "../../nara/base/outcome.ts";
+import { newSyncEvent } from "../../nara/events/sync-event.ts";
+import { createLedger } from "../../nara/ledger/ledger.ts";
+import { addEvent } from "../../nara/testing/add-event.ts";
+import { alwaysEnglish } from "../../nara/texts/texts.ts";
+import { memoryPage } from "../../nara/view/memory-pages.ts";
+import { jokeTexts } from "../texts/en/jokes.ts";
+import { withJoke } from "../with-joke.ts";
+import { askWithJokes } from "./ask-with-jokes.ts";
+
+const ledger = createLedger({ capacity: 1000 });
+for (let at = 1n; at <= 200n; at++) {
+  const payload = { type: "tease", actor: "ann", target: "bob", reason: "random" };
+  addEvent(ledger, newSyncEvent("social", at * 1_000_000_000n, payload));
+}
+const ask = askWithJokes(jokeTexts, async (query) =>
+  accept(memoryPage(query, { ledger, myName: "ann", texts: alwaysEnglish })),
+);
+
+/** The lines that a person reads after a search. */
+async function found(words: string): Promise<readonly string[]> {
+  const answer = await ask({ kinds: [], name: "", words, cursor: "", limit: 500 });
+  if (!answer.ok) throw new Error("The search failed.");
+  return answer.value.entries.map((entry) => `${entry.text} ${withJoke(jokeTexts, entry)}`);
+}
+
+test("a search finds words that occur in several jokes", async () => {
+  const expected = (await found("")).filter((line) => line.includes("your"));
+  expect(new Set(expected).size).toBeGreaterThan(1);
+  expect(await found("Your")).toEqual(expected);
+});
+
+test("a search does not find the keys of jokes, which nobody sees", async () => {
+  expect(await found("joke-")).toEqual([]);
+});
