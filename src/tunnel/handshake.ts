@@ -4,8 +4,7 @@
  * challenge, so it is not valid at another relay, in another connection or later.
  */
 
-import { maxGuides } from "../nara/base/limits.ts";
-import type { Guide } from "../nara/base/mesh-transport.ts";
+import { type Guide, maxGuides } from "../nara/base/mesh-transport.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { KeyPair, SignatureClaim } from "../nara/base/ports.ts";
 import { decodeBase64, encodeBase64 } from "../nara/codec/base64.ts";

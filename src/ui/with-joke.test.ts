@@ -23,7 +23,9 @@ test("the ids of plain teases lead to all plain jokes, in each language", () => 
     at.toString(16).padStart(8, "0").padEnd(32, "f"),
   );
   for (const jokes of [jokeTexts, spanish]) {
-    const told = ids.map((id) => withJoke(jokes, { action: "tease", detail: plainJokeKey("random", id) ?? "" }));
+    const told = ids.map((id) =>
+      withJoke(jokes, { action: "tease", detail: plainJokeKey("random", id) ?? "" }),
+    );
     expect(new Set(told)).toEqual(new Set(jokes.plain));
   }
 });

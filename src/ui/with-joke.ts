@@ -16,4 +16,5 @@ export const keyedJokes = ({ about, plain }: typeof jokeTexts): readonly KeyedJo
 export const withJoke = (
   jokes: typeof jokeTexts,
   { action, detail }: { readonly action?: string; readonly detail: string },
-): string => (action === "tease" && keyedJokes(jokes).find(([key]) => key === detail)?.[1]) || detail;
+): string =>
+  (action === "tease" && keyedJokes(jokes).find(([key]) => key === detail)?.[1]) || detail;

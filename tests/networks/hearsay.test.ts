@@ -320,14 +320,14 @@ test("a nara signs no figures of its voters that contradict its own life", async
 });
 
 /** Alice has met these keys in her first ten minutes, so they have standing. They have been silent since. */
-async function createNetworkWithSleepers(restartsOfBob = 0n) {
+async function createNetworkWithSilentKeys(restartsOfBob = 0n) {
   const { clock, crypto, join } = createFastNetwork();
   const [alice] = [join("alice"), join("bob"), join("carol")];
   await clock.pass({ minutes: 1 });
-  const sleepers = ["mallory", "oscar", "trudy"].map((name) => inventedNara(name, crypto));
+  const silentKeys = ["mallory", "oscar", "trudy"].map((name) => inventedNara(name, crypto));
   const take = async (event: SyncEvent): Promise<boolean> =>
     (await alice.runtime.intake.take([event], { path: "sync", from: event.emitter })).added > 0;
-  for (const { heyThere } of sleepers) {
+  for (const { heyThere } of silentKeys) {
     const event = decodeSyncEvent(fromUtf8(heyThere(clock.nowNs())));
     expect(event.ok && (await take(event.value))).toBe(true);
   }
@@ -338,20 +338,20 @@ async function createNetworkWithSleepers(restartsOfBob = 0n) {
   await clock.pass({ minutes: 40 });
   expect(alice.runtime.standing.has("mallory")).toBe(true);
 
-  /** All sleepers sign the same about bob. Returns how many reports alice has accepted. */
+  /** All these keys sign the same about bob. Returns how many reports alice has accepted. */
   const sign = async (fields: Partial<ObservationPayload>, agoS = 0n): Promise<number> => {
     let accepted = 0;
-    for (const [index, { observation }] of sleepers.entries()) {
+    for (const [index, { observation }] of silentKeys.entries()) {
       const atNs = clock.nowNs() - agoS * 1_000_000_000n - BigInt(index);
       if (await take(observation({ subject: "bob", importance: 3n, ...fields }, atNs))) accepted++;
     }
     return accepted;
   };
-  return { clock, alice, sleepers, sign };
+  return { clock, alice, silentKeys, sign };
 }
 
 test("keys from the first ten minutes cannot sign another life for a watched nara", async () => {
-  const { clock, alice, sign } = await createNetworkWithSleepers();
+  const { clock, alice, sign } = await createNetworkWithSilentKeys();
   const { startTimeS = 0 } = recordOf(alice, "bob") ?? {};
   const start_time = BigInt(startTimeS);
   expect(await sign({ type: "restart", start_time, restart_num: 500n })).toBe(0);
@@ -362,7 +362,7 @@ test("keys from the first ten minutes cannot sign another life for a watched nar
 });
 
 test("keys from the first ten minutes cannot remove restarts with old reports", async () => {
-  const { alice, sign } = await createNetworkWithSleepers(40n);
+  const { alice, sign } = await createNetworkWithSilentKeys(40n);
   const { startTimeS = 0, restarts } = recordOf(alice, "bob") ?? {};
   expect(restarts).toBe(40);
   const lie = { type: "restart", start_time: BigInt(startTimeS), restart_num: 1n };
@@ -370,7 +370,7 @@ test("keys from the first ten minutes cannot remove restarts with old reports", 
 });
 
 test("keys from the first ten minutes cannot change the uptime of a watched nara afterwards", async () => {
-  const { sign } = await createNetworkWithSleepers();
+  const { sign } = await createNetworkWithSilentKeys();
   const change = (online_state: string) => ({ type: "status-change", online_state });
   expect(await sign(change("ONLINE"), 1_000_000n)).toBe(0);
   expect(await sign(change("MISSING"), 30n * 60n)).toBe(0);
@@ -379,15 +379,15 @@ test("keys from the first ten minutes cannot change the uptime of a watched nara
 });
 
 test("false reports of a key without standing are not kept, because it may get standing later", async () => {
-  const { alice, sign } = await createNetworkWithSleepers();
+  const { alice, sign } = await createNetworkWithSilentKeys();
   alice.runtime.standing.setGuides(["the key of a guide"]);
   expect(alice.runtime.standing.has("mallory")).toBe(false);
   expect(await sign({ type: "first-seen", start_time: 1_000_000n })).toBe(0);
 });
 
 test("a guide can sign another life for a watched nara", async () => {
-  const { alice, sleepers, sign } = await createNetworkWithSleepers();
-  alice.runtime.standing.setGuides(sleepers.map(({ publicKey }) => publicKey));
+  const { alice, silentKeys, sign } = await createNetworkWithSilentKeys();
+  alice.runtime.standing.setGuides(silentKeys.map(({ publicKey }) => publicKey));
   expect(await sign({ type: "first-seen", start_time: 1_000_000n })).toBe(3);
 });
 
@@ -399,7 +399,13 @@ test("a page believes no lives in the howdys of its guides, because anybody can 
   const page = join("page", { meshIp: "100.64.0.2", guides: [guide.runtime.me] });
   const life = { ...noLife, startTimeS: 1_000_000, restarts: 500 };
   const { publicKey, id } = guide.runtime.me;
-  const neighbours = [{ name: "bob", publicKey: "", meshIp: "", id: "", life }];
+  const neighbours = ["bob", "phantom"].map((name) => ({
+    name,
+    publicKey: "",
+    meshIp: "",
+    id: "",
+    life,
+  }));
   const signed = decodeHowdy(
     fromUtf8(inventedNara("guide", crypto, "guide of the seed").howdyTo("page", neighbours)),
   );
@@ -407,11 +413,12 @@ test("a page believes no lives in the howdys of its guides, because anybody can 
   const me = { ...signed.value.me, publicKey, id };
   const believed = new Set<number | undefined>();
   for (let step = 0; step < 100; step++) {
-    broker.inject(howdyTopic, utf8(encodeHowdy({ ...signed.value, me })));
+    broker.inject(howdyTopic, utf8(encodeHowdy({ ...signed.value, me, you: life })));
     await clock.advance(100);
-    believed.add(recordOf(page, "bob")?.startTimeS);
+    believed.add(recordOf(page, "bob")?.startTimeS).add(page.life().startTimeS);
   }
-  expect(page.neighbours().find(({ name }) => name === "guide")?.greetedMe).toBe(true);
+  // Only the forged howdy names this nara, so the page has read it.
+  expect(page.neighbour("phantom")).toBeDefined();
   expect(believed).not.toContain(life.startTimeS);
 });
 

@@ -2,8 +2,10 @@
 import { beforeAll, expect, test } from "vitest";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
+import type { SyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, type Network, onlineStates, seedOf } from "../support/network.ts";
 
 const residentNames = ["alice", "bob", "carol", "dave"];
@@ -104,20 +106,37 @@ const createAll = (home: Network): readonly Nara[] =>
     home.join(name, { meshIp: `100.64.0.${at + 1}`, guides, startsLater: true }),
   );
 
-test("residents know that they have restarted, also if nobody else was there", async () => {
-  const home = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
-  const before = createAll(home);
-  for (const nara of before) nara.start();
-  await home.clock.pass({ minutes: 6 });
-  await Promise.all([...before.map((nara) => nara.stop()), home.clock.pass({ seconds: 5 })]);
-  // The server keeps these in its file of visitors.
-  const chaus = before.flatMap(({ runtime, name }) => runtime.ledger.targeting("chau", name));
+const createHome = (): Network => createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
+
+function startAll(home: Network): readonly Nara[] {
+  const started = createAll(home);
+  for (const nara of started) nara.start();
+  return started;
+}
+
+/** Stops all naras, and starts them again with the events that were kept. */
+async function restartAll(
+  home: Network,
+  before: readonly Nara[],
+  downS: number,
+  keptBy = (nara: Nara): readonly SyncEvent[] => nara.memories(),
+): Promise<readonly Nara[]> {
+  await Promise.all([...before.map((nara) => nara.stop()), home.clock.pass({ seconds: downS })]);
+  const kept = before.flatMap(keptBy);
   const after = createAll(home);
-  await Promise.all([
-    ...after.map((nara) => nara.remember(chaus)),
-    home.clock.pass({ seconds: 1 }),
-  ]);
+  await Promise.all([...after.map((nara) => nara.remember(kept)), home.clock.pass({ seconds: 1 })]);
   for (const nara of after) nara.start();
+  return after;
+}
+
+test("residents know that they have restarted, also if nobody else was there", async () => {
+  const home = createHome();
+  const before = startAll(home);
+  await home.clock.pass({ minutes: 6 });
+  // The server keeps the chaus in its file of visitors.
+  const after = await restartAll(home, before, 5, ({ runtime, name }) =>
+    runtime.ledger.targeting("chau", name),
+  );
   await home.clock.pass({ minutes: 10 });
   expect(after.map((nara) => nara.me().restarts)).toEqual(after.map(() => 1));
   const believed = after.flatMap((nara) => nara.neighbours().map(({ life }) => life.restarts));
@@ -130,18 +149,10 @@ test("residents know that they have restarted, also if nobody else was there", a
 });
 
 test("the time in which all naras were down together is no uptime", async () => {
-  const home = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
-  const before = createAll(home);
-  for (const nara of before) nara.start();
+  const home = createHome();
+  const before = startAll(home);
   await home.clock.pass({ minutes: 6 });
-  await Promise.all([...before.map((nara) => nara.stop()), home.clock.pass({ minutes: 30 })]);
-  const memories = before.flatMap((nara) => nara.memories());
-  const after = createAll(home);
-  await Promise.all([
-    ...after.map((nara) => nara.remember(memories)),
-    home.clock.pass({ seconds: 1 }),
-  ]);
-  for (const nara of after) nara.start();
+  const after = await restartAll(home, before, 30 * 60);
   await home.clock.pass({ minutes: 7 });
   const newcomer = home.join("heidi", { meshIp: "100.64.0.20", guides });
   expect(after[0]?.checkpoints.ask().ok).toBe(true);
@@ -151,10 +162,28 @@ test("the time in which all naras were down together is no uptime", async () => 
   expect(Math.round(Number(checkpoint?.payload.observation.total_uptime) / 60)).toBe(13);
 });
 
+test("an outage of the residents is no uptime, also if they ran only for a moment after it", async () => {
+  const home = createHome();
+  const first = startAll(home);
+  await home.clock.pass({ minutes: 6 });
+  const second = await restartAll(home, first, 30 * 60);
+  await home.clock.pass({ minutes: 2 });
+  const third = await restartAll(home, second, 5);
+  await home.clock.pass({ minutes: 7 });
+  const nowS = Number(home.clock.nowNs() / 1_000_000_000n);
+  const believedMinutes = third
+    .filter(({ name }) => residentNames.includes(name))
+    .flatMap(({ runtime }) =>
+      residentNames.map((name) =>
+        Math.round(runtime.projections.uptimes.uptimeOf(name, nowS) / 60),
+      ),
+    );
+  expect(new Set(believedMinutes)).toEqual(new Set([15]));
+});
+
 test("a false chau of a relay costs a page neither uptime nor its checkpoint", async () => {
-  const home = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
-  const residents = createAll(home);
-  for (const nara of residents) nara.start();
+  const home = createHome();
+  const residents = startAll(home);
   let keptChau = "";
   const leaveChau = (event: string): void => {
     keptChau = event;
@@ -172,4 +201,27 @@ test("a false chau of a relay costs a page neither uptime nor its checkpoint", a
   await home.clock.pass({ minutes: 2 });
   const checkpoint = residents[0]?.runtime.projections.uptimes.checkpointOf("heidi");
   expect(Math.floor(Number(checkpoint?.payload.observation.total_uptime) / 60)).toBe(20);
+});
+
+test("a chau that is followed by evidence is no absence, also if a restart is not reported yet", async () => {
+  const home = createHome();
+  const [alice] = startAll(home);
+  const { clock, broker } = home;
+  const page = inventedNara("heidi", crypto);
+  await clock.pass({ minutes: 6 });
+  broker.inject("nara/plaza/hey_there", page.heyThere(clock.nowNs()));
+  await clock.pass({ minutes: 1, seconds: 2 });
+  for (const [topic, message] of [
+    ["chau", page.chau],
+    ["hey_there", page.heyThere],
+    ["chau", page.chau],
+    ["social", page.signOfLife],
+  ] as const) {
+    broker.inject(`nara/plaza/${topic}`, message(clock.nowNs()));
+    await clock.pass({ seconds: 1 });
+  }
+  await clock.pass({ seconds: 30 });
+  expect(alice?.neighbour("heidi")?.life).toMatchObject({ online: "ONLINE", restarts: 1 });
+  const reports = alice?.runtime.ledger.targeting("observation", "heidi");
+  expect(reports?.filter(({ payload }) => payload.online_state === "OFFLINE")).toEqual([]);
 });

@@ -1,5 +1,5 @@
 /** What residents believe after a restart of their server, with the help of its file of visitors. */
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -22,9 +22,10 @@ function createServer() {
   const { clock } = network;
   const folder = mkdtempSync(join(tmpdir(), "nara-visitors-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, "visitors");
   const openFile = () =>
     createVisitors({
-      file: join(folder, "visitors"),
+      file,
       clock,
       log: () => {},
       residentCount: residentNames.length,
@@ -33,6 +34,7 @@ function createServer() {
   let residents: readonly Nara[] = [];
   return {
     network,
+    file,
     async start(): Promise<readonly Nara[]> {
       visitors = openFile();
       residents = residentNames.map((name, at) =>
@@ -192,4 +194,16 @@ test("residents count their restarts soon, and also those after which they ran o
     await network.clock.pass({ seconds });
   }
   expect(livesOf("bob", residents).map(({ restarts }) => restarts)).toEqual([3, 3]);
+});
+
+test("the life in a damaged line is not given to another nara", async () => {
+  const { network, file, start, stop } = createServer();
+  await start();
+  network.join("gopher", { meshIp: "100.64.0.9" });
+  await network.clock.pass({ minutes: 12 });
+  await stop();
+  writeFileSync(file, readFileSync(file, "utf8").replaceAll("gopher", "golfer"));
+  const [alice] = await start();
+  expect(alice?.runtime.standing.storedLifeOf("bob")).toBeDefined();
+  expect(alice?.runtime.standing.storedLifeOf("stranger")).toBeUndefined();
 });

@@ -109,6 +109,3 @@ export const minAbsenceMs = 300_000;
 
 /** A nara teases the same neighbour at most once in this time (docs/protocol/tables/tease-reasons.json). */
 export const teaseCooldownS = 300;
-
-/** Guides that a relay names in its welcome. More would not make a majority safer (docs/decisions/standing.md). */
-export const maxGuides = 8;

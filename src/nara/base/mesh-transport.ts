@@ -96,6 +96,9 @@ export interface Guide {
   readonly publicKey: string;
 }
 
+/** Guides that a relay names. More would not make a majority safer, and its welcome must stay short. */
+export const maxGuides = 8;
+
 /** Connects a nara with its peers: in memory, through a relay's tunnel, or with its own socket. */
 export interface MeshTransport {
   readonly send: MeshSend;

@@ -177,9 +177,9 @@ function recompute(record: ReporterRecord): void {
 function applyStatement(record: ReporterRecord, statement: Statement): void {
   const { startTimeS, isSigned, isRestart, restarts, lastRestartS } = statement;
   // A Go nara that has restarted may see an old nara for the first time, and report that as its start.
-  const isLateSighting =
+  const isLaterUnsignedFirstSeen =
     !isSigned && !isRestart && record.startTimeS > 0 && startTimeS > record.startTimeS;
-  if (startTimeS > 0 && !isLateSighting) {
+  if (startTimeS > 0 && !isLaterUnsignedFirstSeen) {
     record.startTimeS = startTimeS;
     record.startTimeStatement = statement;
   }

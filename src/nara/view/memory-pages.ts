@@ -47,7 +47,12 @@ export function memoryPage(
 }
 
 /** The ids of the events whose text contains these words, or that have one of these jokes. */
-function idsWith(words: string, jokeKeys: readonly string[], ledger: Remembered, texts: Texts): ReadonlySet<string> {
+function idsWith(
+  words: string,
+  jokeKeys: readonly string[],
+  ledger: Remembered,
+  texts: Texts,
+): ReadonlySet<string> {
   const wanted = words.toLowerCase();
   return new Set(
     ledger

@@ -43,7 +43,7 @@ const pausesMs = {
   short: { least: 7800, most: 8200 },
   long: { least: 30_000, most: 45_000 },
 } as const;
-/** A person probably watches for this long after its arrival. Then the residents slow down. */
+/** A person probably watches for this long after the arrival of their nara. Then the residents slow down. */
 const watchedMs = 900_000;
 /** With more naras online, the residents are slow and write no postcards, which visit all of them. */
 const maxSmallNetwork = 20;

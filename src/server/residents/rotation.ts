@@ -5,7 +5,7 @@ import { shuffled } from "../../nara/base/shuffled.ts";
 /** Gives the item that was not used for the longest time, among those that are allowed. */
 export type Rotation<Item> = (isAllowed?: (item: Item) => boolean) => Item;
 
-/** The first order is random, because a server that restarts forgets it. */
+/** Starts in random order, so that a restarted server does not repeat itself. */
 export function createRotation<Item>(
   items: readonly [Item, ...Item[]],
   random: Pick<Random, "fraction">,

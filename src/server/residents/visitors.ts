@@ -8,10 +8,11 @@ import type { MemoryOwner } from "../../nara/backup/restore.ts";
 import { newForMs } from "../../nara/base/limits.ts";
 import { secondsOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock, Log } from "../../nara/base/ports.ts";
-import { decodeSyncEvent, encodeSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
+import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import type { LifeFacts } from "../../nara/projections/opinion.ts";
 import type { AskedResident } from "./embedded-naras.ts";
 import { createLineFile } from "./line-file.ts";
+import { lineOf, readVisitor, type Visitor } from "./visitor-line.ts";
 
 export interface Visitors {
   /** Tells a resident about the visitors. To be called before it joins. Never rejects. */
@@ -30,16 +31,6 @@ export interface VisitorsParts {
   readonly residentCount: number;
 }
 
-interface Visitor {
-  readonly onlineMinutes: number;
-  /** The latest one. */
-  readonly event: SyncEvent;
-  /** Without it, residents must believe what others say about its life. */
-  readonly life: LifeFacts | undefined;
-}
-
-/** Nobody counts restarts while the server is down. So after this time, the stored lives are not used. */
-const maxDowntimeS = 3600;
 const weekNs = 7n * 86_400_000_000_000n;
 /** As many as a nara has places for neighbours. */
 const maxVisitors = 2000;
@@ -85,11 +76,11 @@ export function createVisitors({ file, clock, log, residentCount }: VisitorsPart
     async introduceTo({ remember, runtime }) {
       await remember([...visitors.values()].map(({ event }) => event));
       runtime.standing.setEarlierAcquaintances(
-        [...visitors].map(([name, { onlineMinutes, life }]) => ({
-          publicKey: runtime.keyring.keyOf(name) ?? "",
-          onlineMinutes,
-          life,
-        })),
+        [...visitors].flatMap(([name, { onlineMinutes, life }]) => {
+          // The key is unknown if the resident has refused the event of this line.
+          const publicKey = runtime.keyring.keyOf(name);
+          return publicKey === undefined ? [] : [{ publicKey, onlineMinutes, life }];
+        }),
       );
     },
     async write(residents) {
@@ -102,7 +93,7 @@ export function createVisitors({ file, clock, log, residentCount }: VisitorsPart
         }
       }
       for (const { runtime } of residents) countOwnRestart(runtime.me.name);
-      // The minutes for which residents know a visitor include those before their start.
+      // `knownMinutes` includes earlier runs, so this run must be ten minutes old too.
       const hasWatchedLongEnough = (nowS() - startedS) * 1000 >= newForMs;
       const oldestNs = clock.nowNs() - weekNs;
       for (const [name, visitor] of visitors) {
@@ -132,29 +123,8 @@ function watchedLife(
     .filter(({ startTimeS }) => startTimeS > 0)
     .sort((one, other) => other.restarts - one.restarts);
   if (life === undefined || life.restarts < (earlier?.restarts ?? 0)) return undefined;
-  // Residents count a chau after this time as another restart. Earlier ones must not count again.
+  // `lastRestartS` moves to the latest hey_there, so that older chaus are not counted again.
   const countedS = event.kind === "hey-there" ? secondsOf(event.tsNs) : 0;
   const { startTimeS, restarts, lastRestartS } = life;
   return { startTimeS, restarts, lastRestartS: Math.max(lastRestartS, countedS) };
-}
-
-/** `MINUTES [SAVED_AT,START,RESTARTS,LAST_RESTART] EVENT`, with times in Unix seconds. */
-function lineOf({ onlineMinutes, life, event }: Visitor, nowS: number): string {
-  const figures = life && [nowS, life.startTimeS, life.restarts, life.lastRestartS].join();
-  return [onlineMinutes, figures, encodeSyncEvent(event)]
-    .filter((part) => part !== undefined)
-    .join(" ");
-}
-
-/** @returns undefined if the line is damaged. Files of earlier versions contain only the event */
-function readVisitor(line: string, nowS: number): [string, Visitor] | undefined {
-  const [, minutes = "0", figures = "", text = ""] =
-    /^(?:(\d+) )?(?:(\d{1,10}(?:,\d{1,10}){3}) )?(.*)$/.exec(line) ?? [];
-  const event = decodeSyncEvent(text);
-  if (!event.ok) return undefined;
-  const [savedAtS = 0, startTimeS = 0, restarts = 0, lastRestartS = 0] = figures
-    .split(",")
-    .map(Number);
-  const life = nowS - savedAtS <= maxDowntimeS ? { startTimeS, restarts, lastRestartS } : undefined;
-  return [event.value.emitter, { onlineMinutes: Number(minutes), event: event.value, life }];
 }

@@ -114,7 +114,8 @@ const repeatsArrival = (
 ): boolean =>
   action === "restart" &&
   timeline.some(
-    (one) => one.kind === "hey-there" && one.actor === target && Math.abs(atMs - one.atMs) < sameStartMs,
+    (one) =>
+      one.kind === "hey-there" && one.actor === target && Math.abs(atMs - one.atMs) < sameStartMs,
   );
 
 /** A report of a restart within this time of a hey_there is about the same start. */

@@ -31,7 +31,10 @@ test("a wave is offered, with its reason, only while the person may not tease th
   const news = read(view, nowMs)[0]!;
   const nextTeaseAtMs = nowMs + 120_000;
   expect(replyTo(news, view, nowMs, nextTeaseAtMs)).toMatchObject({ kind: "wave", nextTeaseAtMs });
-  expect(replyTo(news, view, nextTeaseAtMs + 1, nextTeaseAtMs)).toEqual({ kind: "tease", name: news.actor });
+  expect(replyTo(news, view, nextTeaseAtMs + 1, nextTeaseAtMs)).toEqual({
+    kind: "tease",
+    name: news.actor,
+  });
 });
 
 test("nothing is offered after a victory, or after what others did to each other", () => {

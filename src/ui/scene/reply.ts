@@ -25,7 +25,12 @@ const kinds: Readonly<Partial<Record<SceneName, Reply["kind"]>>> = {
  *
  * @param nextTeaseAtMs when the person may tease the actor again
  */
-export const replyTo = (news: News, view: NaraView, nowMs: number, nextTeaseAtMs = 0): Reply | undefined => {
+export const replyTo = (
+  news: News,
+  view: NaraView,
+  nowMs: number,
+  nextTeaseAtMs = 0,
+): Reply | undefined => {
   const { name, actor, isMine } = news;
   const mustWait = name === "social tease" && nowMs < nextTeaseAtMs;
   const kind = mustWait ? "wave" : kinds[name];

@@ -27,7 +27,7 @@ export function adoptOpinions(state: PresenceState): void {
   own.remember({
     ...life,
     startTimeS: startTimeS || life.startTimeS,
-    restarts: Math.max(life.restarts, restarts, ownRestartsByChau(state, restarts)),
+    restarts: Math.max(life.restarts, restarts, restartsProvedByOwnChau(state, restarts)),
   });
 }
 
@@ -35,9 +35,9 @@ export function adoptOpinions(state: PresenceState): void {
  * If this nara said chau before its start, it has restarted once more than others had signed until then.
  * Nobody may have seen this restart, for example if all naras of a server restart together.
  *
- * @param believed may contain this restart already
+ * @param believed the count from the ledger. It may already include this restart
  */
-function ownRestartsByChau(state: PresenceState, believed: number): number {
+function restartsProvedByOwnChau(state: PresenceState, believed: number): number {
   const { ledger, me, standing } = state.nara;
   const chauNs = latestEventNs(state, "chau", me.name);
   if (chauNs === 0n || secondsOf(chauNs) > state.own.life().lastRestartS) return 0;
@@ -48,7 +48,7 @@ function ownRestartsByChau(state: PresenceState, believed: number): number {
     some.map(({ payload }) => Number(payload.restart_num));
   const before = numbersIn(reports.filter((report) => report.tsNs < chauNs && isSigned(report)));
   const after = numbersIn(reports.filter(({ tsNs }) => tsNs >= chauNs));
-  // Never count more than the lowest number reported after the chau, because signers can backdate reports.
+  // A backdated report could make this restart count twice. So a report after the chau is the upper limit.
   return Math.min(
     believed + 1,
     Math.max(standing.storedLifeOf(me.name)?.restarts ?? 0, ...before) + 1,
@@ -56,7 +56,7 @@ function ownRestartsByChau(state: PresenceState, believed: number): number {
   );
 }
 
-/** What the ledger says about the life of a nara, unless this nara knew more before its start. */
+/** Returns the stored life of a nara, unless the ledger shows more restarts. */
 export function lifeFactsOf(state: Pick<PresenceState, "nara">, name: string): LifeFacts {
   const { opinions } = state.nara.projections;
   const { startTimeS, lastRestartS } = opinions.opinionOf(name, nowS(state));
@@ -69,17 +69,17 @@ export function lifeFactsOf(state: Pick<PresenceState, "nara">, name: string): L
 function believedRestarts({ nara }: Pick<PresenceState, "nara">, name: string): number {
   const { opinions, uptimes } = nara.projections;
   const confirmed = opinions.confirmedRestartsOf(name);
-  const signer = opinions.signerOfMostRestarts(name);
-  if (signer === undefined) return confirmed;
-  if (confirmed <= signer.restarts)
-    return nara.standing.isGuide(signer.name) ? signer.restarts : confirmed;
+  const topReporter = opinions.signerOfMostRestarts(name);
+  if (topReporter === undefined) return confirmed;
+  if (confirmed <= topReporter.restarts)
+    return nara.standing.isGuide(topReporter.name) ? topReporter.restarts : confirmed;
   // Go naras may count one restart twice. So each later hey_there allows only one more restart.
-  const signedS = secondsOf(signer.restartsStatement?.tsNs ?? 0n);
+  const signedS = secondsOf(topReporter.restartsStatement?.tsNs ?? 0n);
   const returns = nara.ledger
     .targeting("hey-there", name)
     .filter(({ tsNs }) => secondsOf(tsNs) > signedS);
   const inCheckpoint = Number(uptimes.checkpointOf(name)?.payload.observation.restarts ?? 0n);
-  return Math.min(confirmed, Math.max(inCheckpoint, signer.restarts + returns.length));
+  return Math.min(confirmed, Math.max(inCheckpoint, topReporter.restarts + returns.length));
 }
 
 /**

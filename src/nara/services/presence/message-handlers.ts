@@ -151,8 +151,8 @@ export function createMessageHandlers(
   };
 
   /**
-   * How the author of a hey_there was absent, if it left before this nara could meet it. Only the ledger
-   * knows then that this is a return. Undefined if it is none, or if this nara has met the author.
+   * Returns the absence that this hey_there ends, according to the ledger. This is only for authors that
+   * this nara has not met; for all others it returns undefined.
    */
   const absenceBefore = ({ id, tsNs, emitter }: SyncEvent): LatestPresence | undefined => {
     // A booting nara reports no restarts. It counts and reports them afterwards (missed-restarts.ts).
@@ -243,12 +243,12 @@ export function createMessageHandlers(
       return;
     }
     // Start times and restarts in a howdy are not signed. They count only while this nara trusts everybody.
-    const believesLives = nara.standing.trustsEverybody();
+    const trustsUnsignedFigures = nara.standing.trustsEverybody();
     const checked = {
       ...payload,
       me: withoutBadTrend(payload.me),
-      you: believesLives ? payload.you : noLife,
-      neighbours: believesLives
+      you: trustsUnsignedFigures ? payload.you : noLife,
+      neighbours: trustsUnsignedFigures
         ? payload.neighbours
         : payload.neighbours.map((other) => ({ ...other, life: noLife })),
     };

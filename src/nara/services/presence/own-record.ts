@@ -18,8 +18,8 @@ import { nowS, type PresenceState } from "./state.ts";
 
 export interface OwnRecord {
   /**
-   * True if no guide has signed the report, and it contradicts the record or the presence that this nara sees.
-   * Also true if it is unsigned, and there is no record because the guides have not answered yet.
+   * True if no guide has signed the report, and it contradicts the record. A signed status change must also
+   * fit the presence that this nara sees. Also true if it is unsigned, and there is no record because the guides have not answered yet.
    */
   refusesReport(report: SyncEventOf<"observation">, source: IntakeSource): boolean;
   /**
@@ -45,8 +45,8 @@ interface Claim {
   /** When the number of restarts was valid, Unix seconds; 0 if the number may be too low. */
   readonly countedAtS: number;
   readonly restartTolerance: number;
-  /** The time of the last restart that the number contains, or a later one. Unix seconds. */
-  readonly latestRestartS: number;
+  /** The number includes no restart after this time, Unix seconds. */
+  readonly countsRestartsUntilS: number;
 }
 
 /** After this time, a nara has fetched the earlier reports about a new neighbour. */
@@ -55,7 +55,7 @@ const historyFetchedAfterMs = 120_000;
  * This nara may have counted too much uptime or absence, because it notices a crash only after five minutes,
  * and may hear late of a return.
  */
-const minShareOfCounted = 0.8;
+const reliableShareOfOwnCount = 0.8;
 const uptimeToleranceS = Number(voterTolerance.startTimeS + voterTolerance.totalUptimeS);
 
 const isNearStart = (oneS: number, otherS: number): boolean =>
@@ -82,10 +82,11 @@ export function createOwnRecord(
     const life = lifeOf(subject);
     const knownForMs = knownForMsOf(subject);
     const stored = standing.storedLifeOf(subject);
-    const watched = life?.startTimeS && (stored || knownForMs >= newForMs) ? life : stored;
+    const ownOrStoredLife = life?.startTimeS && (stored || knownForMs >= newForMs) ? life : stored;
     const { life: byGuide, knownMinutes = 0 } = standing.reportWithLifeOf(subject) ?? {};
-    const isLongerThanGuide = stored !== undefined || knownForMs > knownMinutes * 60_000;
-    if (byGuide === undefined || (watched && isLongerThanGuide)) return watched;
+    const knowsItLongerThanGuide = stored !== undefined || knownForMs > knownMinutes * 60_000;
+    if (byGuide === undefined || (ownOrStoredLife && knowsItLongerThanGuide))
+      return ownOrStoredLife;
     // The answer of the guide may be older than the last restart.
     return life && life.restarts > byGuide.restarts
       ? { ...life, startTimeS: byGuide.startTimeS }
@@ -96,7 +97,10 @@ export function createOwnRecord(
    * Hearsay about a new neighbour is needed to learn its past, but not for restarts that this nara would
    * have seen. Go naras often count those twice. A report with another start time is not checked.
    */
-  const earlyRecordFor = ({ payload, tsNs }: SyncEventOf<"observation">): LifeFacts | undefined => {
+  const recordAfterTwoMinutes = ({
+    payload,
+    tsNs,
+  }: SyncEventOf<"observation">): LifeFacts | undefined => {
     const life = lifeOf(payload.subject);
     const knownAtReportMs = knownForMsOf(payload.subject) - msOf(clock.nowNs() - tsNs);
     const isSameLife = life?.startTimeS && isNearStart(life.startTimeS, Number(payload.start_time));
@@ -113,7 +117,7 @@ export function createOwnRecord(
 
   /** The known restarts, and those that the subject has signed while this nara missed messages. */
   const possibleRestarts = (
-    { subject, latestRestartS }: Claim,
+    { subject, countsRestartsUntilS }: Claim,
     life: LifeFacts,
     baseline: Baseline,
   ): number => {
@@ -126,7 +130,9 @@ export function createOwnRecord(
         .targeting(kind, subject)
         .filter(
           ({ tsNs }) =>
-            tsNs > sinceNs && secondsOf(tsNs) > lastRestartS && secondsOf(tsNs) <= latestRestartS,
+            tsNs > sinceNs &&
+            secondsOf(tsNs) > lastRestartS &&
+            secondsOf(tsNs) <= countsRestartsUntilS,
         ).length;
     // A hey_there alone is no restart, because a nara also sends one when it reconnects.
     return Math.max(life.restarts, restarts + Math.min(countNew("chau"), countNew("hey-there")));
@@ -144,9 +150,9 @@ export function createOwnRecord(
 
   /**
    * The absences until `asOfS` that the last checkpoint and the reports after it show. A chau alone is no
-   * absence, because a relay may have sent it by mistake. An open period has `endS` 0.
+   * absence, because a relay may have sent it by mistake. An absence that has not ended (`endS` 0) counts too.
    */
-  const absentSOf = (subject: string, asOfS: number): number =>
+  const secondsAbsentUntil = (subject: string, asOfS: number): number =>
     uptimePeriods(
       subject,
       nara,
@@ -168,10 +174,12 @@ export function createOwnRecord(
     const ownS = checkpoint.subject === me.name ? asOfS - listening.sinceS() : 0;
     const countedS = Math.max(ownS, untilNowS - (nowS(state) - asOfS));
     const longestS =
-      asOfS - life.startTimeS - minShareOfCounted * absentSOf(checkpoint.subject, asOfS);
+      asOfS -
+      life.startTimeS -
+      reliableShareOfOwnCount * secondsAbsentUntil(checkpoint.subject, asOfS);
     return (
       uptimeS - uptimeToleranceS > longestS ||
-      uptimeS + uptimeToleranceS < minShareOfCounted * countedS
+      uptimeS + uptimeToleranceS < reliableShareOfOwnCount * countedS
     );
   };
 
@@ -197,7 +205,7 @@ export function createOwnRecord(
     if (type !== "status-change") return false;
     if (life.startTimeS - secondsOf(tsNs) > voterTolerance.startTimeS) return true;
     const isOld = msOf(clock.nowNs() - tsNs) > newForMs;
-    // After a restart of its server, it learns old changes again, but only from naras that it knew before.
+    // After a restart of the server, old status changes are accepted only from naras with a stored life.
     if (isOld && standing.storedLifeOf(subject) && !standing.storedLifeOf(emitter)) return true;
     if (listening.isPaused() || knownForMsOf(subject) < newForMs) return false;
     return isOld || (online_state !== "ONLINE" && lifeOf(subject)?.online === "ONLINE");
@@ -209,7 +217,7 @@ export function createOwnRecord(
       // Signers without standing are checked too, because their reports count once they have it.
       if (signer !== undefined && standing.isGuide(signer)) return false;
       const { subject, type, start_time, restart_num, last_restart } = report.payload;
-      const life = recordOf(subject) ?? (signer ? undefined : earlyRecordFor(report));
+      const life = recordOf(subject) ?? (signer ? undefined : recordAfterTwoMinutes(report));
       // Memories that the owner imports may come before the guides have answered.
       if (life === undefined) return !signer && standing.waitsForGuides() && path !== "import";
       // A signer can backdate its report, so it is treated as made now.
@@ -220,7 +228,7 @@ export function createOwnRecord(
         restarts: Number(restart_num),
         countedAtS: type === "restart" ? reportedAtS : 0,
         restartTolerance: 0,
-        latestRestartS: Number(last_restart + voterTolerance.startTimeS),
+        countsRestartsUntilS: Number(last_restart + voterTolerance.startTimeS),
       };
       return (
         contradicts(claim, life) || (signer !== undefined && contradictsPresence(report, life))
@@ -240,7 +248,7 @@ export function createOwnRecord(
         // Voters add at most five restarts to the last checkpoint, so a true one can have too few.
         countedAtS: 0,
         restartTolerance: Number(voterTolerance.restarts),
-        latestRestartS: Number(checkpoint.as_of_time),
+        countsRestartsUntilS: Number(checkpoint.as_of_time),
       };
       return (
         contradicts(claim, life) ||

@@ -241,7 +241,7 @@ export function createPresence(parts: PresenceParts): Presence {
           ownRecord.refusesReport(report, source) ? "not_as_observed" : undefined,
         );
         if (state.gossipsOnly) announcer.plazaOpened();
-        // With a stored life, it need not wait for the reports of others.
+        // Neighbours with a stored life are checked after one minute, because their earlier count is known.
         nara.after(catchingUpMs, () => {
           void countMissedRestarts(
             state,

@@ -32,8 +32,8 @@ export interface Reports {
    * whose start nobody has reported. To be called every few seconds.
    */
   check(): void;
-  /** Reports that a nara came or left at this time. @returns false if it was not reported */
-  reportChange(name: string, presence: OnlineState, atNs: bigint): boolean;
+  /** Reports that a nara came or left at this time, unless the limit of reports is reached. */
+  reportChange(name: string, presence: OnlineState, atNs: bigint): void;
 }
 
 export interface ReportsParts {
@@ -207,36 +207,51 @@ export function createReports(
     )?.tsNs;
   };
 
-  const reportChange: Reports["reportChange"] = (name, presence, atNs) => {
-    // The ledger may have refused the same report.
-    if (reportedNs.get(name) === atNs) return false;
-    // The next check reports the others.
-    if (!state.takeReport(name)) return false;
+  const isResident = (): boolean =>
+    nara.mesh.guides().some(({ publicKey }) => publicKey === me.publicKey);
+
+  const emitChange = (name: string, presence: OnlineState, atNs: bigint): void => {
     setNewest(reportedNs, name, atNs, maxNeighbours);
     emitObservation(
       state,
       { subject: name, type: "status-change", importance: 2n, online_state: presence },
       { atNs },
     );
-    return true;
+  };
+
+  const reportChange: Reports["reportChange"] = (name, presence, atNs) => {
+    // The ledger may have refused the same report.
+    if (reportedNs.get(name) !== atNs && state.takeReport(name)) emitChange(name, presence, atNs);
   };
 
   /**
-   * Nobody may have seen the last absence of a nara that is back, for example if all naras of a server
-   * were down together. Zines carry no reports that are so old, so a nara also does this for itself.
+   * Nobody may have seen an absence of a nara that is back, for example if all naras of a server were down
+   * together. Zines do not carry old reports, so each nara also reports its own absence. Each call reports
+   * at most one.
    */
   const reportMissedAbsence = (name: string, { lastRestartS }: LifeRecord): void => {
     const changedNs = uptimes.lastChangeNs(name);
     // This runs for all neighbours every few seconds, so the ledger is searched only after a restart.
     if (changedNs === undefined || lastRestartS <= secondsOf(changedNs)) return;
     if (!uptimes.isUp(name) || mayLearnMore()) return;
-    const leftNs = latestEventNs(state, "chau", name);
-    if (leftNs <= changedNs || leftNs <= (reportedNs.get(name) ?? 0n)) return;
-    // After a false chau of its relay, a nara sends evidence first. This nara may lack evidence from
-    // before its start, so it only reports later returns.
-    const next = ownEventsOf(name).find(({ tsNs }) => tsNs > leftNs);
-    const isReturn = next?.kind === "hey-there" && next.tsNs > startedNs - startTogetherNs;
-    if (isReturn && reportChange(name, "OFFLINE", leftNs)) reportChange(name, "ONLINE", next.tsNs);
+    // After a false chau of its relay, a nara sends evidence first, which the ledger may have lost. So only
+    // the last chau counts, and only a return since the start of this nara. Residents have no such chaus.
+    const areResidents = isResident() && (name === me.name || nara.standing.isGuide(name));
+    const lastChauNs = latestEventNs(state, "chau", name);
+    const events = ownEventsOf(name).filter(
+      ({ tsNs }) => tsNs > changedNs && tsNs > (reportedNs.get(name) ?? 0n),
+    );
+    for (const [at, left] of events.entries()) {
+      const next = events[at + 1];
+      if (left.kind !== "chau" || next?.kind !== "hey-there") continue;
+      const isLatest = left.tsNs === lastChauNs && next.tsNs > startedNs - startTogetherNs;
+      if (!isLatest && !areResidents) continue;
+      // The two reports count as one, so that the limit cannot leave the nara offline.
+      if (!state.takeReport(name)) return;
+      emitChange(name, "OFFLINE", left.tsNs);
+      emitChange(name, "ONLINE", next.tsNs);
+      return;
+    }
   };
 
   const reportIfItCameOrLeft = ({ name, life: { online: presence } }: Neighbour): void => {
@@ -284,10 +299,10 @@ export function createReports(
         reportMissedAbsence(neighbour.name, neighbour.life);
         reportIfItCameOrLeft(neighbour);
         const { online: presence, startTimeS } = neighbour.life;
-        // The ledger may not contain what this nara knew before its start.
+        // If only the stored life has the start time, it is reported again.
         const storedS = nara.standing.storedLifeOf(neighbour.name)?.startTimeS;
-        const knownS = storedS === undefined ? startTimeS : startTimeOf(neighbour.name);
-        const isStartKnown = knownS > 0 || scheduledNewcomers.has(neighbour.name);
+        const reportedStartS = storedS === undefined ? startTimeS : startTimeOf(neighbour.name);
+        const isStartKnown = reportedStartS > 0 || scheduledNewcomers.has(neighbour.name);
         if (isStartKnown || presence !== "ONLINE" || own.booting()) continue;
         const startS = storedS ?? firstEventS(neighbour.name);
         if (startS > 0) scheduleFirstSeen(neighbour.name, startS, inNewNetwork);

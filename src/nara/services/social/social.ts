@@ -125,7 +125,8 @@ export function createSocial(parts: SocialParts): Social {
       parts.addBuzz(buzzOfTease);
       return accept({
         ...delivery.value,
-        words: plainJokeKey(reason, delivery.value.id) ?? quip(reason, target, nara.texts(), me.name),
+        words:
+          plainJokeKey(reason, delivery.value.id) ?? quip(reason, target, nara.texts(), me.name),
       });
     };
 

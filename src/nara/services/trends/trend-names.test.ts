@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { trendNameOf } from "../../base/trend-founder.ts";
+import { zeroStatus } from "../../neighbours/status.ts";
 import { english } from "../../texts/en/english.ts";
 import { spanish } from "../../texts/es/spanish.ts";
-import { zeroStatus } from "../../neighbours/status.ts";
 import {
   isValidTrend,
   trendEmojis,

@@ -30,7 +30,8 @@ export const trendNote = (
   about: "",
   action: step,
   icon: emoji,
-  words: ({ timeline }) => timeline.trend[step](name === trendNameOf(myName) ? "" : founderOf(name)),
+  words: ({ timeline }) =>
+    timeline.trend[step](name === trendNameOf(myName) ? "" : founderOf(name)),
 });
 
 /**

@@ -4,21 +4,15 @@
  * (docs/protocol/presence-and-life.md §7, Trends; chances: services/trends/chances.ts)
  */
 
-import { trendNameOf } from "../../base/trend-founder.ts";
 import { accept } from "../../base/outcome.ts";
 import { shuffled } from "../../base/shuffled.ts";
+import { trendNameOf } from "../../base/trend-founder.ts";
 import { monthAt, vibeOf } from "../../identity/barrio.ts";
 import type { Personality } from "../../identity/looks.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import { type Service, service } from "../../runtime/service.ts";
 import { joinsBelow, leavesBelow, startsBelow, trendBuzz, trendSides } from "./chances.ts";
-import {
-  isValidTrend,
-  noTrend,
-  type Trend,
-  trendEmojis,
-  validEmoji,
-} from "./trend-names.ts";
+import { isValidTrend, noTrend, type Trend, trendEmojis, validEmoji } from "./trend-names.ts";
 
 export type TrendStep = "join" | "start" | "leave";
 
