@@ -106,7 +106,7 @@ test("an update reloads all tabs, and the nara keeps its memories", async () => 
   const other = await browser.newPage();
   await visit(other, update.url);
   await expect(other.getByText(notice)).toBeVisible();
-  // Chromium may delay the new version by minutes if the old one gets a request while it is stopped.
+  // A request that reaches the old service worker while it stops can delay the update by minutes.
   await other.waitForLoadState("networkidle");
   const reloaded = other.waitForEvent("load");
   await page.getByRole("button", { name: "Update" }).click();

@@ -163,6 +163,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
     mayTeaseNow: () => settings.manners.teasesOthers && mayBeSocialNow(),
     deliver: direct.deliver,
     addBuzz,
+    onOwnerTeased: feed.neighbourChanged,
   });
   const trends = createTrends({
     me: identity.name,

@@ -92,7 +92,7 @@ export interface Nara extends MemoryOwner {
   setTransport(choice: TransportChoice): void;
   /** Turns the web API on, or off with undefined. It answers at the mesh address. */
   setWebApi(create: WebApiFactory | undefined): void;
-  /** Teases a neighbour, at most once in five minutes. A refusal is a sentence for people. */
+  /** Teases a neighbour. The owner can do so once in five minutes. A refusal is a sentence for people. */
   readonly tease: Social["tease"];
   /** Waves at a neighbour. A refusal is a sentence for people. */
   wave(name: string, reason?: Wave): Promise<Outcome<Delivery>>;
@@ -155,6 +155,7 @@ export function createNara(parts: NaraParts): Nara {
     texts,
     runtime,
     presence,
+    ownerMayTeaseAtMs: services.social.ownerMayTeaseAtMs,
     memory: () => recall.memory(settings.memory.mode),
     mesh: () =>
       meshView(

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { jokeKeyOfIndex } from "../worker/protocol.ts";
 import { teaseResult } from "./deed-results.ts";
 import { deedResultsTexts as texts } from "./texts/en/deed-results.ts";
 import { jokeTexts } from "./texts/en/jokes.ts";
@@ -20,6 +21,6 @@ test("a tease says how it travelled", () => {
 });
 
 test("a plain tease is told with its joke", () => {
-  const teased = { words: "joke-10", isKept: true, way: "direct" } as const;
+  const teased = { words: jokeKeyOfIndex(0), isKept: true, way: "direct" } as const;
   expect(teaseResult(texts, jokeTexts, teased, "fox")).toContain(jokeTexts.plain[0]);
 });

@@ -35,8 +35,6 @@ export interface PageContext {
   readonly installer: Installer;
   /** The latest absence of the person. Undefined if they know what happened, or were not away. */
   readonly absence: Signal<Absence | undefined>;
-  /** When the person may tease a neighbour again, by its name (tease-by-hand.ts). */
-  readonly nextTeasesAtMs: Map<string, number>;
 }
 
 /** Yes-or-no values that are stored in this browser. */
@@ -80,7 +78,6 @@ export const createPageContext = (host: Connection, translation: Translation): P
     flags: createPageFlags(window),
     installer: createInstaller(window),
     absence: createSignal<Absence | undefined>({ hidden: null, returnedAtMs: Date.now() }),
-    nextTeasesAtMs: new Map(),
   };
 };
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { plainJokeKey } from "../nara/events/joke-keys.ts";
+import { jokeKeyOfReason } from "../nara/events/joke-keys.ts";
 import { jokeTexts } from "./texts/en/jokes.ts";
 import { jokes as spanish } from "./texts/es/jokes.ts";
 import { withJoke } from "./with-joke.ts";
@@ -24,7 +24,7 @@ test("the ids of plain teases lead to all plain jokes, in each language", () => 
   );
   for (const jokes of [jokeTexts, spanish]) {
     const told = ids.map((id) =>
-      withJoke(jokes, { action: "tease", detail: plainJokeKey("random", id) ?? "" }),
+      withJoke(jokes, { action: "tease", detail: jokeKeyOfReason("random", id) ?? "" }),
     );
     expect(new Set(told)).toEqual(new Set(jokes.plain));
   }

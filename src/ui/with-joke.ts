@@ -2,14 +2,14 @@
  * The jokes are texts of the page, which keeps them out of the worker. The nara gives only a key as the detail
  * of a tease: the topic of a resident, or the number of a plain joke, such as `joke-17`.
  */
-import { plainJokeKeyAt } from "../worker/protocol.ts";
+import { jokeKeyOfIndex } from "../worker/protocol.ts";
 import type { jokeTexts } from "./texts/en/jokes.ts";
 
 type KeyedJoke = readonly [key: string, joke: string];
 
 export const keyedJokes = ({ about, plain }: typeof jokeTexts): readonly KeyedJoke[] => [
   ...Object.entries(about),
-  ...plain.map((joke, at): KeyedJoke => [plainJokeKeyAt(at), joke]),
+  ...plain.map((joke, at): KeyedJoke => [jokeKeyOfIndex(at), joke]),
 ];
 
 /** The joke if the detail of a tease is a key; otherwise the detail itself. */

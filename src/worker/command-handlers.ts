@@ -9,7 +9,6 @@ import type { CommandInputs, CommandName, CommandResults, InspectedSoul } from "
 import { exportEvents, importEvents } from "./event-files.ts";
 import type { HostedNara } from "./hosted-nara.ts";
 import { isSameIdentity, recentlyReplaced } from "./identities.ts";
-import { importRefusals } from "./import-refusals.ts";
 import type { NaraRunner, NaraRunnerParts } from "./nara-runner.ts";
 
 type CommandOutcome<Result> = Outcome<Result> | Promise<Outcome<Result>>;
@@ -174,9 +173,7 @@ export function createCommandHandlers(
         const running = runner.nara();
         return running.ok && running.value === nara;
       };
-      const report = await importEvents(dump, nara, stillRuns, texts());
-      if (!report.ok) return report;
-      return accept({ report: report.value, refusals: importRefusals(report.value) });
+      return importEvents(dump, nara, stillRuns, texts());
     }),
 
     "last-visit": afterChanges(async ({ visits }) => accept(await visits.last())),

@@ -20,7 +20,6 @@ import type {
   CheckpointView,
   CloutView,
   DistanceView,
-  DropCount,
   EventView,
   LifeView,
   MemoryPage,
@@ -152,7 +151,7 @@ export const commands = {
   /** All remembered events, for a file. */
   "export-events": takes(nothing).returns<ExportedEvents>(),
   /** Remembers the events of such a file, or of one that the reference's backup tool wrote. */
-  "import-events": takes(v.object({ dump: memoryDump })).returns<ImportedEvents>(),
+  "import-events": takes(v.object({ dump: memoryDump })).returns<RestoreReport>(),
 };
 
 export interface InspectedSoul extends Pick<NaraLooks, "name" | "id" | "aura" | "personality"> {
@@ -181,12 +180,6 @@ export interface ExportedEvents {
   /** One event a line, as JSON. */
   readonly dump: Blob;
   readonly events: number;
-}
-
-export interface ImportedEvents {
-  readonly report: RestoreReport;
-  /** Why lines were not remembered. Includes events that the nara knew already. */
-  readonly refusals: readonly DropCount[];
 }
 
 export type CommandName = keyof typeof commands;

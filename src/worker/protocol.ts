@@ -24,10 +24,10 @@ import type { CommandInputs, CommandName } from "./commands.ts";
 import type { MovingNara } from "./moving/parcel.ts";
 import type { Settings } from "./settings.ts";
 
-export { minAbsenceMs, teaseCooldownS } from "../nara/base/limits.ts";
+export { minAbsenceMs } from "../nara/base/limits.ts";
 export { maxGuides } from "../nara/base/mesh-transport.ts";
 export { founderOf, trendNameOf } from "../nara/base/trend-founder.ts";
-export { plainJokeKeyAt } from "../nara/events/joke-keys.ts";
+export { jokeKeyOfIndex } from "../nara/events/joke-keys.ts";
 export { stamps } from "../nara/events/stamps.ts";
 export { maxMemoryEvents, minMemoryEvents } from "../nara/identity/memory-bounds.ts";
 export { maxNicknameCharacters } from "../nara/identity/nickname.ts";

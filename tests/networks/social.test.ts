@@ -67,7 +67,12 @@ test("a tease of the nara does not make its owner wait, and a refusal says the t
   ana.setManners({ ...openManners, teasesOthers: false });
   await clock.pass({ minutes: 3 });
   expect((await waitFor(clock, ana.tease("bob", "comeback"))).ok).toBe(true);
-  expect((await waitFor(clock, ana.tease("bob"))).ok).toBe(true);
+  const deadlinesMs: (number | undefined)[] = [];
+  ana.watch(({ neighbours }) => deadlinesMs.push(neighbours?.get("bob")?.ownerMayTeaseAtMs));
+  const deadlineMs = Number(clock.nowNs() / 1_000_000n) + 300_000;
+  const doubleClick = await waitFor(clock, Promise.all([ana.tease("bob"), ana.tease("bob")]));
+  expect(doubleClick.map(({ ok }) => ok)).toEqual([true, false]);
+  expect(deadlinesMs).toContain(deadlineMs);
   await clock.pass({ seconds: 190 });
   expect(await waitFor(clock, ana.tease("bob"))).toEqual({
     ok: false,

@@ -96,7 +96,7 @@ export interface Guide {
   readonly publicKey: string;
 }
 
-/** Guides that a relay names. More would not make a majority safer, and its welcome must stay short. */
+/** Largest number of guides that a relay names. More would only make its welcome message longer. */
 export const maxGuides = 8;
 
 /** Connects a nara with its peers: in memory, through a relay's tunnel, or with its own socket. */

@@ -1,7 +1,7 @@
 /** How an event appears in the timeline and in other lists of a page. */
 import { msOf } from "../base/nanoseconds.ts";
 import type { EventDescription } from "../events/event-kind.ts";
-import { plainJokeKey } from "../events/joke-keys.ts";
+import { jokeKeyOfReason } from "../events/joke-keys.ts";
 import { isEvidence, isNotice, socialAction } from "../events/social.ts";
 import { actorOf, describeEvent, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
@@ -32,11 +32,11 @@ export function descriptionOf(event: SyncEvent, texts: Texts): EventDescription 
     return { icon: "🕯️", ...texts.events.stillHere(event.payload.actor) };
   }
   const description = describeEvent(event, texts);
-  return { ...description, detail: plainJokeKeyOf(event) ?? description.detail };
+  return { ...description, detail: jokeKeyOfEvent(event) ?? description.detail };
 }
 
-export const plainJokeKeyOf = ({ kind, payload, id }: SyncEvent): string | undefined =>
-  kind === "social" && payload.type === "tease" ? plainJokeKey(payload.reason, id) : undefined;
+export const jokeKeyOfEvent = ({ kind, payload, id }: SyncEvent): string | undefined =>
+  kind === "social" && payload.type === "tease" ? jokeKeyOfReason(payload.reason, id) : undefined;
 
 /** A timeline entry without its icon and words. */
 export function lineOf(

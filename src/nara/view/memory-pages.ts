@@ -2,20 +2,20 @@
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import type { Texts } from "../texts/texts.ts";
-import { descriptionOf, type EntryParts, entryOf, plainJokeKeyOf } from "./event-entries.ts";
+import { descriptionOf, type EntryParts, entryOf, jokeKeyOfEvent } from "./event-entries.ts";
 import type { MemoryPage, MemoryQuery } from "./view.ts";
 
 export interface MemoryPageParts extends EntryParts {
-  readonly ledger: Remembered;
+  readonly ledger: SearchedLedger;
 }
 
-type Remembered = Pick<Ledger, "count" | "countNaming" | "countsByKind" | "newest" | "trustOf">;
+type SearchedLedger = Pick<Ledger, "count" | "countNaming" | "countsByKind" | "newest" | "trustOf">;
 
 /** Largest number of lines in one page. It is limited, because a page is sent in one message. */
 const maxLines = 500;
 /**
- * The newest events whose texts are searched: all of a short memory. The nara does nothing else
- * meanwhile. A search in 50 000 events took 0.7 s on a busy machine with two cores.
+ * Only this many of the newest events are searched, because a search blocks the nara.
+ * A search in 50 000 events took 0.7 s on a busy machine with two cores.
  */
 const maxSearched = 20_000;
 
@@ -36,8 +36,8 @@ export function memoryPage(
       : ledger.countNaming(named ?? (() => true), fits);
   const lines = Math.max(1, Math.min(limit, maxLines));
   const skipped = start?.sent ?? 0;
-  const most = Math.min(skipped + lines + 1, total);
-  const rest = ledger.newest(most, fits, { upToNs: start?.tsNs, named }).slice(skipped);
+  const maxToRead = Math.min(skipped + lines + 1, total);
+  const rest = ledger.newest(maxToRead, fits, { upToNs: start?.tsNs, named }).slice(skipped);
   const sent = rest.slice(0, lines);
   return {
     entries: sent.map((event) => entryOf(event, parts)),
@@ -50,7 +50,7 @@ export function memoryPage(
 function idsWith(
   words: string,
   jokeKeys: readonly string[],
-  ledger: Remembered,
+  ledger: SearchedLedger,
   texts: Texts,
 ): ReadonlySet<string> {
   const wanted = words.toLowerCase();
@@ -59,8 +59,8 @@ function idsWith(
       .newest(maxSearched)
       .filter((event) => {
         const { text, detail } = descriptionOf(event, texts);
-        const shown = plainJokeKeyOf(event) ? text : `${text} ${detail}`;
-        return jokeKeys.includes(detail) || shown.toLowerCase().includes(wanted);
+        const searchedText = jokeKeyOfEvent(event) ? text : `${text} ${detail}`;
+        return jokeKeys.includes(detail) || searchedText.toLowerCase().includes(wanted);
       })
       .map(({ id }) => id),
   );
@@ -93,7 +93,7 @@ function ofKinds(kinds: readonly string[]): (event: SyncEvent) => boolean {
   return wanted.size === 0 ? () => true : ({ kind }) => wanted.has(kind);
 }
 
-function countOf(ledger: Remembered, kinds: readonly string[]): number {
+function countOf(ledger: SearchedLedger, kinds: readonly string[]): number {
   if (kinds.length === 0) return ledger.count();
   const held: ReadonlyMap<string, number> = ledger.countsByKind();
   return [...new Set(kinds)].reduce((sum, kind) => sum + (held.get(kind) ?? 0), 0);

@@ -55,6 +55,7 @@ export interface ViewFeedParts extends ProvidedPartReaders {
   readonly texts: CurrentTexts;
   readonly runtime: Runtime;
   readonly presence: Presence;
+  ownerMayTeaseAtMs(name: string): number;
 }
 
 type NewLine = Pick<TimelineEntry, "kind" | "about" | "icon" | "isMine"> &
@@ -279,10 +280,14 @@ function meView({ identity, runtime, presence }: ViewFeedParts): MeView {
     booting: own.booting(),
     lastStartAtMs: own.life().lastRestartS * 1000,
     restarts: own.life().restarts,
+    guideCount: runtime.mesh.guides().length,
   };
 }
 
-function neighbourView(neighbour: Neighbour, { presence, runtime }: ViewFeedParts): NeighbourView {
+function neighbourView(
+  neighbour: Neighbour,
+  { presence, runtime, ownerMayTeaseAtMs }: ViewFeedParts,
+): NeighbourView {
   const { name, status, life, greetedMe } = neighbour;
   return {
     name,
@@ -305,6 +310,7 @@ function neighbourView(neighbour: Neighbour, { presence, runtime }: ViewFeedPart
     version: status.version,
     memoryMode: status.memoryMode,
     greetedMe,
+    ownerMayTeaseAtMs: ownerMayTeaseAtMs(name),
     isGuide: runtime.standing.isGuide(name),
     keyConflicts: runtime.keyring.conflictsOf(name),
   };

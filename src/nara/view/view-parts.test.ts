@@ -101,6 +101,7 @@ function neighbour(name: string, buzz: number): NeighbourView {
     version: "",
     memoryMode: "",
     greetedMe: false,
+    ownerMayTeaseAtMs: 0,
     isGuide: false,
     keyConflicts: 0,
   };

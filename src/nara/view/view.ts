@@ -70,6 +70,8 @@ export interface MeView extends NaraLooks {
   readonly booting: boolean;
   readonly lastStartAtMs: number;
   readonly restarts: number;
+  /** How many guides its relay has named. */
+  readonly guideCount: number;
 }
 
 export interface NeighbourView extends NaraLooks {
@@ -86,6 +88,8 @@ export interface NeighbourView extends NaraLooks {
   readonly memoryMode: string;
   /** It has sent this nara a howdy since its start. */
   readonly greetedMe: boolean;
+  /** When the owner may tease it again; 0 if the owner has not teased it. */
+  readonly ownerMayTeaseAtMs: number;
   /** It is one of the up to eight residents that guide this nara (docs/decisions/standing.md, Guides). */
   readonly isGuide: boolean;
   /** How often somebody has used this name or id with another key. These messages were refused. */

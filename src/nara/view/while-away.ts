@@ -26,7 +26,7 @@ const enoughLines = 3;
 
 /** The newest events of the time in which a person was away. Older ones are not summed up. */
 const maxEventsWhileAway = 5000;
-export function recallAbsence(
+export function whileAwayFromLedger(
   { fromMs, toMs, ...query }: AwayQuery,
   { clock, ledger, projections, ignoredTeases, texts }: DetailsParts,
 ): readonly AwayLine[] {

@@ -7,7 +7,7 @@ import { HowToInstall } from "./how-to-install.tsx";
 
 /** Well after the line about the seed has appeared (scene/hint.tsx). */
 const offeredAfterMs = 120_000;
-/** Then the diary gets its room back. The page "Me" keeps the offer. */
+/** The offer hides after this time, unless it is in use. It stays on the page "Me". */
 const staysForMs = 60_000;
 
 /** It stands above the diary, so it covers nothing. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { noticesTexts } from "../texts/en/notices.ts";
-import { fashionLines, myStyleLines, postcardLines, rememberedLine } from "./note-lines.ts";
+import { myTrendLines, newTrendLines, postcardLines, rememberedLine } from "./note-lines.ts";
 
 test("a line about several naras opens its latest event", () => {
   const line = { topic: "me", eventId: "e1", icon: "👋", detail: "" } as const;
@@ -12,7 +12,7 @@ test("a line about several naras opens its latest event", () => {
 test("a fashion is only new if it is certain that nobody wore it before", () => {
   const ann = { name: "ann", online: "ONLINE", trend: "bob-style", trendEmoji: "🎸" } as const;
   const told = (before: readonly (string | undefined)[]) =>
-    fashionLines(noticesTexts, [ann], before).map(({ text }) => text);
+    newTrendLines(noticesTexts, [ann], before).map(({ text }) => text);
   expect(told(["", "cy-style"])).toEqual(["a new fashion: ann wears bob's style"]);
   expect([["bob-style"], [undefined], []].flatMap(told)).toEqual([]);
 });
@@ -32,12 +32,12 @@ test("the style of my nara is news about it if more neighbours wear it than befo
   const wearers = ["ann", "bob"].map(
     (name) => ({ name, online: "ONLINE", trend: "fox-style", trendEmoji: "🎹" }) as const,
   );
-  expect(myStyleLines(noticesTexts, wearers, ["fox-style", ""], "fox")).toMatchObject([
+  expect(myTrendLines(noticesTexts, wearers, ["fox-style", ""], "fox")).toMatchObject([
     { topic: "me", icon: "🎹", text: "your style has caught on: two neighbours wear it" },
   ]);
-  expect(myStyleLines(noticesTexts, wearers, ["fox-style", "fox-style"], "fox")).toEqual([]);
-  expect(myStyleLines(noticesTexts, wearers, ["", ""], "owl")).toEqual([]);
+  expect(myTrendLines(noticesTexts, wearers, ["fox-style", "fox-style"], "fox")).toEqual([]);
+  expect(myTrendLines(noticesTexts, wearers, ["", ""], "owl")).toEqual([]);
   // Without the earlier trends, nobody can say that the style has spread.
-  expect(myStyleLines(noticesTexts, wearers, [], "fox")).toEqual([]);
-  expect(myStyleLines(noticesTexts, wearers, [undefined, ""], "fox")).toEqual([]);
+  expect(myTrendLines(noticesTexts, wearers, [], "fox")).toEqual([]);
+  expect(myTrendLines(noticesTexts, wearers, [undefined, ""], "fox")).toEqual([]);
 });

@@ -34,7 +34,7 @@ const areKnown = (trends: TrendsBefore): boolean =>
   trends.length > 0 && !trends.includes(undefined);
 
 /** A line if more neighbours than before wear the style that my nara has started, or none. */
-export const myStyleLines = (
+export const myTrendLines = (
   texts: typeof noticesTexts,
   neighbours: readonly Wearer[],
   trendsBefore: TrendsBefore,
@@ -58,7 +58,7 @@ export const myStyleLines = (
 };
 
 /** A line about a trend that no neighbour wore before, or none. */
-export const fashionLines = (
+export const newTrendLines = (
   texts: typeof noticesTexts,
   neighbours: readonly Wearer[],
   trendsBefore: TrendsBefore,

@@ -7,9 +7,9 @@ import { noticesTexts } from "../texts/en/notices.ts";
 import { Link } from "../views/navigation.tsx";
 import { hasHeardAll, idsBefore } from "./has-heard-all.ts";
 import {
-  fashionLines,
-  myStyleLines,
+  myTrendLines,
   type NoteLine,
+  newTrendLines,
   postcardLines,
   rememberedLine,
 } from "./note-lines.ts";
@@ -57,8 +57,8 @@ export const WhileAway = () => {
     const before = await trendsBefore();
     const inOtherStyles = neighbours.filter(({ trend }) => trend !== trendNameOf(me.name));
     return [
-      ...myStyleLines(texts, neighbours, before, me.name),
-      ...fashionLines(texts, inOtherStyles, before),
+      ...myTrendLines(texts, neighbours, before, me.name),
+      ...newTrendLines(texts, inOtherStyles, before),
       ...postcardLines(texts, cards, me.name),
     ];
   };

@@ -31,6 +31,6 @@ test("a search finds words that occur in several jokes", async () => {
   expect(await found("Your")).toEqual(expected);
 });
 
-test("a search does not find the keys of jokes, which nobody sees", async () => {
+test("a search does not find the keys of plain jokes, which nobody sees", async () => {
   expect(await found("joke-")).toEqual([]);
 });

@@ -5,7 +5,6 @@ import { Answer, createAnswer } from "../answer.tsx";
 import { teaseResult, waveResult } from "../deed-results.ts";
 import { hiddenWords } from "../hidden-words.tsx";
 import { usePage, useTexts } from "../page-context.ts";
-import { teaseByHand } from "../tease-by-hand.ts";
 import { deedResultsTexts } from "../texts/en/deed-results.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { profileTexts } from "../texts/en/profile.ts";
@@ -20,7 +19,7 @@ interface DeedsProps {
 }
 
 export const Deeds = (props: DeedsProps) => {
-  const { client, nextTeasesAtMs } = usePage();
+  const { client } = usePage();
   const results = useTexts(deedResultsTexts);
   const jokes = useTexts(jokeTexts);
   const texts = useTexts(profileTexts);
@@ -36,7 +35,7 @@ export const Deeds = (props: DeedsProps) => {
   const tease = async (): Promise<void> => {
     const { name } = props;
     const sent = await answer.send(
-      () => teaseByHand({ client, nextTeasesAtMs }, name),
+      () => client.ask("tease", { name }),
       (result) => teaseResult(results, jokes, result, name),
     );
     if (sent?.isKept) props.onReceived();

@@ -71,10 +71,10 @@ test("one or two naras in the sentence show their names", () => {
 });
 
 test("a neighbour is only called a visitor if my nara knows all residents", () => {
-  const among = (guides: number) =>
-    visitorsAmong(
-      ["0", "friend"],
-      Array.from({ length: guides }, (_, at) => ({ name: `${at}`, isGuide: true })),
-    );
+  const met = [
+    { name: "resident", isGuide: true },
+    { name: "friend", isGuide: false },
+  ];
+  const among = (guideCount: number) => visitorsAmong(["resident", "friend"], met, guideCount);
   expect([0, 7, 8].map(among)).toEqual([[], ["friend"], []]);
 });

@@ -76,16 +76,16 @@ export const isGoodbyeOfStranger = (
 ): boolean => name === "chau" && !isOnHill(actor);
 
 /**
- * The names that do not belong to residents of the server. Residents are known as guides. If there are no
- * guides, or perhaps more residents than guides, the result is empty.
+ * The names of those that are no residents. The relay names up to 8 residents as guides. With 1 to 7 guides,
+ * every other nara is a visitor. Otherwise the page cannot tell, and the result is empty.
  */
 export const visitorsAmong = (
   names: readonly string[],
   neighbours: readonly Pick<NeighbourView, "name" | "isGuide">[],
+  guideCount: number,
 ): readonly string[] => {
-  const guides = neighbours.filter(({ isGuide }) => isGuide).map(({ name }) => name);
-  const knowsResidents = guides.length > 0 && guides.length < maxGuides;
-  return knowsResidents ? names.filter((name) => !guides.includes(name)) : [];
+  if (guideCount === 0 || guideCount >= maxGuides) return [];
+  return names.filter((name) => neighbours.some((one) => one.name === name && !one.isGuide));
 };
 
 /** More names would cover each other. */

@@ -17,7 +17,7 @@ interface HintProps {
   /** The person has not touched the nara yet. */
   readonly isNew: boolean;
   /** The emoji of a fashion that somebody on the hill wears; "" for none. */
-  readonly fashion: string;
+  readonly trendEmoji: string;
 }
 
 export const Hint = (props: HintProps) => {
@@ -32,9 +32,11 @@ export const Hint = (props: HintProps) => {
     for (const timer of timers) window.clearTimeout(timer);
   });
   const [isExplained, setExplained] = createSignal(flags.has("fashion-explained"));
-  const explainsFashion = createMemo(() => !isInviting() && !isExplained() && props.fashion !== "");
+  const explainsTrend = createMemo(
+    () => !isInviting() && !isExplained() && props.trendEmoji !== "",
+  );
   createEffect(() => {
-    if (!explainsFashion()) return;
+    if (!explainsTrend()) return;
     const timer = window.setTimeout(() => {
       // Nobody has read it in a hidden page, so the next visit shows it again.
       flags.set("fashion-explained", document.visibilityState === "visible");
@@ -53,7 +55,7 @@ export const Hint = (props: HintProps) => {
             <span>{today().plant}</span>
           </p>
           <p class="hint">
-            {explainsFashion() ? texts.fashion(props.fashion) : texts.tomorrow[today().stage]}
+            {explainsTrend() ? texts.fashion(props.trendEmoji) : texts.tomorrow[today().stage]}
           </p>
         </>
       )}

@@ -3,7 +3,6 @@ import { createSignal, Show } from "solid-js";
 import { Answer, createAnswer } from "../answer.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { answerLink } from "../postcards/answer-link.ts";
-import { teaseByHand } from "../tease-by-hand.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
 import type { Reply } from "./reply.ts";
@@ -15,7 +14,7 @@ interface ReplyButtonProps {
 }
 
 export const ReplyButton = (props: ReplyButtonProps) => {
-  const { client, now, nextTeasesAtMs } = usePage();
+  const { client, now } = usePage();
   const { kind, name, nextTeaseAtMs = 0 } = props.reply;
   const texts = useTexts(sceneTexts);
   const label = texts.replies[kind];
@@ -31,15 +30,14 @@ export const ReplyButton = (props: ReplyButtonProps) => {
   const answer = createAnswer();
   const [wasClicked, setClicked] = createSignal(false);
   const isSent = (): boolean => wasClicked() && !answer.refused();
+  // `now()` triggers updates, but may be behind the clock.
   const minutesLeft = (): number =>
     Math.ceil((nextTeaseAtMs - Math.max(now(), Date.now())) / 60_000);
   const send = (): void => {
     if (isSent()) return;
     setClicked(true);
     props.onSend(name);
-    void answer.waitFor(
-      kind === "tease" ? teaseByHand({ client, nextTeasesAtMs }, name) : client.ask(kind, { name }),
-    );
+    void answer.waitFor(client.ask(kind, { name }));
   };
   return (
     <>

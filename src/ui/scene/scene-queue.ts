@@ -15,9 +15,9 @@ export interface SceneQueue {
   hasNewsOf(name: string): boolean;
 }
 
-/** Older news is only told in the timeline. */
+/** Older news about my nara, and older goodbyes, are only told in the timeline. */
 export const outdatedAfterMs = 60_000;
-/** News about others is not worth such a delay. */
+/** News about other naras is skipped after this time. */
 const othersOutdatedAfterMs = 30_000;
 /** Pause after a scene. With longer pauses, the page falls behind the residents (daily-life.ts). */
 const pauseMs = { mine: 1000, others: 1500 } as const;

@@ -44,9 +44,11 @@ export const Scene = (props: SceneProps) => {
   const { view } = client;
   const [isNew, setNew] = createSignal(!flags.has("introduced"));
   const me = view.me.name;
-  const [shown, setShown] = createSignal<readonly News[]>(latestNews(view, useTexts(jokeTexts)));
-  const [mine, setMine] = createSignal(shown());
-  const [told, setTold] = createSignal(shown());
+  const [lastScene, setLastScene] = createSignal<readonly News[]>(
+    latestNews(view, useTexts(jokeTexts)),
+  );
+  const [lastSceneAboutMe, setLastSceneAboutMe] = createSignal(lastScene());
+  const [newsInSentence, setNewsInSentence] = createSignal(lastScene());
   let hill!: HTMLUListElement;
   let things!: HTMLDivElement;
   const mood = createMood();
@@ -80,8 +82,8 @@ export const Scene = (props: SceneProps) => {
   const onScene = (news: readonly News[]): void => {
     habitAtMs = Date.now() + habitPauseMs;
     if (news.some(isAwaited)) repliedTo = "";
-    setShown(news);
-    if (news.some(({ isMine }) => isMine)) setMine(news);
+    setLastScene(news);
+    if (news.some(({ isMine }) => isMine)) setLastSceneAboutMe(news);
     const [cue] = news.flatMap((one) => cueOf(one, me) ?? []);
     if (cue !== undefined) voice(cue, temperOf(view.me.personality));
     for (const one of news) {
@@ -141,20 +143,20 @@ export const Scene = (props: SceneProps) => {
     if (button !== null) button.dataset.mood = moodShown();
   });
   const onHill = createMemo(() => cast().map(({ name }) => name));
-  const visitors = createMemo(() => visitorsAmong(onHill(), view.neighbours));
-  const named = createMemo(() => namedOnHill(onHill(), told()));
-  const fashion = (): string =>
+  const visitors = createMemo(() => visitorsAmong(onHill(), view.neighbours, view.me.guideCount));
+  const named = createMemo(() => namedOnHill(onHill(), newsInSentence()));
+  const trendEmoji = (): string =>
     [view.me, ...onHill().map(neighbour)].find((one) => one?.trendEmoji)?.trendEmoji ?? "";
 
   return (
     <>
       <Sentence
-        played={shown()}
-        mine={mine()}
+        played={lastScene()}
+        lastAboutMe={lastSceneAboutMe()}
         onReply={(name) => (repliedTo = name)}
-        onTell={setTold}
+        onNewsChange={setNewsInSentence}
       />
-      <Hint isNew={isNew()} fashion={fashion()} />
+      <Hint isNew={isNew()} trendEmoji={trendEmoji()} />
       <Show when={props.area.querySelector<HTMLElement>(".pat")}>
         {(button) => (
           <Touch area={props.area} button={button()} avatar={props.avatar} onTouch={onTouch} />

@@ -1,5 +1,5 @@
 /** The sentence under the name of my nara: what is happening, or what happened to my nara last. */
-import { createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, on, onCleanup, Show, untrack } from "solid-js";
 import { usePage, useTexts } from "../page-context.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
@@ -17,16 +17,16 @@ interface SentenceProps {
   /** The news of the last scene. */
   readonly played: readonly News[];
   /** The news of the last scene in which my nara took part. */
-  readonly mine: readonly News[];
+  readonly lastAboutMe: readonly News[];
   /** The person teases this neighbour back, or waves back at it. */
   readonly onReply: (name: string) => void;
   /** Called with the news that the sentence tells now. */
-  readonly onTell: (news: readonly News[]) => void;
+  readonly onNewsChange: (news: readonly News[]) => void;
 }
 
 /** A click opens the event, or the nara that the sentence is about. */
 export const Sentence = (props: SentenceProps) => {
-  const { client, now, reducedMotion, nextTeasesAtMs } = usePage();
+  const { client, now, reducedMotion } = usePage();
   const texts = useTexts(sceneTexts);
   const common = useTexts(commonTexts);
   const [isLongOver, setLongOver] = createSignal(false);
@@ -49,9 +49,9 @@ export const Sentence = (props: SentenceProps) => {
   );
   /** Screen readers have said this sentence before. */
   const isRepeated = (): boolean =>
-    isLongOver() && props.mine.length > 0 && props.mine !== props.played;
-  const shown = (): readonly News[] => (isRepeated() ? props.mine : props.played);
-  createEffect(() => props.onTell(shown()));
+    isLongOver() && props.lastAboutMe.length > 0 && props.lastAboutMe !== props.played;
+  const shown = (): readonly News[] => (isRepeated() ? props.lastAboutMe : props.played);
+  createEffect(() => props.onNewsChange(shown()));
   const news = () => shown().at(-1);
   const isOffline = (): boolean => client.view.plaza.state === "offline";
   /** A still picture shows the ending at once. */
@@ -71,6 +71,9 @@ export const Sentence = (props: SentenceProps) => {
     const other = one.actor === client.view.me.name ? one.target : one.actor;
     return other === "" ? undefined : ({ view: "nara", subject: other } as const);
   };
+  // Not tracked, so that the button still says "Sent" after a tease.
+  const nextTeaseAtMs = (name: string) =>
+    untrack(() => client.view.neighbours.find((one) => one.name === name)?.ownerMayTeaseAtMs);
   const reply = createMemo(
     () => {
       const one = news();
@@ -78,7 +81,7 @@ export const Sentence = (props: SentenceProps) => {
       // The button would show the result before the scene does.
       return isOpening() && sceneOf(one).opening
         ? undefined
-        : replyTo(one, client.view, Date.now(), nextTeasesAtMs.get(one.actor));
+        : replyTo(one, client.view, Date.now(), nextTeaseAtMs(one.actor));
     },
     undefined,
     // The button keeps the focus while it offers the same.

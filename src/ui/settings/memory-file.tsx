@@ -8,6 +8,7 @@ import { commonTexts } from "../texts/en/common.ts";
 import { dropTexts } from "../texts/en/drops.ts";
 import { memoryTexts } from "../texts/en/memory.ts";
 import { downloadFile } from "./download-file.ts";
+import { importRefusals } from "./import-refusals.ts";
 
 type Imported = CommandResults["import-events"];
 
@@ -68,12 +69,13 @@ const ImportReport = (props: { readonly imported: Imported }) => {
   const texts = useTexts(memoryTexts);
   const common = useTexts(commonTexts);
   const { meanings } = useTexts(dropTexts);
-  const known = (): number => props.imported.report.refused.duplicate ?? 0;
-  const refusals = () => props.imported.refusals.filter(({ reason }) => reason !== "duplicate");
+  const known = (): number => props.imported.refused.duplicate ?? 0;
+  const refusals = () =>
+    importRefusals(props.imported).filter(({ reason }) => reason !== "duplicate");
   const refused = (): number => refusals().reduce((sum, { count }) => sum + count, 0);
   return (
     <div class="found">
-      <p>{texts.file.imported(strong, props.imported.report.remembered, known(), refused())}</p>
+      <p>{texts.file.imported(strong, props.imported.remembered, known(), refused())}</p>
       <Show when={refusals().length > 0}>
         <table class="count-table">
           <thead>
@@ -96,7 +98,7 @@ const ImportReport = (props: { readonly imported: Imported }) => {
           </tbody>
         </table>
       </Show>
-      <Show when={props.imported.report.firstBad[0]}>
+      <Show when={props.imported.firstBad[0]}>
         {(first) => <p class="help">{texts.file.firstBadLine(first().line)}</p>}
       </Show>
     </div>

@@ -25,22 +25,12 @@ export const memoryAnswers = (view: NaraView) =>
     "export-events": () => accept({ dump: new Blob(["{}\n"]), events: 1 }),
     "import-events": () =>
       accept({
-        report: {
-          lines: 1210,
-          events: 1207,
-          bad: { malformed: 3 },
-          firstBad: [{ line: 17, reason: "malformed" }],
-          remembered: 1090,
-          refused: { duplicate: 96, invalid_signature: 21 },
-        },
-        refusals: [
-          { reason: "duplicate", count: 96 },
-          {
-            reason: "invalid_signature",
-            count: 21,
-          },
-          { reason: "malformed", count: 3 },
-        ],
+        lines: 1210,
+        events: 1207,
+        bad: { malformed: 3 },
+        firstBad: [{ line: 17, reason: "malformed" }],
+        remembered: 1090,
+        refused: { duplicate: 96, invalid_signature: 21 },
       }),
   }) satisfies Partial<CommandHandlers>;
 

@@ -104,6 +104,7 @@ export const sampleNeighbour = (seed: number, nowMs: number): NeighbourView => {
     version: "0.2.0",
     memoryMode: "short",
     greetedMe: seed < 4,
+    ownerMayTeaseAtMs: 0,
     isGuide: true,
     keyConflicts: seed === 3 ? 2 : 0,
   };
@@ -341,6 +342,7 @@ export const sampleView = (count: number, nowMs: number, mine = 5): NaraView => 
       gemstone: "🔮",
       publicKey: "r8uXyMiSrvEVD/ZQYBG8lbNOzwk9FQ+5X9emkjTVRCQ=",
       bondValid: true,
+      guideCount: 7,
       booting: false,
       lastStartAtMs: nowMs - 260_000,
       restarts: 0,

@@ -22,7 +22,6 @@ import { usePage, useTexts } from "../page-context.ts";
 import { createScenePlayer } from "../scene/scene-player.ts";
 import { isResultOfMyAction, isUrgent, type News } from "../scene/scenes.ts";
 import { touchAnswer } from "../scene/touch-answer.ts";
-import { teaseByHand } from "../tease-by-hand.ts";
 import { deedResultsTexts } from "../texts/en/deed-results.ts";
 import { embedTexts } from "../texts/en/embed.ts";
 import { gameTexts } from "../texts/en/games.ts";
@@ -267,7 +266,7 @@ interface ActionsProps {
 
 /** What my nara can do to the chosen one. */
 const Actions = (props: ActionsProps) => {
-  const { client, nextTeasesAtMs } = usePage();
+  const { client } = usePage();
   const texts = useTexts(villageTexts);
   const results = useTexts(deedResultsTexts);
   const jokes = useTexts(jokeTexts);
@@ -285,7 +284,7 @@ const Actions = (props: ActionsProps) => {
   const tease = async (): Promise<void> => {
     const { name } = props;
     await answer.send(
-      () => teaseByHand({ client, nextTeasesAtMs }, name),
+      () => client.ask("tease", { name }),
       (sent) => teaseResult(results, jokes, sent, name),
     );
   };

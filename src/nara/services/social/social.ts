@@ -1,16 +1,17 @@
 /**
  * Teases neighbours. When a neighbour is seen and there is a reason, this nara waits, and teases it
- * unless another one has done so. The owner can also ask for a tease. The same neighbour is teased
- * at most once in five minutes, but automatic teases do not make the owner wait.
+ * unless another one has done so. The owner can also ask for a tease. The nara and its owner
+ * each wait five minutes before they tease the same neighbour again. The owner does not wait for the nara.
  * (docs/protocol/presence-and-life.md §7; reasons: teases.ts; texts:
  * events/quips.ts)
  */
 
 import { setNewest } from "../../base/bounded-map.ts";
-import { secondsOf } from "../../base/nanoseconds.ts";
+import { teaseCooldownS } from "../../base/limits.ts";
+import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
-import { plainJokeKey } from "../../events/joke-keys.ts";
+import { jokeKeyOfReason } from "../../events/joke-keys.ts";
 import { quip, type TeaseReason } from "../../events/quips.ts";
 import { type WaveOrStamp, waveOrStampPayload } from "../../events/social.ts";
 import type { TeaseTopic } from "../../events/tease-topics.ts";
@@ -33,6 +34,8 @@ export interface SocialParts {
   mayTeaseNow(): boolean;
   readonly deliver: DirectMessages["deliver"];
   addBuzz(by: number): void;
+  /** `ownerMayTeaseAtMs` has changed for this neighbour. */
+  onOwnerTeased(name: string): void;
 }
 
 export interface Social {
@@ -40,17 +43,17 @@ export interface Social {
   /** A neighbour has shown that it is online. @param before its earlier record */
   sawAlive(before: Neighbour | undefined, after: Neighbour): void;
   /**
-   * Teases a neighbour, at most once in five minutes. A refusal is a sentence for people.
+   * Teases a neighbour. A refusal is a sentence for people.
    *
-   * @param reason missing if the owner asks for the tease. Then earlier automatic teases do not count.
+   * @param reason omit it if the owner asks for the tease
    */
   tease(name: string, reason?: TeaseReason | TeaseTopic): Promise<Outcome<TeaseDelivery>>;
+  /** When the owner may tease this neighbour again, Unix milliseconds; 0 if the owner has not teased it. */
+  ownerMayTeaseAtMs(name: string): number;
   /** Waves at a neighbour, or stamps its postcard. A refusal is a sentence for people. */
   waveOrStamp(name: string, action: WaveOrStamp): Promise<Outcome<Delivery>>;
 }
 
-/** The cooldown records the teases that the owner asked for under this name, which no nara has. */
-const ownerInCooldown = "";
 /** Longest wait for a tease of another nara (§7). */
 const maxDelayMs = 5_000;
 /** How much a tease adds to the buzz (§4). */
@@ -59,7 +62,7 @@ const buzzOfTease = 3;
 const teasesPerMinute = 10;
 /** Waves and stamps of this nara to one neighbour, and to all of them, in a minute. */
 const wavesAndStampsPerMinute = { one: 2, all: 10 };
-/** Neighbours whose number of waves and stamps is remembered. */
+/** Neighbours whose last waves, stamps and teases from the owner are remembered. */
 const maxReceivers = 100;
 /**
  * Pause between two automatic teases, so that there are not too many in a large network. The
@@ -88,6 +91,9 @@ export function createSocial(parts: SocialParts): Social {
      */
     const remarks = new Map<string, string>();
 
+    const ownerDeadlinesMs = new Map<string, number>();
+    const ownerMayTeaseAtMs = (name: string): number => ownerDeadlinesMs.get(name) ?? 0;
+
     const occasionFor = (before: Neighbour, after: Neighbour) => ({
       target: after.name,
       nowS: nowS(),
@@ -108,7 +114,6 @@ export function createSocial(parts: SocialParts): Social {
     const sendTease = async (
       target: string,
       reason: TeaseReason | TeaseTopic,
-      asker = me.name,
     ): Promise<Outcome<TeaseDelivery>> => {
       if (!isWithinRate("any", teasesPerMinute)) {
         nara.countDrop("rate_limited");
@@ -121,17 +126,16 @@ export function createSocial(parts: SocialParts): Social {
       if (!delivery.ok) return delivery;
       cooldown.forgetOld();
       cooldown.record(me.name, target);
-      cooldown.record(asker, target);
       parts.addBuzz(buzzOfTease);
       return accept({
         ...delivery.value,
         words:
-          plainJokeKey(reason, delivery.value.id) ?? quip(reason, target, nara.texts(), me.name),
+          jokeKeyOfReason(reason, delivery.value.id) ?? quip(reason, target, nara.texts(), me.name),
       });
     };
 
-    const mayTease = (target: string, asker = me.name): boolean =>
-      !teasing.has(target) && cooldown.mayTease(asker, target);
+    const mayTease = (target: string): boolean =>
+      !teasing.has(target) && cooldown.mayTease(me.name, target);
 
     const isRepeatedRemark = (reason: TeaseReason, { name, life }: Neighbour): boolean => {
       if (reason !== "high-restarts" && reason !== "nice-number") return false;
@@ -165,14 +169,24 @@ export function createSocial(parts: SocialParts): Social {
       nara.after(delayMs, () => teaseUnlessSaid(target, reason));
     };
 
+    const teaseForOwner = async (name: string): Promise<Outcome<TeaseDelivery>> => {
+      const nowMs = msOf(clock.nowNs());
+      const minutesLeft = Math.ceil((ownerMayTeaseAtMs(name) - nowMs) / 60_000);
+      if (minutesLeft > 0) return refuse(nara.texts().refusals.justTeased(name, minutesLeft));
+      // The deadline is set first, so that a double click sends one tease.
+      setNewest(ownerDeadlinesMs, name, nowMs + teaseCooldownS * 1000, maxReceivers);
+      const sent = await sendTease(name, "random");
+      if (!sent.ok) ownerDeadlinesMs.delete(name);
+      parts.onOwnerTeased(name);
+      return sent;
+    };
+
     const tease: Social["tease"] = async (name, reason) => {
       if (name === me.name) return refuse(nara.texts().refusals.teasesItself);
       if (parts.neighbour(name)?.isMet !== true) return refuse(nara.texts().refusals.notMet(name));
-      const asker = reason ? me.name : ownerInCooldown;
-      if (!mayTease(name, asker)) {
-        return refuse(nara.texts().refusals.justTeased(name, cooldown.minutesLeft(asker, name)));
-      }
-      return sendTease(name, reason ?? "random", asker);
+      if (reason === undefined) return teaseForOwner(name);
+      if (mayTease(name)) return sendTease(name, reason);
+      return refuse(nara.texts().refusals.justTeased(name, cooldown.minutesLeft(me.name, name)));
     };
 
     const waveOrStamp: Social["waveOrStamp"] = async (name, action) => {
@@ -185,10 +199,13 @@ export function createSocial(parts: SocialParts): Social {
       }
       return parts.deliver(name, waveOrStampPayload(me.name, name, action));
     };
-    return { sawAlive, tease, waveOrStamp };
+    return { sawAlive, tease, ownerMayTeaseAtMs, waveOrStamp };
   });
 
-  return { service: social, ...forward(social, "sawAlive", "tease", "waveOrStamp") };
+  return {
+    service: social,
+    ...forward(social, "sawAlive", "tease", "ownerMayTeaseAtMs", "waveOrStamp"),
+  };
 }
 
 /** The share of online naras that follow `trend`, 0–1. `seen` replaces its old record. */

@@ -1,5 +1,5 @@
 /**
- * Makes sure that a nara teases the same neighbour at most once in five minutes
+ * Makes sure that a nara teases the same neighbour on its own at most once in five minutes
  * (presence-and-life.md §7).
  */
 import { teaseCooldownS } from "../../base/limits.ts";
