@@ -39,6 +39,21 @@ test("naras without standing share a few places for large events", () => {
   expect(addEvent(ledger, large).ok).toBe(true);
 });
 
+test("a copy of a large event is a duplicate, also when all places are taken", () => {
+  const ledger = ledgerFullOfLargeEvents();
+  const copy = socialEvent("key-0", longText, nowNs);
+  expect(addEvent(ledger, copy)).toEqual({ ok: false, refusal: "duplicate" });
+});
+
+test("a large copy cannot replace a small event when all places are taken", () => {
+  const ledger = ledgerFullOfLargeEvents();
+  const small = newSyncEvent("observation", nowNs, { ...missingPayload, observer: "dave" });
+  addEvent(ledger, small, { tier: "vouched", voucher: "mallory" });
+  const large = { ...small, emitter: "dave", payload: { ...small.payload, cluster_name: longText } };
+  expect(addEvent(ledger, large).ok).toBe(false);
+  expect(ledger.get(small.id)).toEqual(small);
+});
+
 test("hearsay with long unsigned fields counts as a large event", () => {
   const ledger = ledgerFullOfLargeEvents();
   const payload = { ...missingPayload, observer: "dave", cluster_name: longText };

@@ -19,7 +19,7 @@ const requestOf = (bytes: number, target = "/gossip/zine"): MeshRequest => ({
   method: "POST",
   target,
   headers: new Map(),
-  body: new Uint8Array(bytes),
+  body: zeros.subarray(0, bytes),
 });
 
 const requestFromSource = (source: string, bytes: number, padding = ""): MeshRequest => ({
@@ -203,6 +203,26 @@ test("requests count with their heads until their handlers return, and leave roo
   for (const finish of running.splice(0)) finish();
   await new Promise(setImmediate);
   expect(countAccepted("eve")).toBe(first);
+});
+
+test("the bodies of one source leave room for those of other sources", async () => {
+  for (const target of ["/gossip/zine", "/world/relay"]) {
+    const { memory } = createServer();
+    let running = 0;
+    const answer = memory.limitRequests(() => {
+      running += 1;
+      return new Promise(() => {});
+    });
+    const send = (source: string, bytes: number): void =>
+      void answer({ ...requestFromSource(source, bytes), target });
+    for (let bytes = 4 * mb; bytes > 4096; bytes /= 2) {
+      for (let count = 0; count < 8; count++) send("eve", bytes);
+    }
+    for (let count = 0; count < 3_000; count++) send("eve", 4096);
+    running = 0;
+    send("bob", 4 * mb);
+    expect(running, target).toBe(1);
+  }
 });
 
 test("the lists of one source leave turns for other sources", async () => {
