@@ -1,13 +1,6 @@
 /**
- * Limits what Node's HTTP parser delivers in one step: requests before their answers (pipelining,
- * RFC 9112 §9.3.2), and chunks of bodies (§7.1). Naras send every body with its `Content-Length`,
- * and browsers do, too. So bodies in chunks are refused.
- *
- * Node drops the headers after `maxHeadersCount` without notice, also those that a proxy adds and those
- * that this file checks. So requests with that many headers are refused.
- *
- * A URL parser needs 10 ms for a long host name that is not ASCII. So `Host` must be short and plain
- * ASCII, and the target of a request must be a path, which names no host (RFC 9112 §3.2.2).
+ * Stops Node's HTTP parser when a connection sends too many requests before their answers (pipelining,
+ * RFC 9112 §9.3.2), or a head that is refused (request-head.ts).
  *
  * Node reads 64 KB in one step. That can be 2,500 requests or 11,000 chunks. The parser delivers
  * all of them before Node does anything else, also after the connection was destroyed. That takes
@@ -17,9 +10,11 @@
  */
 import type { IncomingMessage, Server } from "node:http";
 import type { Socket } from "node:net";
-import { maxRequestHeaders, maxTargetLength, maxUnansweredRequests } from "../limits.ts";
+import { maxRequestHeaders, maxUnansweredRequests } from "../limits.ts";
 import { endWithStatus } from "./end-connection.ts";
 import { requestConnectionEvent } from "./https-server.ts";
+import { createNextRequestDeadlines } from "./next-request-deadline.ts";
+import { refusalOfHead } from "./request-head.ts";
 
 /** Node's parser, as `lib/_http_server.js` uses it. */
 interface RequestParser {
@@ -30,11 +25,6 @@ interface RequestParser {
 /** The parser treats the following bytes as another protocol, and does not read them. */
 const stopParsing = 2;
 
-/** A name has at most 253 characters (RFC 1035 §2.3.4). Go naras may add two ports to it. */
-const plainHost = /^[\w.:[\]-]{0,265}$/;
-
-const unanswered = new WeakMap<Socket, number>();
-const countOf = (socket: Socket): number => unanswered.get(socket) ?? 0;
 const placesFor = (isStream = false): number => (isStream ? maxUnansweredRequests : 1);
 
 /**
@@ -48,6 +38,11 @@ export function limitParser(
   isForStream?: (request: IncomingMessage) => boolean,
 ): void {
   server.maxHeadersCount = maxRequestHeaders;
+  // With a limit, Node would answer further requests by itself, without the event `request`.
+  server.maxRequestsPerSocket = 0;
+  const deadlines = createNextRequestDeadlines();
+  const unanswered = new WeakMap<Socket, number>();
+  const countOf = (socket: Socket): number => unanswered.get(socket) ?? 0;
   type RequestSocket = Socket & { readonly parser?: RequestParser | null };
   server.on(requestConnectionEvent(server), (socket: RequestSocket) => {
     const { parser } = socket;
@@ -62,30 +57,17 @@ export function limitParser(
     parser.onIncoming = (request, keepAlive) => {
       // The parser starts again with the next bytes that arrive.
       if (isRefused) return stopParsing;
-      cancelDeadline.call(socket);
+      deadlines.cancel(socket);
       if (countOf(socket) >= maxUnansweredRequests) {
         socket.destroy();
         return refuse("too many requests at once");
       }
-      // Names and values are separate entries.
-      if (request.rawHeaders.length >= 2 * maxRequestHeaders) {
-        endWithStatus(socket, 431);
-        return refuse("too many request headers");
+      const refusal = refusalOfHead(request);
+      if (refusal !== undefined) {
+        endWithStatus(socket, refusal.status);
+        return refuse(refusal.reason);
       }
-      if (request.headers["transfer-encoding"] !== undefined) {
-        endWithStatus(socket, 411);
-        return refuse("request body without a length");
-      }
-      if (!plainHost.test(request.headers.host ?? "") || !request.url?.startsWith("/")) {
-        endWithStatus(socket, 400);
-        return refuse("request without a plain host and path");
-      }
-      if (isTooLong(request.url)) {
-        endWithStatus(socket, 414);
-        return refuse("request target too long");
-      }
-      // Node answers some faulty requests itself, without an event. They count until the end of the
-      // connection.
+      // An upgrade counts until the end of the connection. Its listener sets its own deadlines.
       unanswered.set(socket, countOf(socket) + placesFor(isForStream?.(request)));
       return deliver(request, keepAlive);
     };
@@ -95,35 +77,8 @@ export function limitParser(
     const places = placesFor(isForStream?.(request));
     response.on("close", () => {
       unanswered.set(socket, countOf(socket) - places);
-      if (countOf(socket) === 0)
-        setDeadline(socket, server.keepAliveTimeout + server.headersTimeout);
+      if (countOf(socket) > 0) return;
+      deadlines.start(socket, server.keepAliveTimeout + server.headersTimeout);
     });
   });
-}
-
-/** Deadlines for the headers of the next request. Node's own timer restarts with every empty line. */
-const deadlines = new WeakMap<Socket, NodeJS.Timeout>();
-
-function setDeadline(socket: Socket, timeoutMs: number): void {
-  if (socket.destroyed) return;
-  deadlines.set(
-    socket,
-    setTimeout(() => socket.destroy(), timeoutMs),
-  );
-  socket.on("close", cancelDeadline);
-}
-
-function cancelDeadline(this: Socket): void {
-  clearTimeout(deadlines.get(this));
-  if (deadlines.delete(this)) this.off("close", cancelDeadline);
-}
-
-function isTooLong(target: string): boolean {
-  if (target.length <= maxTargetLength.withBrokenEscapes) return false;
-  try {
-    decodeURIComponent(target);
-    return target.length > maxTargetLength.valid;
-  } catch {
-    return true;
-  }
 }

@@ -250,13 +250,20 @@ test("a connection that sends many requests before their answers is closed at ev
     const answersTo = async (text: string): Promise<number> =>
       (await sendRaw(address, text)).split("HTTP/1.1 ").length - 1;
     const expecting = request("Expect: nothing\r\n");
-    // Node itself answers requests without a host, and those that expect something unknown.
+    // Node would answer requests without a host by itself, and those that expect something unknown.
     const withoutHost = "GET / HTTP/1.1\r\n\r\n";
     for (const each of [request(), expecting, withoutHost]) {
       expect(await answersTo(each.repeat(1_000) + last)).toBeLessThanOrEqual(maxUnansweredRequests);
     }
   }
-  expect(await metrics()).toContain('refusals_total{reason="too many requests at once"} 6');
+  const counted = await metrics();
+  for (const reason of [
+    "too many requests at once",
+    "request with an unknown expectation",
+    "request without a plain host and path",
+  ]) {
+    expect(counted).toContain(`refusals_total{reason="${reason}"} 2`);
+  }
   expect(await sendRaw(web, request().repeat(maxUnansweredRequests - 1) + last)).toMatch(
     new RegExp(`^(HTTP/1.1 200 OK[^]*?ok\n){${maxUnansweredRequests}}$`),
   );
