@@ -49,7 +49,11 @@ test("a large copy cannot replace a small event when all places are taken", () =
   const ledger = ledgerFullOfLargeEvents();
   const small = newSyncEvent("observation", nowNs, { ...missingPayload, observer: "dave" });
   addEvent(ledger, small, { tier: "vouched", voucher: "mallory" });
-  const large = { ...small, emitter: "dave", payload: { ...small.payload, cluster_name: longText } };
+  const large = {
+    ...small,
+    emitter: "dave",
+    payload: { ...small.payload, cluster_name: longText },
+  };
   expect(addEvent(ledger, large).ok).toBe(false);
   expect(ledger.get(small.id)).toEqual(small);
 });

@@ -117,7 +117,7 @@ export function serveExchange(
 
 /**
  * Limits the memory of requests until their handlers return. A caller can cancel its exchange earlier,
- * and then open the next one. Residents have a common limit instead (src/server/relay/resident-memory.ts).
+ * and then open the next one. Residents have a common limit instead (src/server/relay/request-memory.ts).
  */
 export function limitRunning(handler: MeshHandler): MeshHandler {
   const memory = createRequestMemory(maxRunningBytes);

@@ -10,23 +10,29 @@ import type { Outcome } from "./outcome.ts";
  */
 export type MeshHeaders = ReadonlyMap<string, string>;
 
-/** Lets a host with many naras decide when each of them reads a list of events, which needs much memory. */
-export interface ListTurn {
+/**
+ * Decoding a list of events needs much memory. So a host with many naras makes each of them wait for a
+ * read permit first.
+ */
+export interface NeedsReadPermit {
   /**
    * The nara calls it once before it decodes such a list, and waits for no other nara afterwards. For a
    * request, it rejects if the caller has left. The handler then rejects, too.
    */
-  readonly waitForTurn?: () => Promise<void>;
+  readonly waitForReadPermit?: () => Promise<void>;
 }
 
-export interface MeshRequest extends ListTurn {
+export interface MeshRequest extends NeedsReadPermit {
   readonly method: string;
   /** Path and query exactly as on the request line: `/peer/query?target=alice`. */
   readonly target: string;
   readonly headers: MeshHeaders;
   readonly body: Uint8Array;
-  /** Takes an import from the budget that a host with many naras has for those without a proof. */
-  readonly mayReadUnproven?: () => boolean;
+  /**
+   * Charges this import to the budget that a host with many naras has for those without a proof. False
+   * if the budget is used up.
+   */
+  readonly spendUnprovenBudget?: () => boolean;
 }
 
 export interface MeshResponse {
@@ -35,10 +41,10 @@ export interface MeshResponse {
   readonly body: Uint8Array;
 }
 
-/** Answers one request. Never rejects, unless `waitForTurn` does. */
+/** Answers one request. Never rejects, unless `waitForReadPermit` does. */
 export type MeshHandler = (request: MeshRequest) => Promise<MeshResponse>;
 
-export interface MeshBounds extends ListTurn {
+export interface MeshBounds {
   /** Time for the whole exchange, including the body of the response. */
   readonly deadlineMs: number;
   /** Size of the response's body. */
@@ -51,9 +57,10 @@ export interface MeshBounds extends ListTurn {
  * | unreachable | nobody answers at this address, the connection broke, or the relay does not allow the address |
  * | timeout | the deadline passed |
  * | too_large | the response is larger than the bounds allow |
+ * | busy | the host of this nara has no memory for the response now |
  */
 export interface MeshFailure {
-  readonly type: "unreachable" | "timeout" | "too_large";
+  readonly type: "unreachable" | "timeout" | "too_large" | "busy";
   /** A short sentence for people. */
   readonly why: string;
 }
@@ -67,6 +74,12 @@ export type MeshSend = (
   request: MeshRequest,
   bounds: MeshBounds,
 ) => Promise<Outcome<MeshResponse, MeshFailure>>;
+
+/** What a host with many naras provides for one question whose answer is a list of events. */
+export interface ListQuestion extends NeedsReadPermit {
+  /** Replaces `MeshTransport.send` for this question, so that the host knows the size of the answer. */
+  readonly send?: MeshSend;
+}
 
 /**
  * Name and address of a peer, as somebody else reported them. The peer still has to prove who it
@@ -109,17 +122,21 @@ export interface MeshTransport {
    */
   readonly leaveChau?: (event: string) => void;
   /**
-   * Calls `ask`, which asks a peer for a list of events and reads it. `turn` must be part of the bounds
-   * of that request. Absent if this nara shares its memory with no others.
+   * Calls `ask`, which asks a peer for a list of events and reads it. Absent if this nara shares its
+   * memory with no others.
+   *
+   * The host takes the read permit back in the first turn of the event loop after `ask` has ended in
+   * which no promise of `keepMemoryUntil` is pending. So a service must pass the events to `nara.take`
+   * without waiting for a timer or a peer. It may only wait for an earlier `nara.take`.
    *
    * @param isUrgent whether `ask` must be called at once
    */
   readonly askForList?: <Value>(
-    ask: (turn: ListTurn) => Promise<Value>,
+    ask: (question: ListQuestion) => Promise<Value>,
     isUrgent?: boolean,
   ) => Promise<Value>;
-  /** The events of an answer stay in memory until `taken` resolves. Absent like `askForList`. */
-  readonly onTaking?: (taken: Promise<unknown>) => void;
+  /** The nara calls it for each `nara.take`, which verifies events. Absent like `askForList`. */
+  readonly keepMemoryUntil?: (taken: Promise<unknown>) => void;
   /** Passes requests of peers to `handler`, also several at the same time, until cancelled. */
   serve(handler: MeshHandler): () => void;
   /**

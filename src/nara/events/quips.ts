@@ -5,7 +5,7 @@
 import { quips as englishQuips } from "../texts/en/quips.ts";
 import type { Texts } from "../texts/texts.ts";
 
-const quipsPerReason = 4;
+export const quipsPerReason = 4;
 
 /** The reasons that this program knows. Others may tease for any reason. */
 export type TeaseReason = keyof Texts["quips"];

@@ -124,11 +124,18 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
    * Handles an event whose id is already in the ledger. The better copy stays, and the vouchers of the
    * other one are dropped. Anybody can make a copy that differs, because the id of a restart does not
    * even contain the observer.
+   *
+   * @param hasNoPlace whether the new copy is too large to be kept
    */
-  const addCopy = (slot: number, event: SyncEvent, trust: EventTrust): AddOutcome => {
+  const addCopy = (
+    slot: number,
+    event: SyncEvent,
+    trust: EventTrust,
+    hasNoPlace: boolean,
+  ): AddOutcome => {
     const keptTrust = store.trustAt(slot);
     const keptRank = rankOfCopy(store.eventAt(slot), keptTrust);
-    if (keptRank < bestRankOfCopy && rankOfCopy(event, trust) > keptRank) {
+    if (!hasNoPlace && keptRank < bestRankOfCopy && rankOfCopy(event, trust) > keptRank) {
       return remember(event, trust, forget(slot, "replaced"));
     }
     if (keptTrust.tier === "vouched") for (const voucher of trust.vouchers) vouch(slot, voucher);
@@ -161,10 +168,12 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
   const add = (event: CheckedEvent, options = noOptions): AddOutcome => {
     const slot = store.find(event.id);
     const trust = trustFor(options);
-    // Copies are checked too, because a large copy could replace a small one.
-    const hasNoPlace = store.largeSize() >= maxLargeEvents && isLarge(event);
-    if (hasNoPlace && !isTrusted(event, trust, hasStanding)) return refuse("ledger_full");
-    if (slot !== noSlot) return addCopy(slot, event, trust);
+    const hasNoPlace =
+      store.largeSize() >= maxLargeEvents &&
+      isLarge(event) &&
+      !isTrusted(event, trust, hasStanding);
+    if (slot !== noSlot) return addCopy(slot, event, trust, hasNoPlace);
+    if (hasNoPlace) return refuse("ledger_full");
     const isMine = options.tier !== "vouched" && options.isOwnObservation === true;
     if (isMine && isKnownFact(store, event, hasStanding)) return refuse("known_fact");
     const place = store.rivalCount(event) < fewestRivals ? admitted : admit(event, trust);

@@ -5,6 +5,7 @@
 
 import type { DropReason } from "../base/drops.ts";
 import type {
+  ListQuestion,
   MeshBounds,
   MeshFailure,
   MeshHeaders,
@@ -21,7 +22,7 @@ import { meshUrl } from "./wire/address.ts";
 import { dropReasons, isFresh, signatureHeader, signRequest, verifyResponse } from "./wire/auth.ts";
 import type { MeshPath } from "./wire/requests.ts";
 
-export interface MeshQuestion extends MeshBounds {
+export interface MeshQuestion extends MeshBounds, ListQuestion {
   readonly method: "GET" | "POST";
   readonly path: MeshPath;
   /** Without the question mark; "" for none. */
@@ -47,18 +48,12 @@ export interface MeshAnswer {
  * | read_only | this nara is in read-only mode, and asks nobody |
  * | no_address | no address of the peer is known |
  * | unreachable, timeout, too_large | see `MeshFailure` |
- * | busy | too many requests are waiting for an answer already |
+ * | busy | too many requests are waiting for an answer already; or see `MeshFailure` |
  * | untrusted | the answer is not from this peer, too old, or invalid |
  * | refused | the peer refused the request |
  */
 export interface AskRefusal {
-  readonly type:
-    | "read_only"
-    | "no_address"
-    | MeshFailure["type"]
-    | "busy"
-    | "untrusted"
-    | "refused";
+  readonly type: "read_only" | "no_address" | MeshFailure["type"] | "untrusted" | "refused";
   /** A short sentence for a person. */
   readonly why: string;
   /** HTTP status of a refusal. */
@@ -108,7 +103,7 @@ const maxOpenQuestions = 64;
 const maxReasonLength = 200;
 
 export function createAsk(parts: AskParts): Ask {
-  const { send, me, keyring, clock, crypto, peers, countDrop = () => {} } = parts;
+  const { me, keyring, clock, crypto, peers, countDrop = () => {} } = parts;
   let openQuestions = 0;
 
   const requestOf = (question: MeshQuestion): MeshRequest => {
@@ -154,7 +149,7 @@ export function createAsk(parts: AskParts): Ask {
     const sent = await withDeadline(
       clock,
       question,
-      send(meshUrl(address), requestOf(question), question),
+      (question.send ?? parts.send)(meshUrl(address), requestOf(question), question),
     );
     if (!sent.ok) {
       if (sent.refusal.type === "too_large") countDrop("too_large");
@@ -169,7 +164,7 @@ export function createAsk(parts: AskParts): Ask {
       }
       peers.setProven(name, address);
     }
-    await question.waitForTurn?.();
+    await question.waitForReadPermit?.();
     return accept({ status, headers, text: fromUtf8(body) });
   };
 

@@ -24,7 +24,7 @@ import { syncRequest } from "../events/event-messages.ts";
 import { encodeSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import type { Coordinate } from "../identity/barrio.ts";
 import { type EventList, readEventList } from "../sync/event-list.ts";
-import { readListMessage, runInTurns } from "../sync/list-message.ts";
+import { type InSteps, readListMessage, runInTurns } from "../sync/list-message.ts";
 import { readSyncResponse, type SyncResponse, syncResponseClaim } from "../sync/sync-response.ts";
 import {
   checkZine,
@@ -130,6 +130,9 @@ const brief = { deadlineMs: questionTimeoutMs, maxBodyBytes: maxFrameBytes };
 const delivery = { deadlineMs: deliveryTimeoutMs, maxBodyBytes: maxFrameBytes };
 const batch = { deadlineMs: deliveryTimeoutMs, maxBodyBytes: maxBatchBytes };
 
+/** A zine must not wait for other questions, because the last one contains the chau. */
+const isZineUrgent = true;
+
 const success = struct({ from: text, success: bool });
 
 export interface MeshClientParts extends AskParts {
@@ -178,6 +181,19 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
     if (!answer.ok) return answer;
     const read = decodeGoStream(type, answer.value.text);
     return read.ok ? read : unreadable("answer", read.refusal);
+  };
+
+  /** Asks for a list of events, and decodes it with `read`. Call it inside `askForList`. */
+  const askAndRead = async <Value>(
+    name: string,
+    question: MeshQuestion,
+    read: (text: string) => InSteps<Outcome<Value, JsonRefusal>>,
+    what = "answer",
+  ): PeerReply<Value> => {
+    const answer = await ask(name, { ...question, ...batch });
+    if (!answer.ok) return answer;
+    const list = await runInTurns(read(answer.value.text), clock);
+    return list.ok ? list : unreadable(what, list.refusal);
   };
 
   const isSignedBy = async (
@@ -231,12 +247,11 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
     },
 
     fetchEvents: (name, question) =>
-      askForList(async (turn) => {
+      askForList(async (fromHost) => {
         const body = encodeGo(syncRequest, toSyncRequest(me.name, question));
-        const answer = await ask(name, { ...post("/events/sync", body), ...batch, ...turn });
-        if (!answer.ok) return answer;
-        const read = await runInTurns(readSyncResponse(answer.value.text), clock);
-        if (!read.ok) return unreadable("answer", read.refusal);
+        const request = { ...post("/events/sync", body), ...fromHost };
+        const read = await askAndRead(name, request, readSyncResponse);
+        if (!read.ok) return read;
         if (read.value.from !== name) {
           return untrusted("not_its_author", `the list of events is from ${read.value.from}`);
         }
@@ -246,21 +261,18 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
         return read;
       }),
 
-    // A zine is urgent, because the last one contains the chau.
     exchangeZine: (name, mine) =>
-      askForList(async (turn) => {
-        const zine = zineOf(mine);
-        const answer = await ask(name, { ...post("/gossip/zine", zine), ...batch, ...turn });
-        if (!answer.ok) return answer;
-        const read = await runInTurns(readZine(answer.value.text), clock);
-        if (!read.ok) return unreadable("zine", read.refusal);
+      askForList(async (fromHost) => {
+        const request = { ...post("/gossip/zine", zineOf(mine)), ...fromHost };
+        const read = await askAndRead(name, request, readZine, "zine");
+        if (!read.ok) return read;
         const verdict = checkZine(read.value, name, clock.nowNs());
         if (!verdict.ok) return untrusted(verdict.refusal, `the zine is ${verdict.refusal}`);
         if (!(await isSignedBy(name, (key) => zineClaim(read.value, key)))) {
           return untrusted("invalid_signature", "the signature of the zine is invalid");
         }
         return read;
-      }, true),
+      }, isZineUrgent),
 
     async sendEvent(name, event) {
       const question = post("/dm", encodeSyncEvent(event));
@@ -286,15 +298,13 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
     },
 
     fetchCheckpoints: (name, limit, offset) =>
-      askForList(async (turn) => {
-        const question = {
-          ...get("/api/checkpoints/all"),
-          query: `limit=${limit}&offset=${offset}`,
-        };
-        const answer = await ask(name, { ...question, ...batch, ...turn });
-        if (!answer.ok) return answer;
-        const read = await runInTurns(readListMessage(answer.value.text, checkpointsPage), clock);
-        if (!read.ok) return unreadable("answer", read.refusal);
+      askForList(async (fromHost) => {
+        const query = `limit=${limit}&offset=${offset}`;
+        const request = { ...get("/api/checkpoints/all"), query, ...fromHost };
+        const read = await askAndRead(name, request, (page) =>
+          readListMessage(page, checkpointsPage),
+        );
+        if (!read.ok) return read;
         const { events, ids, head } = read.value;
         return accept({
           ...readEventList(events, ids),

@@ -354,7 +354,7 @@ test("a sender pays for each hop of a postcard and each vote of a checkpoint", a
 test("a host can refuse unproven imports before they are read, but not those of the owner", async () => {
   const statusOf = async (body: string): Promise<number> => {
     const request = unsigned("/api/events/import", "POST", body);
-    return (await nara.ask({ ...request, mayReadUnproven: () => false })).status;
+    return (await nara.ask({ ...request, spendUnprovenBudget: () => false })).status;
   };
   expect(await statusOf("not JSON")).toBe(403);
   expect(await statusOf(writeImportRequest([teaseBy(alice)], bob.keyPair, clock.nowNs()))).toBe(

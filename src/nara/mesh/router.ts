@@ -46,7 +46,7 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
       credit.workMs = cost(request.body.length);
       workBudget.spend(payer, credit.workMs);
     }
-    // A sender can always find a body that is slower than the estimate. It then pays the difference.
+    // If the measured time exceeds the estimate, the sender also pays the difference.
     const measure: EndpointRequest["measure"] = (work) =>
       cost === "free" ? work() : workBudget.measure(payer, work, credit);
     try {
@@ -114,7 +114,7 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
     // Somebody else may have sent the same headers again, so the sender only pays for the first
     // use.
     const payer = use === "first" ? sender : "";
-    if (readsList(endpoint)) await request.waitForTurn?.();
+    if (readsList(endpoint)) await request.waitForReadPermit?.();
     // Otherwise all answers would be made in one turn of the event loop, and block everything else.
     await clock.yieldToEventLoop();
     const refusal = refusalFor(payer, endpoint, body);
@@ -139,7 +139,7 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
     }
     if (endpoint.isAuthenticated) return answerAuthenticated(endpoint, request, target);
     if (isTooLarge(endpoint, request.body)) return bodyTooLarge();
-    if (readsList(endpoint)) await request.waitForTurn?.();
+    if (readsList(endpoint)) await request.waitForReadPermit?.();
     if (endpoint.cost !== "free") await clock.yieldToEventLoop();
     const payer = unnamedCaller(request.headers);
     const refusal = refusalFor(payer, endpoint, request.body);

@@ -321,7 +321,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     ...parts.vault,
     take(events, source) {
       const taken = intake.take(events, source);
-      ports.mesh.onTaking?.(taken);
+      ports.mesh.keepMemoryUntil?.(taken);
       return taken;
     },
     isSecondHand: secondHand.has,

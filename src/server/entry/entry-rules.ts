@@ -297,13 +297,16 @@ function isOfHost(origin: string, host: string): boolean {
   return page !== undefined && page.host === called?.host && page.port === called.port;
 }
 
+const visibleAsciiExceptPercent = "[!-$&-~]";
+/** Browsers send host names in ASCII, without percent signs. Others take long to parse. */
+const plainOrigin = new RegExp(`^https?:${visibleAsciiExceptPercent}{1,300}$`, "i");
+
 /**
  * Writes each origin in one way. Returns `null` for pages that belong to no website (`Origin:
  * null`, `file:`).
  */
 function normalOrigin(origin: string): string {
-  // Browsers send host names in ASCII, without percent signs. Others take long to parse.
-  if (!/^https?:[!-$&-~]{1,300}$/i.test(origin) || !URL.canParse(origin)) return "null";
+  if (!plainOrigin.test(origin) || !URL.canParse(origin)) return "null";
   const url = new URL(origin);
   return url.origin.replace(/\.(?=:\d+$|$)/, "");
 }

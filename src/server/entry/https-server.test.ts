@@ -31,7 +31,7 @@ let port: number;
 let counted: string[];
 let lines: LogLine[];
 beforeEach(async () => {
-  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval", "setTimeout", "clearTimeout"] });
   page = createTestPage();
   counted = [];
   lines = [];
@@ -186,6 +186,8 @@ test("a renewed certificate is used for new connections as soon as both files be
 });
 
 test("a connection that sends a request in tiny TLS records is closed, also if nobody reads them", async () => {
+  // On a slow machine, a deadline could close the connection instead. The other timers are fake.
+  Object.assign(server, { headersTimeout: 0, requestTimeout: 0, keepAliveTimeout: 0, timeout: 0 });
   const head = (lines: string): string => `${lines}\r\nHost: localhost\r\n`;
   for (const start of [
     `${head("GET /healthz HTTP/1.1")}Content-Length: 99999999\r\n\r\n`,
@@ -211,7 +213,8 @@ test("a connection may send any number of short requests", async () => {
   const client = await openClient();
   for (let sent = 0; sent < 2 * smallPieces.max; sent++) {
     client.write("GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n");
-    await once(client, "data");
+    const [answer] = await Promise.race([once(client, "data"), once(client, "close")]);
+    expect(String(answer)).toMatch(/^HTTP\/1.1 200 OK/);
   }
   client.destroy();
 });

@@ -8,6 +8,7 @@
 import type { Duplex } from "node:stream";
 import { readingMsPerTurn } from "../limits.ts";
 import { interceptData } from "./intercept-data.ts";
+import { createSourceTurns } from "./source-turns.ts";
 import type { NetworkSource } from "./sources.ts";
 import type { TurnScheduler } from "./turn-scheduler.ts";
 
@@ -37,26 +38,16 @@ export function createReadingTurns(
   schedule: TurnScheduler["schedule"],
   nowMs: () => number,
 ): TakeTurns {
-  /** The present turn, by the largest network of a source. */
-  const turns = new Map<string, Turn>();
-
-  const beginNextTurn = (): void => {
-    const ended = [...turns.values()];
-    turns.clear();
-    for (const { waiting } of ended) {
+  const turnOf = createSourceTurns<Turn>(
+    schedule,
+    () => ({ usedMs: 0, waiting: new Set() }),
+    ({ waiting }) => {
       const longestWaitingFirst = [...waiting].sort(
         (one, other) => one.lastReadMs - other.lastReadMs,
       );
       for (const reader of longestWaitingFirst) reader.resume();
-    }
-  };
-  const turnOf = ({ keys, address }: NetworkSource): Turn => {
-    if (turns.size === 0) schedule(beginNextTurn);
-    const network = keys.at(-1) ?? address;
-    const turn = turns.get(network) ?? { usedMs: 0, waiting: new Set() };
-    turns.set(network, turn);
-    return turn;
-  };
+    },
+  );
 
   return (connection, source, isPausedByOwner = () => false) => {
     const reader: Reader = {

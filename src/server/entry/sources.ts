@@ -37,6 +37,9 @@ export const unlimitedSource: NetworkSource = { address: "", keys: [] };
  */
 export const limitFactors = [1, 2, 4] as const;
 
+/** The key of the largest network to which a source belongs. One person may have all of its addresses. */
+export const widestNetworkOf = ({ keys, address }: NetworkSource): string => keys.at(-1) ?? address;
+
 /** The parts of a request that `sourceOf` reads. */
 export interface IncomingConnection {
   readonly socket: { readonly remoteAddress?: string | undefined };
@@ -99,7 +102,7 @@ export function createSourceCodes(): (source: NetworkSource) => string {
   const codeOf = rememberResults(recentSources, (network: string) =>
     createHmac("sha256", secret).update(network).digest("base64url"),
   );
-  return ({ keys }) => codeOf(keys.at(-1) ?? "");
+  return (source) => codeOf(widestNetworkOf(source));
 }
 
 /** Reads `--trust-proxy`: addresses, networks and the word `loopback`, separated by commas. */

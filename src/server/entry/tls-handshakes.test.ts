@@ -1,13 +1,16 @@
 import { createServer, Socket } from "node:net";
 import { expect, test } from "vitest";
 import { maxUnfinishedHandshakes } from "../limits.ts";
-import { sourceOfAddress } from "./sources.ts";
+import { createConnectionLimit, quarterPerSource } from "./connections.ts";
+import { createSourceOf } from "./sources.ts";
 import { limitTlsHandshakes } from "./tls-handshakes.ts";
 
 function stage() {
   const begun: Socket[] = [];
   const server = createServer((socket) => void begun.push(socket));
-  limitTlsHandshakes(server, () => sourceOfAddress("192.0.2.1"));
+  const sourceOf = createSourceOf([]);
+  limitTlsHandshakes(server, sourceOf);
+  createConnectionLimit({ limits: quarterPerSource(1_000), sourceOf, onRefused: () => {} })(server);
   const accept = (remoteAddress?: string): Socket => {
     const socket = new Socket();
     Object.defineProperties(socket, {

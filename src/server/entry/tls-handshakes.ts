@@ -7,7 +7,7 @@ import type { Server, Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { TLSSocket } from "node:tls";
 import { httpRequestTimeoutMs, maxUnfinishedHandshakes } from "../limits.ts";
-import type { SourceOf } from "./sources.ts";
+import { type SourceOf, widestNetworkOf } from "./sources.ts";
 
 export interface TlsHandshakes {
   /** Call it with the TLS connection when its handshake is finished. */
@@ -47,13 +47,11 @@ export function limitTlsHandshakes(server: Server, sourceOf: SourceOf): TlsHands
     for (const listener of listeners) listener.call(server, socket);
   };
   server.on("connection", (socket: Socket) => {
-    // A limit of connections has already closed it.
+    // A limit of connections has closed it: there are too many, or it has no address (connections.ts).
     if (socket.destroyed) return;
-    // The client has already reset it, so nobody knows its source.
-    if (socket.remoteAddress === undefined) return void socket.destroy();
     // Without a listener, a client that disconnects while it waits would end the process.
     socket.on("error", () => {});
-    const key = sourceOf({ socket }).keys.at(-1) ?? "";
+    const key = widestNetworkOf(sourceOf({ socket }));
     const source = sources.get(key) ?? { unfinished: 0, waiting: new Set() };
     sources.set(key, source);
     const deadline = setTimeout(() => socket.destroy(), httpRequestTimeoutMs);

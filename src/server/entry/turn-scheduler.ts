@@ -22,10 +22,13 @@ export function createTurnScheduler(nowMs: () => number): TurnScheduler {
       let seenConnections = connections;
       let untilMs: number | undefined;
       const check = (): void => {
-        untilMs ??= nowMs() + (nowMs() - startMs);
-        const acceptsMore = connections > seenConnections && nowMs() < untilMs;
+        if (untilMs === undefined) {
+          const lastTurnMs = nowMs() - startMs;
+          untilMs = nowMs() + lastTurnMs;
+        }
+        const shouldWaitForConnections = connections > seenConnections && nowMs() < untilMs;
         seenConnections = connections;
-        if (acceptsMore) setImmediate(check);
+        if (shouldWaitForConnections) setImmediate(check);
         else beginTurn();
       };
       setImmediate(check);

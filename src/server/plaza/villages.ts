@@ -8,7 +8,7 @@ import { createStreamPlaza } from "../../adapters/plaza/mqtt-node.ts";
 import { createBoundedSet } from "../../nara/base/bounded-set.ts";
 import type { Cancel, Clock, Crypto, Log, Random } from "../../nara/base/ports.ts";
 import { chauTopic } from "../../nara/events/chau.ts";
-import type { NetworkSource } from "../entry/sources.ts";
+import { type NetworkSource, widestNetworkOf } from "../entry/sources.ts";
 import { villageLimits } from "../limits.ts";
 import { createSharedBudgets } from "../relay/budgets.ts";
 import type { ResidentsParts } from "../residents/residents.ts";
@@ -145,7 +145,7 @@ export function createVillages(parts: VillagesParts): Villages {
  */
 function leastVisited(villages: readonly Village[]): Village | undefined {
   const networks = villages.map(
-    ({ readers }) => new Set([...readers].map(({ source }) => source.keys.at(-1))),
+    ({ readers }) => new Set([...readers].map(({ source }) => widestNetworkOf(source))),
   );
   const sizes = networks.map((ofVillage) =>
     [...ofVillage]

@@ -6,8 +6,12 @@
 import type { Exchange, ExchangeListener, Streams } from "../../tunnel/streams.ts";
 
 export interface ArrivingBodies {
-  /** Counts the answers to the requests that are opened with the result. */
-  countAnswers(streams: Pick<Streams, "open">): Pick<Streams, "open">;
+  /**
+   * Counts the answers to the requests that are opened with the result.
+   *
+   * @param onNoRoom called before an answer is cancelled because there is no room
+   */
+  countAnswers(streams: Pick<Streams, "open">, onNoRoom: () => void): Pick<Streams, "open">;
   /** Counts the request of this exchange while `serve` receives it. */
   countRequest(
     exchange: Exchange,
@@ -47,12 +51,12 @@ export function createArrivingBodies(maxBytes: number): ArrivingBodies {
   });
 
   return {
-    countAnswers: (streams) => ({
+    countAnswers: (streams, onNoRoom) => ({
       open: (head, listener, options) => {
-        // With another reason, the resident would conclude that the address is wrong.
         const cancel = (): void => {
-          exchange?.cancel("deadline");
-          listener.onCancel("deadline");
+          onNoRoom();
+          exchange?.cancel("busy");
+          listener.onCancel("busy");
         };
         const onEnded = (): void => {
           forget(cancel);

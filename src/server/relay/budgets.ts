@@ -145,19 +145,22 @@ export function createSharedBudgets(
   const ofSources = createSourceBudgets(quarter, nowMs, ofAll);
   const budgets = createRateBudgets(nowMs, ofAll, maxTargets);
   return {
-    // Takes from the source's budget first, so that refused requests take nothing from others.
     take: (target, source) => {
-      if (source.keys.length === 0) return budgets.of(`residents ${target}`).take(1);
+      // Other relays have no keys either, but their requests only go to naras here and never use these
+      // budgets (routes.ts).
+      const isResident = source.keys.length === 0;
+      if (isResident) return budgets.of(`residents ${target}`).take(1);
       const ofTarget = sourceFor(target, source);
       if (shares?.take(ofTarget) === true) return true;
+      // Takes from the source's budget first, so that refused requests take nothing from others.
       return ofSources.take(ofTarget) && budgets.of(target).take(1);
     },
   };
 }
 
 /**
- * What one address may always send of the requests to a target outside: a fortieth. Of `toTarget` that is 15
- * requests at the same time, and then one in 2 s, which is enough for gossip.
+ * The guaranteed rate from one address to one outside target: a fortieth of the rate of all. Of `toTarget`
+ * that is 15 requests at the same time, and then one in 2 s, which is enough for gossip.
  */
 export const shareOfAddress = ({ perSecond, burst }: Rate): Rate => ({
   perSecond: perSecond / 40,

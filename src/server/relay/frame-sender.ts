@@ -37,16 +37,16 @@ export function createFrameSender(
     });
   };
   checkLater();
-  let isGathering = false;
+  let isBatching = false;
   /**
    * Writes all frames of one turn of the event loop together, because each write is a system call.
    */
   const batchWrites = (): void => {
-    if (isGathering) return;
-    isGathering = true;
+    if (isBatching) return;
+    isBatching = true;
     connection.cork();
     setImmediate(() => {
-      isGathering = false;
+      isBatching = false;
       connection.uncork();
     });
   };

@@ -117,7 +117,7 @@ export interface ResidentMemoryLimits {
   readonly runningRequestBytes: number;
   /** Imports that are read before they are proven. Each 256 KB count as one, and take up to 50 ms. */
   readonly unprovenImportsPerMinute: number;
-  /** Complete zines that are not answered yet. Seven of the largest fit. */
+  /** Complete zines that are not answered yet. Seven of the largest fit, four from one source. */
   readonly completeZineBytes: number;
   /** All other complete requests. They are counted separately, because a postcard waits for its next carrier. */
   readonly completeRequestBytes: number;
@@ -139,7 +139,10 @@ export interface ResidentMemoryLimits {
   readonly questionsAtOnce: number;
   /** A question no longer counts after this time, so that slow naras do not delay other questions. */
   readonly questionPlaceMs: number;
-  /** Further questions of a resident do not wait, so that its own limit of open requests applies. */
+  /**
+   * If this many questions of one resident wait, further ones skip the queue. `maxOpenQuestions` then
+   * limits them.
+   */
   readonly waitingQuestionsOfResident: number;
 }
 

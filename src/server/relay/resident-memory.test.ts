@@ -6,7 +6,7 @@ import { textAnswer } from "../../nara/mesh/wire/answers.ts";
 import { sourceHeader } from "../../nara/mesh/wire/source.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { encodeFrame, type TunnelFrame } from "../../tunnel/frames.ts";
-import { ignoringListener } from "../../tunnel/streams.ts";
+import { ignoringListener, type Streams } from "../../tunnel/streams.ts";
 import { createArrivingBodies } from "./arriving-bodies.ts";
 import { residentMemoryLimits as limits } from "./limits.ts";
 import { createResidentMemory } from "./resident-memory.ts";
@@ -30,6 +30,9 @@ const requestFromSource = (source: string, bytes: number, padding = ""): MeshReq
   ]),
 });
 
+const answerOf = (bytes: number) =>
+  accept({ status: 200, headers: new Map<string, string>(), body: zeros.subarray(0, bytes) });
+
 function createServer() {
   const clock = createVirtualClock();
   const memory = createResidentMemory(clock, limits);
@@ -39,37 +42,49 @@ function createServer() {
   const verifying: (() => void)[] = [];
   const verify = (): Promise<void> => new Promise((resolve) => verifying.push(resolve));
 
-  /** A new resident asks for a list. Without `bytes`, it gets no answer. */
-  const ask = async (name: string, bytes?: number, isUrgent = false): Promise<void> => {
-    const mesh = memory.limitAnswers(async () =>
-      bytes === undefined
-        ? new Promise(() => {})
-        : accept({ status: 200, headers: new Map(), body: zeros.subarray(0, bytes) }),
-    );
-    const isRead = await mesh.askForList(async (turn) => {
-      const bounds = { deadlineMs: 15_000, maxBodyBytes: 16 * mb, ...turn };
-      const sent = await mesh.send("", requestOf(0), bounds);
-      if (sent.ok) await turn.waitForTurn?.();
-      return sent.ok;
+  /** The name of the resident for each question that was sent. */
+  const asked: string[] = [];
+  const residents = new Map<string, ReturnType<typeof memory.limitAnswers>>();
+  const residentCalled = (name: string) => {
+    const resident =
+      residents.get(name) ??
+      memory.limitAnswers(async (_, __, { maxBodyBytes }) => {
+        asked.push(name);
+        return maxBodyBytes === 0 ? new Promise(() => {}) : answerOf(maxBodyBytes);
+      });
+    residents.set(name, resident);
+    return resident;
+  };
+
+  /** A resident asks for a list of this size. Without `bytes`, it gets no answer. */
+  const ask = async (name: string, bytes = 0, isUrgent = false): Promise<void> => {
+    const resident = residentCalled(name);
+    const sent = await resident.askForList(async (question) => {
+      const bounds = { deadlineMs: 15_000, maxBodyBytes: bytes };
+      const answer = await question.send!("", requestOf(0), bounds);
+      if (answer.ok) await question.waitForReadPermit!();
+      return answer;
     }, isUrgent);
-    seen.push(`${name} ${isRead ? "read" : "refused"}`);
-    if (isRead) mesh.onTaking(verify());
+    seen.push(`${name} ${sent.ok ? "read" : sent.refusal.type}`);
+    if (sent.ok) resident.keepMemoryUntil(verify());
   };
   const answerZine: MeshHandler = async (request) => {
-    await request.waitForTurn?.();
+    await request.waitForReadPermit?.();
     seen.push(`zine of ${request.body.length} read`);
     await verify();
     return textAnswer(200, "ok");
   };
-  const finishVerifying = async (): Promise<void> => {
-    for (const finish of verifying.splice(0)) finish();
+  const finishVerifying = async (count = verifying.length): Promise<void> => {
+    for (const finish of verifying.splice(0, count)) finish();
     await new Promise(setImmediate);
     await new Promise(setImmediate);
     await clock.advance(1_000);
   };
+  let sources = 0;
+  /** Each zine comes from a new source. */
   const sendZine = async (bytes: number): Promise<number> =>
-    (await memory.limitRequests(answerZine)(requestOf(bytes))).status;
-  return { clock, memory, seen, ask, answerZine, sendZine, finishVerifying };
+    (await memory.limitRequests(answerZine)(requestFromSource(`${sources++}`, bytes))).status;
+  return { clock, memory, seen, asked, ask, answerZine, sendZine, finishVerifying };
 }
 
 test("all residents together answer one large request at a time, and small ones at once", async () => {
@@ -113,17 +128,61 @@ test("large answers are refused first when residents have little room, and furth
   await clock.advance(1_000);
   void ask("carol", 1_000);
   await clock.pass({ minutes: 1 });
-  expect(seen.toSorted()).toEqual(["eve read", "eve refused"]);
+  expect(seen.toSorted()).toEqual(["eve busy", "eve read"]);
   for (let count = 0; count < 6; count++) await finishVerifying();
   expect(seen.slice(-2).toSorted()).toEqual(["bob read", "carol read"]);
 });
 
 test("sixty residents that ask for ten samples each at the same moment read all of them", async () => {
   const { clock, seen, ask, finishVerifying } = createServer();
-  for (let count = 0; count < 600; count++) void ask("alice", 3 * mb);
+  const names = Array.from({ length: 600 }, (_, index) => `resident ${Math.floor(index / 10)}`);
+  for (const name of names) void ask(name, 3 * mb);
   await clock.advance(1_000);
-  for (let count = 0; count < 600; count++) await finishVerifying();
-  expect(seen).toEqual(Array(600).fill("alice read"));
+  for (const _ of names) await finishVerifying();
+  expect(seen).toEqual(names.map((name) => `${name} read`));
+});
+
+test("a resident keeps the read permits of overlapping lists until it has verified all of them", async () => {
+  const { clock, seen, ask, finishVerifying } = createServer();
+  for (const name of ["alice", "alice", "bob"]) void ask(name, 2 * mb);
+  await clock.advance(1_000);
+  await finishVerifying(1);
+  expect(seen).toEqual(["alice read", "alice read"]);
+  await finishVerifying(1);
+  expect(seen).toEqual(["alice read", "alice read", "bob read"]);
+});
+
+test("if too many questions of one resident wait, its further ones skip the queue", async () => {
+  const { clock, asked, ask } = createServer();
+  for (let count = 0; count < limits.questionsAtOnce; count++) void ask("eve");
+  await clock.settle();
+  asked.length = 0;
+  for (let count = 0; count < limits.waitingQuestionsOfResident; count++) void ask("alice");
+  void ask("bob");
+  await clock.settle();
+  expect(asked).toEqual([]);
+  void ask("alice");
+  await clock.settle();
+  expect(asked).toEqual(["alice"]);
+});
+
+test("an answer that arrives after its resident has given up takes no room", async () => {
+  const { clock, memory, seen, ask, finishVerifying } = createServer();
+  let arrive = (): void => {};
+  const alice = memory.limitAnswers(
+    () =>
+      new Promise((resolve) => {
+        arrive = () => resolve(answerOf(limits.askBelowBytes));
+      }),
+  );
+  const bounds = { deadlineMs: 0, maxBodyBytes: 16 * mb };
+  await alice.askForList(async ({ send }) => void send!("", requestOf(0), bounds));
+  await finishVerifying();
+  arrive();
+  await clock.settle();
+  void ask("bob", mb);
+  await clock.settle();
+  expect(seen).toEqual(["bob read"]);
 });
 
 test("questions that are not answered delay those of other residents only for a moment", async () => {
@@ -148,12 +207,11 @@ test("unfinished bodies for all residents have one limit, and the oldest loses i
     arriving.countRequest(exchangeOf(name), () => ignoringListener);
   const answerFrom = (name: string) => {
     let opened = ignoringListener;
-    const streams = arriving.countAnswers({
-      open: (_, listener) => {
-        opened = listener;
-        return exchangeOf(name);
-      },
-    });
+    const open: Streams["open"] = (_, listener) => {
+      opened = listener;
+      return exchangeOf(name);
+    };
+    const streams = arriving.countAnswers({ open }, () => {});
     streams.open({ method: "GET", authority: "a", target: "/", fields: [] }, ignoringListener);
     return opened;
   };
@@ -180,6 +238,7 @@ test("the limit for unfinished bodies applies to the requests and answers of a r
     const answer = await alice.send(`http://${eve.address}`, request, bounds);
     const served = await eve.client.send(`http://${alice.address()}`, request, bounds);
     expect([answer.ok, served.ok]).toEqual([bytes === 100, bytes === 100]);
+    if (!answer.ok) expect(answer.refusal.type).toBe("busy");
   }
 });
 
@@ -225,7 +284,7 @@ test("the bodies of one source leave room for those of other sources", async () 
   }
 });
 
-test("the lists of one source leave turns for other sources", async () => {
+test("the lists of one source leave read permits for other sources", async () => {
   const { clock, memory, seen, answerZine } = createServer();
   const answer = memory.limitRequests(answerZine);
   for (let count = 0; count < 40; count++) void answer(requestFromSource("eve", 200_000));
@@ -234,7 +293,7 @@ test("the lists of one source leave turns for other sources", async () => {
   expect(seen).toContain("zine of 1000 read");
 });
 
-test("a resident does not read a list whose caller has left before its turn", async () => {
+test("a resident does not read a list whose caller has left before it got a read permit", async () => {
   const clock = createVirtualClock();
   const tunnel = createResidentTunnel(
     clock,
@@ -244,16 +303,16 @@ test("a resident does not read a list whose caller has left before its turn", as
   const receive = (frame: TunnelFrame): void => tunnel.streams.receive(encodeFrame(frame)!);
   const cancel = (): void => receive({ type: "cancel", stream: 2, reason: "gone" });
   const outcome = new Promise((resolve) => {
-    tunnel.mesh.serve(async ({ waitForTurn }) => {
-      const turn = waitForTurn?.();
+    tunnel.mesh.serve(async ({ waitForReadPermit }) => {
+      const permit = waitForReadPermit?.();
       cancel();
       resolve(
-        turn?.then(
+        permit?.then(
           () => "read",
           () => "not read",
         ),
       );
-      await turn;
+      await permit;
       return textAnswer(200, "ok");
     });
   });
@@ -266,8 +325,8 @@ test("a resident does not read a list whose caller has left before its turn", as
 test("all residents together read only a few unproven imports", async () => {
   const { memory } = createServer();
   let read = 0;
-  const handler: MeshHandler = async ({ mayReadUnproven }) => {
-    if (mayReadUnproven?.() !== false) read += 1;
+  const handler: MeshHandler = async ({ spendUnprovenBudget }) => {
+    if (spendUnprovenBudget?.() !== false) read += 1;
     return textAnswer(403, "no");
   };
   for (let count = 0; count < 100; count++) {

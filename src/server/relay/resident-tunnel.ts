@@ -9,7 +9,8 @@ import {
   serveExchange,
 } from "../../adapters/mesh/tunnel-exchanges.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
-import type { MeshTransport } from "../../nara/base/mesh-transport.ts";
+import type { MeshSend, MeshTransport } from "../../nara/base/mesh-transport.ts";
+import { refuse } from "../../nara/base/outcome.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { createServing } from "../../nara/mesh/serving.ts";
 import {
@@ -94,7 +95,15 @@ export function createResidentTunnel(
     changes.notify();
   };
   const openStreams = (): Streams | undefined => (address === "" ? undefined : streams);
-  const counted = memory.countAnswers(streams);
+  const send: MeshSend = async (baseUrl, request, bounds) => {
+    let hasNoRoom = false;
+    const counted = memory.countAnswers(streams, () => {
+      hasNoRoom = true;
+    });
+    const sent = await createTunnelSend(() => openStreams() && counted)(baseUrl, request, bounds);
+    // The tunnel reports "unreachable" then, and the resident would conclude that the address is wrong.
+    return hasNoRoom ? refuse({ type: "busy", why: "too many answers are arriving" }) : sent;
+  };
   return {
     streams,
     setAddress,
@@ -107,7 +116,8 @@ export function createResidentTunnel(
       };
     },
     mesh: {
-      ...memory.limitAnswers(createTunnelSend(() => openStreams() && counted)),
+      send,
+      ...memory.limitAnswers(send),
       hints: createTunnelHints(openStreams),
       serve: serving.serve,
       address: () => address,

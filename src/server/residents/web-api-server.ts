@@ -20,6 +20,7 @@ import { type EntryRules, sendRefusal } from "../entry/entry-rules.ts";
 import { listenOn } from "../entry/listen.ts";
 import type { LongTransfer, LongTransferCounter } from "../entry/long-transfers.ts";
 import { type BodyRefusal, readBody } from "../entry/read-body.ts";
+import { widestNetworkOf } from "../entry/sources.ts";
 import {
   answerReadTimeoutMs,
   type ClientCountLimits,
@@ -118,7 +119,7 @@ export async function startWebApiServer(parts: WebApiServerParts): Promise<Outco
         long?.progressedTo(receivedBytes);
         return long !== undefined;
       };
-      const headers = new Map([...headersOf(incoming), [sourceHeader, source.keys.at(-1) ?? ""]]);
+      const headers = new Map([...headersOf(incoming), [sourceHeader, widestNetworkOf(source)]]);
       // Otherwise the connection would close before a refusal is sent.
       const pieces = incoming.iterator({ destroyOnReturn: false });
       void readBody(pieces, maxBatchBytes, hasRoom)

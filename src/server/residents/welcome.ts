@@ -12,7 +12,7 @@ import { pick } from "../../nara/base/pick.ts";
 import type { Cancel, Clock, Random } from "../../nara/base/ports.ts";
 import { createRateLimit } from "../../nara/base/rate-limit.ts";
 import { shuffled } from "../../nara/base/shuffled.ts";
-import { chosenQuip } from "../../nara/events/quips.ts";
+import { chosenQuip, quipsPerReason } from "../../nara/events/quips.ts";
 import { type TeaseTopic, teaseTopics } from "../../nara/events/tease-topics.ts";
 import type { Ledger } from "../../nara/ledger/ledger-types.ts";
 import type { Nara } from "../../nara/nara.ts";
@@ -71,8 +71,11 @@ const perMinute = { wave: 20, tease: 20, game: 20, postcard: 3 } as const;
 /** Visitors whose last welcome is remembered. */
 const maxVisitors = 1000;
 
-/** See `chosenQuip`. */
-const newcomerQuips: readonly [number, ...number[]] = [0, 1, 2, 3];
+/** All results of `chosenQuip`. The type of a rotation needs its first item written out. */
+const newcomerQuips: readonly [number, ...number[]] = [
+  0,
+  ...Array.from({ length: quipsPerReason - 1 }, (_, index) => index + 1),
+];
 
 const greetings: readonly [Greeting, ...Greeting[]] = [
   (name) => `welcome, ${name}! the moon is free, the umbrellas are not`,

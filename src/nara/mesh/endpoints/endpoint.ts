@@ -39,7 +39,7 @@ export interface Endpoint {
 export type AnswerCost = "free" | "measured" | ((bodyBytes: number) => number);
 
 export interface EndpointRequest
-  extends Pick<MeshRequest, "method" | "headers" | "mayReadUnproven"> {
+  extends Pick<MeshRequest, "method" | "headers" | "spendUnprovenBudget"> {
   readonly rawQuery: string;
   /** UTF-8 text of the body. */
   readonly body: string;

@@ -80,12 +80,12 @@ export function eventsImportEndpoint(parts: Parts): Endpoint {
     maxBodyBytes: maxBatchBytes,
     // The owner's requests are always read. All others share one limit.
     cost: "free",
-    async answer({ method, body, mayReadUnproven }) {
+    async answer({ method, body, spendUnprovenBudget }) {
       if (method !== "POST") return methodNotAllowed();
       const mayRead =
         (await isNewFromOwner(body)) ||
         (isWithinRate(sharedKey, batchUnitsPerMinute, batchUnits(body)) &&
-          mayReadUnproven?.() !== false);
+          spendUnprovenBudget?.() !== false);
       if (!mayRead) {
         countDrop("rate_limited");
         return refused(403, "Authentication failed: too many failed attempts");

@@ -70,10 +70,11 @@ export function gossipZineEndpoint(parts: Parts): Endpoint {
       const arrivals = zine.events.filter(
         (event) => bringsKey(event) && intake.whyNotWanted(event) === undefined,
       );
-      const signatures = zine.events.flatMap((event) =>
-        event.kind === "checkpoint" ? event.payload.signatures : event.sig,
-      );
-      const addingMs = costOfAdding(signatures.length, arrivals.length);
+      let signatures = 0;
+      for (const event of zine.events) {
+        signatures += event.kind === "checkpoint" ? (event.payload.signatures?.length ?? 1) : 1;
+      }
+      const addingMs = costOfAdding(signatures, arrivals.length);
       const retryAfterS = workBudget.retryAfterS(payer, addingMs);
       if (retryAfterS !== undefined) {
         parts.countDrop("rate_limited");
