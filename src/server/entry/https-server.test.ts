@@ -213,7 +213,7 @@ test("a connection may send any number of short requests", async () => {
   const client = await openClient();
   for (let sent = 0; sent < 2 * smallPieces.max; sent++) {
     client.write("GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n");
-    const [answer] = await Promise.race([once(client, "data"), once(client, "close")]);
+    const [answer] = await once(client, "data");
     expect(String(answer)).toMatch(/^HTTP\/1.1 200 OK/);
   }
   client.destroy();
