@@ -179,6 +179,11 @@ test("an outage of the residents is no uptime, also if they ran only for a momen
       ),
     );
   expect(new Set(believedMinutes)).toEqual(new Set([15]));
+  // A server with many residents has some that are no guides.
+  const erin = third.find(({ name }) => name === "erin")?.runtime.projections.uptimes;
+  for (const name of ["alice", "erin"]) {
+    expect(Math.round((erin?.uptimeOf(name, nowS) ?? 0) / 60), name).toBe(15);
+  }
 });
 
 test("a false chau of a relay costs a page neither uptime nor its checkpoint", async () => {

@@ -165,6 +165,7 @@ export function createStanding({ me, keyOf }: StandingParts): Standing {
     return publicKey !== undefined && hasKey(publicKey);
   };
 
+  // No key is "", so nothing is found for a name without a key.
   const acquaintanceWith = (name: string): Acquaintance => acquaintanceWithKey(keyOf(name) ?? "");
 
   return {

@@ -41,30 +41,22 @@ export const diaryOf = (
   });
 };
 
-/** Whether a kind only tells who is online. There are many such entries, also about my nara. */
-const isComingOrGoing: Readonly<Record<TimelineKind, boolean>> = {
-  "hey-there": true,
-  chau: true,
-  observation: true,
-  ping: true,
-  seen: true,
-  plaza: true,
-  social: false,
-  checkpoint: false,
-  howdy: false,
-  "howdy-sent": false,
-  met: false,
-  trend: false,
-  game: false,
-  "key-conflict": false,
-};
+/** These kinds only tell who is online. There are many such entries, also about my nara. */
+const comingAndGoing: readonly TimelineKind[] = [
+  "hey-there",
+  "chau",
+  "observation",
+  "ping",
+  "seen",
+  "plaza",
+];
 
 /**
  * The postcards of my nara are most important, then what it and others did with each other, then what
  * others did among themselves.
  */
 const rank = ({ kind, action, isMine }: TimelineEntry): number => {
-  if (isComingOrGoing[kind]) return 3;
+  if (comingAndGoing.includes(kind)) return 3;
   if (!isMine) return 2;
   return action === "journey-complete" ? 0 : 1;
 };

@@ -67,3 +67,12 @@ test("if there are too many keys, those of naras that were online for longest ar
   expect(keyring.keyOf("invented-0")).toBeUndefined();
   expect(keyring.keyOf("invented-1")).toBe("invented-1's key");
 });
+
+test("many other keys cannot push out the key of a nara whose note is kept", () => {
+  const { keyring, ownersOfNotes, pinAndKeep } = setUp();
+  ownersOfNotes.add("alice");
+  pinAndKeep("alice");
+  for (let at = 0; at < maxKeptKeys; at++) pinAndKeep(`free-${at}`);
+  expect(keyring.keyOf("alice")).toBe("alice's key");
+  expect(keyring.keyOf("free-0")).toBeUndefined();
+});

@@ -41,7 +41,7 @@ export function createKeptKeys(
   };
 
   const forgetLeastImportant = (): void => {
-    const [first, ...others] = kept;
+    const [first, ...others] = [...kept].filter(([name]) => !keepsNoteOf(name));
     if (first === undefined) return;
     const [name] = others.reduce(
       (least, entry) => (entry[1].importance < least[1].importance ? entry : least),

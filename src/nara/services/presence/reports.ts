@@ -207,9 +207,6 @@ export function createReports(
     )?.tsNs;
   };
 
-  const isResident = (): boolean =>
-    nara.mesh.guides().some(({ publicKey }) => publicKey === me.publicKey);
-
   const emitChange = (name: string, presence: OnlineState, atNs: bigint): void => {
     setNewest(reportedNs, name, atNs, maxNeighbours);
     emitObservation(
@@ -220,7 +217,7 @@ export function createReports(
   };
 
   const reportChange: Reports["reportChange"] = (name, presence, atNs) => {
-    // The ledger may have refused the same report.
+    // A report that the ledger has refused is not repeated.
     if (reportedNs.get(name) !== atNs && state.takeReport(name)) emitChange(name, presence, atNs);
   };
 
@@ -234,9 +231,11 @@ export function createReports(
     // This runs for all neighbours every few seconds, so the ledger is searched only after a restart.
     if (changedNs === undefined || lastRestartS <= secondsOf(changedNs)) return;
     if (!uptimes.isUp(name) || mayLearnMore()) return;
-    // After a false chau of its relay, a nara sends evidence first, which the ledger may have lost. So only
-    // the last chau counts, and only a return since the start of this nara. Residents have no such chaus.
-    const areResidents = isResident() && (name === me.name || nara.standing.isGuide(name));
+    // A relay can publish a chau for a page that is still online. The evidence after it may be missing in
+    // the ledger. So only the latest chau counts, and only a return since the start of this nara. Residents
+    // leave no chau with a relay, so a resident believes all chaus of itself and of its guides.
+    const believesAllChaus =
+      nara.mesh.leaveChau === undefined && (name === me.name || nara.standing.isGuide(name));
     const lastChauNs = latestEventNs(state, "chau", name);
     const events = ownEventsOf(name).filter(
       ({ tsNs }) => tsNs > changedNs && tsNs > (reportedNs.get(name) ?? 0n),
@@ -245,7 +244,7 @@ export function createReports(
       const next = events[at + 1];
       if (left.kind !== "chau" || next?.kind !== "hey-there") continue;
       const isLatest = left.tsNs === lastChauNs && next.tsNs > startedNs - startTogetherNs;
-      if (!isLatest && !areResidents) continue;
+      if (!isLatest && !believesAllChaus) continue;
       // The two reports count as one, so that the limit cannot leave the nara offline.
       if (!state.takeReport(name)) return;
       emitChange(name, "OFFLINE", left.tsNs);
