@@ -41,13 +41,12 @@ export function createKeptKeys(
   };
 
   const forgetLeastImportant = (): void => {
-    const [first, ...others] = [...kept].filter(([name]) => !keepsNoteOf(name));
-    if (first === undefined) return;
-    const [name] = others.reduce(
-      (least, entry) => (entry[1].importance < least[1].importance ? entry : least),
-      first,
-    );
-    forget(name);
+    let [leastName, leastImportance] = ["", Number.POSITIVE_INFINITY];
+    for (const [name, { importance }] of kept) {
+      if (importance < leastImportance && !keepsNoteOf(name))
+        [leastName, leastImportance] = [name, importance];
+    }
+    forget(leastName);
   };
 
   return {
