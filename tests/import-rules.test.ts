@@ -2,7 +2,14 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { findCycle, folderGraph, importGraph, importsOf, violations } from "./import-rules.ts";
+import {
+  findCycle,
+  folderGraph,
+  importGraph,
+  importsOf,
+  repeatedTypeNames,
+  violations,
+} from "./import-rules.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 
@@ -25,6 +32,20 @@ test("no files import each other in a circle, and no folders of the nara", () =>
   expect(findCycle(importGraph(texts))).toBeUndefined();
   const nara = new Map([...texts].filter(([file]) => file.startsWith("src/nara/")));
   expect(findCycle(folderGraph(importGraph(nara)))).toBeUndefined();
+});
+
+test("no type name is declared in two production files", () => {
+  // If both mean the same, import one. Otherwise give them names that say what they are.
+  expect(repeatedTypeNames(texts)).toEqual({});
+});
+
+test("a repeated type name is found, but not in a re-export or in a test", () => {
+  const files = new Map([
+    ["src/a/one.ts", "export interface Turn {}\nexport type Hand = string;"],
+    ["src/b/two.ts", `type Turn<Value> = Value[];\nexport type { Hand } from "../a/one.ts";`],
+    ["src/b/two.test.ts", "type Hand = number;"],
+  ]);
+  expect(repeatedTypeNames(files)).toEqual({ Turn: ["src/a/one.ts", "src/b/two.ts"] });
 });
 
 test("a circle of files is refused, and one of folders that needs no circle of files", () => {

@@ -261,6 +261,24 @@ export function findCycle(
   return undefined;
 }
 
+/** The type names that several production files declare, each with these files. */
+export function repeatedTypeNames(
+  sources: ReadonlyMap<string, string>,
+): Readonly<Record<string, readonly string[]>> {
+  const filesByName = new Map<string, ReadonlySet<string>>();
+  for (const [file, source] of sources) {
+    if (isForTests(file)) continue;
+    for (const [, name = ""] of source.matchAll(/^(?:export )?(?:interface|type) (\w+)/gm)) {
+      filesByName.set(name, new Set(filesByName.get(name)).add(file));
+    }
+  }
+  return Object.fromEntries(
+    [...filesByName]
+      .filter(([, files]) => files.size > 1)
+      .map(([name, files]) => [name, [...files]]),
+  );
+}
+
 /** Static and dynamic imports, re-exports, and modules named by `new URL(…, import.meta.url)`. */
 export function importsOf(source: string): readonly Import[] {
   const code = source.replace(/\/\*[\s\S]*?\*\//g, "").replace(/^\s*\/\/.*$/gm, "");

@@ -51,7 +51,7 @@ test("all names and files in backticks exist", () => {
 });
 
 test("the whole example has about 220 lines", () => {
-  const lines = ["messages", "hands", "rules", "scores", "rock-paper-scissors"].map(
+  const lines = ["messages", "../../base/hands", "rules", "scores", "rock-paper-scissors"].map(
     (file) => read(`${folder}${file}.ts`).split("\n").length - 1,
   );
   expect(lines.reduce((sum, count) => sum + count, 0)).toBeLessThan(240);

@@ -8,6 +8,7 @@
  */
 
 import type { MemoryOwner } from "./backup/restore.ts";
+import type { Hand } from "./base/hands.ts";
 import { accept, type Outcome, refuse } from "./base/outcome.ts";
 import type { Cancel, Ports } from "./base/ports.ts";
 import { encodeBase64 } from "./codec/base64.ts";
@@ -31,7 +32,6 @@ import type { CheckpointSchedule, Checkpoints } from "./services/checkpoints/che
 import type { Delivery } from "./services/gossip/direct.ts";
 import type { Postcards } from "./services/postcards/postcards.ts";
 import type { EarlierLife } from "./services/presence/own-state.ts";
-import type { Hand } from "./services/rock-paper-scissors/hands.ts";
 import type { GameResult } from "./services/rock-paper-scissors/rock-paper-scissors.ts";
 import type { Social } from "./services/social/social.ts";
 import type { Stash } from "./services/stash/stash.ts";

@@ -218,7 +218,7 @@ function decodeHead(
   return fault === undefined ? accept({ type, stream, head }) : refuse(fault);
 }
 
-function readFields(reader: Reader): HeadFields {
+function readFields(reader: FieldReader): HeadFields {
   const count = reader.number(1);
   const fields: [string, string][] = [];
   for (let at = 0; at < count && reader.isInBounds(); at++) {
@@ -227,7 +227,7 @@ function readFields(reader: Reader): HeadFields {
   return fields;
 }
 
-interface Reader {
+interface FieldReader {
   /** Reads a big-endian number. Missing bytes count as 0. */
   number(bytes: 1 | 2): number;
   /**
@@ -241,7 +241,7 @@ interface Reader {
   isAtEnd(): boolean;
 }
 
-function createReader(bytes: Uint8Array): Reader {
+function createReader(bytes: Uint8Array): FieldReader {
   let at = 0;
   const number = (length: 1 | 2): number => {
     let value = 0;

@@ -17,7 +17,7 @@ import { betweenFrames, createStartQueue, type StartQueue } from "./start-queue.
 import { clientTexts } from "./texts/en/client.ts";
 import type { Translation } from "./texts/languages.ts";
 import type { Topic } from "./texts/topic.ts";
-import { type Looks, readLastLooks } from "./theme/last-looks.ts";
+import { type LastLooks, readLastLooks } from "./theme/last-looks.ts";
 
 export interface PageContext {
   readonly client: NaraClient;
@@ -25,7 +25,7 @@ export interface PageContext {
   readonly avatars: AvatarRenderer;
   readonly startQueue: StartQueue;
   /** How my nara looked before this page was loaded. Undefined at the first visit. */
-  readonly lastLooks: Looks | undefined;
+  readonly lastLooks: LastLooks | undefined;
   /** Wall clock in ms, updated each second while the page is visible. */
   readonly now: Accessor<number>;
   /** The person wants no animations. */

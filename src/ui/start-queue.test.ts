@@ -1,11 +1,11 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { betweenFrames, createStartQueue, type Turn } from "./start-queue.ts";
+import { betweenFrames, createStartQueue, type StartPriority } from "./start-queue.ts";
 
 const setUp = () => {
   const tasks: (() => void)[] = [];
   const done: string[] = [];
   const queue = createStartQueue((run) => tasks.push(run));
-  const add = (turn: Turn, name: string): void => queue.add(turn, () => done.push(name));
+  const add = (turn: StartPriority, name: string): void => queue.add(turn, () => done.push(name));
   return { queue, done, add, runNextTask: () => tasks.shift()?.() };
 };
 

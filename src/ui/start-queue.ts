@@ -4,17 +4,17 @@
  */
 
 /** `first` is what a person sees first. It is built before the rest, and also during a pause. */
-export type Turn = "first" | "rest";
+export type StartPriority = "first" | "rest";
 
 export interface StartQueue {
   /** Runs the task after the earlier ones of its turn. Once the page is complete, it runs immediately. */
-  add(turn: Turn, task: () => void): void;
+  add(turn: StartPriority, task: () => void): void;
   setPaused(isPaused: boolean): void;
 }
 
 /** @param later calls its argument in a new task of the event loop. */
 export const createStartQueue = (later: (run: () => void) => void): StartQueue => {
-  const waiting: Record<Turn, (() => void)[]> = { first: [], rest: [] };
+  const waiting: Record<StartPriority, (() => void)[]> = { first: [], rest: [] };
   let isPaused = false;
   let isScheduled = false;
   let isComplete = false;

@@ -5,11 +5,11 @@
  */
 import * as v from "valibot";
 import type { RestoreReport } from "../nara/backup/restore.ts";
+import { hands } from "../nara/base/hands.ts";
 import { maxDumpBytes, maxParcelBytes, maxStringBytes } from "../nara/base/limits.ts";
 import { waves } from "../nara/events/social.ts";
 import { stamps } from "../nara/events/stamps.ts";
 import type { Delivery, TeaseDelivery } from "../nara/services/gossip/direct.ts";
-import { hands } from "../nara/services/rock-paper-scissors/hands.ts";
 import type { GameResult } from "../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
 import type { Note } from "../nara/services/stash/note.ts";
 import { maxNoteBytes } from "../nara/services/stash/note-size.ts";

@@ -73,14 +73,14 @@ function openDedicated(workerName: string): WorkerPort {
   return { ...portOf(worker, worker), outlivesPages: false, close: () => worker.terminate() };
 }
 
-interface Channel {
+interface MessageEndpoint {
   postMessage(message: ToHost): void;
   onmessage: ((event: MessageEvent) => void) | null;
 }
 
 /** Messages of the worker are not parsed: it has our origin, and `welcome` compares the versions. */
 function portOf(
-  channel: Channel,
+  channel: MessageEndpoint,
   worker: AbstractWorker,
 ): Pick<WorkerPort, "post" | "onMessage" | "onError"> {
   return {

@@ -24,6 +24,7 @@ import type { CommandInputs, CommandName } from "./commands.ts";
 import type { MovingNara } from "./moving/parcel.ts";
 import type { Settings } from "./settings.ts";
 
+export { compareHands, handIcons, hands } from "../nara/base/hands.ts";
 export { minAbsenceMs } from "../nara/base/limits.ts";
 export { maxGuides } from "../nara/base/mesh-transport.ts";
 export { founderOf, trendNameOf } from "../nara/base/trend-founder.ts";
@@ -34,7 +35,6 @@ export { maxNicknameCharacters } from "../nara/identity/nickname.ts";
 export { transportChoices } from "../nara/mesh/transport-mode.ts";
 /** Characters of a postcard's message. */
 export { maxMessageCharacters as longestPostcard } from "../nara/services/postcards/postcard-text.ts";
-export { compareHands, handIcons, hands } from "../nara/services/rock-paper-scissors/hands.ts";
 /** UTF-8 bytes of a note. */
 export { maxNoteBytes as longestNoteBytes } from "../nara/services/stash/note-size.ts";
 export { remembersPostcards } from "../nara/trust/personality-filter.ts";
@@ -42,6 +42,7 @@ export { viewParts, withDelta } from "../nara/view/view-parts.ts";
 export type * from "./commands.ts";
 export type { MemoryChoice } from "./memory-choice.ts";
 export type { Settings } from "./settings.ts";
+export type { HiddenTime } from "./visits.ts";
 
 /** Unix seconds, set by vite.config.ts. There is no such constant in tests. */
 declare const buildTimeS: number;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import type { Hand } from "../../src/nara/base/hands.ts";
 import { openManners } from "../../src/nara/identity/manners.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import type { Hand } from "../../src/nara/services/rock-paper-scissors/hands.ts";
 import { createNetwork } from "../support/network.ts";
 
 async function startTwoNaras({ haveMesh = true } = {}) {

@@ -31,7 +31,7 @@ import {
   startingBuzz,
 } from "../../src/nara/neighbours/buzz.ts";
 import type { OnlineState } from "../../src/nara/view/view.ts";
-import { avatarSeed, createDraw, latticeNoise } from "../../src/ui/avatar/seeds.ts";
+import { avatarSeed, createAvatarRandom, latticeNoise } from "../../src/ui/avatar/seeds.ts";
 import { coverSections, goFloat, testCases } from "./support.ts";
 
 interface AuraVector {
@@ -207,7 +207,7 @@ coverSections("life.json", {
   avatar: (cases: readonly AvatarVector[]) =>
     testCases(cases, ({ id, label, seed, first, noise }) => {
       expect(avatarSeed(label, id)).toBe(seed);
-      const draw = createDraw(seed);
+      const draw = createAvatarRandom(seed);
       expect(first.map(() => draw())).toEqual(first);
       expect(latticeNoise(3, -2, seed)).toBe(noise);
     }),

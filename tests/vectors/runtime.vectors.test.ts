@@ -24,8 +24,8 @@ import { maxOwners } from "../../src/nara/services/stash/keeper.ts";
 import {
   type RequestPayload,
   type StorePayload,
-  whyNoRequest,
-  whyNoStore,
+  whyRequestIsInvalid,
+  whyStoreIsInvalid,
 } from "../../src/nara/services/stash/messages.ts";
 import { createMockRuntime } from "../../src/nara/testing/mock-runtime.ts";
 import { payloads, peerMessage } from "../support/sample-stash.ts";
@@ -221,8 +221,8 @@ function checkPayload({ name, json, invalid }: PayloadCase): void {
   if (invalid === undefined) return;
   const why =
     name === "stash:store"
-      ? whyNoStore(read.value as StorePayload)
-      : whyNoRequest(read.value as RequestPayload);
+      ? whyStoreIsInvalid(read.value as StorePayload)
+      : whyRequestIsInvalid(read.value as RequestPayload);
   expect(why ?? null).toBe(invalid);
 }
 

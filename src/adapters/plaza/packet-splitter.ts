@@ -8,7 +8,7 @@ import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
 
 /** Takes bytes in pieces of any size. After a refusal, close the connection. */
-export type PacketSplitter = (piece: Uint8Array) => Outcome<readonly Uint8Array[]>;
+export type SplitIntoPackets = (piece: Uint8Array) => Outcome<readonly Uint8Array[]>;
 
 /** §2.2.3: the length of a packet's body takes up to four bytes of seven bits each. */
 const maxLengthBytes = 4;
@@ -30,7 +30,7 @@ const firstBytesOfAnswers: readonly number[] = [0x20, 0x40, 0x90, 0xd0];
 /** §3.3.1: PUBLISH at QoS 0 or 1. We subscribe at QoS 0, so an honest broker never sends QoS 2. */
 const isMessage = (first: number): boolean => (first & 0xf4) === 0x30;
 
-export function createPacketSplitter(): PacketSplitter {
+export function createPacketSplitter(): SplitIntoPackets {
   const waiting = createByteQueue();
   /** How many bytes of a packet that was cut short have not arrived yet. */
   let surplusBytes = 0;

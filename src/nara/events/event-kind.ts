@@ -23,8 +23,8 @@ export interface EventTopic<Payload> {
   readonly filter: string;
   readonly qos: PlazaQos;
   /**
-   * Events of one author that are accepted in a minute. The limit is high, because refused events
-   * are lost. The reference sends a hey_there at most every 5 s.
+   * Largest number of events accepted from one author in a minute. The limit is high, because
+   * refused events are lost. The reference sends a hey_there at most every 5 s.
    * (docs/protocol/presence-and-life.md §1, §2)
    */
   readonly perMinute: number;
@@ -96,13 +96,13 @@ export interface EventKind<
   describe(payload: Payload, texts: Texts): EventDescription;
 }
 
-type Given = "type" | "kind";
+type SetByEventKind = "type" | "kind";
 type Optional = "mentions" | "freeTexts" | "alwaysSampled";
 
 /** What a kind must declare. The rest has defaults. */
 export type EventKindParts<Payload, PayloadKey extends string> = Omit<
   EventKind<Payload, string, PayloadKey>,
-  Given | Optional
+  SetByEventKind | Optional
 > &
   Partial<Pick<EventKind<Payload>, Optional>>;
 

@@ -76,12 +76,6 @@ const wavesAndStamps = new Map<string, { readonly action: SocialAction; readonly
   ...stamps.map((icon) => [`stamp ${icon}`, { action: "stamp", icon }] as const),
 ]);
 
-/** Everything that `socialAction` returns, without "other". */
-export const socialActions: readonly string[] = [
-  ...["tease", ...newsReasons],
-  ...new Set([...wavesAndStamps.values()].map(({ action }) => action)),
-];
-
 /** What happened exactly: "tease", "stamp" and so on; "other" for a reason that this program does not know. */
 export const socialAction = ({
   type,

@@ -2,7 +2,7 @@
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import { english, type Texts } from "../texts/texts.ts";
 import { createIdentity, type Identity, identityNamed } from "./identity.ts";
-import { isGenericName, isNameWeGive } from "./names.ts";
+import { isGenericName, isValidOwnName } from "./names.ts";
 import { bindSoul, parseSoul } from "./soul.ts";
 
 /** Reads a soul and its name. Refusals never contain the soul, because it is secret. */
@@ -21,7 +21,7 @@ export function identityOf(
 
 /** The same seed bound to another name. */
 export function renamedIdentity(present: Identity, name: string, texts: Texts): Outcome<Identity> {
-  if (!isNameWeGive(name)) return refuse(nameError(name, texts));
+  if (!isValidOwnName(name)) return refuse(nameError(name, texts));
   if (isGenericName(name)) return refuse(texts.host.genericName(name));
   return accept(createIdentity(bindSoul(present.soul.seed, name), name));
 }

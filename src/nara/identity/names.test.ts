@@ -4,7 +4,7 @@ import {
   isGeneratedName,
   isGenericName,
   isNameWeAccept,
-  isNameWeGive,
+  isValidOwnName,
   isVillageResidentName,
   villageResidentName,
 } from "./names.ts";
@@ -18,7 +18,7 @@ test("a name is generated from the UTF-8 of the id, and an empty id gives unname
 test("every generated name is allowed for our naras and for others", () => {
   for (let id = 0; id < 50; id++) {
     const name = generateName(`id-${id}`);
-    expect(isNameWeGive(name) && isNameWeAccept(name), name).toBe(true);
+    expect(isValidOwnName(name) && isNameWeAccept(name), name).toBe(true);
   }
 });
 
@@ -39,14 +39,14 @@ test("a resident of a village has a generated name without its number", () => {
 test.each(["a", "0", "blue-jay", "a-", "a".repeat(63)])(
   "our naras may have the name %j",
   (name) => {
-    expect(isNameWeGive(name)).toBe(true);
+    expect(isValidOwnName(name)).toBe(true);
   },
 );
 
 test.each(["", "-a", "Blue", "a_b", "a.b", "a b", "a\n", "río", "a".repeat(64), "a/b", "+"])(
   "our naras may not have the name %j",
   (name) => {
-    expect(isNameWeGive(name)).toBe(false);
+    expect(isValidOwnName(name)).toBe(false);
   },
 );
 

@@ -74,7 +74,7 @@ export function isGenericName(name: string): boolean {
  * Whether a nara of this project may have the name. Such names are safe in topics, host names and
  * signed texts.
  */
-export function isNameWeGive(name: string): boolean {
+export function isValidOwnName(name: string): boolean {
   return /^[a-z0-9][a-z0-9-]{0,62}$/.test(name);
 }
 

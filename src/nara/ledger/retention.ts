@@ -37,15 +37,15 @@ export interface Rival {
 
 type RivalWithTrust = Rival & EventWithTrust;
 
-export interface Admission {
+export interface RoomForEvent {
   /** The event that must be forgotten; undefined if there is room. */
   readonly displaced: Rival | undefined;
 }
 
 /** `outdated`: the event is not added, because its rivals are newer or better proven. */
-export type AdmissionVerdict = Admission | "outdated";
+export type AdmissionVerdict = RoomForEvent | "outdated";
 
-export const admitted: Admission = { displaced: undefined };
+export const admitted: RoomForEvent = { displaced: undefined };
 
 /**
  * Decides whether a new ping is added. `rivals` are the pings to the same target, in order of arrival.
@@ -110,7 +110,7 @@ function displaceLeastImportant(
   candidates: readonly Rival[],
   pair: readonly Rival[],
   hasCheckpoint: () => boolean,
-): Admission {
+): RoomForEvent {
   const displaced = oldestOf(candidates.filter(isStatusChange));
   if (displaced !== undefined) return { displaced };
   const mayGo = pair.length >= maxRestartsPerPair || hasCheckpoint();

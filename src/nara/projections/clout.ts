@@ -51,7 +51,7 @@ interface NaraTally {
   atS: number;
 }
 
-interface CloutChange {
+interface CountedCloutChange {
   readonly name: string;
   readonly weightClass: WeightClass;
 }
@@ -63,7 +63,7 @@ export function createClout(giver: CloutGiver): Clout {
   const tallies = new Map<string, NaraTally>();
   const weightClasses = createWeightClasses();
 
-  const changeBy = (event: SyncEvent): CloutChange | undefined => {
+  const changeBy = (event: SyncEvent): CountedCloutChange | undefined => {
     if (event.kind !== "social") return undefined;
     const { payload } = event;
     const effect = effectOf(payload, dependsOnResonance(payload.type) && resonates(event.id));

@@ -148,7 +148,7 @@ const byImportance: Ordering<Statement> = {
     return left.tsNs < right.tsNs ? -1 : left.tsNs > right.tsNs ? 1 : 0;
   },
   isSame: (left, right) => left.id === right.id,
-  newcomers: "before",
+  insertEquals: "before",
 };
 
 const newRecord = (name: string): ReporterRecord => ({

@@ -13,14 +13,14 @@ export interface SortedList<Item> {
 }
 
 export interface Ordering<Item> {
-  /** Negative if `one` comes before `other`, 0 if their order does not matter. */
+  /** Negative if `left` comes before `right`, 0 if their order does not matter. */
   compare(left: Item, right: Item): number;
   /** Whether both are the same item. `compare` must return 0 for them. */
   isSame(left: Item, right: Item): boolean;
   /**
    * Whether a new item is inserted before or after its equals. "after" keeps the order of arrival.
    */
-  readonly newcomers: "before" | "after";
+  readonly insertEquals: "before" | "after";
 }
 
 /** Removed items at the front are cut off when they are this part of the array. */
@@ -72,7 +72,7 @@ export function createSortedList<Item>(ordering: Ordering<Item>): SortedList<Ite
 
 /** Inserts an item into an array that is sorted from index `from` on. */
 export function insert<Item>(list: Item[], item: Item, ordering: Ordering<Item>, from = 0): void {
-  const after = ordering.newcomers === "after";
+  const after = ordering.insertEquals === "after";
   const order = list.length === from ? -1 : ordering.compare(list[list.length - 1] as Item, item);
   if (order < 0 || (after && order === 0)) list.push(item);
   else list.splice(insertionIndex(list, item, ordering, from, after), 0, item);
@@ -124,15 +124,15 @@ export interface Dated {
 }
 
 /** Sorts by time. */
-export const byTime = (newcomers: Ordering<Dated>["newcomers"]): Ordering<Dated> => ({
+export const byTime = (insertEquals: Ordering<Dated>["insertEquals"]): Ordering<Dated> => ({
   compare: (left, right) => (left.tsNs < right.tsNs ? -1 : left.tsNs > right.tsNs ? 1 : 0),
   isSame: (left, right) => left.id === right.id,
-  newcomers,
+  insertEquals,
 });
 
 /** Sorts numbers. Equal numbers are the same item. */
 export const byValue: Ordering<number> = {
   compare: (left, right) => left - right,
   isSame: (left, right) => left === right,
-  newcomers: "after",
+  insertEquals: "after",
 };

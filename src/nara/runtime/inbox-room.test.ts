@@ -16,7 +16,7 @@ const keptOf = (
   waiting: readonly WaitingMessage[],
   messages: number,
 ): readonly WaitingMessage[] => {
-  const dropped = findLeastUseful(waiting, { messages, units: 1_000_000 }, knownNames);
+  const dropped = findLeastUseful(waiting, { messages, characters: 1_000_000 }, knownNames);
   return waiting.filter((_, position) => !dropped.has(position));
 };
 
@@ -58,7 +58,7 @@ test("a quarter of the room becomes free, by number and by size", () => {
     ).length,
   ).toBeLessThanOrEqual(75);
   const large = many(5, (n) => from("eve", `${n}${"x".repeat(99)}`));
-  const dropped = findLeastUseful(large, { messages: 100, units: 500 }, knownNames);
+  const dropped = findLeastUseful(large, { messages: 100, characters: 500 }, knownNames);
   expect(large.length - dropped.size).toBeGreaterThan(0);
   expect((large.length - dropped.size) * (large[0]?.text.length ?? 0)).toBeLessThanOrEqual(375);
 });

@@ -14,14 +14,14 @@ import { maxFrameBytes } from "../base/limits.ts";
 export interface InboxLimits {
   readonly messages: number;
   /** UTF-16 units of all texts together. */
-  readonly units: number;
+  readonly characters: number;
 }
 
 /**
  * Several connections may send 2000 messages at the same time (src/server/limits.ts), and a message
  * may have 256 KB. One process may have two hundred naras, each with its own inbox.
  */
-export const inboxLimits: InboxLimits = { messages: 5_000, units: 2 * maxFrameBytes };
+export const inboxLimits: InboxLimits = { messages: 5_000, characters: 2 * maxFrameBytes };
 
 /**
  * This share of the room is free after dropping, so that not every new message causes another
@@ -52,16 +52,19 @@ export function findLeastUseful(
   const groups = divideIntoGroups(waiting, dropped, knownNames);
   const hasRoom = (): boolean => {
     const messages = groups.reduce((sum, { positions }) => sum + positions.length, 0);
-    const units = groups.reduce((sum, group) => sum + group.units, 0);
+    const characters = groups.reduce((sum, group) => sum + group.characters, 0);
     const share = 1 - freedShare;
-    return messages <= limits.messages * share && units <= limits.units * share;
+    return messages <= limits.messages * share && characters <= limits.characters * share;
   };
   while (!hasRoom()) {
     const largest = groups.reduce((one, other) => (sizeOf(other) > sizeOf(one) ? other : one));
     const { positions } = largest;
     for (const [index, position] of positions.entries()) if (index % 2 === 0) dropped.add(position);
     largest.positions = positions.filter((_, index) => index % 2 === 1);
-    largest.units = largest.positions.reduce((sum, at) => sum + (waiting[at]?.text.length ?? 0), 0);
+    largest.characters = largest.positions.reduce(
+      (sum, at) => sum + (waiting[at]?.text.length ?? 0),
+      0,
+    );
   }
   return dropped;
 }
@@ -71,13 +74,13 @@ interface Group {
   /** Positions of its messages in `waiting`. */
   positions: number[];
   /** UTF-16 units of their texts. */
-  units: number;
+  characters: number;
 }
 
 /** Memory that a message needs besides its text. */
-const overheadUnits = 100;
-const sizeOf = ({ weight, positions, units }: Group): number =>
-  weight * (units + overheadUnits * positions.length);
+const overheadCharacters = 100;
+const sizeOf = ({ weight, positions, characters }: Group): number =>
+  weight * (characters + overheadCharacters * positions.length);
 
 /** Messages that contain nothing new, and copies of other messages. */
 function findOutdated(waiting: readonly WaitingMessage[]): Set<number> {
@@ -104,9 +107,9 @@ function divideIntoGroups(
     const namesMe = text.includes(myQuotedName);
     const key = `${kind} ${isOfStranger} ${namesMe}`;
     const weight = (isOfStranger ? 2 : 1) * (namesMe ? 1 / 4 : 1);
-    const group = groups.get(key) ?? { weight, positions: [], units: 0 };
+    const group = groups.get(key) ?? { weight, positions: [], characters: 0 };
     group.positions.push(position);
-    group.units += text.length;
+    group.characters += text.length;
     groups.set(key, group);
   }
   return [...groups.values()];

@@ -71,7 +71,7 @@ type WaitingForId = Waiting & PostponedMessage;
 export function createInbox(parts: InboxParts): Inbox {
   const { clock, knownNames, isNeedless } = parts;
   const waiting: Waiting[] = [];
-  let waitingUnits = 0;
+  let waitingCharacters = 0;
   let received = 0;
   let processing: Promise<void> | undefined;
   const postponed = createPostponed<WaitingForId>(parts.keyring);
@@ -125,14 +125,14 @@ export function createInbox(parts: InboxParts): Inbox {
     dropAll(expired);
     for (const entry of ready) {
       waiting.push(entry);
-      waitingUnits += entry.text.length;
+      waitingCharacters += entry.text.length;
     }
   };
 
   const processAll = async (): Promise<void> => {
     while (waiting.length > 0) {
       const batch = waiting.splice(0, batchSize).map((entry) => ({ entry, opened: open(entry) }));
-      waitingUnits = unitsOf(waiting);
+      waitingCharacters = charactersOf(waiting);
       for (const { entry, opened } of batch) {
         const verdict = opened.type === "opened" ? await opened.finish() : opened;
         if (opened.type !== "opened" || !postpone(entry, opened, verdict)) finish(entry, verdict);
@@ -158,7 +158,7 @@ export function createInbox(parts: InboxParts): Inbox {
       if (!dropped.has(position)) waiting.push(entry);
       else finish(entry, { type: "dropped", reason: "inbox_full", kind });
     }
-    waitingUnits = unitsOf(waiting);
+    waitingCharacters = charactersOf(waiting);
   };
 
   return {
@@ -171,8 +171,9 @@ export function createInbox(parts: InboxParts): Inbox {
         received += 1;
         const arrivedAtMs = clock.monotonicMs();
         waiting.push({ behaviour, text, arrival, number: received, arrivedAtMs, settle });
-        waitingUnits += text.length;
-        if (waiting.length > inboxLimits.messages || waitingUnits > inboxLimits.units) makeRoom();
+        waitingCharacters += text.length;
+        if (waiting.length > inboxLimits.messages || waitingCharacters > inboxLimits.characters)
+          makeRoom();
         processing ??= Promise.resolve().then(processAll);
       }),
     handled: () =>
@@ -186,5 +187,5 @@ export function createInbox(parts: InboxParts): Inbox {
   };
 }
 
-const unitsOf = (waiting: readonly Waiting[]): number =>
+const charactersOf = (waiting: readonly Waiting[]): number =>
   waiting.reduce((sum, { text }) => sum + text.length, 0);

@@ -37,10 +37,10 @@ function xoshiro(seed: string): () => number {
   };
 }
 
-type Words = [number, number, number, number];
+type GeneratorState = [number, number, number, number];
 
 /** Hashes the text with FNV-1a, and derives four different words with SplitMix32. */
-function seedWords(seed: string): Words {
+function seedWords(seed: string): GeneratorState {
   let hash = 0x811c9dc5;
   for (const byte of new TextEncoder().encode(seed)) {
     hash = Math.imul(hash ^ byte, 0x01000193);

@@ -14,14 +14,14 @@ const secretLabel = "secret";
 const signatureBytes = 64;
 const firstBytes = 6;
 
-interface Pair {
+interface SimulatedKeys {
   readonly publicKey: Uint8Array;
   readonly secret: Uint8Array;
 }
 
 export function createSimulatedCrypto(): Crypto {
   /** Key pairs by the first bytes of the public key. */
-  const pairs = new Map<number, Pair>();
+  const pairs = new Map<number, SimulatedKeys>();
 
   const holds = ({ publicKey, message, signature }: SignatureClaim): boolean => {
     const pair = pairs.get(beginningOf(publicKey));

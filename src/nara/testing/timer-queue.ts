@@ -15,7 +15,7 @@ export interface TimerQueue {
   take(untilMs: number): Timer | undefined;
 }
 
-interface Entry {
+interface QueuedTimer {
   readonly dueMs: number;
   readonly order: number;
   /** Undefined after the timer was taken or cancelled, so that the task is not kept in memory. */
@@ -26,14 +26,14 @@ interface Entry {
 const fewCancelled = 1000;
 
 export function createTimerQueue(): TimerQueue {
-  let heap: Entry[] = [];
+  let heap: QueuedTimer[] = [];
   let order = 0;
   let cancelled = 0;
 
-  const isBefore = (one: Entry, other: Entry): boolean =>
+  const isBefore = (one: QueuedTimer, other: QueuedTimer): boolean =>
     one.dueMs < other.dueMs || (one.dueMs === other.dueMs && one.order < other.order);
 
-  const push = (entry: Entry): void => {
+  const push = (entry: QueuedTimer): void => {
     let at = heap.push(entry) - 1;
     while (at > 0) {
       const above = (at - 1) >> 1;
@@ -71,7 +71,7 @@ export function createTimerQueue(): TimerQueue {
 
   return {
     add(dueMs, task) {
-      const entry: Entry = { dueMs, order: order++, task };
+      const entry: QueuedTimer = { dueMs, order: order++, task };
       push(entry);
       return () => {
         if (entry.task === undefined) return;

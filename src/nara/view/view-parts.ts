@@ -42,14 +42,16 @@ export const viewParts = {
   clockSkewMs: whole<number | null>(),
 };
 
-type Parts = typeof viewParts;
-export type ViewPartName = keyof Parts;
+type ViewPartTable = typeof viewParts;
+export type ViewPartName = keyof ViewPartTable;
 
-export type NaraView = { readonly [Name in ViewPartName]: ReturnType<Parts[Name]["apply"]> };
+export type NaraView = {
+  readonly [Name in ViewPartName]: ReturnType<ViewPartTable[Name]["apply"]>;
+};
 
 /** The changes since the last snapshot or delta. Parts that did not change are missing. */
 export type NaraViewDelta = {
-  readonly [Name in ViewPartName]?: Parameters<Parts[Name]["apply"]>[1];
+  readonly [Name in ViewPartName]?: Parameters<ViewPartTable[Name]["apply"]>[1];
 };
 
 interface ViewPart<Value, Change> {

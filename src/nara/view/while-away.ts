@@ -58,7 +58,7 @@ export function whileAway(
   });
   /** One line for all of them, or none. */
   const together = (
-    found: ReadonlyMap<string, Events>,
+    found: ReadonlyMap<string, NonEmptyEvents>,
     icon: string,
     say: (names: string, isOne: boolean) => string,
   ): readonly Line[] => {
@@ -72,7 +72,7 @@ export function whileAway(
   const wereOnline = new Set(before.filter(({ isOnline }) => isOnline).map(({ name }) => name));
   const teases = events.filter(isTease);
   /** The naras that did this to mine. */
-  const didToMe = (action: string): Map<string, Events> =>
+  const didToMe = (action: string): Map<string, NonEmptyEvents> =>
     byName(
       events.filter(
         (event) =>
@@ -148,14 +148,14 @@ const isLeaving = (event: SyncEvent): boolean =>
 const subjectOf = (event: SyncEvent): string =>
   event.kind === "chau" ? actorOf(event) : targetOf(event);
 
-type Events = readonly [SyncEvent, ...SyncEvent[]];
+type NonEmptyEvents = readonly [SyncEvent, ...SyncEvent[]];
 
 /** The order stays the same. */
 function byName(
   events: readonly SyncEvent[],
   nameOf: (event: SyncEvent) => string,
-): Map<string, Events> {
-  const found = new Map<string, Events>();
+): Map<string, NonEmptyEvents> {
+  const found = new Map<string, NonEmptyEvents>();
   for (const event of events) {
     const earlier = found.get(nameOf(event));
     found.set(nameOf(event), earlier === undefined ? [event] : [...earlier, event]);
@@ -164,6 +164,6 @@ function byName(
 }
 
 const only = (
-  found: ReadonlyMap<string, Events>,
+  found: ReadonlyMap<string, NonEmptyEvents>,
   isWanted: (name: string) => boolean,
-): ReadonlyMap<string, Events> => new Map([...found].filter(([name]) => isWanted(name)));
+): ReadonlyMap<string, NonEmptyEvents> => new Map([...found].filter(([name]) => isWanted(name)));

@@ -35,7 +35,7 @@ export interface CardsParts {
   readonly loadDrawing?: () => Promise<DrawCard>;
 }
 
-interface Picture {
+interface CachedPicture {
   readonly status: 200 | 404;
   readonly files: Promise<Files>;
   readonly drawnAtMs: number;
@@ -49,7 +49,7 @@ export function createCards(parts: CardsParts): Cards {
   const { drawings, alwaysPerAddress } = cardLimits;
   const budget = createSharedBudgets(drawings, clock.monotonicMs, alwaysPerAddress);
   /** By name. All unknown naras share the picture with the name "". */
-  const pictures = new Map<string, Picture>();
+  const pictures = new Map<string, CachedPicture>();
   let loaded: Promise<DrawCard> | undefined;
   let lastDrawn: Promise<unknown> = Promise.resolve();
 
@@ -63,8 +63,8 @@ export function createCards(parts: CardsParts): Cards {
     return drawn;
   };
 
-  const pictureOf = (name: string, source: NetworkSource): Picture | undefined => {
-    const isFresh = (picture: Picture): boolean =>
+  const pictureOf = (name: string, source: NetworkSource): CachedPicture | undefined => {
+    const isFresh = (picture: CachedPicture): boolean =>
       clock.monotonicMs() - picture.drawnAtMs < cardLimits.keptMs;
     const ofName = pictures.get(name);
     if (ofName !== undefined && isFresh(ofName)) return ofName;
@@ -74,7 +74,7 @@ export function createCards(parts: CardsParts): Cards {
     if (kept !== undefined && isFresh(kept)) return kept;
     if (!budget.take("cards", source)) return kept;
     const card = nara === undefined ? cardOfUnknown : cardOf(nara);
-    const picture: Picture = {
+    const picture: CachedPicture = {
       status: nara === undefined ? 404 : 200,
       files: draw(card),
       drawnAtMs: clock.monotonicMs(),

@@ -23,13 +23,13 @@ export type TakeTurns = (
   isPausedByOwner?: () => boolean,
 ) => void;
 
-interface Turn {
+interface ReadingTurn {
   usedMs: number;
-  readonly waiting: Set<Reader>;
+  readonly waiting: Set<ConnectionReader>;
 }
 
 /** One connection. */
-interface Reader {
+interface ConnectionReader {
   lastReadMs: number;
   resume(): void;
 }
@@ -38,7 +38,7 @@ export function createReadingTurns(
   schedule: TurnScheduler["schedule"],
   nowMs: () => number,
 ): TakeTurns {
-  const turnOf = createSourceTurns<Turn>(
+  const turnOf = createSourceTurns<ReadingTurn>(
     schedule,
     () => ({ usedMs: 0, waiting: new Set() }),
     ({ waiting }) => {
@@ -50,7 +50,7 @@ export function createReadingTurns(
   );
 
   return (connection, source, isPausedByOwner = () => false) => {
-    const reader: Reader = {
+    const reader: ConnectionReader = {
       lastReadMs: nowMs(),
       resume() {
         if (!isPausedByOwner()) connection.resume();

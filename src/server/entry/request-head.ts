@@ -2,7 +2,7 @@
 import type { IncomingMessage } from "node:http";
 import { maxRequestHeaders, maxTargetLength } from "../limits.ts";
 
-export type RequestHead = Pick<IncomingMessage, "httpVersion" | "url" | "headers" | "rawHeaders">;
+export type IncomingHead = Pick<IncomingMessage, "httpVersion" | "url" | "headers" | "rawHeaders">;
 
 export interface HeadRefusal {
   readonly status: number;
@@ -18,7 +18,7 @@ const plainHost = /^[\w.:[\]-]{0,265}$/;
  * itself: those without `Host`, and those with an unknown `Expect`. Node emits no event for them, so
  * their connections would get no deadline.
  */
-export function refusalOfHead(head: RequestHead): HeadRefusal | undefined {
+export function refusalOfHead(head: IncomingHead): HeadRefusal | undefined {
   const { httpVersion, url = "", headers, rawHeaders } = head;
   // Node drops further headers without notice, also those that a proxy adds and those that are
   // checked here. Names and values are separate entries.

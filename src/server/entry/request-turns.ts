@@ -10,13 +10,13 @@ import type { TurnScheduler } from "./turn-scheduler.ts";
 /** Calls `answer` now, or in a later turn of the event loop. The limits of connections bound how many wait. */
 export type AnswerInTurn = (source: NetworkSource, answer: () => void) => void;
 
-interface Turn {
+interface RequestTurn {
   answered: number;
   readonly waiting: Parameters<AnswerInTurn>[];
 }
 
 export function createRequestTurns(schedule: TurnScheduler["schedule"]): AnswerInTurn {
-  const turnOf = createSourceTurns<Turn>(
+  const turnOf = createSourceTurns<RequestTurn>(
     schedule,
     () => ({ answered: 0, waiting: [] }),
     ({ waiting }) => {

@@ -14,7 +14,7 @@ import { createStuckCheck } from "./stuck-check.ts";
 import type { UnfinishedMessageLimit } from "./unfinished-messages.ts";
 
 /** A connection to the broker for one client. */
-export interface BrokerConnection {
+export interface UpstreamConnection {
   readonly stream: Duplex;
   /** Why `stream` closed, and a last packet for the client if there is one. */
   whyClosed(): { readonly closeReason: CloseReason; readonly packet?: Buffer };
@@ -39,7 +39,7 @@ export interface ClientSessionParts {
   /** Shared by all clients. */
   readonly slowReaders: SlowReaders;
   /** Called once, when a CONNECT has passed. The stream accepts bytes immediately. */
-  openBroker(clientId: string): BrokerConnection;
+  openBroker(clientId: string): UpstreamConnection;
   /** Called when a message of the client was dropped, and the client stays connected. */
   onDropped(clientId: string | undefined, what: string): void;
   /** Called when the client broke a rule and was disconnected. */
@@ -76,7 +76,7 @@ export function startClientSession(parts: ClientSessionParts): ClientSession {
     village: client.village,
   });
   const splitter = createPacketSplitter();
-  let broker: BrokerConnection | undefined;
+  let broker: UpstreamConnection | undefined;
   let hasEnded = false;
   let isLeaving = false;
   let isBrokerFull = false;
@@ -171,7 +171,7 @@ export function startClientSession(parts: ClientSessionParts): ClientSession {
       if (unsentBytes >= limits.readAheadBytes) broker?.stream.pause();
     } else if (!slowReaders.mayWait(client, unsentBytes)) disconnectSlowReader();
   };
-  const openBroker = (name: string): BrokerConnection => {
+  const openBroker = (name: string): UpstreamConnection => {
     clearTimeout(firstPacketDeadline);
     const connection = parts.openBroker(name);
     connection.stream.on("error", () => {});

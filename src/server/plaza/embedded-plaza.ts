@@ -13,7 +13,7 @@ import {
   plazaClientLimits,
 } from "../limits.ts";
 import { type CloseReason, closeCode } from "./client-connection.ts";
-import type { BrokerConnection } from "./client-session.ts";
+import type { UpstreamConnection } from "./client-session.ts";
 import { createPlazaClients, type PlazaClients } from "./plaza-clients.ts";
 import type { SharedLimits } from "./shared-limits.ts";
 import { createStreamPair } from "./stream-pair.ts";
@@ -73,7 +73,7 @@ export function startEmbeddedPlaza(parts: EmbeddedPlazaParts): EmbeddedPlaza {
     return clientEnd;
   };
 
-  const openBroker = (): BrokerConnection => {
+  const openBroker = (): UpstreamConnection => {
     const stream = connectToBroker();
     return {
       stream,

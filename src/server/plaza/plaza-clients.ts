@@ -10,7 +10,11 @@ import {
 } from "../limits.ts";
 import { createSharedBudgets } from "../relay/budgets.ts";
 import { type ClientConnection, type CloseReason, closeCode } from "./client-connection.ts";
-import { type BrokerConnection, type ClientSession, startClientSession } from "./client-session.ts";
+import {
+  type ClientSession,
+  startClientSession,
+  type UpstreamConnection,
+} from "./client-session.ts";
 import type { Credentials } from "./packet-filter.ts";
 import { createSenderNameBudgets } from "./sender-names.ts";
 import type { SharedLimits } from "./shared-limits.ts";
@@ -30,7 +34,7 @@ export interface PlazaClientsParts {
   readonly sharedLimits: SharedLimits;
   readonly limits?: PlazaClientLimits | undefined;
   readonly clientCounts?: ClientCountLimits | undefined;
-  openBroker(clientId: string): BrokerConnection;
+  openBroker(clientId: string): UpstreamConnection;
   /** How many naras get a copy of each message through this server. */
   countReaders(): number;
 }

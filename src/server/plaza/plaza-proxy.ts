@@ -12,7 +12,7 @@ import type { Plaza } from "../../nara/base/ports.ts";
 import { english } from "../../nara/texts/texts.ts";
 import type { ClientCountLimits, PlazaClientLimits } from "../limits.ts";
 import { closeCode } from "./client-connection.ts";
-import type { BrokerConnection } from "./client-session.ts";
+import type { UpstreamConnection } from "./client-session.ts";
 import { type Credentials, connack } from "./packet-filter.ts";
 import { createPlazaClients, type PlazaClients } from "./plaza-clients.ts";
 import type { SharedLimits } from "./shared-limits.ts";
@@ -51,7 +51,7 @@ export function createPlazaProxy(parts: PlazaProxyParts): Outcome<PlazaProxy> {
   const plaza = withNewClientIds(created.value);
 
   const { log } = sharedLimits;
-  const openBroker = (clientId: string): BrokerConnection => {
+  const openBroker = (clientId: string): UpstreamConnection => {
     const { stream, reason } = openBrokerStream(url, insecure);
     let answered = false;
     let refusedWith = 0;

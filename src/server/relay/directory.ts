@@ -16,7 +16,7 @@ import { directoryRequests, maxListedPerSource, maxNames } from "./limits.ts";
 import type { Metrics } from "./metrics.ts";
 
 /** A nara that may appear in the list. */
-export interface ListedNara {
+export interface DirectoryCandidate {
   readonly hint: MeshHint;
   /** The network from which its tunnel comes. */
   readonly source: NetworkSource;
@@ -26,7 +26,7 @@ export interface ListedNara {
 
 /** A collection of naras whose addresses are known. */
 export interface NaraIndex {
-  all(): Iterable<ListedNara>;
+  all(): Iterable<DirectoryCandidate>;
   byName(name: string): MeshHint | undefined;
 }
 
@@ -45,7 +45,7 @@ const minPresenceMs = 60_000;
  * Shuffles naras. A nara that has been present twice as long is twice as likely to come first. An
  * attacker can open many tunnels, but cannot have opened them long ago.
  */
-export function shuffleByPresence<Nara extends Pick<ListedNara, "presentMs">>(
+export function shuffleByPresence<Nara extends Pick<DirectoryCandidate, "presentMs">>(
   naras: readonly Nara[],
   random: Pick<Random, "fraction">,
 ): readonly Nara[] {
@@ -74,8 +74,12 @@ export interface SampleParts extends Pick<NaraIndex, "all"> {
  * Returns a sample of all naras with only a few from each source. It chooses a new one when enough
  * time has passed.
  */
-export function createSample({ all, nowMs, random }: SampleParts): () => readonly ListedNara[] {
-  let sample: readonly ListedNara[] = [];
+export function createSample({
+  all,
+  nowMs,
+  random,
+}: SampleParts): () => readonly DirectoryCandidate[] {
+  let sample: readonly DirectoryCandidate[] = [];
   let keptUntilMs = Number.NEGATIVE_INFINITY;
   return () => {
     if (nowMs() < keptUntilMs) return sample;

@@ -5,7 +5,7 @@
 import type { Server } from "node:http";
 import { accept, refuse } from "../../nara/base/outcome.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
-import { isNameWeGive } from "../../nara/identity/names.ts";
+import { isValidOwnName } from "../../nara/identity/names.ts";
 import { addressKeptMs } from "../../tunnel/handshake.ts";
 import { listenOn } from "../entry/listen.ts";
 import type { Addresses } from "./addresses.ts";
@@ -70,7 +70,7 @@ export function createHostAddresses(parts: HostAddressesParts): Addresses {
   return {
     take: async (targetNara) => {
       const { name } = targetNara;
-      if (!isNameWeGive(name)) {
+      if (!isValidOwnName(name)) {
         const why = `${name} cannot be part of a host: this relay needs a-z, 0-9 and -`;
         return refuse({ why, retry: false, counted: "no free address" });
       }

@@ -3,6 +3,8 @@
  * screen has something true to show (docs/decisions/living-scene.md). The whole server does one thing
  * at a time, however many visitors there are. A resident in read-only mode refuses all of it.
  */
+
+import { hands } from "../../nara/base/hands.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { pick } from "../../nara/base/pick.ts";
 import type { Cancel, Clock, Random } from "../../nara/base/ports.ts";
@@ -11,7 +13,6 @@ import { stamps } from "../../nara/events/stamps.ts";
 import type { TeaseTopic } from "../../nara/events/tease-topics.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline } from "../../nara/neighbours/neighbourhood.ts";
-import { hands } from "../../nara/services/rock-paper-scissors/hands.ts";
 import { postcardMessages } from "./postcard-messages.ts";
 import { welcomeMs } from "./welcome.ts";
 
@@ -63,7 +64,7 @@ const turns = [
 ] as const;
 
 /** Who takes part in a turn. */
-interface Roles {
+interface TurnRoles {
   readonly actor: LivingResident;
   /** The other residents, in random order. */
   readonly others: readonly LivingResident[];
@@ -72,7 +73,7 @@ interface Roles {
 }
 
 /** @returns false if it was refused, such as a second tease of the same nara within five minutes */
-type Deed = (roles: Roles) => Promise<boolean>;
+type TurnAction = (roles: TurnRoles) => Promise<boolean>;
 
 /** @returns a function that ends it */
 export function startDailyLife(parts: DailyLifeParts): Cancel {
@@ -132,15 +133,15 @@ function createDeeds({
   clock,
   random,
   nextTopic,
-}: DailyLifeParts): Readonly<Record<(typeof turns)[number], Deed>> {
+}: DailyLifeParts): Readonly<Record<(typeof turns)[number], TurnAction>> {
   /** The topic is kept for the next turn if all teases were refused. */
   let topic: TeaseTopic | undefined;
   let postcardCount = 0;
   /** The actor is the resident that was teased last, and the target is the one that did it. */
-  let rivals: Pair | undefined;
+  let rivals: ActorAndTarget | undefined;
 
   /** The first pair whose tease is not refused. */
-  const tease = async (pairs: readonly Pair[]): Promise<Pair | undefined> => {
+  const tease = async (pairs: readonly ActorAndTarget[]): Promise<ActorAndTarget | undefined> => {
     topic ??= nextTopic();
     for (const pair of pairs) {
       if (!(await pair.actor.tease(pair.target, topic)).ok) continue;
@@ -194,12 +195,12 @@ function createDeeds({
   };
 }
 
-interface Pair {
+interface ActorAndTarget {
   readonly actor: LivingResident;
   readonly target: string;
 }
 
-const wave = async (pair: Pair, witnesses: readonly string[]): Promise<boolean> =>
+const wave = async (pair: ActorAndTarget, witnesses: readonly string[]): Promise<boolean> =>
   (await pair.actor.wave(pair.target)).ok && tellLatestDeed(pair, witnesses);
 
 const isInSmallNetwork = (resident: LivingResident): boolean =>
@@ -211,7 +212,7 @@ const isInSmallNetwork = (resident: LivingResident): boolean =>
  * @returns false if the actor has done nothing to the target
  */
 async function tellLatestDeed(
-  { actor: { name, runtime }, target }: Pair,
+  { actor: { name, runtime }, target }: ActorAndTarget,
   witnesses: readonly string[],
 ): Promise<boolean> {
   const [latest] = [...runtime.ledger.about(target), ...runtime.ignoredTeases.all()]

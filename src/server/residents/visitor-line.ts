@@ -21,7 +21,11 @@ export function lineOf({ onlineMinutes, life, event }: Visitor, nowS: number): s
     .join(" ");
 }
 
-/** @returns undefined if the line is damaged. In files of earlier versions, only the event is always there */
+/**
+ * Older files may lack the minutes and the life.
+ *
+ * @returns undefined if the line is damaged
+ */
 export function readVisitor(line: string, nowS: number): [string, Visitor] | undefined {
   const [, minutes = "0", figures = "", text = ""] =
     /^(?:(\d+) )?(?:(\d{1,10}(?:,\d{1,10}){3}) )?(.*)$/.exec(line) ?? [];

@@ -93,7 +93,7 @@ export function createVisitors({ file, clock, log, residentCount }: VisitorsPart
         }
       }
       for (const { runtime } of residents) countOwnRestart(runtime.me.name);
-      // `knownMinutes` includes earlier runs, so this run must be ten minutes old too.
+      // Store a new life only after this run has lasted ten minutes. `knownMinutes` includes earlier runs.
       const hasWatchedLongEnough = (nowS() - startedS) * 1000 >= newForMs;
       const oldestNs = clock.nowNs() - weekNs;
       for (const [name, visitor] of visitors) {

@@ -6,6 +6,7 @@
  * All of this is what every nara can do.
  */
 import { setNewest } from "../../nara/base/bounded-map.ts";
+import { hands } from "../../nara/base/hands.ts";
 import { minAbsenceMs } from "../../nara/base/limits.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { pick } from "../../nara/base/pick.ts";
@@ -17,7 +18,6 @@ import { type TeaseTopic, teaseTopics } from "../../nara/events/tease-topics.ts"
 import type { Ledger } from "../../nara/ledger/ledger-types.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline } from "../../nara/neighbours/neighbourhood.ts";
-import { hands } from "../../nara/services/rock-paper-scissors/hands.ts";
 import { createRotation } from "./rotation.ts";
 
 export interface WelcomingResident
@@ -30,7 +30,7 @@ export interface WelcomeParts {
   readonly random: Pick<Random, "fraction">;
 }
 
-export interface Welcome {
+export interface Welcomer {
   /** From now on, this resident notices newcomers and welcomes them. */
   add(resident: WelcomingResident): void;
   /** When this nara last came, or its owner came back, in Unix milliseconds; 0 if unknown. */
@@ -41,16 +41,16 @@ export interface Welcome {
   stop(): void;
 }
 
-type Deed = "tease" | "postcard" | "wave" | "game";
+type WelcomeAction = "tease" | "postcard" | "wave" | "game";
 /** Milliseconds after the hey_there or wave. */
-type Times = Readonly<Record<Deed, number>>;
-type Greeting = (name: string) => string;
+type Times = Readonly<Record<WelcomeAction, number>>;
+type GreetingText = (name: string) => string;
 
 /** What residents do for one visitor. */
 interface Script {
   readonly afterMs: Times;
   readonly reason: "newcomer" | TeaseTopic;
-  readonly greeting: Greeting;
+  readonly greeting: GreetingText;
 }
 
 /** By the first of these times, a newcomer has been greeted and its page shows it. */
@@ -77,7 +77,7 @@ const newcomerQuips: readonly [number, ...number[]] = [
   ...Array.from({ length: quipsPerReason - 1 }, (_, index) => index + 1),
 ];
 
-const greetings: readonly [Greeting, ...Greeting[]] = [
+const greetings: readonly [GreetingText, ...GreetingText[]] = [
   (name) => `welcome, ${name}! the moon is free, the umbrellas are not`,
   (name) => `${name} is here. act normal`,
   (name) => `to ${name}: please do not feed the trees after midnight`,
@@ -88,7 +88,7 @@ const greetings: readonly [Greeting, ...Greeting[]] = [
   (name) => `dear ${name}, if the owl asks, you have not seen me`,
 ];
 
-const greetingsAfterReturn: readonly [Greeting, ...Greeting[]] = [
+const greetingsAfterReturn: readonly [GreetingText, ...GreetingText[]] = [
   (name) => `welcome back, ${name}! we kept your spot warm`,
   (name) => `welcome back, ${name}. the trees asked about you`,
   (name) => `welcome back, ${name}! nobody touched your things. much`,
@@ -98,7 +98,7 @@ const greetingsAfterReturn: readonly [Greeting, ...Greeting[]] = [
   (name) => `welcome back, ${name}! the moths were very bored`,
 ];
 
-export function createWelcome({ clock, random }: WelcomeParts): Welcome {
+export function createWelcome({ clock, random }: WelcomeParts): Welcomer {
   const residents: WelcomingResident[] = [];
   const welcomedAtNs = new Map<string, bigint>();
   const lastReturns = new Map<string, Script>();
@@ -127,7 +127,7 @@ export function createWelcome({ clock, random }: WelcomeParts): Welcome {
     const others = residents.filter((one) => one !== teaser);
     const [writer, player, waver = teaser] = shuffled(others, random);
     const plan = (
-      kind: Deed,
+      kind: WelcomeAction,
       resident: WelcomingResident | undefined,
       act: (resident: WelcomingResident) => Promise<unknown>,
     ): void =>

@@ -19,7 +19,7 @@ export interface EmbedNewsParts {
   findNara(name: string): EmbeddedNara | undefined;
 }
 
-export interface EmbedNews {
+export interface EmbedNewsStreams {
   /** Starts a stream if there is room for one more watcher. */
   answer(name: string, outgoing: ServerResponse, source: NetworkSource): Response;
 }
@@ -40,7 +40,7 @@ export function nameInNewsPath(path: string): string | undefined {
   return isNameWeAccept(name) ? name : undefined;
 }
 
-export function createEmbedNews({ clock, findNara, limits }: EmbedNewsParts): EmbedNews {
+export function createEmbedNews({ clock, findNara, limits }: EmbedNewsParts): EmbedNewsStreams {
   const counter = createClientCounter(limits ?? embedWatchers);
   const watched = new Map<string, WatchedNara>();
   let cancelLookUps: Cancel = () => {};

@@ -5,13 +5,17 @@ import { escapeHtml } from "../../ui/escape-html.ts";
 import { titlesTexts } from "../../ui/texts/en/titles.ts";
 import { cardPixels } from "../cards/draw-card.ts";
 
-interface Picture {
+interface PreviewPicture {
   readonly path: string;
   readonly width: number;
   readonly height: number;
 }
 
-const generalPicture: Picture = { path: "/install/link-preview.jpg", width: 1200, height: 630 };
+const generalPicture: PreviewPicture = {
+  path: "/install/link-preview.jpg",
+  width: 1200,
+  height: 630,
+};
 
 /**
  * The view without a subject that cannot be a name. Anybody can write any text into an address, and all of
@@ -57,7 +61,7 @@ export function withLinkPreview(page: string, view: View, origin: string): strin
   return page.replace(/<title>.*?<\/title>/, () => tags.join("\n    "));
 }
 
-const cardOf = (name: string): Picture => ({
+const cardOf = (name: string): PreviewPicture => ({
   path: `/card/${encodeURIComponent(name)}.png`,
   ...cardPixels,
 });

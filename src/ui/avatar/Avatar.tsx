@@ -9,11 +9,11 @@ interface AvatarProps {
   /** CSS pixels. */
   readonly size: number;
   readonly asleep?: boolean;
-  /** Painted anew in each frame while the person is active. Only for large avatars. */
+  /** Repainted in each frame while the person is active. Only for large avatars. */
   readonly live?: boolean;
   /** The avatar reacts to the pointer over this element; the canvas by default. */
   readonly pointerArea?: () => Element | undefined;
-  readonly onHandle?: (seat: AvatarHandle) => void;
+  readonly onHandle?: (handle: AvatarHandle) => void;
 }
 
 export const Avatar = (props: AvatarProps) => {

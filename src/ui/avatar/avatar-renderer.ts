@@ -3,13 +3,13 @@
  *
  * - Only visible avatars are drawn. If the person wants no animations, each is drawn once.
  * - The layers of small avatars are painted once, and each frame only moves them.
- * - Large avatars (`live`) have a small canvas that CSS scales up. They are painted anew in each frame
+ * - Large avatars (`live`) have a small canvas that CSS scales up. They are repainted in each frame
  *   while the person is active, so that their outline ripples.
- * - While nobody touches the page, only a few frames are drawn (frame-loop.ts). They move
- *   large avatars without painting them anew, and every sixth one moves all others.
+ * - While nobody touches the page, only a few frames are drawn (frame-loop.ts). Each of them
+ *   moves the large avatars without repainting them. Every sixth frame also moves the small ones.
  */
 import { createFrameLoop } from "./frame-loop.ts";
-import { temperOf } from "./geometry.ts";
+import { avatarTemperOf } from "./geometry.ts";
 import { createMotion, type Motion, noPointer, type Pointer } from "./motion.ts";
 import { type Context, type Portrait, paintBody, paintGrain, paintHalo } from "./paint.ts";
 import { type AvatarLooks, portraitOf, seedOf } from "./portrait.ts";
@@ -25,7 +25,7 @@ export interface AvatarHandle {
 export interface AvatarOptions {
   /** Width and height, CSS pixels. */
   readonly size: number;
-  /** Painted anew in each frame while the person is active. Only for large avatars. */
+  /** Repainted in each frame while the person is active. Only for large avatars. */
   readonly live: boolean;
   /** The avatar reacts to the pointer over this element. */
   readonly pointerArea: Element;
@@ -41,7 +41,7 @@ interface DrawnAvatar {
   readonly options: AvatarOptions;
   portrait: Portrait | undefined;
   /** The looks with which halo and body were painted, as text. */
-  paintedFrom: string;
+  looksKey: string;
   seed: string;
   motion: Motion;
   halo: Context | undefined;
@@ -59,13 +59,13 @@ interface DrawnAvatar {
 
 /** Width and height of a live canvas, pixels. Scaling it up is invisible, because all is blurred. */
 const livePixels = 256;
-const pixelRatioCap = 2;
+const maxPixelRatio = 2;
 const grainSide = 32;
 /** Time for painting layers in one frame. */
-const spriteBudgetMs = 5;
+const layerBudgetMs = 5;
 /** Pause between two frames that move small avatars while nobody touches the page. */
 const slowFramePauseMs = 3600;
-/** A large avatar moves on by at most this much in a frame. So it moves slower in rare frames. */
+/** One frame advances a large avatar by at most this time, so it moves slower at a low frame rate. */
 const largeStepMs = 170;
 /** All frames are drawn for this long after the pointer moved over an avatar, or patted it. */
 const activeMs = 1500;
@@ -94,8 +94,8 @@ export const createAvatarRenderer = (
   let lastFrameMs = 0;
   let slowFrameMs = 0;
   let ripplesUntilMs = 0;
-  let cursor = 0;
-  let watched: DrawnAvatar | undefined;
+  let lastSmallIndex = 0;
+  let underPointer: DrawnAvatar | undefined;
   let pointer: Pointer = noPointer;
   let pointerEndsAtMs = Number.POSITIVE_INFINITY;
 
@@ -120,17 +120,17 @@ export const createAvatarRenderer = (
       ({ visible, portrait }) => visible && portrait,
     );
     const startedMs = page.performance.now();
-    let painting = false;
+    let hasUnpainted = false;
     for (const avatar of visibleAvatars) {
       if (avatar.body !== undefined && avatar.isPainted) continue;
-      if (page.performance.now() - startedMs > spriteBudgetMs) {
-        painting = true;
-        // New looks can wait for the next frame at rest, but an empty canvas cannot.
+      if (page.performance.now() - startedMs > layerBudgetMs) {
+        hasUnpainted = true;
+        // Changed looks can wait for the next frame at the low rate, but an empty canvas cannot.
         if (avatar.body === undefined) loop.drawAllFramesFor(paintingMs);
         continue;
       }
       const isArriving = avatar.options.live && avatar.body === undefined;
-      paintSprites(avatar);
+      paintLayers(avatar);
       if (isArriving) void showArrival(avatar);
       // The first painting takes long, so the next frame draws it.
       if (isArriving && isAnimated(avatar)) {
@@ -143,17 +143,17 @@ export const createAvatarRenderer = (
     const animated = visibleAvatars.filter((avatar) => isAnimated(avatar) && avatar.body);
     const small: DrawnAvatar[] = [];
     for (const avatar of animated) {
-      if (avatar.options.live || avatar === watched) {
+      if (avatar.options.live || avatar === underPointer) {
         const isRippling = avatar.options.live && nowMs < ripplesUntilMs;
         draw(avatar, nowMs, pointerOf(avatar), isRippling);
       } else small.push(avatar);
     }
     const isSlowFrame = nowMs - slowFrameMs >= slowFramePauseMs;
-    const turns =
+    const redrawCount =
       loop.isAtFullRate() || isSlowFrame ? Math.min(small.length, budget.perFrame()) : 0;
-    for (let turn = 0; turn < turns; turn++) {
-      cursor = (cursor + 1) % small.length;
-      const avatar = small[cursor];
+    for (let redrawn = 0; redrawn < redrawCount; redrawn++) {
+      lastSmallIndex = (lastSmallIndex + 1) % small.length;
+      const avatar = small[lastSmallIndex];
       if (avatar !== undefined) draw(avatar, nowMs, noPointer);
     }
 
@@ -161,34 +161,35 @@ export const createAvatarRenderer = (
       slowFrameMs = nowMs;
       onSlowFrame(nowMs);
     }
-    return painting || animated.length > 0;
+    return hasUnpainted || animated.length > 0;
   };
   const loop = createFrameLoop(page, drawFrame, restMs);
 
-  /** While CSS animates the canvas, as at a birth, few frames are enough. */
+  /** Waits until CSS has finished animating the canvas, as at a birth. Then draws all frames for a while. */
   const showArrival = async ({ canvas }: DrawnAvatar): Promise<void> => {
     await Promise.allSettled(canvas.getAnimations().map(({ finished }) => finished));
     loop.drawAllFramesFor(arrivalMs);
   };
 
-  const followPerson = (): void => {
+  const onPersonActive = (): void => {
     ripplesUntilMs = page.performance.now() + activeMs;
     loop.drawAllFramesFor(activeMs);
   };
 
-  const pointerOf = (avatar: DrawnAvatar): Pointer => (avatar === watched ? pointer : noPointer);
+  const pointerOf = (avatar: DrawnAvatar): Pointer =>
+    avatar === underPointer ? pointer : noPointer;
 
   const onPointerMove = (event: PointerEvent): void => {
     const area =
       event.target instanceof page.Element ? event.target.closest("[data-avatar-area]") : null;
     const avatar = area === null ? undefined : avatarsByArea.get(area);
-    watched = avatar ?? watched;
+    underPointer = avatar ?? underPointer;
     pointerEndsAtMs = Number.POSITIVE_INFINITY;
     if (avatar === undefined) {
       pointer = noPointer;
       return;
     }
-    followPerson();
+    onPersonActive();
     const box = avatar.canvas.getBoundingClientRect();
     const reach = Math.max(box.width, 120);
     const clamp = (part: number): number => Math.min(1, Math.max(-1, part));
@@ -215,7 +216,7 @@ export const createAvatarRenderer = (
 
   return {
     add(canvas, options) {
-      const ratio = Math.min(page.devicePixelRatio || 1, pixelRatioCap);
+      const ratio = Math.min(page.devicePixelRatio || 1, maxPixelRatio);
       const side = options.live ? livePixels : Math.round(options.size * ratio);
       canvas.width = side;
       canvas.height = side;
@@ -224,9 +225,9 @@ export const createAvatarRenderer = (
         context: canvas.getContext("2d") as Context,
         options,
         portrait: undefined,
-        paintedFrom: "",
+        looksKey: "",
         seed: "",
-        motion: createMotion(temperOf(averageMood), 0),
+        motion: createMotion(avatarTemperOf(averageLooks), 0),
         halo: undefined,
         body: undefined,
         grain: undefined,
@@ -242,49 +243,57 @@ export const createAvatarRenderer = (
       visibility.observe(canvas);
       return {
         setLooks(looks, asleep) {
-          const isOther = applyLooks(avatar, looks, asleep);
-          if (isOther && !reducedMotion.matches)
+          const isOtherNara = applyLooks(avatar, looks, asleep);
+          if (isOtherNara && !reducedMotion.matches)
             canvas.animate([{ opacity: 0 }, { opacity: 1 }], 700);
           loop.start();
         },
         pat() {
           avatar.motion.pat();
-          followPerson();
+          onPersonActive();
         },
         remove() {
           visibility.unobserve(canvas);
           avatars.delete(canvas);
           if (avatarsByArea.get(options.pointerArea) === avatar)
             avatarsByArea.delete(options.pointerArea);
-          if (watched === avatar) watched = undefined;
+          if (underPointer === avatar) underPointer = undefined;
         },
       };
     },
   };
 };
 
-const averageMood = { personality: { agreeableness: 50, sociability: 50, chill: 50 }, buzz: 0 };
+const averageLooks = { personality: { agreeableness: 50, sociability: 50, chill: 50 }, buzz: 0 };
 
 /** Returns true if the avatar now shows another nara. */
 const applyLooks = (avatar: DrawnAvatar, looks: AvatarLooks, asleep: boolean): boolean => {
   const seed = seedOf(looks);
-  const mood = Math.min(Math.max(Math.round(looks.buzz), 0), 12);
+  const buzz = Math.min(Math.max(Math.round(looks.buzz), 0), 12);
   const { agreeableness, sociability, chill } = looks.personality;
-  const from = [seed, looks.aura.primary, agreeableness, sociability, chill, mood, asleep].join();
-  if (from === avatar.paintedFrom) return false;
+  const looksKey = [
+    seed,
+    looks.aura.primary,
+    agreeableness,
+    sociability,
+    chill,
+    buzz,
+    asleep,
+  ].join();
+  if (looksKey === avatar.looksKey) return false;
   const portrait = portraitOf(looks, asleep);
   const { silhouette, temper } = portrait;
   avatar.portrait = portrait;
-  const isFirst = avatar.paintedFrom === "";
-  const isOther = !isFirst && seed !== avatar.seed;
+  const isFirst = avatar.looksKey === "";
+  const isOtherNara = !isFirst && seed !== avatar.seed;
   if (isFirst) avatar.motion = createMotion(temper, silhouette.phase);
-  if (isOther) avatar.grain = undefined;
+  if (isOtherNara) avatar.grain = undefined;
   avatar.motion.setTemper(temper);
   avatar.seed = seed;
   avatar.asleep = asleep;
-  avatar.paintedFrom = from;
+  avatar.looksKey = looksKey;
   avatar.isPainted = false;
-  return isOther;
+  return isOtherNara;
 };
 
 const createContext = (document: Document, side: number): Context => {
@@ -294,7 +303,7 @@ const createContext = (document: Document, side: number): Context => {
   return canvas.getContext("2d") as Context;
 };
 
-const paintSprites = (avatar: DrawnAvatar, glint = 1): void => {
+const paintLayers = (avatar: DrawnAvatar, glint = 1): void => {
   const { portrait } = avatar;
   if (portrait === undefined) return;
   const side = avatar.canvas.width;
@@ -321,7 +330,7 @@ const draw = (avatar: DrawnAvatar, nowMs: number, pointer: Pointer, isRepainted 
   const side = avatar.canvas.width;
   if (isRepainted) {
     avatar.drift += pose.drift;
-    paintSprites(avatar, pose.glint);
+    paintLayers(avatar, pose.glint);
   }
   context.setTransform(1, 0, 0, 1, 0, 0);
   context.clearRect(0, 0, side, side);

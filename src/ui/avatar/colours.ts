@@ -14,23 +14,27 @@ export interface AvatarColours {
 
 const unknownAura: Oklch = { l: 0.67, c: 0.013, h: 65 };
 
-/** Between the lightest ground by night and the darkest one by day (theme/tokens.ts). */
+/** An avatar is lighter than all backgrounds by night, and darker than all by day (theme/tokens.ts). */
 const darkest = 0.6;
 const lightest = 0.735;
-const gold = 85;
+const goldHue = 85;
 
 export const avatarColours = ({
   aura,
   personality,
 }: Pick<NaraLooks, "aura" | "personality">): AvatarColours => {
-  const known = hexToOklch(aura.primary);
-  const base = known ?? unknownAura;
+  const auraColour = hexToOklch(aura.primary);
+  const base = auraColour ?? unknownAura;
   const h = (base.h - 10 + 24 * fraction(personality.agreeableness) + 360) % 360;
   // Orange and yellow turn brown if they are dark or dull, so they are lighter and stronger.
-  const warmth = within(0, 1.7 - Math.abs(h - gold) / 45, 1);
-  const own = within(darkest, base.l + 0.02 + 0.1 * fraction(personality.sociability), lightest);
-  const l = own + (lightest - own) * warmth;
-  const c = known ? within(0.11 + 0.05 * warmth, base.c * 1.15, 0.24) : base.c;
+  const warmth = within(0, 1.7 - Math.abs(h - goldHue) / 45, 1);
+  const baseLightness = within(
+    darkest,
+    base.l + 0.02 + 0.1 * fraction(personality.sociability),
+    lightest,
+  );
+  const l = baseLightness + (lightest - baseLightness) * warmth;
+  const c = auraColour ? within(0.11 + 0.05 * warmth, base.c * 1.15, 0.24) : base.c;
   // The shadow of yellow is orange, and that of yellowish green is green.
   const shadowHue = h + (h < 105 ? -22 : 22) * warmth;
   return {

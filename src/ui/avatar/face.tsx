@@ -1,4 +1,4 @@
-/** The small picture of a nara, by its name. If my nara has not met it, the first letter stands for it. */
+/** The small picture of a nara, by its name. If my nara has not met it, it shows the first letter. */
 import { Show } from "solid-js";
 import type { NaraLooks } from "../../nara/view/view.ts";
 import { usePage } from "../page-context.ts";
@@ -19,7 +19,7 @@ export const Face = (props: { readonly name: string; readonly size: number }) =>
   );
 };
 
-/** The name itself always stands beside it. */
+/** Hidden from screen readers, because the name is always shown beside it. */
 const Initial = (props: { readonly name: string; readonly size: number }) => (
   <span class="initial" style={{ "font-size": `${props.size / 2}px` }} aria-hidden="true">
     {[...props.name][0]}

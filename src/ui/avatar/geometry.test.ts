@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { avatarColours } from "./colours.ts";
-import { haloOf, lobesOf, rimOf, silhouetteOf, temperOf } from "./geometry.ts";
+import { avatarTemperOf, haloOf, lobesOf, rimOf, silhouetteOf } from "./geometry.ts";
 
 const trait = fc.integer({ min: 0, max: 100 });
 const personality = fc.record({ agreeableness: trait, sociability: trait, chill: trait });
@@ -36,7 +36,7 @@ test("the whole avatar stays inside its canvas while it breathes", () => {
       fc.double({ min: 0, max: 100, noNaN: true }),
       (id, p, buzz, drift) => {
         const silhouette = silhouetteOf(id);
-        const temper = temperOf({ personality: p, buzz });
+        const temper = avatarTemperOf({ personality: p, buzz });
         const edge = [...rimOf(silhouette, drift), ...haloOf(silhouette, temper, drift)];
         for (const lobe of lobesOf(silhouette, drift)) {
           edge.push(Math.abs(lobe.x) + lobe.width, Math.abs(lobe.y) + lobe.height);
@@ -54,11 +54,14 @@ test("the rim closes without a seam", () => {
 });
 
 test("a calm nara is slow and hardly reacts; a sociable one moves to the pointer, a hermit away from it", () => {
-  const calm = temperOf({
+  const calm = avatarTemperOf({
     personality: { agreeableness: 50, sociability: 100, chill: 100 },
     buzz: 0,
   });
-  const wild = temperOf({ personality: { agreeableness: 50, sociability: 0, chill: 0 }, buzz: 0 });
+  const wild = avatarTemperOf({
+    personality: { agreeableness: 50, sociability: 0, chill: 0 },
+    buzz: 0,
+  });
   expect(calm.speed).toBeCloseTo(0.12);
   expect(wild.speed).toBeCloseTo(0.45);
   expect(calm.response).toBeLessThan(wild.response);
@@ -68,7 +71,9 @@ test("a calm nara is slow and hardly reacts; a sociable one moves to the pointer
 
 test("buzz above twelve changes nothing", () => {
   const p = { agreeableness: 50, sociability: 50, chill: 50 };
-  expect(temperOf({ personality: p, buzz: 12 })).toEqual(temperOf({ personality: p, buzz: 182 }));
+  expect(avatarTemperOf({ personality: p, buzz: 12 })).toEqual(
+    avatarTemperOf({ personality: p, buzz: 182 }),
+  );
 });
 
 test("an invalid aura still gives colours", () => {

@@ -4,7 +4,7 @@
  * personality. Pure functions.
  */
 import type { NaraLooks } from "../../nara/view/view.ts";
-import { avatarSeed, createDraw, latticeNoise, valueNoise } from "./seeds.ts";
+import { avatarSeed, createAvatarRandom, latticeNoise, valueNoise } from "./seeds.ts";
 
 export type Shape = "round" | "tall" | "wide" | "ring" | "cluster";
 
@@ -21,18 +21,20 @@ export interface Silhouette {
   /** Half width and half height, in parts of the size. */
   readonly halfWidth: number;
   readonly halfHeight: number;
+  /** Seed of the noise that shapes the halo. */
   readonly field: number;
+  /** Seed of the grain on the body. */
   readonly noise: number;
   /** Phase of the breathing at the start, radians. */
   readonly phase: number;
 }
 
-export interface Temper {
+export interface AvatarTemper {
   /** Breaths a second, .45 (restless) to .12 (calm). */
   readonly speed: number;
   /** The part of the velocity that remains after 1/60 s, 0.72–0.90. */
   readonly damping: number;
-  /** Parts of the size. */
+  /** How far it floats up and down, in parts of the size. */
   readonly bob: number;
   readonly bodyBlur: number;
   readonly haloBlur: number;
@@ -68,12 +70,12 @@ const haloRadius = 0.38;
 
 /** `seed` is the nara's id, or its name while the id is unknown. */
 export const silhouetteOf = (seed: string): Silhouette => {
-  const draw = createDraw(avatarSeed("geometry", seed));
-  const shape = shapes[Math.floor(draw() * shapes.length)] ?? "round";
-  const wobble = 0.08 + draw() * 0.12;
-  const bias = draw() * 0.4 - 0.2;
-  const lobes = 3 + Math.floor(draw() * 4);
-  const hole = shape === "ring" ? 0.35 + draw() * 0.2 : 0;
+  const random = createAvatarRandom(avatarSeed("geometry", seed));
+  const shape = shapes[Math.floor(random() * shapes.length)] ?? "round";
+  const wobble = 0.08 + random() * 0.12;
+  const bias = random() * 0.4 - 0.2;
+  const lobes = 3 + Math.floor(random() * 4);
+  const hole = shape === "ring" ? 0.35 + random() * 0.2 : 0;
   const [wide, high] = stretch[shape];
   return {
     shape,
@@ -89,26 +91,26 @@ export const silhouetteOf = (seed: string): Silhouette => {
   };
 };
 
-/** Buzz past 12 changes nothing; unknown numbers count as the middle. */
-export const temperOf = ({
+/** Buzz above 12 counts as 12. A trait that is not a finite number counts as 50. */
+export const avatarTemperOf = ({
   personality,
   buzz,
-}: Pick<NaraLooks, "personality" | "buzz">): Temper => {
+}: Pick<NaraLooks, "personality" | "buzz">): AvatarTemper => {
   const chill = fraction(personality.chill);
   const sociable = fraction(personality.sociability);
   const agreeable = fraction(personality.agreeableness);
-  const vibe = (sociable + Math.min(Math.max(buzz, 0), 12) / 12) / 2;
+  const liveliness = (sociable + Math.min(Math.max(buzz, 0), 12) / 12) / 2;
   const follow = (0.7 * sociable + 0.3 * agreeable) * 2 - 1;
   return {
-    speed: between(0.45, 0.12, chill),
-    damping: between(0.72, 0.9, chill),
-    bob: between(0.04, 0.02, chill),
-    bodyBlur: between(0.28, 0.18, chill),
-    haloBlur: between(0.16, 0.26, vibe),
-    haloDepth: between(0.04, 0.09, vibe) + 0.03 * chill,
-    haloFrequency: between(1.2, 1.8, vibe),
+    speed: interpolate(0.45, 0.12, chill),
+    damping: interpolate(0.72, 0.9, chill),
+    bob: interpolate(0.04, 0.02, chill),
+    bodyBlur: interpolate(0.28, 0.18, chill),
+    haloBlur: interpolate(0.16, 0.26, liveliness),
+    haloDepth: interpolate(0.04, 0.09, liveliness) + 0.03 * chill,
+    haloFrequency: interpolate(1.2, 1.8, liveliness),
     follow,
-    response: (0.35 + 0.65 * Math.abs(follow)) * between(1, 0.3, chill),
+    response: (0.35 + 0.65 * Math.abs(follow)) * interpolate(1, 0.3, chill),
   };
 };
 
@@ -150,7 +152,7 @@ export const lobesOf = (silhouette: Silhouette, drift: number): readonly Lobe[] 
   });
 
 /** The edge of the halo: 48 points with smooth noise. */
-export const haloOf = (silhouette: Silhouette, temper: Temper, drift: number): Outline => {
+export const haloOf = (silhouette: Silhouette, temper: AvatarTemper, drift: number): Outline => {
   const outline: number[] = [];
   for (let at = 0; at < 48; at++) {
     const angle = (at / 48) * Math.PI * 2;
@@ -168,4 +170,5 @@ export const haloOf = (silhouette: Silhouette, temper: Temper, drift: number): O
 const fraction = (trait: number): number =>
   Number.isFinite(trait) ? Math.min(1, Math.max(0, trait / 100)) : 0.5;
 
-const between = (from: number, to: number, amount: number): number => from + (to - from) * amount;
+const interpolate = (from: number, to: number, amount: number): number =>
+  from + (to - from) * amount;

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { temperOf } from "./geometry.ts";
+import { avatarTemperOf } from "./geometry.ts";
 import { createMotion, noPointer } from "./motion.ts";
 
 const temper = (sociability: number, chill: number) =>
-  temperOf({ personality: { agreeableness: sociability, sociability, chill }, buzz: 0 });
+  avatarTemperOf({ personality: { agreeableness: sociability, sociability, chill }, buzz: 0 });
 
 const watch = (sociability: number, pointerX: number): number => {
   const motion = createMotion(temper(sociability, 10), 0);

@@ -1,5 +1,5 @@
 /** Computes how an avatar moves by itself and how it reacts to the pointer, like a spring. */
-import type { Temper } from "./geometry.ts";
+import type { AvatarTemper } from "./geometry.ts";
 
 /** Position of the pointer, −1..1 from the centre of the avatar, and whether it is near. */
 export interface Pointer {
@@ -27,7 +27,7 @@ export interface Motion {
   /** Moves on by `seconds`, at most 0.5, and returns the new pose. */
   step(seconds: number, pointer: Pointer): Readonly<Pose>;
   /** Changes the temper without a jump in the movement. */
-  setTemper(temper: Temper): void;
+  setTemper(temper: AvatarTemper): void;
   /** Squashes the avatar, which then swings back. */
   pat(): void;
 }
@@ -37,11 +37,11 @@ export const noPointer: Pointer = { x: 0, y: 0, near: false };
 /** Largest offset of the spring (docs/protocol/ui-and-api.md §a Avatar). */
 const maxOffset = 0.12;
 
-export const createMotion = (born: Temper, phase: number): Motion => {
-  let temper = born;
-  let turn = phase;
-  let seenX = 0;
-  let seenY = 0;
+export const createMotion = (initialTemper: AvatarTemper, initialPhase: number): Motion => {
+  let temper = initialTemper;
+  let phaseRadians = initialPhase;
+  let smoothedPointerX = 0;
+  let smoothedPointerY = 0;
   let attention = 0;
   let x = 0;
   let y = 0;
@@ -64,14 +64,14 @@ export const createMotion = (born: Temper, phase: number): Motion => {
 
   const tick = (frames: number, pointer: Pointer): void => {
     const ease = 1 - (pointer.near ? 0.88 : 0.95) ** frames;
-    seenX += ((pointer.near ? pointer.x : 0) - seenX) * ease;
-    seenY += ((pointer.near ? pointer.y : 0) - seenY) * ease;
+    smoothedPointerX += ((pointer.near ? pointer.x : 0) - smoothedPointerX) * ease;
+    smoothedPointerY += ((pointer.near ? pointer.y : 0) - smoothedPointerY) * ease;
     attention += ((pointer.near ? 1 : 0) - attention) * (1 - 0.92 ** frames);
     const pull = temper.follow * temper.response * maxOffset;
     const stiffness = 0.08 + attention * 0.06;
-    const kept = temper.damping ** frames;
-    speedX = (speedX + (seenX * pull - x) * stiffness * frames) * kept;
-    speedY = (speedY + (seenY * pull - y) * stiffness * frames) * kept;
+    const dampingFactor = temper.damping ** frames;
+    speedX = (speedX + (smoothedPointerX * pull - x) * stiffness * frames) * dampingFactor;
+    speedY = (speedY + (smoothedPointerY * pull - y) * stiffness * frames) * dampingFactor;
     x = clamp(x + speedX * frames, maxOffset);
     y = clamp(y + speedY * frames, maxOffset);
     squashSpeed = (squashSpeed - squash * 0.09 * frames) * 0.9 ** frames;
@@ -80,24 +80,29 @@ export const createMotion = (born: Temper, phase: number): Motion => {
 
   return {
     step(seconds, pointer) {
-      const passed = Math.min(Math.max(seconds, 0), 0.5);
-      const near = Math.min(1, Math.hypot(seenX, seenY)) * attention;
-      const turned = passed * (1 + near * 0.8) * temper.speed * Math.PI * 2;
-      turn += turned;
-      for (let rest = passed * 60; rest > 0; rest -= 1) tick(Math.min(1, rest), pointer);
+      const stepSeconds = Math.min(Math.max(seconds, 0), 0.5);
+      const near = Math.min(1, Math.hypot(smoothedPointerX, smoothedPointerY)) * attention;
+      const stepRadians = stepSeconds * (1 + near * 0.8) * temper.speed * Math.PI * 2;
+      phaseRadians += stepRadians;
+      for (let framesLeft = stepSeconds * 60; framesLeft > 0; framesLeft -= 1)
+        tick(Math.min(1, framesLeft), pointer);
 
-      const breath = 0.99 + 0.06 * Math.sin(turn);
+      const breath = 0.99 + 0.06 * Math.sin(phaseRadians);
       const startle = near * (0.04 + 0.5 * temper.bob);
-      pose.x = x + Math.sin(turn * 0.31) * 0.01 + Math.cos(turn * 1.9) * startle * 0.2;
-      pose.y = y + Math.sin(turn * 0.5 + 1.2) * temper.bob + Math.sin(turn * 2.3) * startle * 0.3;
+      pose.x =
+        x + Math.sin(phaseRadians * 0.31) * 0.01 + Math.cos(phaseRadians * 1.9) * startle * 0.2;
+      pose.y =
+        y +
+        Math.sin(phaseRadians * 0.5 + 1.2) * temper.bob +
+        Math.sin(phaseRadians * 2.3) * startle * 0.3;
       pose.scaleX = breath * (1 + squash) * (1 - Math.abs(x) * 0.3);
       pose.scaleY = (2 - breath) * 0.5 * (1 - squash) + breath * 0.5;
-      pose.tilt = clamp(Math.sin(turn * 0.25 + 0.9) * 0.07 + x * 0.6 + squash * 0.1, 0.16);
+      pose.tilt = clamp(Math.sin(phaseRadians * 0.25 + 0.9) * 0.07 + x * 0.6 + squash * 0.1, 0.16);
       pose.haloX = x * 0.35;
       pose.haloY = y * 0.35;
-      pose.haloScale = 0.98 + 0.04 * Math.sin(turn * 0.5 + 0.4) + squash * 0.3;
+      pose.haloScale = 0.98 + 0.04 * Math.sin(phaseRadians * 0.5 + 0.4) + squash * 0.3;
       pose.glint = 1 + startle * 6 + Math.abs(squash);
-      pose.drift = turned * 0.16;
+      pose.drift = stepRadians * 0.16;
       return pose;
     },
     setTemper(changed) {
@@ -109,4 +114,4 @@ export const createMotion = (born: Temper, phase: number): Motion => {
   };
 };
 
-const clamp = (value: number, most: number): number => Math.min(most, Math.max(-most, value));
+const clamp = (value: number, limit: number): number => Math.min(limit, Math.max(-limit, value));

@@ -4,12 +4,19 @@
  * make the blur, because not every browser has canvas filters.
  */
 import { type AvatarColours, cssColour } from "./colours.ts";
-import { haloOf, lobesOf, type Outline, rimOf, type Silhouette, type Temper } from "./geometry.ts";
+import {
+  type AvatarTemper,
+  haloOf,
+  lobesOf,
+  type Outline,
+  rimOf,
+  type Silhouette,
+} from "./geometry.ts";
 import { latticeNoise } from "./seeds.ts";
 
 export interface Portrait {
   readonly silhouette: Silhouette;
-  readonly temper: Temper;
+  readonly temper: AvatarTemper;
   readonly colours: AvatarColours;
 }
 
@@ -71,8 +78,8 @@ export const paintBody = (
   context.globalCompositeOperation = "source-atop";
   context.setTransform(s, 0, 0, s, size / 2, size / 2);
   const pixel = 0.6 / s;
-  ghost(context, pixel, -pixel * 0.66, cssColour(colours.highlight, 0.11), shape);
-  ghost(context, -pixel, pixel * 0.66, cssColour(colours.shadow, 0.08), shape);
+  paintGhost(context, pixel, -pixel * 0.66, cssColour(colours.highlight, 0.11), shape);
+  paintGhost(context, -pixel, pixel * 0.66, cssColour(colours.shadow, 0.08), shape);
 
   const fog = context.createLinearGradient(0, -0.12, 0, 0.5);
   fog.addColorStop(0, "rgb(255 255 255 / 0)");
@@ -128,12 +135,12 @@ const paintBlurred = (
   colour: string,
   shape: () => void,
 ): void => {
-  const away = size * 4;
+  const offsetX = size * 4;
   const s = size * bodyShare;
   context.shadowColor = colour;
   context.shadowBlur = blur;
-  context.shadowOffsetX = away;
-  context.setTransform(s, 0, 0, s, size / 2 - away, size / 2);
+  context.shadowOffsetX = offsetX;
+  context.setTransform(s, 0, 0, s, size / 2 - offsetX, size / 2);
   context.fillStyle = "#000";
   shape();
   context.fill();
@@ -142,7 +149,14 @@ const paintBlurred = (
   context.shadowOffsetX = 0;
 };
 
-const ghost = (context: Context, x: number, y: number, colour: string, shape: () => void): void => {
+/** A ghost is a faint copy of the body, moved by less than a pixel. */
+const paintGhost = (
+  context: Context,
+  x: number,
+  y: number,
+  colour: string,
+  shape: () => void,
+): void => {
   context.translate(x, y);
   context.fillStyle = colour;
   shape();

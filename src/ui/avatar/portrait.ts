@@ -1,7 +1,7 @@
 /** Derives what paint.ts needs from the looks of a nara. */
 import type { NaraLooks } from "../../nara/view/view.ts";
 import { avatarColours } from "./colours.ts";
-import { silhouetteOf, temperOf } from "./geometry.ts";
+import { avatarTemperOf, silhouetteOf } from "./geometry.ts";
 import type { Portrait } from "./paint.ts";
 
 export type AvatarLooks = Pick<NaraLooks, "name" | "id" | "aura" | "personality" | "buzz">;
@@ -15,7 +15,7 @@ export const portraitOf = (looks: AvatarLooks, asleep: boolean): Portrait => {
   const pale = (colour: typeof colours.dominant) => ({ ...colour, c: colour.c * 0.3 });
   return {
     silhouette: silhouetteOf(seedOf(looks)),
-    temper: temperOf(looks),
+    temper: avatarTemperOf(looks),
     colours: asleep
       ? {
           dominant: pale(colours.dominant),

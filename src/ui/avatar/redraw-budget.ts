@@ -12,15 +12,16 @@ const minPerFrame = 12;
 const maxPerFrame = 120;
 
 export const createRedrawBudget = (): RedrawBudget => {
-  let size = 40;
-  let displayMs = 1000 / 60;
+  let avatarsPerFrame = 40;
+  let refreshIntervalMs = 1000 / 60;
   return {
     recordFrame(frameMs) {
       if (frameMs <= 0 || frameMs > 250) return;
-      displayMs = Math.min(displayMs * 1.001, Math.max(frameMs, 4), 1000 / 30);
-      if (frameMs > displayMs * 1.4) size = Math.max(minPerFrame, size * 0.85);
-      else size = Math.min(maxPerFrame, size + 0.25);
+      refreshIntervalMs = Math.min(refreshIntervalMs * 1.001, Math.max(frameMs, 4), 1000 / 30);
+      if (frameMs > refreshIntervalMs * 1.4)
+        avatarsPerFrame = Math.max(minPerFrame, avatarsPerFrame * 0.85);
+      else avatarsPerFrame = Math.min(maxPerFrame, avatarsPerFrame + 0.25);
     },
-    perFrame: () => Math.floor(size),
+    perFrame: () => Math.floor(avatarsPerFrame),
   };
 };

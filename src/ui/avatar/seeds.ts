@@ -13,8 +13,8 @@ export const avatarSeed = (label: string, id: string): number => {
   return hash >>> 0;
 };
 
-/** mulberry32: each call draws the next number in [0, 1). */
-export const createDraw = (seed: number): (() => number) => {
+/** mulberry32: each call returns the next number in [0, 1). */
+export const createAvatarRandom = (seed: number): (() => number) => {
   let state = seed;
   return () => {
     state = (state + 0x6d2b79f5) | 0;

@@ -7,10 +7,10 @@ import type {
 } from "../../nara/view/view.ts";
 import type { checkpointTexts } from "../texts/en/checkpoints.ts";
 
-type Texts = typeof checkpointTexts;
+type CheckpointTexts = typeof checkpointTexts;
 
 /** The progress or the result of a vote. */
-export const ballotStatus = (texts: Texts, ballot: BallotView): string => {
+export const ballotStatus = (texts: CheckpointTexts, ballot: BallotView): string => {
   const { votes, expected, outcome, round } = ballot;
   if (outcome?.is === "agreed") return texts.agreed(largestGroup(ballot).length);
   if (outcome !== null) return texts.failed(outcome.why);
@@ -18,23 +18,27 @@ export const ballotStatus = (texts: Texts, ballot: BallotView): string => {
 };
 
 /** "42 s left"; "" after the vote. */
-export const timeLeft = (texts: Texts, { endsAtMs, outcome }: BallotView, nowMs: number): string =>
+export const timeLeft = (
+  texts: CheckpointTexts,
+  { endsAtMs, outcome }: BallotView,
+  nowMs: number,
+): string =>
   outcome === null ? texts.secondsLeft(Math.max(0, Math.ceil((endsAtMs - nowMs) / 1000))) : "";
 
 /** How a neighbour voted. */
-export const voteText = (texts: Texts, { agrees, signed }: BallotVoteView): string =>
+export const voteText = (texts: CheckpointTexts, { agrees, signed }: BallotVoteView): string =>
   agrees ? texts.agrees : texts.disagrees(texts.figures(signed));
 
 /** How my nara voted about another one. */
 export const ownVoteText = (
-  texts: Texts,
+  texts: CheckpointTexts,
   { round, agreed, signed }: AnswerView,
   ago: string,
 ): string => (agreed ? texts.ownVoteFor : texts.ownVoteAgainst)(ago, round, texts.figures(signed));
 
 /** Names the checkpoint before this one. */
 export const previousText = (
-  texts: Texts,
+  texts: CheckpointTexts,
   { previousId }: CheckpointView,
   chain: readonly CheckpointView[],
 ): string => {

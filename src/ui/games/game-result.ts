@@ -1,5 +1,5 @@
 /** How a game of rock-paper-scissors ended. */
-import type { Hand } from "../../nara/services/rock-paper-scissors/hands.ts";
+import type { Hand } from "../../nara/base/hands.ts";
 import type { GameResult } from "../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
 import type { TimelineEntry } from "../../nara/view/view.ts";
 import { compareHands, handIcons, hands } from "../../worker/protocol.ts";

@@ -1,7 +1,7 @@
 /** A dialog to play rock-paper-scissors with a neighbour. */
 
 import { createSignal, For } from "solid-js";
-import type { Hand } from "../../nara/services/rock-paper-scissors/hands.ts";
+import type { Hand } from "../../nara/base/hands.ts";
 import type { GameResult } from "../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
 import { handIcons, hands } from "../../worker/protocol.ts";
 import { Answer, createAnswer } from "../answer.tsx";

@@ -3,10 +3,8 @@
  * Phones freeze hidden pages and their nara, and continue them later.
  */
 import { onCleanup } from "solid-js";
-import { type CommandInputs, minAbsenceMs } from "../../worker/protocol.ts";
+import { type HiddenTime, minAbsenceMs } from "../../worker/protocol.ts";
 import type { NaraClient } from "../nara-client.ts";
-
-type HiddenTime = NonNullable<CommandInputs["while-away"]["hidden"]>;
 
 export interface Absence {
   /** Null for the time since the last visit. */

@@ -17,7 +17,7 @@ import { withNewLines } from "./with-new-lines.ts";
 import "./last-visit.css";
 
 /** What the note tells about one absence. */
-interface Note {
+interface AwayNote {
   readonly returnedAtMs: number | undefined;
   readonly lines: readonly NoteLine[];
   /** No more news was expected when the lines were read. */
@@ -62,7 +62,7 @@ export const WhileAway = () => {
       ...postcardLines(texts, cards, me.name),
     ];
   };
-  const [note] = createResource<Note | undefined, string>(
+  const [note] = createResource<AwayNote | undefined, string>(
     refetchKey,
     async (_, { value: before }) => {
       const returnedAtMs = absence()?.returnedAtMs;

@@ -10,12 +10,12 @@ import { openAlbum } from "../souvenirs/album.ts";
 import { movingTexts } from "../texts/en/moving.ts";
 import { GuardedButton } from "./guarded-button.tsx";
 
-export interface Arrival {
+export interface ArrivedParcel {
   readonly code: string;
   readonly parcel: Blob;
 }
 
-interface ArrivedNaraProps extends Arrival {
+interface ArrivedNaraProps extends ArrivedParcel {
   /** It comes from a website. */
   readonly isKeptGuest: boolean;
   readonly onDone?: (() => void) | undefined;

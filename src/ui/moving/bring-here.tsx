@@ -6,7 +6,7 @@ import { italic } from "../emphasis.tsx";
 import { useTexts } from "../page-context.ts";
 import { meetingPlaceTexts } from "../texts/en/meeting-place.ts";
 import { movingTexts } from "../texts/en/moving.ts";
-import { type Arrival, ArrivedNara } from "./arrived-nara.tsx";
+import { ArrivedNara, type ArrivedParcel } from "./arrived-nara.tsx";
 import { CodeForm } from "./code-form.tsx";
 import { EnterOrShowCode } from "./enter-or-show-code.tsx";
 import { waitForParcel } from "./meeting-place.ts";
@@ -30,7 +30,7 @@ export const BringHere = (props: BringHereProps) => {
   const refusals = useTexts(meetingPlaceTexts);
   const scannedCode = readMovingCode(props.code ?? "");
   const isKeptGuest = props.isKeptGuest === true;
-  const [arrival, setArrival] = createSignal<Arrival>();
+  const [arrival, setArrival] = createSignal<ArrivedParcel>();
   const shown = createAnswer();
   const entered = createAnswer();
   const shownCode = newMovingCode();

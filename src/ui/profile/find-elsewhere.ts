@@ -4,10 +4,10 @@ import { hasServer } from "../../worker/static-host.ts";
 import { addressOfFrame } from "../embed/embed-line.ts";
 import type { PageContext } from "../page-context.ts";
 
-export type Looks = Pick<EmbeddedNara, "name" | "id" | "aura" | "personality" | "isOnline">;
+export type FoundLooks = Pick<EmbeddedNara, "name" | "id" | "aura" | "personality" | "isOnline">;
 
 interface FoundNara {
-  readonly nara: Looks | undefined;
+  readonly nara: FoundLooks | undefined;
   /** The end of the last visit, if only that one knows the nara. */
   readonly seenAtMs?: number | undefined;
   /** My own nara remembers events about it. */

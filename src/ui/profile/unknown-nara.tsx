@@ -10,7 +10,7 @@ import { usePage, useTexts } from "../page-context.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { profileTexts } from "../texts/en/profile.ts";
 import { Link } from "../views/navigation.tsx";
-import { findElsewhere, type Looks } from "./find-elsewhere.ts";
+import { type FoundLooks, findElsewhere } from "./find-elsewhere.ts";
 import { isCharacterKnown } from "./known-character.ts";
 
 /** @param props.name any text, because it comes from the address. */
@@ -23,8 +23,9 @@ export const UnknownNara = (props: { readonly name: string }) => {
     (name) => findElsewhere(name, client),
   );
   /** Nobody knows whether a nara of the last visit is still online. */
-  const isAwake = ({ isOnline }: Looks): boolean => isOnline && found()?.seenAtMs === undefined;
-  const whereItIs = ({ name, isOnline }: Looks): string => {
+  const isAwake = ({ isOnline }: FoundLooks): boolean =>
+    isOnline && found()?.seenAtMs === undefined;
+  const whereItIs = ({ name, isOnline }: FoundLooks): string => {
     const seenAtMs = found()?.seenAtMs;
     if (seenAtMs === undefined) return isOnline ? texts.onlineButNotMet : texts.asleep(name);
     const ago = timeAgo(now(), seenAtMs);

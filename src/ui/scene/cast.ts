@@ -13,7 +13,7 @@ export interface PlacedNara {
  * Lets some naras come to the hill. If it is full, those that took part in no scene for the longest
  * time make room.
  *
- * @param cast those that took part last come last.
+ * @param cast sorted by their latest scene, the most recent last.
  */
 export const withNaras = (
   cast: readonly PlacedNara[],
@@ -22,14 +22,14 @@ export const withNaras = (
 ): readonly PlacedNara[] => {
   const wanted = [...new Set(names)].slice(0, places);
   const others = cast.filter(({ name, place }) => !wanted.includes(name) && place < places);
-  const stay = others.slice(Math.max(0, others.length + wanted.length - places));
-  const here = cast.filter(({ name, place }) => wanted.includes(name) && place < places);
-  const taken = [...stay, ...here].map(({ place }) => place);
+  const staying = others.slice(Math.max(0, others.length + wanted.length - places));
+  const alreadyHere = cast.filter(({ name, place }) => wanted.includes(name) && place < places);
+  const taken = [...staying, ...alreadyHere].map(({ place }) => place);
   const free = freePlaces(places, taken);
-  const came = wanted.map(
-    (name) => here.find((one) => one.name === name) ?? { name, place: free.shift() ?? 0 },
+  const placed = wanted.map(
+    (name) => alreadyHere.find((one) => one.name === name) ?? { name, place: free.shift() ?? 0 },
   );
-  return [...stay, ...came];
+  return [...staying, ...placed];
 };
 
 /** These naras change places with those in the first places, if all of them fit there. */
@@ -38,11 +38,11 @@ export const withNarasFirst = (
   names: readonly string[],
   firstPlaces: number,
 ): readonly PlacedNara[] => {
-  const theirs = cast.filter(({ name }) => names.includes(name)).map(({ place }) => place);
-  if (theirs.length > firstPlaces) return cast;
-  const free = freePlaces(firstPlaces, theirs);
+  const theirPlaces = cast.filter(({ name }) => names.includes(name)).map(({ place }) => place);
+  if (theirPlaces.length > firstPlaces) return cast;
+  const free = freePlaces(firstPlaces, theirPlaces);
   const moves = new Map<number, number>();
-  for (const place of theirs.filter((one) => one >= firstPlaces)) {
+  for (const place of theirPlaces.filter((one) => one >= firstPlaces)) {
     const first = free.shift() ?? 0;
     moves.set(place, first).set(first, place);
   }
@@ -55,7 +55,7 @@ export const withNarasFirst = (
 const freePlaces = (places: number, taken: readonly number[]): number[] =>
   Array.from({ length: places }, (_, place) => place).filter((place) => !taken.includes(place));
 
-/** News between strangers is far away if the hill is full. Nobody makes room for them. */
+/** True for news between strangers while the hill is full. They do not come to the hill. */
 export const isFarAway = (
   news: News,
   cast: readonly PlacedNara[],
@@ -76,7 +76,7 @@ export const isGoodbyeOfStranger = (
 ): boolean => name === "chau" && !isOnHill(actor);
 
 /**
- * The names of those that are no residents. The relay names up to 8 residents as guides. With 1 to 7 guides,
+ * The names of the naras that are not residents. The relay names up to 8 residents as guides. With 1 to 7 guides,
  * every other nara is a visitor. Otherwise the page cannot tell, and the result is empty.
  */
 export const visitorsAmong = (

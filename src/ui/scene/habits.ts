@@ -13,8 +13,8 @@ export type Habit = "notice-person" | keyof Spoken["habits"];
 export const habitPauseMs = 40_000;
 export const habitLastsMs = 2400;
 const movesMs = 1100;
-/** Ten pictures a second while the body moves, and two while the word disappears. */
-const picturesAtMs = [
+/** Ten frames a second while the body moves, and two while the word disappears. */
+const framesAtMs = [
   ...Array.from({ length: movesMs / 100 }, (_, at) => 100 * (at + 1)),
   2100,
   2200,
@@ -43,10 +43,10 @@ export const playHabit = (
   const words = habit === "notice-person" ? nextOf(spoken.return[temper]) : spoken.habits[habit];
   stage.move(body, movements[habit], { atMs: 0, lastsMs: movesMs });
   stage.say(body, words, { atMs: 0, lastsMs: habitLastsMs });
-  stage.showOnlyAt(picturesAtMs);
+  stage.showOnlyAt(framesAtMs);
 };
 
-const closer: Keyframe[] = [
+const comeCloser: Keyframe[] = [
   { scale: 1 },
   { scale: "1.2 1.08", offset: 0.2 },
   { scale: "1.1 1.2", offset: 0.3 },
@@ -61,7 +61,7 @@ const lean: Keyframe[] = [
   { rotate: "11deg", translate: "5% -3%", offset: 0.8 },
   { rotate: "0deg", translate: "0 0" },
 ];
-const away: Keyframe[] = [
+const turnAway: Keyframe[] = [
   { transform: "none" },
   { transform: "scale(-0.9, 0.86)", offset: 0.2 },
   { transform: "scale(-0.9, 0.86)", offset: 0.85 },
@@ -69,10 +69,10 @@ const away: Keyframe[] = [
 ];
 
 const movements: Readonly<Record<Habit, Keyframe[]>> = {
-  "notice-person": closer,
+  "notice-person": comeCloser,
   doze: [{ scale: 1 }, { scale: "1.05 0.9" }, { scale: "1.05 0.9" }, { scale: 1 }],
   hum: swing,
   "look-at-the-sky": lean,
   stretch: [{ scale: 1 }, { scale: "1.12 0.82" }, { scale: "0.88 1.18" }, { scale: 1 }],
-  "turn-away": away,
+  "turn-away": turnAway,
 };

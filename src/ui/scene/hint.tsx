@@ -10,7 +10,7 @@ import { dayOf, visitGarden } from "./garden.ts";
 
 /** Long enough to read the invitation. Later visits do not show it. */
 const readAfterMs = 10_000;
-/** Then the invitation ends also without a touch. */
+/** After this time, the invitation ends even without a touch. */
 const invitesForMs = 40_000;
 
 interface HintProps {

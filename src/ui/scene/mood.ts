@@ -11,7 +11,7 @@ export interface Mood {
   at(nowMs: number): number;
 }
 
-/** After this time, half of it is forgotten. */
+/** In this time, the mood goes half of the way back to 0. */
 const halfLifeMs = 180_000;
 
 export const createMood = (): Mood => {
@@ -32,8 +32,8 @@ const pleasant: ReadonlySet<SceneName> = new Set([
   ...(["postcard-home", "postcard-passes"] as const),
 ]);
 
-/** What a piece of news about my nara does to its mood. */
-export const feelingAbout = ({ name, target }: News, myName: string, temper: Temper): number => {
+/** How much a piece of news about my nara changes its mood. */
+export const moodChangeOf = ({ name, target }: News, myName: string, temper: Temper): number => {
   if (name === "social tease" && target === myName) return temper === "lively" ? 0.2 : -0.5;
   if (name === "game lost") return -0.2;
   return pleasant.has(name) ? 0.1 : 0;

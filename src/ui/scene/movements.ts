@@ -6,14 +6,14 @@ export const moveTo = ({ x, y }: Point): Keyframe => ({
   translate: `${x.toFixed(1)}px ${y.toFixed(1)}px`,
 });
 
-/** The centre of a thing stays this far below the upper edge, which is near on a small stage. */
-const leastY = 14;
+/** The centre of a thing stays at least this far below the upper edge. This matters on a small stage. */
+const minY = 14;
 
 /** A path through the air, at most `height` px above the straight line at its middle. */
 export const arc = (from: Point, to: Point, height: number): Keyframe[] =>
   Array.from({ length: 9 }, (_, step) => {
     const part = step / 8;
-    const room = Math.max(0, (from.y + to.y) / 2 - leastY);
+    const room = Math.max(0, (from.y + to.y) / 2 - minY);
     const lift = 4 * Math.min(height, room) * part * (1 - part);
     return {
       ...moveTo({ x: from.x + (to.x - from.x) * part, y: from.y + (to.y - from.y) * part - lift }),
@@ -22,7 +22,7 @@ export const arc = (from: Point, to: Point, height: number): Keyframe[] =>
   });
 
 export const pop = ({ x, y }: Point): Keyframe[] => {
-  const at = moveTo({ x, y: Math.max(y, leastY) });
+  const at = moveTo({ x, y: Math.max(y, minY) });
   return [
     { ...at, scale: 0 },
     { ...at, scale: 1.3, offset: 0.12 },
@@ -62,17 +62,17 @@ export const bows: Readonly<Record<Temper, Keyframe[]>> = {
 export const wave: Keyframe[] = [0, -16, 14, -16, 14, -10, 0].map((angle) => ({
   transform: `rotate(${angle}deg)`,
 }));
-/** It leans towards what it watches. @param way 1 for the right, −1 for the left */
-export const watch = (way: number): Keyframe[] => [
+/** It leans towards what it watches. @param direction 1 for the right, −1 for the left */
+export const watch = (direction: number): Keyframe[] => [
   { transform: "none" },
-  { transform: `translateX(${way * 4}%) rotate(${way * 9}deg)`, offset: 0.2 },
-  { transform: `translateX(${way * 4}%) rotate(${way * 9}deg)`, offset: 0.8 },
+  { transform: `translateX(${direction * 4}%) rotate(${direction * 9}deg)`, offset: 0.2 },
+  { transform: `translateX(${direction * 4}%) rotate(${direction * 9}deg)`, offset: 0.8 },
   { transform: "none" },
 ];
 /** A hand that appears at a point and waves. */
 export const wavingHand = (at: Point): Keyframe[] =>
   [0, -25, 20, -25, 20, -25, 20, -25, 0].map((angle) => ({
-    ...moveTo({ x: at.x, y: Math.max(at.y, leastY) }),
+    ...moveTo({ x: at.x, y: Math.max(at.y, minY) }),
     rotate: `${angle}deg`,
     scale: angle === 0 ? 0 : 1.2,
   }));
@@ -96,33 +96,33 @@ export const stretch: Keyframe[] = [
   { transform: "none" },
 ];
 
-/** What a teased nara does. @param way 1 if the pebble came from the left, −1 from the right */
-export const flinch: Readonly<Record<Temper, (way: number) => Keyframe[]>> = {
+/** What a teased nara does. @param direction 1 if the pebble came from the left, −1 from the right */
+export const flinch: Readonly<Record<Temper, (direction: number) => Keyframe[]>> = {
   // It hardly moves.
-  calm: (way) => [
+  calm: (direction) => [
     { transform: "none" },
-    { transform: `rotate(${way * 3}deg)`, offset: 0.1 },
+    { transform: `rotate(${direction * 3}deg)`, offset: 0.1 },
     { transform: "none" },
   ],
   // It shrinks and moves aside.
-  shy: (way) => [
+  shy: (direction) => [
     { transform: "none" },
-    { transform: `translateX(${way * 12}%) scale(0.7)`, offset: 0.12 },
-    { transform: `translateX(${way * 12}%) scale(0.62)`, offset: 0.75 },
+    { transform: `translateX(${direction * 12}%) scale(0.7)`, offset: 0.12 },
+    { transform: `translateX(${direction * 12}%) scale(0.62)`, offset: 0.75 },
     { transform: "none" },
   ],
   // It turns its back.
-  proud: (way) => [
+  proud: (direction) => [
     { transform: "none" },
-    { transform: `rotate(${way * 16}deg)`, offset: 0.1 },
-    { transform: `rotate(${way * 8}deg) scaleX(-1)`, offset: 0.3 },
-    { transform: `rotate(${way * 8}deg) scaleX(-1) scaleY(1.06)`, offset: 0.85 },
+    { transform: `rotate(${direction * 16}deg)`, offset: 0.1 },
+    { transform: `rotate(${direction * 8}deg) scaleX(-1)`, offset: 0.3 },
+    { transform: `rotate(${direction * 8}deg) scaleX(-1) scaleY(1.06)`, offset: 0.85 },
     { transform: "none" },
   ],
   // It laughs.
-  lively: (way) => [
+  lively: (direction) => [
     { transform: "none" },
-    { transform: `rotate(${way * 18}deg)`, offset: 0.08 },
+    { transform: `rotate(${direction * 18}deg)`, offset: 0.08 },
     ...[1, 0, 1, 0, 1, 0, 1, 0].map((up, step) => ({
       transform: up === 1 ? "scale(1.08, 0.9)" : "scale(0.95, 1.07)",
       offset: 0.2 + step * 0.09,

@@ -38,8 +38,8 @@ export interface Players {
 
 type Play = (stage: Stage, news: readonly [News, ...News[]], players: Players) => void;
 
-/** Time in which a nara that was not on the hill comes there. */
-const comingMs = 700;
+/** Time that a nara needs to come onto the hill. */
+const entranceMs = 700;
 
 export const play = (stage: Stage, crowd: readonly News[], players: Players): void => {
   const [first, ...others] = crowd;
@@ -71,7 +71,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
       const greeter = stage.body(actor);
       if (greeter === undefined || mine === undefined) return;
       const temper = temperIn(players, actor);
-      const atMs = comingMs + at * 260;
+      const atMs = entranceMs + at * 260;
       const near = { shy: 0.2, calm: 0.32, proud: 0.36, lively: 0.44 }[temper];
       // In a crowd, they would end up on top of each other.
       const part = news.length > 1 ? near / 2 : near;
@@ -152,9 +152,9 @@ const plays: Readonly<Record<PlayName, Play>> = {
     const owner = stage.body(target);
     const sky = { x: from.x + stage.scaled(300), y: stage.scaled(-60) };
     const to = owner && owner !== carrier ? stage.centreOf(owner) : sky;
-    stage.move(carrier, hop, { atMs: comingMs, lastsMs: 700 });
+    stage.move(carrier, hop, { atMs: entranceMs, lastsMs: 700 });
     stage.add("postcard", icon, arc(from, to, stage.scaled(90)), {
-      atMs: comingMs + 500,
+      atMs: entranceMs + 500,
       lastsMs: 2600,
     });
   },
@@ -164,17 +164,17 @@ const plays: Readonly<Record<PlayName, Play>> = {
     const [{ actor: first, target }] = news;
     const writer = stage.body(target);
     if (writer === undefined) return;
-    const flight = { atMs: comingMs + 300, lastsMs: 1500 };
+    const flight = { atMs: entranceMs + 300, lastsMs: 1500 };
     for (const { actor, icon } of news.filter((one) => one.target === target)) {
       const reader = stage.body(actor);
       if (reader === undefined) continue;
-      stage.move(reader, hop, { atMs: comingMs, lastsMs: 700 });
-      const way = arc(stage.centreOf(reader), stage.centreOf(writer), stage.scaled(110));
-      stage.add("sign", icon, way, flight);
+      stage.move(reader, hop, { atMs: entranceMs, lastsMs: 700 });
+      const path = arc(stage.centreOf(reader), stage.centreOf(writer), stage.scaled(110));
+      stage.add("sign", icon, path, flight);
     }
-    const hereMs = flight.atMs + flight.lastsMs;
-    stage.move(writer, hop, { atMs: hereMs, lastsMs: 700 });
-    react(stage, players, target, "gotStamp", { atMs: hereMs, lastsMs: 2900 });
+    const arrivalMs = flight.atMs + flight.lastsMs;
+    stage.move(writer, hop, { atMs: arrivalMs, lastsMs: 700 });
+    react(stage, players, target, "gotStamp", { atMs: arrivalMs, lastsMs: 2900 });
     watchOthers(stage, players, [first, target]);
   },
 
@@ -182,34 +182,34 @@ const plays: Readonly<Record<PlayName, Play>> = {
     const mine = stage.body(me);
     if (mine === undefined) return;
     const names = [me, ...route.map(({ nara }) => nara).filter((name) => name !== me), me];
-    const homeMs = travel(stage, names, route, postcardHomeAtMs - comingMs);
+    const homeMs = flyPostcard(stage, names, route, postcardHomeAtMs - entranceMs);
     const card = { words, caption: `— ${me}`, stamp: route.at(-1)?.stamp ?? "" };
     stage.openPostcard(mine, card, { atMs: homeMs, lastsMs: 2300 });
   },
 
-  /** It comes from its writer, and lands at my nara, which reads it and puts its stamp on it. */
+  /** The postcard comes from its writer, and lands at my nara, which reads it and puts its stamp on it. */
   "postcard-passes"(stage, [{ actor, route = [], words }], { me, spoken }) {
     const mine = stage.body(me);
     if (mine === undefined) return;
     const others = route.map(({ nara }) => nara).filter((name) => name !== me);
-    const hereMs = travel(stage, [actor, ...others, me], route, 2000);
+    const arrivalMs = flyPostcard(stage, [actor, ...others, me], route, 2000);
     const card = { words, caption: spoken.writtenBy(actor), stamp: route.at(-1)?.stamp ?? "" };
-    stage.openPostcard(mine, card, { atMs: hereMs, lastsMs: 4300 });
+    stage.openPostcard(mine, card, { atMs: arrivalMs, lastsMs: 4300 });
   },
 
   wave(stage, [{ actor, target }], players) {
-    const [waving, waved] = [stage.body(actor), stage.body(target)];
+    const [waving, wavedAt] = [stage.body(actor), stage.body(target)];
     if (waving === undefined) return;
-    const comesCloser = target === players.me && waved !== undefined;
+    const comesCloser = target === players.me && wavedAt !== undefined;
     const spot = comesCloser
-      ? visit(stage, waving, waved, 0.25, { atMs: comingMs - 400, lastsMs: 4900 })
+      ? visit(stage, waving, wavedAt, 0.25, { atMs: entranceMs - 400, lastsMs: 4900 })
       : stage.centreOf(waving);
-    const first = { atMs: comingMs + 200, lastsMs: 3000 };
+    const first = { atMs: entranceMs + 200, lastsMs: 3000 };
     waveHand(stage, waving, spot, first);
     react(stage, players, actor, "waving", first, spot);
-    if (waved === undefined) return;
-    const second = { atMs: comingMs + 1700, lastsMs: 3000 };
-    waveHand(stage, waved, stage.centreOf(waved), second);
+    if (wavedAt === undefined) return;
+    const second = { atMs: entranceMs + 1700, lastsMs: 3000 };
+    waveHand(stage, wavedAt, stage.centreOf(wavedAt), second);
     react(stage, players, target, "wavedAt", second);
     watchOthers(stage, players, [actor, target]);
   },
@@ -220,26 +220,26 @@ const plays: Readonly<Record<PlayName, Play>> = {
       if (body === undefined) continue;
       const { x, y } = stage.centreOf(body);
       const above = { x, y: y - body.offsetHeight / 2 };
-      stage.add("sign", icon, pop(above), { atMs: comingMs, lastsMs: 3000 });
-      stage.move(body, turnAround, { atMs: comingMs + 500, lastsMs: 1700 });
+      stage.add("sign", icon, pop(above), { atMs: entranceMs, lastsMs: 3000 });
+      stage.move(body, turnAround, { atMs: entranceMs + 500, lastsMs: 1700 });
     }
   },
 
   "bring-zine"(stage, [{ actor, words }], { me }) {
     const [bringer, mine] = [stage.body(actor), stage.body(me)];
     if (bringer === undefined || mine === undefined) return;
-    const spot = visit(stage, bringer, mine, 0.4, { atMs: comingMs, lastsMs: 4600 });
-    stage.say(bringer, words, { atMs: comingMs + 600, lastsMs: 3900 }, spot);
+    const spot = visit(stage, bringer, mine, 0.4, { atMs: entranceMs, lastsMs: 4600 });
+    stage.say(bringer, words, { atMs: entranceMs + 600, lastsMs: 3900 }, spot);
     const [from, to] = [stage.centreOf(bringer), stage.centreOf(mine)];
     const given = { x: from.x + (to.x - from.x) * 0.5, y: from.y + (to.y - from.y) * 0.5 };
     stage.add("zine", "", arc(given, to, stage.scaled(40)), {
-      atMs: comingMs + 1300,
+      atMs: entranceMs + 1300,
       lastsMs: 1800,
     });
     stage.move(
       mine,
       [{ rotate: "0deg" }, { rotate: "7deg" }, { rotate: "7deg" }, { rotate: "0deg" }],
-      { atMs: comingMs + 1900, lastsMs: 1800 },
+      { atMs: entranceMs + 1900, lastsMs: 1800 },
     );
   },
 
@@ -247,12 +247,15 @@ const plays: Readonly<Record<PlayName, Play>> = {
     const middle = stage.body(target) ?? stage.body(me);
     if (middle === undefined) return;
     const { x, y } = stage.centreOf(middle);
-    const high = middle.offsetHeight;
+    const height = middle.offsetHeight;
     for (let light = 0; light < 7; light++) {
       const angle = Math.PI * (1 + (light + 0.5) / 7);
-      const spot = { x: x + Math.cos(angle) * high * 0.7, y: y + Math.sin(angle) * high * 0.62 };
+      const spot = {
+        x: x + Math.cos(angle) * height * 0.7,
+        y: y + Math.sin(angle) * height * 0.62,
+      };
       stage.add("light", "", pop(spot), {
-        atMs: comingMs + light * 320,
+        atMs: entranceMs + light * 320,
         lastsMs: 4600 - light * 320,
       });
     }
@@ -267,23 +270,23 @@ const plays: Readonly<Record<PlayName, Play>> = {
     const { me, spoken, nextOf } = players;
     const [other, mine] = [stage.body(actor), stage.body(me)];
     if (other === undefined || mine === undefined) return;
-    visit(stage, other, mine, 0.3, { atMs: comingMs, lastsMs: 4600 });
+    visit(stage, other, mine, 0.3, { atMs: entranceMs, lastsMs: 4600 });
     for (const body of [other, mine]) {
-      stage.move(body, shakes, { atMs: comingMs + 700, lastsMs: 1300 });
+      stage.move(body, shakes, { atMs: entranceMs + 700, lastsMs: 1300 });
     }
     const { x, y } = stage.centreOf(mine);
     const side = stage.centreOf(other).x < x ? -1 : 1;
-    const shown = { atMs: comingMs + 2000, lastsMs: 2500 };
-    const high = mine.offsetHeight;
-    stage.add("sign", icon, pop({ x, y: y - high * 0.25 }), shown);
+    const shown = { atMs: entranceMs + 2000, lastsMs: 2500 };
+    const height = mine.offsetHeight;
+    stage.add("sign", icon, pop({ x, y: y - height * 0.25 }), shown);
     const theirs = iconAgainst(icon, name);
     const margin = stage.scaled(30);
     const beside = Math.min(
-      Math.max(x + side * Math.max(high * 0.7, 34), margin),
+      Math.max(x + side * Math.max(height * 0.7, 34), margin),
       stage.width - margin,
     );
-    stage.add("sign", theirs, pop({ x: beside, y: y - high * 0.2 }), shown);
-    const comment = { atMs: comingMs + 2500, lastsMs: 2300 };
+    stage.add("sign", theirs, pop({ x: beside, y: y - height * 0.2 }), shown);
+    const comment = { atMs: entranceMs + 2500, lastsMs: 2300 };
     if (name === "game drawn") stage.say(mine, nextOf(spoken.drawn), comment);
     else react(stage, players, me, name === "game won" ? "won" : "lost", comment);
   },
@@ -292,17 +295,17 @@ const plays: Readonly<Record<PlayName, Play>> = {
     const [keeper, owner] = [stage.body(actor), stage.body(target)];
     if (keeper === undefined || owner === undefined) return;
     stage.add("sign", "🗝️", arc(stage.centreOf(owner), stage.centreOf(keeper), stage.scaled(80)), {
-      atMs: comingMs,
+      atMs: entranceMs,
       lastsMs: 1900,
     });
-    stage.move(keeper, hop, { atMs: comingMs + 1900, lastsMs: 800 });
+    stage.move(keeper, hop, { atMs: entranceMs + 1900, lastsMs: 800 });
   },
 
   wake(stage, [{ target }], { spoken }) {
     const body = stage.body(target);
     if (body === undefined) return;
-    stage.move(body, stretch, { atMs: comingMs, lastsMs: 2400 });
-    stage.say(body, spoken.waking, { atMs: comingMs + 900, lastsMs: 2000 });
+    stage.move(body, stretch, { atMs: entranceMs, lastsMs: 2400 });
+    stage.say(body, spoken.waking, { atMs: entranceMs + 900, lastsMs: 2000 });
   },
 
   "go-missing"(stage, [{ target }]) {
@@ -310,7 +313,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
     if (body === undefined) return;
     stage.setLight(stage.centreOf(body), false);
     stage.move(body, [{ opacity: 1 }, { opacity: 0.25 }, { opacity: 0 }], {
-      atMs: comingMs,
+      atMs: entranceMs,
       lastsMs: 4600,
     });
   },
@@ -320,7 +323,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
  * Lets a postcard fly from nara to nara. Each one hops, and its stamp appears. Naras that are not on the
  * hill are left out. @returns when the postcard arrives at the last one
  */
-const travel = (
+const flyPostcard = (
   stage: Stage,
   names: readonly string[],
   route: NonNullable<News["route"]>,
@@ -335,14 +338,14 @@ const travel = (
   stops.forEach(({ body, stamp, x, y }, stop) => {
     const before = stops[stop - 1];
     if (before === undefined) return;
-    const atMs = comingMs + stop * legMs;
+    const atMs = entranceMs + stop * legMs;
     const flight = { atMs: atMs - legMs, lastsMs: legMs };
     stage.add("postcard", before.stamp, arc(before, { x, y }, stage.scaled(70)), flight);
     stage.move(body, hop, { atMs: atMs - 100, lastsMs: 600 });
     const above = { x, y: y - body.offsetHeight * 0.55 };
     if (stop < stops.length - 1) stage.add("sign", stamp, pop(above), { atMs, lastsMs: 1300 });
   });
-  return comingMs + lastsMs;
+  return entranceMs + lastsMs;
 };
 
 const temperIn = (players: Players, name: string): Temper => {
@@ -370,8 +373,8 @@ const react = (
 const watchOthers = (stage: Stage, { me }: Players, [actor, target]: readonly [string, string]) => {
   const [mine, watched] = [stage.body(me), stage.body(target)];
   if (mine === undefined || watched === undefined || [actor, target].includes(me)) return;
-  const way = stage.centreOf(watched).x < stage.centreOf(mine).x ? -1 : 1;
-  stage.move(mine, watch(way), { atMs: 1400, lastsMs: 3000 });
+  const direction = stage.centreOf(watched).x < stage.centreOf(mine).x ? -1 : 1;
+  stage.move(mine, watch(direction), { atMs: 1400, lastsMs: 3000 });
 };
 
 /** The hand appears on the side that is nearer to the middle of the stage. */

@@ -28,12 +28,12 @@ export const newsOf = (entry: TimelineEntry, myName: string): News | undefined =
 };
 
 /**
- * The returned function gives the news since its last call. The first call only gives news of a
- * nara that has just started, which others greet while its birth is shown, and postcards that returned a moment ago.
- * Their sender was on another page until then.
+ * The returned function gives the news since its last call. The first call gives only:
+ * - the timeline of a nara that has just started, because others greet it while its birth is shown
+ * - postcards that returned a moment ago, because their sender was on another page until then
  */
 export const createNewsReader = (jokes: typeof jokeTexts) => {
-  let seen: ReadonlySet<string> | undefined;
+  let seenIds: ReadonlySet<string> | undefined;
   let trends: ReadonlyMap<string, string> = new Map();
   let cards: ReadonlySet<string> | undefined;
   let zineTeaseId = "";
@@ -41,15 +41,15 @@ export const createNewsReader = (jokes: typeof jokeTexts) => {
 
   return (view: ReadView, nowMs: number): readonly News[] => {
     const { me, neighbours, timeline, postcards, mesh } = view;
-    const known = seen;
+    const seenIdsBefore = seenIds;
     const hasJustStarted = nowMs - me.lastStartAtMs < newbornMs;
     const fromTimeline = timeline
-      .filter(({ id }) => (known ? !known.has(id) : hasJustStarted))
+      .filter(({ id }) => (seenIdsBefore ? !seenIdsBefore.has(id) : hasJustStarted))
       // Neighbours also tell what happened before my nara started.
       .filter(({ atMs }) => atMs >= me.lastStartAtMs)
-      .filter((entry) => !isStepOfCarried(entry, postcards) && !repeatsArrival(entry, timeline))
+      .filter((entry) => !isStepOfCarriedCard(entry, postcards) && !repeatsArrival(entry, timeline))
       .flatMap((entry) => newsOf({ ...entry, detail: withJoke(jokes, entry) }, me.name) ?? []);
-    seen = new Set(timeline.map(({ id }) => id));
+    seenIds = new Set(timeline.map(({ id }) => id));
 
     const trendsBefore = trends;
     trends = new Map(neighbours.map(({ name, trend }) => [name, trend]));
@@ -57,7 +57,14 @@ export const createNewsReader = (jokes: typeof jokeTexts) => {
       .filter(({ name, trend }) => trend !== (trendsBefore.get(name) ?? trend))
       .map(({ name, trend, trendEmoji }) => {
         const scene = trend === "" ? ("trend leave" as const) : ("trend join" as const);
-        return { ...blank, name: scene, atMs: nowMs, isMine: false, actor: name, icon: trendEmoji };
+        return {
+          ...newsDefaults,
+          name: scene,
+          atMs: nowMs,
+          isMine: false,
+          actor: name,
+          icon: trendEmoji,
+        };
       });
 
     const cardsBefore = cards;
@@ -68,7 +75,7 @@ export const createNewsReader = (jokes: typeof jokeTexts) => {
     );
     const fromPostcards = [
       ...justReturned.map(({ message, hops, homeAtMs }) => ({
-        ...blank,
+        ...newsDefaults,
         name: "postcard-home" as const,
         atMs: homeAtMs,
         actor: me.name,
@@ -76,7 +83,7 @@ export const createNewsReader = (jokes: typeof jokeTexts) => {
         route: hops,
       })),
       ...postcards.carriedCards.filter(isNew).map(({ message, hops, from }) => ({
-        ...blank,
+        ...newsDefaults,
         name: "postcard-passes" as const,
         atMs: nowMs,
         actor: from,
@@ -87,12 +94,12 @@ export const createNewsReader = (jokes: typeof jokeTexts) => {
 
     const { eventId = "", from = "" } = mesh.zines.lastTease ?? {};
     const mayTellZine =
-      known !== undefined && eventId !== zineTeaseId && nowMs > toldZineAtMs + zinePauseMs;
+      seenIdsBefore !== undefined && eventId !== zineTeaseId && nowMs > toldZineAtMs + zinePauseMs;
     zineTeaseId = eventId;
     const fromZines = timeline
       .filter(({ id, isMine }) => mayTellZine && id === eventId && !isMine)
       .map(({ text: words }) => {
-        return { ...blank, name: "zine" as const, atMs: nowMs, actor: from, eventId, words };
+        return { ...newsDefaults, name: "zine" as const, atMs: nowMs, actor: from, eventId, words };
       });
     if (fromZines.length > 0) toldZineAtMs = nowMs;
     return [...fromTimeline, ...fromPostcards, ...fromTrends, ...fromZines];
@@ -100,7 +107,7 @@ export const createNewsReader = (jokes: typeof jokeTexts) => {
 };
 
 /** The scene of a postcard that my nara has carried shows its way. Zines tell the same steps again. */
-const isStepOfCarried = (
+const isStepOfCarriedCard = (
   { action, target, atMs }: TimelineEntry,
   { carriedCards }: ReadView["postcards"],
 ): boolean =>
@@ -125,9 +132,9 @@ const sameJourneyMs = 15_000;
 const newbornMs = 45_000;
 /** Naras exchange zines all the time. */
 const zinePauseMs = 180_000;
-const blank = { isMine: true, eventId: "", target: "", words: "", icon: "" };
+const newsDefaults = { isMine: true, eventId: "", target: "", words: "", icon: "" };
 
-/** A greeting does not replace what a neighbour did to my nara only, until it was shown for this long. */
+/** For this long, news about my nara alone is preferred to later news of a crowd, such as greetings. */
 const personalNewsMs = 10_000;
 
 /** The last piece of news about my nara; several if neighbours did the same within a minute. */

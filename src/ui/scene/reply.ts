@@ -1,4 +1,4 @@
-/** The one thing that the person is offered to do after a scene. */
+/** Chooses the one action that the page offers after a scene. */
 import type { NaraView } from "../../nara/view/view-parts.ts";
 import { shownOnline } from "../shown-online.ts";
 import type { sceneTexts } from "../texts/en/scene.ts";

@@ -36,14 +36,14 @@ export interface ScenePlayerParts {
   readonly waitsForOwnScene: boolean;
   /** This neighbour never makes room for others; "" for none. */
   keptName?(): string;
-  /** What may be shown of a piece of news; undefined for nothing. All of it by default. */
+  /** The part of the news that may be shown; undefined for nothing. By default, all of it. */
   shownPartOf?(news: News): News | undefined;
-  /** Such news is played at once. */
+  /** Whether the person waits for this news. Then it is played at once. */
   isAwaited?(news: News): boolean;
   /** See `createSceneQueue`. */
   mayBePerson?(name: string): boolean;
   onScene(news: readonly News[]): void;
-  /** What is played while nothing happens. News ends it, unless it `goesFirst`. */
+  /** Played while nothing happens. News ends it, unless it `goesFirst`. */
   readonly idleAnimation?: {
     atMs(): number;
     /** News waits while this is true. */
@@ -54,7 +54,7 @@ export interface ScenePlayerParts {
 }
 
 export interface ScenePlayer {
-  /** In the order of their places: browsers begin the animations of an element anew if it moves. */
+  /** Sorted by place, because browsers restart the animations of an element that moves in the DOM. */
   readonly cast: Accessor<readonly PlacedNara[]>;
   neighbour(name: string): NeighbourView | undefined;
   /** Whether this neighbour takes part in the scene that is being played. */
@@ -86,7 +86,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
   const isOnline = (one: NeighbourView | undefined): boolean =>
     one !== undefined && shownOnline(one, view) === "ONLINE";
 
-  /** Those who have gone disappear after their last scene, and regulars take the free places. */
+  /** Removes offline neighbours after their last scene, and gives the free places to regulars. */
   const updateCast = (): void => {
     const here = cast().filter(({ name }) => isOnline(neighbour(name)) || queue.hasNewsOf(name));
     const names = new Set(here.map(({ name }) => name));
@@ -122,7 +122,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     const naras = near.flatMap(narasIn).filter((name) => name !== me && neighbour(name));
     const all = withNaras(cast(), [...kept, ...naras], places());
     setCast(withNarasFirst(all, naras, parts.actingPlaces?.() ?? 0));
-    // The sentence may change the room for the stage.
+    // This comes first, because the new sentence may change the size of the stage.
     parts.onScene(crowd);
     const personalityOf = (name: string) => (name === me ? view.me : neighbour(name))?.personality;
     const opened = openStage(lastsMs);

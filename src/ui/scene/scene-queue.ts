@@ -55,7 +55,7 @@ export const createSceneQueue = (
   };
   const isBeforeGoodbye = ({ actor, target, atMs }: News): boolean =>
     goodbyes.some((chau) => [actor, target].includes(chau.actor) && atMs <= chau.atMs);
-  const first = (): News | undefined =>
+  const mostUrgent = (): News | undefined =>
     waiting.find((news) => news === awaited) ??
     waiting.find(mayBeFromPerson) ??
     waiting.find((news) => isUrgent(news, myName)) ??
@@ -80,13 +80,13 @@ export const createSceneQueue = (
           !isBeforeGoodbye(news) &&
           (news.name !== "howdy" || mayGreet),
       );
-      const news = first();
+      const news = mostUrgent();
       if (news === undefined || nowMs < startsAtMs(news)) return undefined;
       const { crowd, lastsMs } = sceneOf(news);
-      const isTogether = (other: News): boolean =>
+      const isInSameScene = (other: News): boolean =>
         other === news ||
         (crowd !== undefined && other.name === news.name && other.isMine === news.isMine);
-      const played = onePerActor(waiting.filter(isTogether)).slice(0, maxCrowd());
+      const played = onePerActor(waiting.filter(isInSameScene)).slice(0, maxCrowd());
       waiting = waiting.filter(
         (other) => !played.some(({ name, actor }) => name === other.name && actor === other.actor),
       );
@@ -98,7 +98,7 @@ export const createSceneQueue = (
       return played;
     },
     nextAtMs() {
-      const news = first();
+      const news = mostUrgent();
       return news && startsAtMs(news);
     },
     hasNewsOf: (name) => waiting.some((news) => narasIn(news).includes(name)),

@@ -15,7 +15,7 @@ import { namedOnHill, visitorsAmong } from "./cast.ts";
 import { habitAt, habitLastsMs, habitPauseMs, playHabit } from "./habits.ts";
 import { Hint } from "./hint.tsx";
 import type { LinePicker } from "./line-picker.ts";
-import { createMood, feelingAbout, type MoodName, moodName } from "./mood.ts";
+import { createMood, type MoodName, moodChangeOf, moodName } from "./mood.ts";
 import { latestNews } from "./read-news.ts";
 import { createScenePlayer } from "./scene-player.ts";
 import { isResultOfMyAction, type News, temperOf } from "./scenes.ts";
@@ -56,12 +56,12 @@ export const Scene = (props: SceneProps) => {
   const [moodShown, setMoodShown] = createSignal<MoodName>("even");
   /** The neighbour to which the person replies, until the scene of that reply begins. */
   let repliedTo = "";
-  let habits = 0;
-  let isNoticing = false;
+  let habitCount = 0;
+  let hasPersonReturned = false;
   let newsWaitsUntilMs = 0;
   let habitAtMs = Date.now() + habitPauseMs;
 
-  const feel = (change: number): void => {
+  const changeMood = (change: number): void => {
     mood.change(change, Date.now());
     setMoodShown(moodName(mood.at(Date.now())));
   };
@@ -73,7 +73,7 @@ export const Scene = (props: SceneProps) => {
 
   const onTouch = (cue: Cue): void => {
     voice(cue, temperOf(view.me.personality));
-    feel(0.2);
+    changeMood(0.2);
     setNew(false);
   };
 
@@ -87,29 +87,29 @@ export const Scene = (props: SceneProps) => {
     const [cue] = news.flatMap((one) => cueOf(one, me) ?? []);
     if (cue !== undefined) voice(cue, temperOf(view.me.personality));
     for (const one of news) {
-      if (one.isMine) feel(feelingAbout(one, me, temperOf(view.me.personality)));
+      if (one.isMine) changeMood(moodChangeOf(one, me, temperOf(view.me.personality)));
     }
   };
 
   const startHabit = (stage: Stage, nextOf: LinePicker): void => {
     habitAtMs = Date.now() + habitPauseMs;
     const body = bodyOf(me);
-    feel(0);
-    const habit = isNoticing
+    changeMood(0);
+    const habit = hasPersonReturned
       ? "notice-person"
-      : habitAt(moodShown(), new Date().getHours(), habits);
-    isNoticing = false;
-    habits += 1;
+      : habitAt(moodShown(), new Date().getHours(), habitCount);
+    hasPersonReturned = false;
+    habitCount += 1;
     if (body !== undefined)
       playHabit(stage, body, habit, temperOf(view.me.personality), spoken, nextOf);
   };
-  /** My nara is glad to see a person again. It has never seen a new one before. */
+  /** My nara greets a person who returns, but not on the first visit. */
   createEffect(() => {
     const { returnedAtMs = 0, hidden } = absence[0]() ?? {};
     if (Date.now() - returnedAtMs > justReturnedMs || (!hidden && isNew())) return;
-    isNoticing = true;
+    hasPersonReturned = true;
     habitAtMs = Date.now();
-    // News has piled up in a hidden page, and would leave no pause for it.
+    // The news that has piled up in a hidden page must wait until the greeting is over.
     if (hidden) newsWaitsUntilMs = habitAtMs + habitLastsMs;
   });
 

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { naraObservation } from "../../nara/events/checkpoint.ts";
-import { type SocialPayload, socialActions } from "../../nara/events/social.ts";
+import type { SocialPayload } from "../../nara/events/social.ts";
 import { describeEvent, newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
+import { english } from "../../nara/texts/en/english.ts";
 import { lineOf } from "../../nara/view/event-entries.ts";
 import type { TimelineEntry, TimelineKind } from "../../nara/view/view.ts";
 import { type NaraView, withDelta } from "../../nara/view/view-parts.ts";
@@ -14,6 +15,9 @@ import { createNewsReader, latestNews, newsOf } from "./read-news.ts";
 import { quoteOf, type SceneName, sceneNameOf, scenes, sentenceOf } from "./scenes.ts";
 
 const nowMs = 1e12;
+
+/** Everything that `socialAction` returns, without "other". Each action has a text. */
+const socialActions = Object.keys(english.events.social).filter((action) => action !== "other");
 
 /** The compiler refuses a list without one of the kinds. */
 const actionsOf: Readonly<Record<TimelineKind, readonly string[]>> = {

@@ -220,7 +220,7 @@ export const isResultOfMyAction = (news: News, myName: string, chosenName: strin
 export const narasIn = ({ actor, target, route = [] }: News): readonly string[] =>
   [actor, target, ...route.map(({ nara }) => nara)].filter((name) => name !== "");
 
-/** Of several pieces of news of one nara, the last one. */
+/** Keeps only the last piece of news of each actor. */
 export const onePerActor = (news: readonly News[]): readonly News[] => [
   ...new Map(news.map((one) => [one.actor, one])).values(),
 ];

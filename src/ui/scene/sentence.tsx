@@ -10,7 +10,7 @@ import { type News, quoteOf, sceneOf, sentenceOf } from "./scenes.ts";
 
 /** After this time, the sentence shows how old its news is. */
 const freshMs = 60_000;
-/** After this time, a sentence about others gives way to the last one about my nara. */
+/** After this time, a sentence about others is replaced by the last one about my nara. */
 const aboutOthersMs = 14_000;
 
 interface SentenceProps {
@@ -84,7 +84,7 @@ export const Sentence = (props: SentenceProps) => {
         : replyTo(one, client.view, Date.now(), nextTeaseAtMs(one.actor));
     },
     undefined,
-    // The button keeps the focus while it offers the same.
+    // The button keeps the focus while it offers the same reply.
     { equals: (one, other) => one?.kind === other?.kind && one?.name === other?.name },
   );
   return (

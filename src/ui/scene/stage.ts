@@ -17,7 +17,7 @@ export interface Timing {
   readonly easing?: string;
 }
 
-/** What is only there for a part of a scene (things.css). `sign` is any text or emoji. */
+/** Objects that appear during a scene (things.css). `sign` is any text or emoji. */
 export type ThingKind =
   | "pebble"
   | "postcard"
@@ -51,7 +51,7 @@ export interface Stage {
   say(body: HTMLElement, words: string, timing: Timing, at?: Point): void;
   /** A postcard rises from the body of its reader, and is large enough to read. */
   openPostcard(reader: HTMLElement, card: OpenPostcard, timing: Timing): void;
-  /** Shows the movements so far only at these times, which costs much less than 60 frames a second. */
+  /** Pauses the animations, and shows one frame at each of these times. This saves the battery. */
   showOnlyAt(timesMs: readonly number[]): void;
   /** Removes everything that belongs to this scene. */
   end(): void;
@@ -66,7 +66,7 @@ export interface StageParts {
   readonly things: HTMLElement;
   readonly isReducedMotion: boolean;
   body(name: string): HTMLElement | undefined;
-  /** It goes wherever this body goes, but does not turn or grow with it. */
+  /** The name tag of a body. It moves with the body, but does not turn or grow with it. */
   labelOf?(body: Element): Element | null;
   /** The bubbles of others stay above this body. */
   readonly neverCovered?: HTMLElement | undefined;
@@ -89,7 +89,7 @@ export const createStage = ({
   const scaled = (pixels: number): number => pixels * Math.min(1, area.clientHeight / fullHeight);
   const animations: Animation[] = [];
   const timers: number[] = [];
-  /** Where something is said in this scene, and until when. */
+  /** Position and end time of each speech bubble in this scene. */
   const bubbles: { left: number; top: number; width: number; height: number; endMs: number }[] = [];
 
   const animate = (
@@ -104,7 +104,7 @@ export const createStage = ({
     animation.currentTime = atMs + lastsMs / 2;
   };
 
-  /** The place of the body in the layout, wherever it moves now. */
+  /** The centre of the body in the layout. Running animations do not change it. */
   const centreOf = ({ parentElement: place }: Element): Point => {
     if (place === null) return { x: 0, y: 0 };
     let [x, y] = [place.offsetWidth / 2, place.offsetHeight / 2];
@@ -116,7 +116,7 @@ export const createStage = ({
     return { x, y };
   };
 
-  const put = (kind: ThingKind | "words" | "open-postcard", text: string): HTMLElement => {
+  const createThing = (kind: ThingKind | "words" | "open-postcard", text: string): HTMLElement => {
     const thing = document.createElement("span");
     thing.className = "thing";
     thing.dataset.kind = kind;
@@ -143,8 +143,10 @@ export const createStage = ({
     if (neverCovered === undefined) return area.clientHeight;
     const { x, y } = centreOf(neverCovered);
     const radius = neverCovered.offsetHeight * bodyRadius;
-    const aside = Math.max(0, left - x, x - right);
-    return aside < radius ? y - Math.sqrt(radius ** 2 - aside ** 2) : area.clientHeight;
+    const sideDistance = Math.max(0, left - x, x - right);
+    return sideDistance < radius
+      ? y - Math.sqrt(radius ** 2 - sideDistance ** 2)
+      : area.clientHeight;
   };
 
   return {
@@ -163,14 +165,14 @@ export const createStage = ({
       // A still picture shows a postcard once, where it arrives.
       if (isReducedMotion && kind === "postcard")
         things.querySelector("[data-kind=postcard]")?.remove();
-      const thing = put(kind, text);
+      const thing = createThing(kind, text);
       // Invisible before and after its time.
       animate(thing, [{ visibility: "visible" }, { visibility: "visible" }], timing);
       animate(thing, frames, timing);
     },
     say(speaker, words, timing, { x, y } = centreOf(speaker)) {
       if (words === "") return;
-      const bubble = put("words", words);
+      const bubble = createThing("words", words);
       bubble.classList.toggle("mine", speaker === neverCovered);
       const { offsetWidth: width, offsetHeight: height } = bubble;
       const gap = Math.max(2, scaled(8));
@@ -200,7 +202,7 @@ export const createStage = ({
       popUp(bubble, { x: left, y: top }, timing);
     },
     openPostcard(reader, { words, caption, stamp }, timing) {
-      const card = put("open-postcard", words);
+      const card = createThing("open-postcard", words);
       Object.assign(card.dataset, { caption, stamp });
       const { x, y } = centreOf(reader);
       const left = x - card.offsetWidth / 2;

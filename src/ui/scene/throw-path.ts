@@ -1,4 +1,4 @@
-/** The way of a nara that a person has thrown: it falls, bounces, and walks home. Pure. */
+/** The path of a nara that a person has thrown: it falls, bounces, and walks home. Pure. */
 import type { Point } from "./stage.ts";
 
 /** How far it can go from home, in pixels. Home is the ground. */
@@ -27,12 +27,12 @@ const longestFlightMs = 4000;
 
 /** @param speed in pixels per ms */
 export const throwPath = (from: Point, speed: Point, room: Room): ThrowPath => {
-  const limited = (value: number, least: number, most: number): number =>
+  const clamp = (value: number, least: number, most: number): number =>
     Math.min(most, Math.max(least, value));
   const points: Point[] = [from];
   let { x, y } = from;
-  let speedX = limited(speed.x, -maxSpeed, maxSpeed);
-  let speedY = limited(speed.y, -maxSpeed, maxSpeed);
+  let speedX = clamp(speed.x, -maxSpeed, maxSpeed);
+  let speedY = clamp(speed.y, -maxSpeed, maxSpeed);
   for (let ms = 0; ms < longestFlightMs; ms += stepMs) {
     speedY += gravity * stepMs;
     x += speedX * stepMs;
@@ -43,16 +43,16 @@ export const throwPath = (from: Point, speed: Point, room: Room): ThrowPath => {
       speedY *= -bounce.ground;
       speedX *= 0.7;
     }
-    x = limited(x, -room.left, room.right);
-    y = limited(y, -room.up, 0);
+    x = clamp(x, -room.left, room.right);
+    y = clamp(y, -room.up, 0);
     points.push({ x, y });
     if (y === 0 && Math.abs(speedY) < restSpeed) break;
   }
   const steps = Math.ceil(Math.abs(x) / walkSpeed / stepMs) + 1;
   for (let step = 1; step <= steps; step++) {
-    const left = 1 - step / steps;
+    const partLeft = 1 - step / steps;
     const lift = step % 8 < 4 ? 5 : 0;
-    points.push(left === 0 ? { x: 0, y: 0 } : { x: x * left, y: -lift });
+    points.push(partLeft === 0 ? { x: 0, y: 0 } : { x: x * partLeft, y: -lift });
   }
   return { points, lastsMs: (points.length - 1) * stepMs };
 };

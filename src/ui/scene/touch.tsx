@@ -18,7 +18,7 @@ interface TouchProps {
 
 /** A finger that moved less has only tapped. */
 const tapPx = 10;
-/** A finger that turned back this often strokes. */
+/** After this many changes of direction, the gesture is a stroke. */
 const strokeTurns = 2;
 /** Pixels per ms. A slower nara was put down, not thrown. */
 const throwSpeed = 0.35;
@@ -33,7 +33,7 @@ interface Hold {
   readonly turns: number;
   /** Where it turned back last. */
   readonly turnX: number;
-  readonly way: number;
+  readonly direction: number;
   readonly isCarried: boolean;
 }
 
@@ -64,7 +64,7 @@ export const Touch = (props: TouchProps) => {
       speed: { x: 0, y: 0 },
       turns: 0,
       turnX: point.x,
-      way: 0,
+      direction: 0,
       isCarried: false,
     };
   };
@@ -73,22 +73,27 @@ export const Touch = (props: TouchProps) => {
     if (hold === undefined || body === null) return;
     const [x, y, atMs] = [event.clientX, event.clientY, event.timeStamp];
     const { start, last } = hold;
-    const way = Math.sign(x - hold.turnX);
-    const hasTurned = hold.way !== 0 && way === -hold.way && Math.abs(x - hold.turnX) > tapPx;
+    const direction = Math.sign(x - hold.turnX);
+    const hasTurned =
+      hold.direction !== 0 && direction === -hold.direction && Math.abs(x - hold.turnX) > tapPx;
     const passedMs = Math.max(1, atMs - last.atMs);
-    const mix = (before: number, now: number): number => before * 0.5 + (now / passedMs) * 0.5;
+    const smoothedSpeed = (before: number, now: number): number =>
+      before * 0.5 + (now / passedMs) * 0.5;
     const turns = hold.turns + (hasTurned ? 1 : 0);
     const distance = Math.hypot(x - start.x, y - start.y);
     const isFar = distance > button.offsetWidth * 0.28;
     const isCarried = hold.isCarried || (isFar && turns < strokeTurns);
-    const isForward = Math.sign(x - last.x) === hold.way || hold.way === 0;
+    const isForward = Math.sign(x - last.x) === hold.direction || hold.direction === 0;
     hold = {
       start,
       last: { x, y, atMs },
-      speed: { x: mix(hold.speed.x, x - last.x), y: mix(hold.speed.y, y - last.y) },
+      speed: {
+        x: smoothedSpeed(hold.speed.x, x - last.x),
+        y: smoothedSpeed(hold.speed.y, y - last.y),
+      },
       turns,
       turnX: isForward || hasTurned ? x : hold.turnX,
-      way: hasTurned ? way : hold.way || Math.sign(x - start.x),
+      direction: hasTurned ? direction : hold.direction || Math.sign(x - start.x),
       isCarried,
     };
     wasMoved ||= distance > tapPx;
@@ -125,7 +130,7 @@ export const Touch = (props: TouchProps) => {
   };
 
   const onClick = (event: MouseEvent): void => {
-    // A key clicks without a pointer.
+    // Ignore the click that ends a drag. A click by keyboard has `detail` 0.
     if (wasMoved && event.detail > 0) return;
     props.avatar?.pat();
     react("pat");

@@ -15,7 +15,7 @@ import type {
 } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
 import type { Settings } from "../../worker/protocol.ts";
-import { createDraw } from "../avatar/seeds.ts";
+import { createAvatarRandom } from "../avatar/seeds.ts";
 import { oklchToHex } from "../theme/oklch.ts";
 
 const first = [
@@ -56,7 +56,7 @@ const barrios = [
 const alphabet = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
 
 export const sampleLooks = (seed: number): NaraLooks => {
-  const draw = createDraw(seed * 7919 + 11);
+  const draw = createAvatarRandom(seed * 7919 + 11);
   const pick = (words: readonly string[]): string => words[Math.floor(draw() * words.length)] ?? "";
   const [emoji = "", name = ""] = pick(barrios).split(" ");
   const trait = (): number => Math.floor(draw() * 100);

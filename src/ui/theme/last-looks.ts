@@ -1,7 +1,7 @@
 /** Stores the name and the colours of my nara, so that the next start can show them immediately. */
 import type { Aura } from "../../nara/view/view.ts";
 
-export interface Looks {
+export interface LastLooks {
   readonly name: string;
   readonly aura: Aura;
 }
@@ -9,7 +9,7 @@ export interface Looks {
 const key = "nara-tab:looks";
 
 /** Undefined at the first start, and if the browser forbids storage. */
-export const readLastLooks = (page: Window): Looks | undefined => {
+export const readLastLooks = (page: Window): LastLooks | undefined => {
   try {
     const stored = page.localStorage.getItem(key);
     return stored === null ? undefined : JSON.parse(stored);
@@ -18,7 +18,7 @@ export const readLastLooks = (page: Window): Looks | undefined => {
   }
 };
 
-export const writeLastLooks = (page: Window, looks: Looks): void => {
+export const writeLastLooks = (page: Window, looks: LastLooks): void => {
   try {
     page.localStorage.setItem(key, JSON.stringify(looks));
   } catch {

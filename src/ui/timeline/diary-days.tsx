@@ -55,12 +55,12 @@ interface DayProps {
 }
 
 const Day = (props: DayProps) => {
-  const firsts = createMemo(() => [...(props.day?.stories.keys() ?? [])]);
+  const firstEntries = createMemo(() => [...(props.day?.stories.keys() ?? [])]);
   return (
     <>
       <h3 class="diary-day">{props.title}</h3>
       <ul class="diary" aria-label={props.title}>
-        <For each={firsts()}>
+        <For each={firstEntries()}>
           {(first) => (
             <Show when={props.day?.stories.get(first)}>
               {(story) => <Entry id={first.id} story={story()} names={props.names} />}

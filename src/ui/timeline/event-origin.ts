@@ -2,7 +2,7 @@
 import type { EventView, ShownArrival } from "../../nara/view/view.ts";
 import type { eventTexts } from "../texts/en/event.ts";
 
-/** Who says it, and whether that is proven. */
+/** Names the author of the event or the naras that passed it on, and says whether it is signed. */
 export const proofText = (
   texts: typeof eventTexts,
   { signed, author, vouchers }: EventView,

@@ -35,12 +35,12 @@ export const Event = (props: { readonly id: string }) => {
           {texts.notFound}
         </p>
       </Show>
-      <Show when={event.value()}>{(found) => <Story event={found()} />}</Show>
+      <Show when={event.value()}>{(found) => <EventContent event={found()} />}</Show>
     </Dialog>
   );
 };
 
-const Story = (props: { readonly event: EventView }) => {
+const EventContent = (props: { readonly event: EventView }) => {
   const { client, now } = usePage();
   const texts = useTexts(eventTexts);
   const jokes = useTexts(jokeTexts);

@@ -8,7 +8,7 @@ import type { NaraView } from "../../nara/view/view-parts.ts";
 /** More stamped postcards would leave no room for other stories. */
 const maxStamped = 2;
 
-/** They have no text, because the diary has its own words for what my nara does (stories.ts). */
+/** The entries have no text, because the diary has its own words for what my nara does (stories.ts). */
 export const postcardEntries = (
   { home, carriedCards }: Pick<NaraView["postcards"], "home" | "carriedCards">,
   myName: string,

@@ -12,14 +12,11 @@ export interface Story {
   readonly times: number;
 }
 
-/** Entries join the first one for this long by default. */
+/** By default, entries are joined if they follow the first one within this time. */
 const fiveMinutesMs = 300_000;
 
-/**
- * What is told in one line if several naras do it, by the kind of the entry. After a space follows
- * what happened exactly (`TimelineEntry.action`).
- */
-const together: ReadonlyMap<string, Deed> = new Map([
+/** Entries that are joined into one line. The key is `kind` or `kind action`. */
+const groupTextKeys: ReadonlyMap<string, GroupTextKey> = new Map([
   ["howdy", "sayHowdy"],
   ["howdy-sent", "getHowdy"],
   ["met", "met"],
@@ -29,15 +26,16 @@ const together: ReadonlyMap<string, Deed> = new Map([
   ["social journey-pass", "passedOn"],
 ]);
 
-type Deed = keyof typeof diaryTexts.together;
+type GroupTextKey = keyof typeof diaryTexts.together;
 
 /** Undefined if such entries are not joined. */
-const deedOf = (entry: TimelineEntry): Deed | undefined => together.get(whatHappened(entry));
+const groupTextKeyOf = (entry: TimelineEntry): GroupTextKey | undefined =>
+  groupTextKeys.get(whatHappened(entry));
 
 const whatHappened = ({ kind, action = "" }: TimelineEntry): string =>
   action === "" ? kind : `${kind} ${action}`;
 
-/** The return of a postcard tells that others passed it on, and that they saw it return. */
+/** Hides the steps of a postcard once its return is shown. */
 const withoutStepsOfReturned = (
   entries: readonly TimelineEntry[],
   myName: string,
@@ -70,13 +68,13 @@ export const storiesOf = (
   const firstOf = new Map<string, TimelineEntry>();
   for (const entry of withoutStepsOfReturned(entries, myName)) {
     const { text, detail, signed, about, target } = entry;
-    const deed = about === myName ? undefined : deedOf(entry);
+    const textKey = about === myName ? undefined : groupTextKeyOf(entry);
     // Postcards of different senders are different stories.
-    const common = deed === "passedOn" ? `${deed} ${target}` : deed;
-    const subject = common ?? JSON.stringify([text, detail, signed, target]);
-    const earlier = firstOf.get(subject);
+    const groupKey = textKey === "passedOn" ? `${textKey} ${target}` : textKey;
+    const storyKey = groupKey ?? JSON.stringify([text, detail, signed, target]);
+    const earlier = firstOf.get(storyKey);
     const first = earlier && entry.atMs - earlier.atMs < joinedForMs ? earlier : entry;
-    firstOf.set(subject, first);
+    firstOf.set(storyKey, first);
     const { naras = [], times = 0 } = joined.get(first) ?? {};
     joined.delete(first);
     joined.set(first, {
@@ -104,10 +102,10 @@ export const entryOf = (
     const detail = isMyNotice ? texts.youNoticed : latest.detail;
     return { ...latest, text: withYou(texts, latest, myName), detail };
   }
-  const deed = deedOf(latest);
+  const textKey = groupTextKeyOf(latest);
   const { target = "" } = latest;
-  const text = deed
-    ? texts.together[deed === "passedOn" && target === myName ? "passedOnYours" : deed](
+  const text = textKey
+    ? texts.together[textKey === "passedOn" && target === myName ? "passedOnYours" : textKey](
         naras.length,
         target,
       )
@@ -119,8 +117,8 @@ export const entryOf = (
 /** Events call my nara by its name. The diary says "you", as in all its other lines. */
 const withYou = (texts: typeof diaryTexts, entry: TimelineEntry, myName: string): string => {
   const { about, actor = "", target = "", text } = entry;
-  const among = (lines: Readonly<Record<string, (other: string) => string>>) =>
+  const textFrom = (lines: Readonly<Record<string, (other: string) => string>>) =>
     new Map(Object.entries(lines)).get(whatHappened(entry));
-  const aboutMe = about === myName ? among(texts.aboutYou)?.(target) : undefined;
-  return aboutMe ?? (target === myName ? among(texts.toYou)?.(actor) : undefined) ?? text;
+  const aboutMe = about === myName ? textFrom(texts.aboutYou)?.(target) : undefined;
+  return aboutMe ?? (target === myName ? textFrom(texts.toYou)?.(actor) : undefined) ?? text;
 };

@@ -10,7 +10,7 @@ import {
   onCleanup,
   Show,
 } from "solid-js";
-import type { Hand } from "../../nara/services/rock-paper-scissors/hands.ts";
+import type { Hand } from "../../nara/base/hands.ts";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import { handIcons, hands } from "../../worker/protocol.ts";
 import type { CommandAnswer } from "../answer.tsx";

@@ -2,22 +2,22 @@
 import type { Locks, TakeOptions } from "../locks.ts";
 
 /** Holds the lock, or waits for it. */
-interface Claim {
+interface LockRequest {
   start(): void;
   onStolen?: TakeOptions["onStolen"];
 }
 
 export function createMemoryLocks(): Locks {
   /** The first claim holds the lock. */
-  const claims = new Map<string, Claim[]>();
+  const claims = new Map<string, LockRequest[]>();
 
-  const claimsOf = (name: string): Claim[] => {
+  const claimsOf = (name: string): LockRequest[] => {
     const known = claims.get(name) ?? [];
     claims.set(name, known);
     return known;
   };
 
-  const releaser = (name: string, claim: Claim) => (): void => {
+  const releaser = (name: string, claim: LockRequest) => (): void => {
     const queue = claimsOf(name);
     const at = queue.indexOf(claim);
     if (at >= 0) queue.splice(at, 1);
@@ -29,14 +29,14 @@ export function createMemoryLocks(): Locks {
     tryTake: async (name) => {
       const queue = claimsOf(name);
       if (queue.length > 0) return undefined;
-      const claim: Claim = { start: () => {} };
+      const claim: LockRequest = { start: () => {} };
       queue.push(claim);
       return releaser(name, claim);
     },
     take: (name, onTaken, { steals = false, onStolen } = {}) => {
       const queue = claimsOf(name);
       let isWaiting = true;
-      const claim: Claim = {
+      const claim: LockRequest = {
         start: () => {
           if (!isWaiting) return;
           isWaiting = false;

@@ -12,7 +12,7 @@ import { methodNotAllowed, notTheSender, successAnswer, textAnswer } from "../wi
 import { costOfEvents } from "./cost-of-events.ts";
 import type { Endpoint, EndpointParts } from "./endpoint.ts";
 
-type Parts = Pick<EndpointParts, "me" | "keyring" | "intake" | "onSignOfLife" | "countDrop">;
+type DmParts = Pick<EndpointParts, "me" | "keyring" | "intake" | "onSignOfLife" | "countDrop">;
 
 /** The reasons that mean that the author did not sign the event in this form. */
 const wrongSignatureReasons: ReadonlySet<DropReason> = new Set([
@@ -22,7 +22,7 @@ const wrongSignatureReasons: ReadonlySet<DropReason> = new Set([
   "id_conflict",
 ]);
 
-export function dmEndpoint(parts: Parts): Endpoint {
+export function dmEndpoint(parts: DmParts): Endpoint {
   const { me, keyring, intake, countDrop } = parts;
 
   const refused = (reason: DropReason, text: string) => {

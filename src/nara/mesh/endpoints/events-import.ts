@@ -36,9 +36,12 @@ export const importAnswer = struct({
   error: omitEmpty(text),
 });
 
-type Parts = Pick<EndpointParts, "me" | "keyPair" | "clock" | "crypto" | "intake" | "countDrop">;
+type EventsImportParts = Pick<
+  EndpointParts,
+  "me" | "keyPair" | "clock" | "crypto" | "intake" | "countDrop"
+>;
 
-export function eventsImportEndpoint(parts: Parts): Endpoint {
+export function eventsImportEndpoint(parts: EventsImportParts): Endpoint {
   const { me, keyPair, clock, crypto, intake, countDrop } = parts;
   const isWithinRate = createRateLimit(clock, 1);
   /** Digests of the owner's requests. Somebody may have copied one and send it again. */

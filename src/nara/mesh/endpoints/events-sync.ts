@@ -11,7 +11,7 @@ import { jsonText, methodNotAllowed, notTheSender, textAnswer } from "../wire/an
 import type { Endpoint, EndpointParts } from "./endpoint.ts";
 import { createRecentAnswers } from "./recent-answers.ts";
 
-type Parts = Pick<
+type EventsSyncParts = Pick<
   EndpointParts,
   "me" | "keyPair" | "keyring" | "clock" | "random" | "ledger" | "countDrop"
 >;
@@ -22,7 +22,7 @@ type Parts = Pick<
  */
 const maxPrintedUnits = 3 * 1024 * 1024;
 
-export function eventsSyncEndpoint(parts: Parts): Endpoint {
+export function eventsSyncEndpoint(parts: EventsSyncParts): Endpoint {
   const { me, keyPair, clock, random, ledger } = parts;
   const printEvent = createEventPrinter(maxPrintedUnits, parts.keyring.idOf);
   const recent = createRecentAnswers(clock, ledger);

@@ -14,7 +14,7 @@ import { jsonText, methodNotAllowed, notTheSender, textAnswer, tooBusy } from ".
 import { costOfAdding, costOfReading } from "./cost-of-events.ts";
 import type { Endpoint, EndpointParts } from "./endpoint.ts";
 
-type Parts = Pick<
+type GossipZineParts = Pick<
   EndpointParts,
   | "me"
   | "keyPair"
@@ -29,7 +29,7 @@ type Parts = Pick<
   | "countDrop"
 >;
 
-export function gossipZineEndpoint(parts: Parts): Endpoint {
+export function gossipZineEndpoint(parts: GossipZineParts): Endpoint {
   const { me, keyPair, clock, crypto, keyring, intake, workBudget } = parts;
 
   const isSigned = async (zine: Zine): Promise<boolean> => {

@@ -8,9 +8,9 @@ import { senderIdOf } from "../wire/message.ts";
 import { costOfEvents } from "./cost-of-events.ts";
 import type { Endpoint, EndpointParts } from "./endpoint.ts";
 
-type Parts = Pick<EndpointParts, "keyring" | "receiveMessage" | "countDrop">;
+type MeshMessageParts = Pick<EndpointParts, "keyring" | "receiveMessage" | "countDrop">;
 
-export const meshMessageEndpoint = (parts: Parts): Endpoint => ({
+export const meshMessageEndpoint = (parts: MeshMessageParts): Endpoint => ({
   path: "/mesh/message",
   isAuthenticated: true,
   onlyReads: false,

@@ -25,9 +25,14 @@ export const peerAnswer = struct({
 /** Contains the name of another nara that may know the answer. */
 export const redirectHeader = "x-nara-redirect-to";
 
-type Parts = Pick<EndpointParts, "me" | "keyring" | "neighbour" | "neighbours">;
+type PeerQueryParts = Pick<EndpointParts, "me" | "keyring" | "neighbour" | "neighbours">;
 
-export function peerQueryEndpoint({ me, keyring, neighbour, neighbours }: Parts): Endpoint {
+export function peerQueryEndpoint({
+  me,
+  keyring,
+  neighbour,
+  neighbours,
+}: PeerQueryParts): Endpoint {
   const redirect = (asked: ReadonlySet<string>): MeshResponse => {
     for (const { name, isOnline } of neighbours()) {
       if (isOnline && name !== me.name && !asked.has(name)) {

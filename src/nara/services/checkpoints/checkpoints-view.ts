@@ -58,10 +58,7 @@ export interface CheckpointView {
   readonly figures: FiguresView;
   /** The id of the previous checkpoint that its voters knew; "" for none. */
   readonly previousId: string;
-  /**
-   * Those whose signatures were verified, because they have standing (docs/decisions/standing.md).
-   * All are different.
-   */
+  /** Voters with standing whose signatures were verified, each once (docs/decisions/standing.md). */
   readonly voters: readonly VoterView[];
 }
 

@@ -14,7 +14,7 @@ export interface BarrioCache {
   current(): (nara: LocatedNara) => Barrio;
 }
 
-interface Entry {
+interface CachedBarrio {
   /** Its cell of the grid; undefined if the nara has no coordinates. */
   readonly cell: Cell | undefined;
   readonly barrio: Barrio;
@@ -28,7 +28,7 @@ export function createBarrioCache(
   clock: Pick<Clock, "nowNs">,
   roundTrips: Pick<RoundTrips, "gridMs">,
 ): BarrioCache {
-  const byName = new Map<string, Entry>();
+  const byName = new Map<string, CachedBarrio>();
   let day = -1n;
   let month = monthAt(clock.nowNs(), 0);
 

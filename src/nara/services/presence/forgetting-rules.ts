@@ -2,7 +2,7 @@
 import type { OnlineState } from "../../identity/looks.ts";
 
 /** Times are Unix seconds, 0 if unknown. */
-export interface Absence {
+export interface ForgettingFacts {
   readonly online: OnlineState;
   readonly startTimeS: number;
   readonly lastSeenS: number;
@@ -27,7 +27,7 @@ const minReporters = 3;
  * Whether a nara has been absent for too long. The longer it was known, the longer it is
  * remembered.
  */
-export function isForgettable(absence: Absence, nowS: number): boolean {
+export function isForgettable(absence: ForgettingFacts, nowS: number): boolean {
   const { online, startTimeS, lastSeenS, hasSentStatus } = absence;
   if (online === "ONLINE") return false;
   const ageS = startTimeS > 0 ? nowS - startTimeS : 0;

@@ -18,8 +18,10 @@ import { nowS, type PresenceState } from "./state.ts";
 
 export interface OwnRecord {
   /**
-   * True if no guide has signed the report, and it contradicts the record. A signed status change must also
-   * fit the presence that this nara sees. Also true if it is unsigned, and there is no record because the guides have not answered yet.
+   * False if a guide has signed the report. Otherwise true in these cases:
+   * - It contradicts the record.
+   * - It is a signed status change that contradicts the presence that this nara sees.
+   * - It is unsigned and not imported, there is no record, and the guides have not answered yet.
    */
   refusesReport(report: SyncEventOf<"observation">, source: IntakeSource): boolean;
   /**
@@ -37,7 +39,7 @@ interface Baseline {
 }
 
 /** What others say about the life of a nara. */
-interface Claim {
+interface LifeClaim {
   readonly subject: string;
   /** 0 if it says nothing about the start. */
   readonly startTimeS: number;
@@ -97,7 +99,7 @@ export function createOwnRecord(
    * Hearsay about a new neighbour is needed to learn its past, but not for restarts that this nara would
    * have seen. Go naras often count those twice. A report with another start time is not checked.
    */
-  const recordAfterTwoMinutes = ({
+  const recordOnceHistoryIsFetched = ({
     payload,
     tsNs,
   }: SyncEventOf<"observation">): LifeFacts | undefined => {
@@ -117,7 +119,7 @@ export function createOwnRecord(
 
   /** The known restarts, and those that the subject has signed while this nara missed messages. */
   const possibleRestarts = (
-    { subject, countsRestartsUntilS }: Claim,
+    { subject, countsRestartsUntilS }: LifeClaim,
     life: LifeFacts,
     baseline: Baseline,
   ): number => {
@@ -138,7 +140,7 @@ export function createOwnRecord(
     return Math.max(life.restarts, restarts + Math.min(countNew("chau"), countNew("hey-there")));
   };
 
-  const contradicts = (claim: Claim, life: LifeFacts): boolean => {
+  const contradicts = (claim: LifeClaim, life: LifeFacts): boolean => {
     const { subject, startTimeS, restarts, countedAtS, restartTolerance } = claim;
     const baseline = baselineOf(subject, life);
     return (
@@ -217,7 +219,7 @@ export function createOwnRecord(
       // Signers without standing are checked too, because their reports count once they have it.
       if (signer !== undefined && standing.isGuide(signer)) return false;
       const { subject, type, start_time, restart_num, last_restart } = report.payload;
-      const life = recordOf(subject) ?? (signer ? undefined : recordAfterTwoMinutes(report));
+      const life = recordOf(subject) ?? (signer ? undefined : recordOnceHistoryIsFetched(report));
       // Memories that the owner imports may come before the guides have answered.
       if (life === undefined) return !signer && standing.waitsForGuides() && path !== "import";
       // A signer can backdate its report, so it is treated as made now.

@@ -24,15 +24,15 @@ export interface BackgroundSyncParts {
 
 const minuteMs = 60_000;
 /** The first pause begins after 0 to 4 whole minutes. */
-const firstChoices = 5;
+const startDelayChoices = 5;
 /** Time between two syncs: 25 to 34 whole minutes. */
-const pauseMin = { min: 25, choices: 10 };
+const pauseMinutes = { min: 25, choices: 10 };
 /** Number of latest events that are requested. */
 const recentCount = 100;
 /** Number of observations that are requested. */
 const maxObservations = 500;
 /** Older observations and social events are not added. */
-const freshNs = 86_400_000_000_000n;
+const maxAgeNs = 86_400_000_000_000n;
 
 export function createBackgroundSync(parts: BackgroundSyncParts): { start(): void } {
   const { nara, neighbours } = parts;
@@ -40,17 +40,17 @@ export function createBackgroundSync(parts: BackgroundSyncParts): { start(): voi
 
   const hasLongMemory = ({ status }: Neighbour): boolean => status.memoryMode !== "short";
 
-  const catchUp = async (name: string): Promise<void> => {
-    const sinceNs = clock.nowNs() - freshNs;
-    const observed = { kinds: ["observation"], sinceNs, maxEvents: maxObservations };
+  const syncWith = async (name: string): Promise<void> => {
+    const sinceNs = clock.nowNs() - maxAgeNs;
+    const observations = { kinds: ["observation"], sinceNs, maxEvents: maxObservations };
     const questions: readonly (readonly [SyncQuestion, number])[] = [
       [{ mode: "recent", limit: recentCount }, recentCount],
-      [observed, maxObservations],
+      [observations, maxObservations],
     ];
     for (const [question, max] of questions) {
       const answer = await mesh.client.fetchEvents(name, question);
       if (!answer.ok || answer.value.ids.length > max) return;
-      const events = answer.value.events.filter((event) => isWorthCatchingUp(event, sinceNs));
+      const events = answer.value.events.filter((event) => isWorthSyncing(event, sinceNs));
       await nara.take(events, { path: "sync", from: name });
     }
   };
@@ -66,14 +66,15 @@ export function createBackgroundSync(parts: BackgroundSyncParts): { start(): voi
     });
     const count = random.fraction() < 0.5 ? 1 : 2;
     for (const { name } of neighboursToAsk.filter(hasLongMemory).slice(0, count))
-      await catchUp(name);
+      await syncWith(name);
   };
 
   return {
     start() {
-      nara.after(Math.floor(firstChoices * random.fraction()) * minuteMs, () => {
+      nara.after(Math.floor(startDelayChoices * random.fraction()) * minuteMs, () => {
         nara.every(
-          () => minuteMs * (pauseMin.min + Math.floor(pauseMin.choices * random.fraction())),
+          () =>
+            minuteMs * (pauseMinutes.min + Math.floor(pauseMinutes.choices * random.fraction())),
           () => void syncOnce(),
         );
       });
@@ -85,5 +86,5 @@ export function createBackgroundSync(parts: BackgroundSyncParts): { start(): voi
  * Whether an event is added: observations and social events of the last day, and all pings
  * (events-and-ledger.md §4).
  */
-export const isWorthCatchingUp = ({ kind, tsNs }: SyncEvent, sinceNs: bigint): boolean =>
+export const isWorthSyncing = ({ kind, tsNs }: SyncEvent, sinceNs: bigint): boolean =>
   kind === "ping" || ((kind === "observation" || kind === "social") && tsNs >= sinceNs);

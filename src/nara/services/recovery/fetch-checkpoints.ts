@@ -1,10 +1,11 @@
 /**
  * Fetches checkpoints from neighbours, page by page, until five neighbours have sent some. The
- * number of neighbours, the pages and the time are limited, so that a neighbour that never ends
- * cannot block it. (docs/protocol/mesh-runtime-checkpoints.md §5, Boot sync; Weaknesses, endless
+ * number of neighbours, the pages and the time are limited, so that a neighbour with endless
+ * pages cannot block the recovery. (docs/protocol/mesh-runtime-checkpoints.md §5, Boot sync; Weaknesses, endless
  * cursor)
  */
 import { maxSyncEvents } from "../../base/limits.ts";
+import type { SyncEvent } from "../../events/sync-event.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { cursorAfter } from "../../sync/sync-response.ts";
 import { isMostlyForged } from "./memory-sources.ts";
@@ -56,57 +57,56 @@ export async function fetchCheckpoints(parts: FetchCheckpointsParts): Promise<bo
   for (const name of parts.names.slice(0, maxAsked)) {
     if (sources === enoughSources) break;
     const pages = await fetchAllPages(name, parts);
-    if (pages.isEndless) parts.onGivenUp(name);
+    if (pages.isGivenUp) parts.onGivenUp(name);
     else if (pages.count > 0) sources++;
     hasUnknownIds ||= pages.hasUnknownIds;
   }
   return hasUnknownIds;
 }
 
-interface Pages {
+interface PagesResult {
   /** Number of received checkpoints. */
   readonly count: number;
-  readonly isEndless: boolean;
+  /** The neighbour never reached its last page, or sent mostly forged checkpoints. */
+  readonly isGivenUp: boolean;
   readonly hasUnknownIds: boolean;
 }
 
-async function fetchAllPages(name: string, parts: FetchCheckpointsParts): Promise<Pages> {
+async function fetchAllPages(name: string, parts: FetchCheckpointsParts): Promise<PagesResult> {
   const byCursor = await readPages(name, parts, pagesByCursor);
-  const isEnd = byCursor.count > 0 || byCursor.isEndless;
-  return isEnd ? byCursor : readPages(name, parts, pagesByOffset);
+  const needsNoFallback = byCursor.count > 0 || byCursor.isGivenUp;
+  return needsNoFallback ? byCursor : readPages(name, parts, pagesByOffset);
 }
 
 /** Reads pages until the last one. */
 async function readPages(
   name: string,
   parts: FetchCheckpointsParts,
-  start: (name: string, parts: FetchCheckpointsParts) => PageReader,
-): Promise<Pages> {
+  createReader: (name: string, parts: FetchCheckpointsParts) => PageReader,
+): Promise<PagesResult> {
   const { nara } = parts;
-  const readPage = start(name, parts);
+  const readPage = createReader(name, parts);
   const endMs = nara.clock.monotonicMs() + maxDurationMs;
   let count = 0;
   let hasUnknownIds = false;
   for (let pages = 0; pages < maxPages && nara.clock.monotonicMs() < endMs; pages++) {
     const page = await readPage();
-    if (page === undefined) return { count, isEndless: false, hasUnknownIds };
+    if (page === undefined) return { count, isGivenUp: false, hasUnknownIds };
     const taken = await nara.take(page.events, { path: "sync", from: name });
     parts.onTaken(name, taken.added);
-    if (isMostlyForged(taken)) return { count: 0, isEndless: true, hasUnknownIds };
-    hasUnknownIds ||= becauseOfIds.some((reason) => taken.dropped.has(reason));
+    if (isMostlyForged(taken)) return { count: 0, isGivenUp: true, hasUnknownIds };
+    hasUnknownIds ||= unknownIdReasons.some((reason) => taken.dropped.has(reason));
     count += page.events.length;
-    if (page.isLast) return { count, isEndless: false, hasUnknownIds };
+    if (page.isLast) return { count, isGivenUp: false, hasUnknownIds };
   }
-  return { count, isEndless: true, hasUnknownIds };
+  return { count, isGivenUp: true, hasUnknownIds };
 }
 
 /** Why a checkpoint cannot be verified until newspapers or guides have told more about its voters. */
-const becauseOfIds = ["unknown_subject", "unknown_voter", "untrusted_voters"] as const;
-
-type Events = Parameters<ServiceContext["take"]>[0];
+const unknownIdReasons = ["unknown_subject", "unknown_voter", "untrusted_voters"] as const;
 
 interface Page {
-  readonly events: Events;
+  readonly events: readonly SyncEvent[];
   readonly isLast: boolean;
 }
 

@@ -26,7 +26,7 @@ test("each neighbour gets one request at a time, until it has sent everything", 
   sources.markAnswered("alice", true);
   sources.markAnswered("bob", false);
   expect(all()).toEqual(["bob"]);
-  expect(sources.from()).toEqual(["alice", "bob"]);
+  expect(sources.senders()).toEqual(["alice", "bob"]);
 });
 
 test("only the first neighbours are asked, and the next one replaces one that was given up", () => {

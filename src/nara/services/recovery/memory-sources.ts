@@ -23,7 +23,7 @@ export interface MemorySources {
   /** Milliseconds until the next pause of a neighbour ends; undefined if there is none. */
   remainingPauseMs(): number | undefined;
   /** Names of the neighbours that have sent events. */
-  from(): readonly string[];
+  senders(): readonly string[];
   givenUp(): readonly string[];
   /** Names of the neighbours that were asked, but have not sent events. */
   withoutAnswer(): readonly string[];
@@ -43,7 +43,7 @@ export interface MemorySourcesParts {
 const maxFailures = 3;
 /** Pause after each failure. A relay that restarts is back within this time. */
 const pauseMs = 30_000;
-/** This many forged events are no accident, if there are also more of them than valid ones. */
+/** A list counts as forged if it has at least this many forged events, and fewer new valid ones. */
 const minForged = 10;
 
 interface MemorySource {
@@ -140,7 +140,7 @@ export function createMemorySources({
       if (paused.length === 0) return undefined;
       return Math.min(...paused.map(({ readyAtMs }) => readyAtMs)) - monotonicMs();
     },
-    from: () => namesWhere(({ hasSentEvents }) => hasSentEvents),
+    senders: () => namesWhere(({ hasSentEvents }) => hasSentEvents),
     givenUp: () => namesWhere(({ givenUp }) => givenUp !== ""),
     withoutAnswer: () => namesWhere(({ hasSentEvents }) => !hasSentEvents),
     isLiar: (name) => sourceOf(name).givenUp === "lied",

@@ -26,7 +26,7 @@ const sizes: { readonly [Mode in MemoryMode]: { readonly wanted: number; readonl
     custom: { wanted: 50_000, page: 5_000 },
   };
 
-/** @param capacity of the ledger. Never more events are requested */
+/** @param capacity of the ledger. It limits the total, but at least one sample is requested */
 export function planFor(mode: MemoryMode, capacity: number): RecoveryPlan {
   const { page } = sizes[mode];
   const wanted = Math.min(sizes[mode].wanted, Math.max(page, capacity));

@@ -69,7 +69,7 @@ export interface Recovery {
 
 /**
  * Checkpoints can only be verified when the ids of their voters are known. Guides, newspapers and
- * recovered events tell them, some within a minute. Until then, the checkpoints are requested again.
+ * recovered events supply these ids, some within a minute. Until then, the checkpoints are requested again.
  * Each pause is twice as long as the one before.
  */
 const checkpointPausesMs = { first: 60_000, last: 960_000 };
@@ -93,10 +93,10 @@ export function createRecovery(parts: RecoveryParts): Recovery {
     let searches = 0;
     let caughtUpAtMs = 0;
 
-    const names = (): readonly string[] =>
+    const reachableNames = (): readonly string[] =>
       reachableNeighbours(nara, parts.neighbours).map(({ name }) => name);
 
-    /** Guides come first, because they do not sleep. Then those that were seen last. */
+    /** Guides come first, because they do not sleep. The others follow, the most recently seen first. */
     const bestInformed = (seenSinceS = 0): readonly string[] => {
       const isGuide = (name: string) => nara.mesh.guides().some((guide) => guide.name === name);
       return reachableNeighbours(nara, parts.neighbours)
@@ -130,29 +130,29 @@ export function createRecovery(parts: RecoveryParts): Recovery {
 
     /** The steps after the samples. */
     const finishRecovery = async (plan: RecoveryPlan, steps: RecoverySteps): Promise<void> => {
-      const honestNames = () => names().filter((name) => !steps.isLiar(name));
+      const honestNames = () => reachableNames().filter((name) => !steps.isLiar(name));
       if (steps.failures() > Math.floor(plan.calls / 2)) {
         await fetchSlices({
           nara,
           plan,
           names: honestNames(),
-          subjects: [...names(), nara.me.name],
-          onTaken: steps.taken,
+          subjects: [...reachableNames(), nara.me.name],
+          onTaken: steps.onTaken,
         });
       }
       const askForCheckpoints = () =>
         fetchCheckpoints({
           nara,
           names: shuffled(honestNames(), nara.random),
-          onTaken: steps.taken,
-          onGivenUp: steps.givenUp,
+          onTaken: steps.onTaken,
+          onGivenUp: steps.onGivenUp,
         });
-      const askUntilProven = async (pauseMs: number): Promise<void> => {
+      const askUntilVerified = async (pauseMs: number): Promise<void> => {
         if (!(await askForCheckpoints()) || pauseMs > checkpointPausesMs.last) return;
-        nara.after(pauseMs, () => void askUntilProven(2 * pauseMs));
+        nara.after(pauseMs, () => void askUntilVerified(2 * pauseMs));
       };
-      await askUntilProven(checkpointPausesMs.first);
-      const silent = [...steps.allGivenUp(), ...steps.withoutAnswer()];
+      await askUntilVerified(checkpointPausesMs.first);
+      const silent = [...steps.givenUp(), ...steps.withoutAnswer()];
       finish({
         eventCount: steps.eventCount(),
         sources: steps.sources(),
@@ -163,7 +163,7 @@ export function createRecovery(parts: RecoveryParts): Recovery {
     const begin = (): void => {
       const plan = planFor(parts.memory().mode, nara.ledger.capacity);
       const newSources = createMemorySources({
-        candidates: names,
+        candidates: reachableNames,
         max: plan.maxPeers,
         monotonicMs: nara.clock.monotonicMs,
       });
@@ -171,7 +171,7 @@ export function createRecovery(parts: RecoveryParts): Recovery {
       let eventCount = 0;
       const laterSources = new Set<string>();
       const laterGivenUp = new Set<string>();
-      const taken = (added: number): void => {
+      const countAdded = (added: number): void => {
         eventCount += added;
         parts.onChange();
       };
@@ -180,19 +180,19 @@ export function createRecovery(parts: RecoveryParts): Recovery {
         withoutAnswer: newSources.withoutAnswer,
         failures: () => newSampling.failures(),
         eventCount: () => eventCount,
-        sources: () => [...new Set([...newSources.from(), ...laterSources])],
-        allGivenUp: () => [...new Set([...newSources.givenUp(), ...laterGivenUp])],
-        taken(name, added) {
+        sources: () => [...new Set([...newSources.senders(), ...laterSources])],
+        givenUp: () => [...new Set([...newSources.givenUp(), ...laterGivenUp])],
+        onTaken(name, added) {
           if (added > 0) laterSources.add(name);
-          taken(added);
+          countAdded(added);
         },
-        givenUp: (name) => void laterGivenUp.add(name),
+        onGivenUp: (name) => void laterGivenUp.add(name),
       };
       const newSampling = createSampling({
         nara,
         plan,
         sources: newSources,
-        onTaken: taken,
+        onTaken: countAdded,
         onChange: parts.onChange,
         onEnd: () => void finishRecovery(plan, steps),
       });
@@ -201,7 +201,7 @@ export function createRecovery(parts: RecoveryParts): Recovery {
         eventCount,
         wanted: plan.wanted,
         sources: steps.sources(),
-        givenUp: steps.allGivenUp(),
+        givenUp: steps.givenUp(),
         isWaiting: newSampling.isWaiting(),
       });
       newSampling.resume();
@@ -221,7 +221,7 @@ export function createRecovery(parts: RecoveryParts): Recovery {
     const search = (): void => {
       if (lastRecovery !== null) return;
       if (sampling !== undefined) sampling.resume();
-      else if (nara.mesh.address() !== "" && names().length > 0) begin();
+      else if (nara.mesh.address() !== "" && reachableNames().length > 0) begin();
       else askOnPlaza();
       if (lastRecovery === null)
         nara.after(searchDelaysMs[Math.min(++searches, searchDelaysMs.length - 1)] ?? 0, search);
@@ -240,7 +240,7 @@ export function createRecovery(parts: RecoveryParts): Recovery {
       catchUp: catchUp.since,
       caughtUpAtMs: () => caughtUpAtMs,
       askAbout: (subject: string, isEnough: () => boolean) =>
-        askAbout({ nara, names: shuffled(names(), nara.random), subject, isEnough }),
+        askAbout({ nara, names: shuffled(reachableNames(), nara.random), subject, isEnough }),
       askWhetherLeft: (subject: string, sinceS: number) =>
         askAbout({
           nara,
@@ -284,11 +284,11 @@ export function createRecovery(parts: RecoveryParts): Recovery {
 interface RecoverySteps {
   eventCount(): number;
   sources(): readonly string[];
-  allGivenUp(): readonly string[];
+  givenUp(): readonly string[];
   /** Neighbours that were asked for samples and sent none. */
   withoutAnswer(): readonly string[];
   failures(): number;
   isLiar(name: string): boolean;
-  taken(name: string, added: number): void;
-  givenUp(name: string): void;
+  onTaken(name: string, added: number): void;
+  onGivenUp(name: string): void;
 }

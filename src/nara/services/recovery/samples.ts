@@ -5,8 +5,8 @@
  *
  * Some events are in all samples. If there are many of them, samples contain nothing else
  * (docs/protocol/events-and-ledger.md §6). So if most events of a sample are known or of this kind,
- * the neighbour is asked for pages from then on. If its pages are known, too, it continues at the
- * time that the others have reached.
+ * the neighbour is asked for pages from then on. If most events of a page are known too, its next
+ * page begins at the latest time that any neighbour has reached.
  *
  * The lists are added to the ledger one after the other, while the next ones are on their way.
  * Neighbours send mostly the same events, and an event that is known already is not verified again.
@@ -38,7 +38,7 @@ export interface SamplingParts {
   readonly plan: RecoveryPlan;
   readonly sources: MemorySources;
   /** If present, all neighbours are asked for pages with these events, and not for samples. */
-  readonly pages?: PagesOf;
+  readonly pages?: PageFilter;
   /** @param added number of new events */
   onTaken(added: number): void;
   onChange(): void;
@@ -46,7 +46,7 @@ export interface SamplingParts {
   onEnd(): void;
 }
 
-export interface PagesOf {
+export interface PageFilter {
   /** The kinds of events that are requested. */
   readonly kinds: readonly EventKindName[];
   /** Unix nanoseconds. */
@@ -54,13 +54,13 @@ export interface PagesOf {
 }
 
 /** Number of pages for each sample in the plan, from all neighbours together. */
-const pagesPerCall = 2;
+const pagesPerSample = 2;
 
 export function createSampling(parts: SamplingParts): Sampling {
   const { nara, plan, sources, pages } = parts;
   const isUnreachable = (): boolean => nara.mesh.address() === "";
-  let callsLeft = plan.calls;
-  let pagesLeft = plan.calls * pagesPerCall;
+  let samplesLeft = plan.calls;
+  let pagesLeft = plan.calls * pagesPerSample;
   /**
    * The time at which the next page of each neighbour begins, in Unix nanoseconds. Only for
    * neighbours that are asked for pages.
@@ -68,32 +68,32 @@ export function createSampling(parts: SamplingParts): Sampling {
   const cursors = new Map<string, bigint>();
   const cursorOf = (name: string): bigint | undefined => cursors.get(name) ?? pages?.sinceNs;
   let eventCount = 0;
-  let openQuestions = 0;
+  let openRequests = 0;
   let failures = 0;
   let isWaiting = false;
   let hasEnded = false;
-  let stopResting = (): void => {};
+  let stopWaiting = (): void => {};
   let lastTaken: Promise<unknown> = Promise.resolve();
 
   const ask = async (name: string): Promise<void> => {
     const cursorNs = cursorOf(name);
-    const { question, mostEvents } = questionAt(cursorNs, plan.page, pages?.kinds);
+    const { question, maxEvents } = questionAt(cursorNs, plan.page, pages?.kinds);
     const answer = await nara.mesh.client.fetchEvents(name, question);
     if (!answer.ok) {
-      refund(cursorNs);
+      refundRequest(cursorNs);
       if (isUnreachable()) return sources.release(name);
       failures++;
       nara.log.info(`${name} sent no events: ${answer.refusal.why}`);
       return sources.markFailed(name, answer.refusal);
     }
     const { events, ids, drops } = answer.value;
-    if (ids.length > mostEvents) return sources.markLied(name);
+    if (ids.length > maxEvents) return sources.markLied(name);
     for (const [reason, count] of drops) nara.countDrop(reason, count);
     const taken = await takeInTurn(events, name);
     eventCount += taken.added;
     parts.onTaken(taken.added);
     if (isMostlyForged(taken)) return sources.markLied(name);
-    sources.markAnswered(name, hasToldAll(name, cursorNs, answer.value, taken));
+    sources.markAnswered(name, hasSentAll(name, cursorNs, answer.value, taken));
   };
 
   const takeInTurn = (events: readonly SyncEvent[], from: string): Promise<IntakeResult> => {
@@ -103,7 +103,7 @@ export function createSampling(parts: SamplingParts): Sampling {
   };
 
   /** Whether a neighbour has sent all its events. If not, decides what it is asked for next. */
-  const hasToldAll = (
+  const hasSentAll = (
     name: string,
     cursorNs: bigint | undefined,
     answer: SyncResponse,
@@ -123,21 +123,21 @@ export function createSampling(parts: SamplingParts): Sampling {
     return false;
   };
 
-  const refund = (cursorNs: bigint | undefined): void => {
-    if (cursorNs === undefined) callsLeft++;
+  const refundRequest = (cursorNs: bigint | undefined): void => {
+    if (cursorNs === undefined) samplesLeft++;
     else pagesLeft++;
   };
 
-  const spend = (name: string): boolean => {
+  const spendRequest = (name: string): boolean => {
     if (cursorOf(name) !== undefined) return pagesLeft-- > 0;
-    return callsLeft-- > 0;
+    return samplesLeft-- > 0;
   };
 
   const waitOrEnd = (): void => {
     const pauseMs = sources.remainingPauseMs();
     isWaiting = isUnreachable() || pauseMs !== undefined;
     if (isWaiting) {
-      if (pauseMs !== undefined) stopResting = nara.after(pauseMs, resume);
+      if (pauseMs !== undefined) stopWaiting = nara.after(pauseMs, resume);
       parts.onChange();
     } else {
       end();
@@ -151,31 +151,31 @@ export function createSampling(parts: SamplingParts): Sampling {
 
   const resume = (): void => {
     if (hasEnded) return;
-    stopResting();
+    stopWaiting();
     isWaiting = false;
     const isEnough = (): boolean => eventCount >= plan.wanted || pagesLeft <= 0;
-    while (openQuestions < plan.parallel && !isEnough() && !isUnreachable()) {
+    while (openRequests < plan.parallel && !isEnough() && !isUnreachable()) {
       const name = sources.next();
       if (name === undefined) break;
-      if (!spend(name)) {
+      if (!spendRequest(name)) {
         sources.markAnswered(name, true);
         continue;
       }
-      openQuestions++;
+      openRequests++;
       void ask(name).then(() => {
-        openQuestions--;
+        openRequests--;
         parts.onChange();
         resume();
       });
     }
-    if (openQuestions > 0) return;
+    if (openRequests > 0) return;
     if (isEnough()) end();
     else waitOrEnd();
   };
 
   const stop = (): void => {
     hasEnded = true;
-    stopResting();
+    stopWaiting();
   };
 
   return { resume, stop, isWaiting: () => isWaiting, failures: () => failures };
@@ -186,15 +186,15 @@ function questionAt(
   cursorNs: bigint | undefined,
   page: number,
   kinds: readonly EventKindName[] | undefined,
-): { readonly question: SyncQuestion; readonly mostEvents: number } {
+): { readonly question: SyncQuestion; readonly maxEvents: number } {
   if (cursorNs === undefined) {
-    return { question: { mode: "sample", sampleSize: page }, mostEvents: page };
+    return { question: { mode: "sample", sampleSize: page }, maxEvents: page };
   }
   // A page also contains all events with the same time as its last event (docs/differences.md,
   // Lists of events).
   const question: SyncQuestion = { mode: "page", pageSize: page, cursorNs };
-  const mostEvents = page + maxSyncEvents;
-  return { question: kinds === undefined ? question : { ...question, kinds }, mostEvents };
+  const maxEvents = page + maxSyncEvents;
+  return { question: kinds === undefined ? question : { ...question, kinds }, maxEvents };
 }
 
 function latestTime(times: readonly bigint[]): bigint {

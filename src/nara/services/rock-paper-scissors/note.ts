@@ -1,6 +1,7 @@
 /** The line of a game in the timeline. */
+
+import { handIcons } from "../../base/hands.ts";
 import type { TimelineNote } from "../../runtime/timeline-note.ts";
-import { handIcons } from "./hands.ts";
 import type { GameResult } from "./rock-paper-scissors.ts";
 
 export const gameNote = ({ name, mine, theirs, outcome }: GameResult): TimelineNote => ({

@@ -1,5 +1,6 @@
 /** Rock-paper-scissors between two naras: the worked example of docs/writing-a-service.md. */
 import { bytesToHex } from "@noble/hashes/utils.js";
+import { compareHands, type Hand } from "../../base/hands.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
 import type { Personality } from "../../identity/looks.ts";
@@ -7,7 +8,6 @@ import type { Behaviour } from "../../runtime/behaviour.ts";
 import type { CallOutcome } from "../../runtime/calls.ts";
 import { type Addressee, forward, type Service, service } from "../../runtime/service.ts";
 import type { GamesView } from "./games-view.ts";
-import { compareHands, type Hand } from "./hands.ts";
 import { challenge, commit, gamesPerMinute, result, reveal, type ShownHand } from "./messages.ts";
 import { chooseHand, sealOf, unseal } from "./rules.ts";
 import { createScores } from "./scores.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { compareHands, hands } from "../../base/hands.ts";
 import { createSeededRandom } from "../../testing/seeded-random.ts";
-import { compareHands, hands } from "./hands.ts";
 import { chooseHand, sealOf, unseal } from "./rules.ts";
 
 const opened = { game: "g", hand: "paper", nonce: "n" };

@@ -1,7 +1,7 @@
 /** How a nara chooses its hand, and the seal that hides the hand until it is shown. */
 import { sha256Hex } from "#sha256";
+import { type Hand, hands } from "../../base/hands.ts";
 import type { Personality } from "../../identity/looks.ts";
-import { type Hand, hands } from "./hands.ts";
 import type { ShownHand } from "./messages.ts";
 
 /**

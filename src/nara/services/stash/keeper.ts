@@ -9,7 +9,7 @@ import { secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Sealed } from "../../identity/seal.ts";
 import type { Addressee } from "../../runtime/service.ts";
-import { maxStashBytes, type StorePayload, whyNoStore } from "./messages.ts";
+import { maxStashBytes, type StorePayload, whyStoreIsInvalid } from "./messages.ts";
 
 export interface KeptNote extends Sealed {
   readonly owner: Addressee;
@@ -104,7 +104,7 @@ export function createKeeper(
 
   return {
     store(owner, payload, nowS) {
-      const invalid = whyNoStore(payload);
+      const invalid = whyStoreIsInvalid(payload);
       if (invalid !== undefined) return refuseStore(invalid, "invalid");
       const { nonce, ciphertext, ts } = payload;
       if (nonce === null || ciphertext === null)

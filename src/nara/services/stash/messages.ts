@@ -71,14 +71,20 @@ const perMinute = { store: 30, ack: 60, request: 20, response: 30, refresh: 6 };
 
 // ── What a payload must hold, in the reference's words ──────────────────────────────────────
 
-export function whyNoStore({ owner_id, nonce, ciphertext }: StorePayload): string | undefined {
+export function whyStoreIsInvalid({
+  owner_id,
+  nonce,
+  ciphertext,
+}: StorePayload): string | undefined {
   if (owner_id === "") return noOwner;
   if (nonce?.length !== nonceLength) return "nonce must be 24 bytes for XChaCha20-Poly1305";
   return ciphertext === null || ciphertext.length === 0 ? "ciphertext required" : undefined;
 }
 
 /** For a request or a refresh. */
-export function whyNoRequest({ owner_id }: Pick<RequestPayload, "owner_id">): string | undefined {
+export function whyRequestIsInvalid({
+  owner_id,
+}: Pick<RequestPayload, "owner_id">): string | undefined {
   return owner_id === "" ? noOwner : undefined;
 }
 

@@ -37,7 +37,7 @@ import {
   stashRequest,
   stashResponse,
   stashStore,
-  whyNoRequest,
+  whyRequestIsInvalid,
 } from "./messages.ts";
 import { type Note, notePlaintext } from "./note.ts";
 import { createNoteReturns, responseOf } from "./note-returns.ts";
@@ -145,7 +145,8 @@ export function createStash(parts: StashParts): Stash {
 
     nara.on(stashRequest, (message) => {
       const { owner_id, request_id } = message.payload;
-      const isOwn = whyNoRequest(message.payload) === undefined && owner_id === message.fromId;
+      const isOwn =
+        whyRequestIsInvalid(message.payload) === undefined && owner_id === message.fromId;
       if (!isOwn) nara.countDrop(owner_id === "" ? "invalid" : "not_its_author");
       const kept = isOwn ? keeper.of(owner_id) : undefined;
       nara.reply(message, stashResponse, responseOf(owner_id, request_id, kept));

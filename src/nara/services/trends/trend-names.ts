@@ -39,7 +39,9 @@ export const trendNote = (
  * allowed name.
  */
 export const isValidTrend = (trend: string): boolean =>
-  trend !== founderOf(trend) && isNameWeAccept(founderOf(trend));
+  hasStyleSuffix(trend) && isNameWeAccept(founderOf(trend));
+
+const hasStyleSuffix = (trend: string): boolean => trend !== founderOf(trend);
 
 /** The emoji in a Status, or the default one if it is invalid. */
 export const validEmoji = (emoji: string): string => (isEmoji(emoji) ? emoji : fallbackEmoji);

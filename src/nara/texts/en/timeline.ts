@@ -1,4 +1,4 @@
-type Hand = "rock" | "paper" | "scissors";
+import type { Hand } from "../../base/hands.ts";
 
 /** @param founder "" if this nara has started the style */
 const styleOf = (founder: string): string => (founder ? `${founder}'s style` : "your own style");

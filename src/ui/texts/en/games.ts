@@ -1,5 +1,5 @@
 /** Rock-paper-scissors. */
-import type { Hand } from "../../../nara/services/rock-paper-scissors/hands.ts";
+import type { Hand } from "../../../nara/base/hands.ts";
 import type { Score } from "../../../nara/view/view.ts";
 
 /** What a hand does to the hand that it beats. */

@@ -4,7 +4,7 @@ import { commonTexts } from "./common.ts";
 /** The name of a nara. Null for my own nara, which is "you". */
 export type Who = string | null;
 
-interface Roles {
+interface SceneRoles {
   readonly actor: Who;
   readonly target: Who;
   /** Of a postcard. */
@@ -77,7 +77,7 @@ export const sceneTexts = {
     joinsTrend: ({ actor }) => `${says(actor, "follow")} a new fashion`,
     leavesTrend: ({ actor }) => `${says(actor, "stop")} following a fashion`,
     bringsZine: ({ actor }) => `${named(actor)} brings you news`,
-  } satisfies Readonly<Record<string, (roles: Roles) => string>>,
+  } satisfies Readonly<Record<string, (roles: SceneRoles) => string>>,
   /** Two or more neighbours do the same. */
   crowds: {
     // Others greet a moment later without a scene, so a number would be too low.
