@@ -3,7 +3,7 @@
  * entries, the oldest are deleted.
  *
  * @param max should be a few thousand at most. Finding the oldest entry takes 10 µs in a map of 5000, because
- * the engine skips the entries that were deleted before it. See `createBoundedSet` for larger sizes.
+ * the engine skips the entries that were deleted before it. See `createBoundedMap` for larger sizes.
  */
 export function setNewest<Key, Value>(
   entries: Map<Key, Value>,

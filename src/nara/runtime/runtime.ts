@@ -3,8 +3,7 @@
  * messages, and starts and stops the services. It does not decide what the nara sends.
  */
 
-import { setNewest } from "../base/bounded-map.ts";
-import { createBoundedSet } from "../base/bounded-set.ts";
+import { createBoundedMap, createBoundedSet } from "../base/bounded-set.ts";
 import { createDropCounters, type DropCounters, type DropReason } from "../base/drops.ts";
 import { maxFrameBytes } from "../base/limits.ts";
 import { accept, type Outcome } from "../base/outcome.ts";
@@ -51,8 +50,8 @@ const maxVerifiedIds = 50_000;
  * (events-and-ledger §7), and this is more.
  */
 const maxSecondHand = 20_000;
-/** Events of which the way that they came is remembered, for people. */
-const maxArrivals = 5000;
+/** The page can show how each of the latest events has arrived: at least half this many. */
+const maxArrivals = 10_000;
 /** Length of the part that a `Preview` gets. It contains two names of 252 bytes each. */
 const previewBytes = 1024;
 /**
@@ -160,9 +159,8 @@ export function createRuntime(parts: RuntimeParts): Runtime {
   });
   const eventHandlers = createHandlers<[SyncEvent, EventArrival]>(ports.log);
   const secondHand = createBoundedSet(maxSecondHand);
-  const arrivals = new Map<string, IntakeSource>();
-  const noteArrival = ({ id }: SyncEvent, source: IntakeSource): void =>
-    setNewest(arrivals, id, source, maxArrivals);
+  const arrivals = createBoundedMap<IntakeSource>(maxArrivals);
+  const noteArrival = ({ id }: SyncEvent, source: IntakeSource): void => arrivals.set(id, source);
   const whyFalse = new Map<
     EventKindName,
     (event: never, source: IntakeSource) => DropReason | undefined
@@ -356,7 +354,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     projections,
     mesh,
     intake,
-    arrivalOf: (id) => arrivals.get(id),
+    arrivalOf: arrivals.get,
     ignoredTeases,
     plazaFilters,
     drops,
