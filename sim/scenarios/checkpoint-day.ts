@@ -1,3 +1,4 @@
+import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
 import { partOf, scenario } from "../scenario.ts";
 
 /**
@@ -30,7 +31,7 @@ export const checkpointDay = scenario("checkpoint-day", {
     await world.pass(partOf(size, size.hours < 24 ? 0.2 : 0.6));
     for (const { name } of naras) {
       const witnesses = naras.filter(
-        (other) => other.name !== name && other.instance().checkpoints.chain(name).length > 0,
+        (other) => other.name !== name && chainOf(other.instance().runtime, name).length > 0,
       );
       expect(
         witnesses.length > naras.length / 2,

@@ -1,4 +1,5 @@
 import type { Guide } from "../../src/nara/base/mesh-transport.ts";
+import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
 import { scenario } from "../scenario.ts";
 import type { SimulatedNara } from "../simulated-nara.ts";
 
@@ -79,7 +80,7 @@ export const defaultInstall = scenario("default-install", {
       expect(owners.length === 1, `exactly one nara wears ${badge}, not ${owners.length}`);
     }
     const proven = residents.flatMap((resident) =>
-      resident.instance().checkpoints.chain(resident.name),
+      chainOf(resident.instance().runtime, resident.name),
     );
     expect(proven.length > 0, "there is a checkpoint");
     for (const { figures } of proven) {

@@ -1,3 +1,4 @@
+import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
 import { scenario } from "../scenario.ts";
 import type { SimulatedNara } from "../simulated-nara.ts";
 
@@ -52,7 +53,7 @@ export const visitors = scenario("visitors", {
     const [oldest, ...otherResidents] = residents;
     if (oldest === undefined) throw new Error("there are no residents");
     const checkpointIn = (nara: SimulatedNara): string | undefined =>
-      nara.instance().checkpoints.chain(oldest.name)[0]?.id;
+      chainOf(nara.instance().runtime, oldest.name)[0]?.id;
     await world.startNaras([oldest, ...voters], { minutes: 1 });
     await world.pass({ minutes: 10 });
     const asked = oldest.instance().checkpoints.ask();

@@ -103,7 +103,7 @@ export interface Nara extends MemoryOwner {
   /** Changes the manners. Before read-only mode the nara says chau, and after it hey_there. */
   setManners(manners: Manners): void;
   /** Reads the checkpoints about a nara, and asks for a new one about this nara. */
-  readonly checkpoints: Pick<Checkpoints, "ask" | "chain">;
+  readonly checkpoints: Pick<Checkpoints, "ask">;
   /**
    * Connects to the plaza, and runs until `stop`. If the connection is lost, it is opened again.
    */
@@ -222,6 +222,7 @@ export function createNara(parts: NaraParts): Nara {
     clock: ports.clock,
     ledger,
     projections: runtime.projections,
+    keyring: runtime.keyring,
     ignoredTeases: runtime.ignoredTeases,
     neighbours: presence.neighbours,
     hasStanding: runtime.standing.has,
@@ -296,7 +297,6 @@ export function createNara(parts: NaraParts): Nara {
     },
     checkpoints: {
       ask: () => refusalIfReadOnly() ?? services.checkpoints.ask(),
-      chain: services.checkpoints.chain,
     },
     start() {
       stopAnswering = ports.mesh.serve(requests.handle);

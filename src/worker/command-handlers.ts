@@ -182,7 +182,7 @@ export function createCommandHandlers(
     ),
     "while-away-read": afterChanges(({ visits }) => accept(visits.markRead())),
 
-    checkpoints: atOnce((nara, { name }) => accept(nara.checkpoints.chain(name))),
+    checkpoints: fromDetails((details, { name }) => details.checkpoints(name)),
     recall: fromDetails((details, query) => details.page(query)),
     event: fromDetails((details, { id }) => details.event(id) ?? null),
     beliefs: fromDetails((details, { name, agoMs }) => details.beliefs(name, agoMs)),

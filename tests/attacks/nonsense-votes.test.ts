@@ -1,4 +1,5 @@
 /** Free keys that vote nonsense on each proposal, before anybody else has voted. */
+
 import { expect, test } from "vitest";
 import type { KeyPair } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
@@ -7,6 +8,7 @@ import { attestationText } from "../../src/nara/events/checkpoint.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 
@@ -108,7 +110,7 @@ async function restartsDespite(attackerCount: number, haveLeft: boolean) {
   expect(alice?.checkpoints.ask().ok).toBe(true);
   await clock.pass({ minutes: 2 });
   expect(votes).toBeGreaterThan(0);
-  return alice?.checkpoints.chain("alice").map(({ figures }) => figures.restarts);
+  return alice && chainOf(alice.runtime, "alice").map(({ figures }) => figures.restarts);
 }
 
 test("five free keys that vote first cannot prevent a checkpoint", async () => {

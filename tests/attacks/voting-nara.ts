@@ -14,6 +14,7 @@ import {
   toObservation,
   vote,
 } from "../../src/nara/services/checkpoints/messages.ts";
+import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
 import type { CheckpointView } from "../../src/nara/view/view.ts";
 import { createVoter } from "../vectors/checkpoint-voter.ts";
 import { alice, nowNs, nowS, type SigningNara } from "./attacked-nara.ts";
@@ -62,8 +63,8 @@ export async function createVotingNara(known: readonly SigningNara[]): Promise<V
     followGuide: ({ publicKey }) => runtime.standing.setGuides([publicKey]),
     requestCheckpoint: checkpoints.ask,
     countedVotes: () => checkpoints.view().ballot?.votes.length ?? 0,
-    chain: checkpoints.chain,
-    checkpoints: () => checkpoints.chain(alice.name),
+    chain: (name) => chainOf(runtime, name),
+    checkpoints: () => chainOf(runtime, alice.name),
     ownCheckpoint: () => runtime.ledger.targeting("checkpoint", alice.name).at(-1)!,
     notes: () => voter.notes,
     dropped: (reason) => runtime.drops.of(reason),

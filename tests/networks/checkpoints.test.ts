@@ -2,6 +2,7 @@
  * Eight naras vote about a checkpoint of one of them
  * (docs/protocol/mesh-runtime-checkpoints.md §5, Weaknesses 1 to 3).
  */
+
 import { expect, test } from "vitest";
 import type { KeyPair, Plaza } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
@@ -9,6 +10,7 @@ import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { type CheckpointVote, signedText } from "../../src/nara/services/checkpoints/messages.ts";
+import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
 import type { CheckpointView } from "../../src/nara/view/view.ts";
 import { faultsOf } from "../support/fit-to-send.ts";
 import { createNetwork, type Network, realCrypto, seedOf } from "../support/network.ts";
@@ -65,7 +67,7 @@ async function addObservationsOfAlice(village: EightNaras): Promise<void> {
   }
 }
 
-const chain = (nara: Nara): readonly CheckpointView[] => nara.checkpoints.chain("alice");
+const chain = (nara: Nara): readonly CheckpointView[] => chainOf(nara.runtime, "alice");
 const votersOf = (checkpoint: CheckpointView | undefined): readonly string[] =>
   checkpoint?.voters.filter(({ isSubject }) => !isSubject).map(({ name }) => name) ?? [];
 
@@ -292,7 +294,7 @@ test("a visitor that asks again and again has a checkpoint with its true start t
     visitor.checkpoints.ask();
     await clock.pass({ seconds: 10 });
   }
-  const [checkpoint, ...others] = visitor.checkpoints.chain("visitor");
+  const [checkpoint, ...others] = chainOf(visitor.runtime, "visitor");
   expect(others).toEqual([]);
   const ageS = ((checkpoint?.asOfMs ?? 0) - startedAtMs) / 1000;
   expect(Math.abs((checkpoint?.figures.uptimeS ?? 0) - ageS)).toBeLessThan(10);

@@ -1,9 +1,11 @@
 /** What naras of a new network believe about each other, and about those that leave soon. */
+
 import { expect, test } from "vitest";
 import type { Plaza } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { heyThereTopic } from "../../src/nara/events/hey-there.ts";
+import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
 import { createNetwork, onlineStates, realCrypto, seedOf } from "../support/network.ts";
 
 /** Badges in the flair (docs/protocol/identity.md §4). */
@@ -125,7 +127,7 @@ test("within ten minutes, the residents of a new server have checkpoints with tr
   await clock.pass({ minutes: 5 });
   for (const { name } of naras) {
     for (const nara of [...naras, page]) {
-      const [checkpoint] = nara.checkpoints.chain(name);
+      const [checkpoint] = chainOf(nara.runtime, name);
       expect(checkpoint?.figures.restarts, `${name} at ${nara.name}`).toBe(0);
       expect(checkpoint?.figures.firstSeenAtMs).toBeGreaterThanOrEqual(startedAtMs);
       expect(checkpoint?.figures.firstSeenAtMs).toBeLessThan(startedAtMs + 10_000);
@@ -133,7 +135,7 @@ test("within ten minutes, the residents of a new server have checkpoints with tr
       expect(checkpoint?.figures.uptimeS).toBeLessThanOrEqual(10 * 60);
     }
   }
-  expect(page.checkpoints.chain("page")).toEqual([]);
+  expect(chainOf(page.runtime, "page")).toEqual([]);
 });
 
 test("no nara says howdy before its own hey_there", async () => {

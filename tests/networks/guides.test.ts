@@ -1,11 +1,13 @@
 /** Newcomers learn from their guides whom they can believe (docs/decisions/standing.md). */
+
 import { expect, test } from "vitest";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 
 const guideOf = ({ runtime: { me } }: Nara) => ({ name: me.name, publicKey: me.publicKey });
-const chainOf = (nara: Nara, name: string) => nara.checkpoints.chain(name);
+const checkpointsOf = (nara: Nara, name: string) => chainOf(nara.runtime, name);
 
 /** Alice gets a checkpoint. Then all its voters leave, and only alice, bob and carol stay. */
 async function createOldCheckpoint(): Promise<{
@@ -20,7 +22,7 @@ async function createOldCheckpoint(): Promise<{
   await network.clock.pass({ minutes: 10 });
   expect(alice.checkpoints.ask().ok).toBe(true);
   await network.clock.pass({ minutes: 2 });
-  expect(chainOf(alice, "alice")).toHaveLength(1);
+  expect(checkpointsOf(alice, "alice")).toHaveLength(1);
   const staying = [alice, join("bob"), join("carol")];
   await network.clock.pass({ minutes: 2 });
   await Promise.all([...voters.map((voter) => voter.stop()), network.clock.pass({ minutes: 1 })]);
@@ -37,11 +39,11 @@ test("a newcomer can prove a checkpoint whose voters have all left", {
   const guided = newcomer("judy", [alice]);
   const alone = newcomer("kevin", []);
   await network.clock.pass({ minutes: 6 });
-  expect(chainOf(guided, "alice")).toEqual(chainOf(alice, "alice"));
-  expect(chainOf(alone, "alice")).toEqual(chainOf(alice, "alice"));
+  expect(checkpointsOf(guided, "alice")).toEqual(checkpointsOf(alice, "alice"));
+  expect(checkpointsOf(alone, "alice")).toEqual(checkpointsOf(alice, "alice"));
   // Kevin never met the voters, but has verified their votes.
   const guidedByKevin = newcomer("leo", [alone]);
   await network.clock.pass({ minutes: 3 });
-  expect(chainOf(guidedByKevin, "alice")).toEqual(chainOf(alice, "alice"));
+  expect(checkpointsOf(guidedByKevin, "alice")).toEqual(checkpointsOf(alice, "alice"));
   expect(network.errors).toEqual([]);
 });

@@ -1,4 +1,5 @@
 /** Fetching missed events after a start or a sleep, in small networks. */
+
 import { expect, test } from "vitest";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
@@ -7,6 +8,7 @@ import { memoryProfile } from "../../src/nara/identity/memory-mode.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { personNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
 import type { RecoveryProgressView } from "../../src/nara/view/view.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 import { openTab } from "../support/tab.ts";
@@ -97,14 +99,14 @@ test("a checkpoint about a nara whose id is unknown is requested again later", a
   await network.clock.pass({ minutes: 8 });
   expect(alice.checkpoints.ask()).toMatchObject({ ok: true });
   await network.clock.pass({ minutes: 4 });
-  expect(alice.checkpoints.chain("alice")).toHaveLength(1);
+  expect(chainOf(alice.runtime, "alice")).toHaveLength(1);
 
   const ivan = join("ivan", 13);
   await network.clock.pass({ minutes: 1 });
-  expect(ivan.checkpoints.chain("alice")).toEqual([]);
+  expect(chainOf(ivan.runtime, "alice")).toEqual([]);
   expect(ivan.runtime.drops.of("unknown_subject")).toBeGreaterThan(0);
   await network.clock.pass({ minutes: 6 });
-  expect(ivan.checkpoints.chain("alice")).toEqual(alice.checkpoints.chain("alice"));
+  expect(chainOf(ivan.runtime, "alice")).toEqual(chainOf(alice.runtime, "alice"));
   const asked = syncRequestsOf(network, "ivan").length;
   await network.clock.pass({ minutes: 10 });
   expect(syncRequestsOf(network, "ivan")).toHaveLength(asked);

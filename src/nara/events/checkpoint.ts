@@ -79,6 +79,9 @@ const wrongSubject = "r2d2";
  */
 const minSignatures = 5;
 
+/** An id has up to 44 characters, and a signature has 88. */
+const usualVote = /^[ -~]{0,160}$/;
+
 export const checkpoint = eventKind("checkpoint", {
   /**
    * Nobody signs a checkpoint as a whole. The gate verifies the signatures of all voters. If the id
@@ -131,7 +134,12 @@ export const checkpoint = eventKind("checkpoint", {
     const previous_checkpoint_id = p.version >= 2n ? p.previous_checkpoint_id : "";
     // Only shown to people, so it does not matter if somebody has changed it.
     const round = p.round === 2n ? 2n : 1n;
-    return { ...p, observation, previous_checkpoint_id, round };
+    // Whoever passes a checkpoint on can add invented votes, to make it large.
+    const isUsualVote = (_: string, at: number): boolean =>
+      usualVote.test(`${p.voter_ids?.[at]}${p.signatures?.[at]}`);
+    const voter_ids = p.voter_ids?.filter(isUsualVote) ?? null;
+    const signatures = p.signatures?.filter(isUsualVote) ?? null;
+    return { ...p, observation, previous_checkpoint_id, round, voter_ids, signatures };
   },
   isKnownWrong: (p) => p.subject === wrongSubject && p.as_of_time <= wrongUntilS,
   actor: () => "",

@@ -14,7 +14,7 @@ export const maxLargeEvents = 500;
  */
 const maxUsualBytes = 400;
 
-/** Checkpoints never count as large, because naras with standing have voted for them. */
+/** Checkpoints have their own limit (checkpoints-of-strangers.ts). */
 export const isLarge = (event: SyncEvent): boolean =>
   // Most events are so short that it is not necessary to look at their characters.
   2 * sumOfTexts(event, lengthOf) > maxUsualBytes &&

@@ -10,6 +10,7 @@
  * | `event-store.ts` | stores events and finds them |
  * | `retention.ts`, `eviction-queue.ts` | decide which event is forgotten |
  * | `large-events.ts` | limits events with unusually long texts |
+ * | `checkpoints-of-strangers.ts` | limits the checkpoints about naras without standing |
  * | `queries.ts` | computes restarts, uptime and round trips from the events about a nara |
  */
 
@@ -18,6 +19,7 @@ import { accept, refuse } from "../base/outcome.ts";
 import { type EventKindName, eventKinds } from "../events/event-kinds.ts";
 import { isSigned, mentionsOf, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
 import type { CheckedEvent } from "./checked-event.ts";
+import { createCheckpointLimit } from "./checkpoints-of-strangers.ts";
 import { createEventStore, type EventStore, provenTrust } from "./event-store.ts";
 import { isTrusted, reportersOf } from "./event-trust.ts";
 import type { KnownNaras } from "./eviction-queue.ts";
@@ -165,6 +167,12 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     );
   };
 
+  const isCheckpointOfStranger = ({ kind, payload }: SyncEvent): boolean =>
+    kind === "checkpoint" && !hasStanding(payload.subject);
+  const checkpointDisplacedBy = createCheckpointLimit(
+    (checkpoint) => isCheckpointOfStranger(checkpoint) && store.find(checkpoint.id) !== noSlot,
+  );
+
   const add = (event: CheckedEvent, options = noOptions): AddOutcome => {
     const slot = store.find(event.id);
     const trust = trustFor(options);
@@ -178,8 +186,11 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     if (isMine && isKnownFact(store, event, hasStanding)) return refuse("known_fact");
     const place = store.rivalCount(event) < fewestRivals ? admitted : admit(event, trust);
     if (place === "outdated") return refuse("outdated");
+    const oldCheckpoint = isCheckpointOfStranger(event) && checkpointDisplacedBy(event);
     let forgotten: ForgottenEvent | undefined;
-    if (place.displaced !== undefined) {
+    if (oldCheckpoint) {
+      forgotten = forget(store.find(oldCheckpoint.id), "capacity");
+    } else if (place.displaced !== undefined) {
       const reason = event.kind === "ping" ? "ping_retention" : "compaction";
       forgotten = forget(place.displaced.slot, reason);
     } else if (store.size() >= capacity) {

@@ -88,8 +88,6 @@ export interface NaraStatus {
   readonly nickname: string;
 }
 
-/** Longest public URL, UTF-8 bytes. */
-const maxUrlBytes = 2048;
 /** A hundred years in seconds. */
 const maxUptimeS = 3_200_000_000;
 
@@ -278,12 +276,12 @@ export function decodeStatus(json: string): Outcome<NaraStatus, DropReason> {
 
 /** Why a readable Status is refused; undefined if it is accepted. */
 export function refuseStatus(status: NaraStatus): DropReason | undefined {
-  const short = [
+  const texts = [
     ...[status.licensePlate, status.flair, status.trend, status.trendEmoji, status.version],
     ...[status.publicKey, status.id, status.meshIp, status.transportMode, status.memoryMode],
+    status.publicUrl,
   ];
-  if (short.some((value) => utf8Length(value) > maxFieldBytes)) return "too_long";
-  return utf8Length(status.publicUrl) > maxUrlBytes ? "too_long" : undefined;
+  return texts.some((value) => utf8Length(value) > maxFieldBytes) ? "too_long" : undefined;
 }
 
 /** Whether all numbers are in the range that measured round trips can cause. */

@@ -27,6 +27,7 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
     texts: alwaysEnglish,
     ...{ myName: "ann", clock, ledger, projections, ignoredTeases },
     neighbours: () => [],
+    keyring: { isVoter: () => false, ownersOfId: () => [] },
     hasStanding: () => true,
     place: () => undefined,
     arrivalOf: () => ({ path: "zine", from: "bob" }),

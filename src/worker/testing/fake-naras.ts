@@ -106,6 +106,7 @@ function createFakeNara(
         acquaintance: () => noAcquaintance,
         life: () => ({ bestFriends: { from: undefined, to: undefined }, place: 0, online: [] }),
         distances: () => [],
+        checkpoints: (name) => (name === "nobody" ? [] : [{ ...oneCheckpoint, id: `of ${name}` }]),
         clout: () => ({ steps: [], opinionsOfMe: [] }),
       }),
       memory: () => view.memory,
@@ -162,7 +163,6 @@ function createFakeNara(
       ),
     checkpoints: {
       ask: () => refuse("A vote needs 6 neighbours, but 0 are online. Try again later."),
-      chain: (name) => (name === "nobody" ? [] : [{ ...oneCheckpoint, id: `of ${name}` }]),
     },
     memories: () => memories,
     remember: (events) => {

@@ -23,6 +23,7 @@ import type { DropReason } from "../../base/drops.ts";
 import { nsPerS } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
+import { createRateLimit } from "../../base/rate-limit.ts";
 import {
   checkpoint as finalCheckpoint,
   type SignedFigures,
@@ -37,8 +38,7 @@ import type { Texts } from "../../texts/texts.ts";
 import type { IntakeSource } from "../../trust/judgement.ts";
 import { findAgreement, trimmedMeans, votesNeeded } from "./agreement.ts";
 import { createBallotHistory } from "./ballot-history.ts";
-import { chainOf } from "./chain.ts";
-import type { CheckpointsView, CheckpointView } from "./checkpoints-view.ts";
+import type { CheckpointsView } from "./checkpoints-view.ts";
 import { agrees, type Figures, figuresOf, isUnknown, provenCheckpointOf } from "./figures.ts";
 import {
   type Attestation,
@@ -83,8 +83,6 @@ export interface Checkpoints {
    */
   ask(): Outcome<void>;
   view(): CheckpointsView;
-  /** The proven checkpoints about a nara, the latest first. */
-  chain(name: string): readonly CheckpointView[];
 }
 
 /** Time between two checkpoints about this nara (§5). */
@@ -103,9 +101,14 @@ const voteJitterMs = 3000;
 const neighboursNeeded = votesNeeded + 1;
 /**
  * Shortest time between two checkpoints about the same nara. A limit is needed, because checkpoints
- * are never forgotten. In the reference, an owner has to wait a day.
+ * are forgotten last. In the reference, an owner has to wait a day.
  */
 const minIntervalS = 600n;
+/**
+ * Votes in a minute for each group of proposers: those with standing, those that have stayed for ten minutes,
+ * and all others. Each proposal makes every nara sign and publish, so free keys must share a limit.
+ */
+export const votesPerMinuteOfGroup = 60;
 
 export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
   const history = createBallotHistory(parts.onChange);
@@ -291,6 +294,10 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
     const isIdDisputed = ({ subject, subject_id }: Proposal): boolean =>
       !nara.standing.has(subject) && nara.keyring.ownersOfId(subject_id).length > 1;
 
+    const isWithinRate = createRateLimit(clock, 3);
+    const groupOf = (name: string): string =>
+      `${nara.standing.has(name)} ${nara.standing.hasStayed(name)}`;
+
     const answerProposal = (request: Proposal): void => {
       if (parts.booting() || isPaused()) return;
       if (isIdDisputed(request)) {
@@ -298,7 +305,8 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
         return;
       }
       const latest = provenCheckpointOf(ledger, request.subject);
-      if (latest !== undefined && request.as_of_time - latest.payload.as_of_time < minIntervalS) {
+      const isTooSoon = latest && request.as_of_time - latest.payload.as_of_time < minIntervalS;
+      if (isTooSoon || !isWithinRate(groupOf(request.subject), votesPerMinuteOfGroup)) {
         nara.countDrop("rate_limited");
         return;
       }
@@ -344,7 +352,6 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
         const why = whyNoProposal();
         return why === undefined ? propose(1) : refuse(why);
       },
-      chain: (name: string) => chainOf(nara, name),
       start() {
         nara.refuseFalse(finalCheckpoint, whyFalse);
         nara.on(proposal, ({ payload }) => answerProposal(payload));
@@ -370,7 +377,7 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
     };
   });
 
-  return { service: checkpoints, ...forward(checkpoints, "ask", "chain"), view: history.view };
+  return { service: checkpoints, ...forward(checkpoints, "ask"), view: history.view };
 }
 
 const falseCheckpointNote: TimelineNote = {

@@ -1,0 +1,24 @@
+/**
+ * Any key can ask for checkpoints about itself, and a checkpoint needs the memory of up to eight usual
+ * events. So a ledger keeps only the latest checkpoints about naras without standing.
+ */
+import type { SyncEvent } from "../events/sync-event.ts";
+
+/** They need up to 4 MB. */
+export const maxCheckpointsOfStrangers = 1000;
+
+/**
+ * @param counts whether this checkpoint is still in the ledger, and its subject still has no standing
+ * @returns a function to call before such a checkpoint is added. It returns the one that must make room
+ */
+export function createCheckpointLimit(
+  counts: (checkpoint: SyncEvent) => boolean,
+): (added: SyncEvent) => SyncEvent | undefined {
+  let kept: SyncEvent[] = [];
+  return (added) => {
+    if (kept.length >= maxCheckpointsOfStrangers) {
+      kept = kept.filter(counts).sort((one, other) => Number(one.tsNs - other.tsNs));
+    }
+    return kept.push(added) > maxCheckpointsOfStrangers ? kept.shift() : undefined;
+  };
+}

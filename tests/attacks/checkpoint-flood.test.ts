@@ -1,0 +1,62 @@
+/** Free keys that ask for checkpoints about themselves, to use the time and memory of voters. */
+import { expect, test } from "vitest";
+import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { maxCheckpointsOfStrangers } from "../../src/nara/ledger/checkpoints-of-strangers.ts";
+import { createLedger } from "../../src/nara/ledger/ledger.ts";
+import { votesPerMinuteOfGroup } from "../../src/nara/services/checkpoints/checkpoints.ts";
+import { addEvent } from "../../src/nara/testing/add-event.ts";
+import {
+  bob,
+  carol,
+  checkpointOf,
+  createAttackedNara,
+  dave,
+  nowNs,
+  repeat,
+  signingNara,
+} from "./attacked-nara.ts";
+import { createVotingNara, proposalBy } from "./voting-nara.ts";
+
+test("new keys share a limit of votes, and leave those for naras with standing", async () => {
+  const freeKeys = repeat(votesPerMinuteOfGroup + 20, (index) => signingNara(`key-${index}`));
+  const nara = await createVotingNara([bob, ...freeKeys]);
+  nara.followGuide(bob);
+  for (const subject of [...freeKeys, bob]) await nara.receive("propose", proposalBy(subject));
+  await nara.pass(5);
+  const subjects = nara.published("vote").map((wire) => JSON.parse(wire).subject);
+  expect(subjects).toHaveLength(votesPerMinuteOfGroup + 1);
+  expect(subjects).toContain(bob.name);
+});
+
+test("a ledger keeps only the latest checkpoints about naras without standing", () => {
+  const withStanding = new Set(["bob"]);
+  const ledger = createLedger({ capacity: 20_000, hasStanding: (name) => withStanding.has(name) });
+  const payload = checkpointOf(bob, [carol, dave]);
+  const add = (subject: string, ageNs: number): void => {
+    addEvent(ledger, newSyncEvent("checkpoint", nowNs - BigInt(ageNs), { ...payload, subject }));
+  };
+  add("bob", 1e9);
+  add("steady", 1e9 + 1);
+  withStanding.add("steady");
+  add("latest", 0);
+  const count = maxCheckpointsOfStrangers + 100;
+  for (let index = count; index > 0; index--) add(`key-${index}`, index);
+  expect(ledger.count()).toBe(maxCheckpointsOfStrangers + 2);
+  const isKept = (name: string): boolean => ledger.targeting("checkpoint", name).length > 0;
+  const names = ["bob", "steady", "latest", "key-1", `key-${count}`];
+  expect(names.map(isKept)).toEqual([true, true, true, true, false]);
+});
+
+test("votes with long texts are removed from a checkpoint", async () => {
+  const honest = checkpointOf(bob, [bob, carol, dave]);
+  const padded = {
+    ...honest,
+    voter_ids: ["a".repeat(250), "ā".repeat(40), ...(honest.voter_ids ?? [])],
+    signatures: ["b".repeat(250), "b".repeat(88), ...(honest.signatures ?? [])],
+  };
+  const nara = createAttackedNara();
+  await nara.take([newSyncEvent("checkpoint", nowNs, padded)], { path: "sync", from: "mallory" });
+  expect(nara.ledger.ofKind("checkpoint").map(({ payload }) => payload)).toMatchObject([
+    { voter_ids: honest.voter_ids, signatures: honest.signatures },
+  ]);
+});
