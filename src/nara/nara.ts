@@ -26,7 +26,6 @@ import { createNaraRequests, type WebApiFactory } from "./nara-requests.ts";
 import { type ChangeableSettings, createNaraServices } from "./nara-services.ts";
 import type { Neighbour } from "./neighbours/neighbourhood.ts";
 import { reachableNeighbours } from "./neighbours/reachable.ts";
-import { pastProjections } from "./projections/past-projections.ts";
 import { createRuntime, type Runtime } from "./runtime/runtime.ts";
 import type { CheckpointSchedule, Checkpoints } from "./services/checkpoints/checkpoints.ts";
 import type { Delivery } from "./services/gossip/direct.ts";
@@ -228,8 +227,8 @@ export function createNara(parts: NaraParts): Nara {
     hasStanding: runtime.standing.has,
     arrivalOf: runtime.arrivalOf,
     place: services.coordinates.place,
-    projectionsAt: (name, atNs) =>
-      pastProjections(name, atNs, { ledger, giver: identity, trusted: runtime.standing }),
+    giver: identity,
+    trusted: runtime.standing,
   });
   const requests = createNaraRequests({
     ports,

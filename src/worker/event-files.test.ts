@@ -32,7 +32,7 @@ test("events are exported to a file, one in each line, and imported in another b
 
   const to = await visit(here);
   expect(await ask(here, to, "import-events", { dump })).toMatchObject({
-    value: { report: { lines: 1200, remembered: 1200, refused: {}, bad: {} } },
+    value: { lines: 1200, remembered: 1200, refused: {}, bad: {} },
   });
   expect(here.naras.first().memories).toEqual(events);
 });
@@ -43,7 +43,7 @@ test("invalid lines and known events are counted, and the other events are remem
   await ask(host, page, "import-events", { dump: dumpOf([tease(0)]) });
   const dump = dumpOf([tease(0), tease(1)], "nonsense\n");
   expect(await ask(host, page, "import-events", { dump })).toMatchObject({
-    value: { report: { remembered: 1, refused: { duplicate: 1 }, firstBad: [{ line: 3 }] } },
+    value: { remembered: 1, refused: { duplicate: 1 }, firstBad: [{ line: 3 }] },
   });
 });
 
@@ -103,7 +103,7 @@ test("other commands do not wait for the import of a long file", async () => {
   ]);
   expect(page.received.filter(({ type }) => type === "result")).toMatchObject([
     { result: { value: { soul: expect.any(String) } } },
-    { result: { value: { report: { remembered: 5000 } } } },
+    { result: { value: { remembered: 5000 } } },
   ]);
 });
 

@@ -136,6 +136,10 @@ test("within ten minutes, the residents of a new server have checkpoints with tr
     }
   }
   expect(chainOf(page.runtime, "page")).toEqual([]);
+  // The uptime goes on after a checkpoint, also in the eyes of its subject.
+  expect(naras.map(({ name, runtime }) => runtime.projections.uptimes.isUp(name))).not.toContain(
+    false,
+  );
 });
 
 test("no nara says howdy before its own hey_there", async () => {

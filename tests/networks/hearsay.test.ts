@@ -4,7 +4,12 @@ import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { attestationText, naraObservation } from "../../src/nara/events/checkpoint.ts";
 import type { ObservationPayload } from "../../src/nara/events/observation.ts";
-import { decodeSyncEvent, newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
+import {
+  decodeSyncEvent,
+  newSyncEvent,
+  type SyncEvent,
+  signSyncEvent,
+} from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { noLife } from "../../src/nara/neighbours/life-record.ts";
 import { decodeHowdy, encodeHowdy, howdyTopic } from "../../src/nara/services/presence/howdy.ts";
@@ -12,6 +17,7 @@ import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, type Network, seedOf } from "../support/network.ts";
+import { openTab } from "../support/tab.ts";
 
 const createFastNetwork = (): Network => createNetwork({ crypto: createSimulatedCrypto() });
 
@@ -475,4 +481,28 @@ test("one guide is enough to report a restart, but no other nara is", async () =
   alice.runtime.standing.setGuides([guide.publicKey, bob.runtime.me.publicKey]);
   await clock.pass({ minutes: 1 });
   expect(alice.me().restarts).toBe(1);
+});
+
+test("a nara that was frozen does not believe that it has restarted meanwhile", async () => {
+  const network = createFastNetwork();
+  const { clock, crypto, join } = network;
+  for (const name of ["bob", "carol", "dave"]) join(name);
+  const { nara, machine } = openTab(network, "erin");
+  await clock.pass({ minutes: 12 });
+  machine.freeze();
+  await clock.pass({ minutes: 1 });
+  const payload = { From: "erin", PublicKey: nara.me().publicKey };
+  const chauOfRelay = newSyncEvent("chau", clock.nowNs(), payload);
+  await clock.pass({ minutes: 4 });
+  machine.thaw();
+  network.broker.cut("erin");
+  await clock.pass({ seconds: 40 });
+  const keyPair = crypto.keyPair(new Uint8Array(32).fill(7));
+  const report = hearsayOfRestart(clock.nowNs(), "erin", nara.life().startTimeS, 1n);
+  const events = [signSyncEvent(chauOfRelay, "erin", keyPair), report];
+  for (const from of ["bob", "dave"])
+    await nara.runtime.intake.take(events, { path: "sync", from });
+  await clock.pass({ minutes: 1 });
+  expect(nara.runtime.ledger.has(chauOfRelay.id)).toBe(true);
+  expect(nara.me().restarts).toBe(0);
 });

@@ -230,3 +230,39 @@ test("a chau that is followed by evidence is no absence, also if a restart is no
   const reports = alice?.runtime.ledger.targeting("observation", "heidi");
   expect(reports?.filter(({ payload }) => payload.online_state === "OFFLINE")).toEqual([]);
 });
+
+test("an outage is no uptime if the residents learn only later that they were online before it", async () => {
+  const home = createHome();
+  const before = startAll(home);
+  await home.clock.pass({ minutes: 6 });
+  const after = await restartAll(home, before, 30 * 60, () => []);
+  await home.clock.pass({ minutes: 1 });
+  const memories = before.flatMap((nara) => nara.memories());
+  await Promise.all([
+    ...after.map((nara) => nara.remember(memories)),
+    home.clock.pass({ minutes: 6 }),
+  ]);
+  const nowS = Number(home.clock.nowNs() / 1_000_000_000n);
+  const minutesOf = (name: string): number =>
+    Math.round((after[0]?.runtime.projections.uptimes.uptimeOf(name, nowS) ?? 0) / 60);
+  expect(["alice", "bob", "erin"].map(minutesOf)).toEqual([13, 13, 13]);
+});
+
+test("the checkpoints of residents count a restart that nobody has reported, also in a second round", async () => {
+  const home = createHome();
+  const before = startAll(home);
+  await home.clock.pass({ minutes: 1 });
+  await Promise.all([...before.map((nara) => nara.stop()), home.clock.pass({ minutes: 90 })]);
+  const chaus = before.flatMap(({ runtime, name }) => runtime.ledger.targeting("chau", name));
+  const after = names.map((name, at) =>
+    home.join(name, { meshIp: `100.64.0.${at + 1}`, guides, checkpointSchedule: "early" }),
+  );
+  await Promise.all([
+    ...after.map((nara) => nara.remember(chaus)),
+    home.clock.pass({ minutes: 10 }),
+  ]);
+  // The reports of their start times have not reached all of them, so some need a second round.
+  expect(home.published("nara/checkpoint/propose").length).toBeGreaterThan(names.length);
+  const restarted = { checkpoint: { observation: { restarts: 1 } } };
+  expect(home.published("nara/checkpoint/final")).toMatchObject(names.map(() => restarted));
+});

@@ -1,7 +1,7 @@
 /** Sorts events by time. Events with the same time stay in order of arrival. */
 import type { SyncEvent } from "../events/sync-event.ts";
 
-export const oldestFirst = (events: Iterable<SyncEvent>): SyncEvent[] =>
+export const oldestFirst = <Event extends SyncEvent>(events: Iterable<Event>): Event[] =>
   [...events].sort((left, right) => compareTimes(left.tsNs, right.tsNs));
 
 export const newestFirst = (events: Iterable<SyncEvent>): SyncEvent[] =>

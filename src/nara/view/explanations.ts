@@ -9,6 +9,7 @@ import {
   targetOf,
 } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
+import { type PastParts, pastProjections } from "../projections/past-projections.ts";
 import type { Projections } from "../projections/projections.ts";
 import type { Belief, Reason } from "../projections/reasons.ts";
 import type { IgnoredTeases } from "../trust/ignored-teases.ts";
@@ -33,13 +34,11 @@ export interface Explanations {
   beliefs(name: string, agoMs: number): readonly BeliefView[];
 }
 
-export interface ExplanationsParts extends EntryParts {
+export interface ExplanationsParts extends EntryParts, PastParts {
   readonly clock: Pick<Clock, "nowNs">;
-  readonly ledger: Pick<Ledger, "get" | "trustOf">;
+  readonly ledger: Pick<Ledger, "about" | "get" | "trustOf">;
   readonly projections: Projections;
   readonly ignoredTeases: Pick<IgnoredTeases, "get">;
-  /** See `pastProjections`. */
-  projectionsAt(name: string, atNs: bigint): Projections;
   arrivalOf(id: string): IntakeSource | undefined;
 }
 
@@ -67,7 +66,7 @@ export function createExplanations(parts: ExplanationsParts): Explanations {
     },
     beliefs(name, agoMs) {
       const nowNs = clock.nowNs() - nsOfMs(agoMs);
-      const known = agoMs === 0 ? projections : parts.projectionsAt(name, nowNs);
+      const known = agoMs === 0 ? projections : pastProjections(name, nowNs, parts);
       return everyBelief.map((belief) => {
         const reasons = known.why(name, belief);
         return {

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { createLedger } from "../ledger/ledger.ts";
-import { pastProjections } from "../projections/past-projections.ts";
 import { createProjections } from "../projections/projections.ts";
 import { allReportersCount } from "../projections/reports.ts";
 import { addEvent } from "../testing/add-event.ts";
@@ -31,8 +30,8 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
     hasStanding: () => true,
     place: () => undefined,
     arrivalOf: () => ({ path: "zine", from: "bob" }),
-    projectionsAt: (name, atNs) =>
-      pastProjections(name, atNs, { ledger, giver, trusted: allReportersCount }),
+    giver,
+    trusted: allReportersCount,
   };
   return {
     clock,

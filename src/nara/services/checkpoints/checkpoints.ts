@@ -264,7 +264,13 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
       );
     };
 
-    const proposeAgain = (first: Proposal, means: Figures): void => {
+    const proposeAgain = (first: Proposal, voted: Figures): void => {
+      // Voters tolerate a few restarts that nobody has reported, so this nara keeps those that it knows of.
+      const restarts = BigInt(parts.ownLife().restarts);
+      const means =
+        restarts > voted.restarts && agrees({ ...voted, restarts }, voted)
+          ? { ...voted, restarts }
+          : voted;
       // The voters may have believed a lie, and this nara must not sign it.
       if (
         parts.refusesCheckpoint({ ...first, observation: toObservation(means), voter_ids: [me.id] })

@@ -60,6 +60,9 @@ const historyFetchedAfterMs = 120_000;
 const reliableShareOfOwnCount = 0.8;
 const uptimeToleranceS = Number(voterTolerance.startTimeS + voterTolerance.totalUptimeS);
 
+/** Others take the first hey_there of a nara for its start. It can come this much later. */
+const maxStartDelayS = 120;
+
 const isNearStart = (oneS: number, otherS: number): boolean =>
   Math.abs(oneS - otherS) <= voterTolerance.startTimeS;
 
@@ -219,6 +222,9 @@ export function createOwnRecord(
       // Signers without standing are checked too, because their reports count once they have it.
       if (signer !== undefined && standing.isGuide(signer)) return false;
       const { subject, type, start_time, restart_num, last_restart } = report.payload;
+      // This nara knows that it has not restarted since its start.
+      if (subject === me.name && last_restart > own.life().lastRestartS + maxStartDelayS)
+        return true;
       const life = recordOf(subject) ?? (signer ? undefined : recordOnceHistoryIsFetched(report));
       // Memories that the owner imports may come before the guides have answered.
       if (life === undefined) return !signer && standing.waitsForGuides() && path !== "import";

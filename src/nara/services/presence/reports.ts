@@ -62,6 +62,8 @@ const maxScheduledNewcomers = 500;
  * traffic.
  */
 const questionsPerMinute = 30;
+/** The search for missed absences reads much of the ledger, so only some checks do it. */
+const checksPerSearch = 3;
 
 /**
  * Emits an observation event. Only the mesh carries it, in zines.
@@ -109,6 +111,13 @@ export function createReports(
   const startedNs = clock.nowNs();
   /** The time in the last report that somebody came or left. */
   const reportedNs = new Map<string, bigint>();
+
+  /** The time of the last chau for which a missed absence was reported. */
+  const reportedChauNs = new Map<string, bigint>();
+  let checks = 0;
+
+  const checkpointNsOf = (name: string): bigint =>
+    nsOfS(uptimes.checkpointOf(name)?.payload.as_of_time ?? 0n);
 
   const startTimeOf = (name: string): number =>
     nara.projections.opinions.opinionOf(name, nowS(state)).startTimeS;
@@ -221,35 +230,44 @@ export function createReports(
     if (reportedNs.get(name) !== atNs && state.takeReport(name)) emitChange(name, presence, atNs);
   };
 
+  /** Whether the reports show a nara as online from before its chau until its return. */
+  const isAbsenceUnreported = (name: string, leftNs: bigint, returnedNs: bigint): boolean => {
+    const changes = ledger
+      .targeting("observation", name)
+      .filter(
+        ({ id, tsNs, payload }) =>
+          tsNs < returnedNs && payload.online_state && ledger.isTrusted(id),
+      );
+    const last = oldestFirst(changes).at(-1);
+    return last?.payload.online_state === "ONLINE" && last.tsNs < leftNs;
+  };
+
   /**
    * Nobody may have seen an absence of a nara that is back, for example if all naras of a server were down
-   * together. Zines do not carry old reports, so each nara also reports its own absence. Each call reports
-   * at most one.
+   * together. Zines do not carry old reports, so each nara also reports its own absences.
    */
-  const reportMissedAbsence = (name: string, { lastRestartS }: LifeRecord): void => {
-    const changedNs = uptimes.lastChangeNs(name);
-    // This runs for all neighbours every few seconds, so the ledger is searched only after a restart.
-    if (changedNs === undefined || lastRestartS <= secondsOf(changedNs)) return;
-    if (!uptimes.isUp(name) || mayLearnMore()) return;
+  const reportMissedAbsences = (name: string, { lastRestartS }: LifeRecord): void => {
+    if (lastRestartS === 0) return;
     // A relay can publish a chau for a page that is still online. The evidence after it may be missing in
     // the ledger. So only the latest chau counts, and only a return since the start of this nara. Residents
     // leave no chau with a relay, so a resident believes all chaus of itself and of its guides.
     const believesAllChaus =
       nara.mesh.leaveChau === undefined && (name === me.name || nara.standing.isGuide(name));
     const lastChauNs = latestEventNs(state, "chau", name);
-    const events = ownEventsOf(name).filter(
-      ({ tsNs }) => tsNs > changedNs && tsNs > (reportedNs.get(name) ?? 0n),
-    );
-    for (const [at, left] of events.entries()) {
+    const doneUntilNs = reportedChauNs.get(name) ?? 0n;
+    if (lastChauNs <= doneUntilNs || lastChauNs < checkpointNsOf(name)) return;
+    const events = ownEventsOf(name);
+    for (const [at, { kind, tsNs: leftNs }] of events.entries()) {
       const next = events[at + 1];
-      if (left.kind !== "chau" || next?.kind !== "hey-there") continue;
-      const isLatest = left.tsNs === lastChauNs && next.tsNs > startedNs - startTogetherNs;
-      if (!isLatest && !believesAllChaus) continue;
+      if (kind !== "chau" || next?.kind !== "hey-there" || leftNs <= doneUntilNs) continue;
+      const isLatest = leftNs === lastChauNs && next.tsNs > startedNs - startTogetherNs;
+      if (!(isLatest || believesAllChaus) || !isAbsenceUnreported(name, leftNs, next.tsNs))
+        continue;
       // The two reports count as one, so that the limit cannot leave the nara offline.
       if (!state.takeReport(name)) return;
-      emitChange(name, "OFFLINE", left.tsNs);
+      setNewest(reportedChauNs, name, leftNs, maxNeighbours);
+      emitChange(name, "OFFLINE", leftNs);
       emitChange(name, "ONLINE", next.tsNs);
-      return;
     }
   };
 
@@ -258,7 +276,7 @@ export function createReports(
     // The missing detector reports naras that are missing.
     if (presence === "MISSING" || latest?.state !== presence) return;
     if (uptimes.isUp(name) === (presence === "ONLINE")) return;
-    const checkpointNs = nsOfS(uptimes.checkpointOf(name)?.payload.as_of_time ?? 0n);
+    const checkpointNs = checkpointNsOf(name);
     // A nara is online when it asks for a checkpoint. The reference only counts changes after it.
     const changedNs = uptimes.lastChangeNs(name);
     const isSinceCheckpoint = checkpointNs > startedNs && changedNs === undefined;
@@ -292,10 +310,14 @@ export function createReports(
     reportChange,
     check() {
       const inNewNetwork = isNetworkNew();
-      reportMissedAbsence(me.name, own.life());
+      const searchesAbsences = ++checks % checksPerSearch === 0 && !mayLearnMore();
+      if (searchesAbsences) reportMissedAbsences(me.name, own.life());
+      // The reports of others would reach this nara only minutes after its checkpoint.
+      if (checkpointNsOf(me.name) > startedNs && !uptimes.isUp(me.name))
+        reportChange(me.name, "ONLINE", checkpointNsOf(me.name) + nsPerS);
       for (const neighbour of neighbourhood.all()) {
         if (!neighbour.isMet) continue;
-        reportMissedAbsence(neighbour.name, neighbour.life);
+        if (searchesAbsences) reportMissedAbsences(neighbour.name, neighbour.life);
         reportIfItCameOrLeft(neighbour);
         const { online: presence, startTimeS } = neighbour.life;
         // If only the stored life has the start time, it is reported again.
