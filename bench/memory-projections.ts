@@ -110,7 +110,6 @@ function createEventSource() {
   let forgotten = (_: ForgottenEvent): void => {};
   return {
     events: () => [],
-    about: () => [],
     trustOf: () => proven,
     onAdd(listener: (added: AddedEvent) => void) {
       added = listener;

@@ -60,3 +60,18 @@ test("votes with long texts are removed from a checkpoint", async () => {
     { voter_ids: honest.voter_ids, signatures: honest.signatures },
   ]);
 });
+
+test("line breaks in signatures cannot make a nara keep a checkpoint without its votes", async () => {
+  const honest = checkpointOf(bob, [bob, carol, dave]);
+  const signatures = honest.signatures?.map((signature) => `${signature}\n`) ?? [];
+  const nara = createAttackedNara();
+  for (const payload of [{ ...honest, signatures }, honest]) {
+    await nara.take([newSyncEvent("checkpoint", nowNs, payload)], {
+      path: "sync",
+      from: "mallory",
+    });
+  }
+  expect(nara.ledger.ofKind("checkpoint").map(({ payload }) => payload.voter_ids)).toEqual([
+    honest.voter_ids,
+  ]);
+});

@@ -20,9 +20,9 @@ export function withKnownId(event: SyncEvent, idOf: (name: string) => string): S
 }
 
 /** Returns the event with only the fields that its author signed. */
-export function withoutUnsignedFields(event: SyncEvent): SyncEvent {
+export function withoutUnsignedFields<Event extends SyncEvent>(event: Event): Event {
   const payload = kindOf(event).withoutUnsignedFields?.(event.payload, event.tsNs) ?? event.payload;
   if (payload === event.payload && event.emitterId === "") return event;
   // TypeScript cannot see that the payload still belongs to the same kind.
-  return { ...event, payload, emitterId: "" } as SyncEvent;
+  return { ...event, payload, emitterId: "" } as Event;
 }

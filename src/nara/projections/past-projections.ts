@@ -1,5 +1,4 @@
 /** What a nara would have concluded about another one at an earlier time. */
-import type { SyncEvent } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { createProjections, type Projections } from "./projections.ts";
 import type { TrustedReporters } from "./reports.ts";
@@ -22,11 +21,9 @@ export function pastProjections(
   atNs: bigint,
   { ledger, giver, trusted }: PastParts,
 ): Projections {
-  const until = (events: readonly SyncEvent[]) => events.filter(({ tsNs }) => tsNs <= atNs);
   const nothingMore = () => () => {};
   const ledgerThen = {
-    events: () => until(ledger.about(name)),
-    about: (other: string) => until(ledger.about(other)),
+    events: () => ledger.about(name).filter(({ tsNs }) => tsNs <= atNs),
     trustOf: ledger.trustOf,
     onAdd: nothingMore,
     onForget: nothingMore,

@@ -3,8 +3,9 @@ import { expect, test } from "vitest";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { createLedger, type Ledger } from "../ledger/ledger.ts";
 import { addEvent } from "../testing/add-event.ts";
-import { createProjections, maxReasons, type Projections } from "./projections.ts";
+import { createProjections, type Projections } from "./projections.ts";
 import type { CloutGiver } from "./social-weight.ts";
+import { maxReasons, whyBelieved } from "./why-believed.ts";
 
 const giver: CloutGiver = {
   soulText: "test-soul",
@@ -79,15 +80,19 @@ const anyStep = fc.record({
 const take = (ledger: Ledger, event: SyncEvent, voucher?: string) =>
   addEvent(ledger, event, voucher === undefined ? {} : { tier: "vouched", voucher });
 
-const beliefs = ({ online, opinions, uptimes, clout, teases, roundTrips, why }: Projections) => ({
+const beliefs = ({ online, opinions, uptimes, clout, teases, roundTrips }: Projections) => ({
   ofEach: names.map((name) => ({
     latestPresence: online.latestPresenceOf(name),
     opinion: opinions.opinionOf(name, nowS),
     uptime: uptimes.uptimeOf(name, nowS),
     friends: teases.friendsOf(name),
-    why: (["online", "start-time", "restarts", "last-restart", "uptime", "clout"] as const).map(
-      (belief) => new Set(why(name, belief).map((reason) => JSON.stringify(reason))),
-    ),
+    why: [
+      online.why(name, maxReasons),
+      uptimes.why(name),
+      ...(["start-time", "restarts", "last-restart"] as const).map((belief) =>
+        opinions.why(name, belief),
+      ),
+    ].map((reasons) => new Set(reasons.map((reason) => JSON.stringify(reason)))),
   })),
   clout: clout.scores(nowS),
   teases: teases.givenByName(),
@@ -174,7 +179,7 @@ test("the reasons for clout are the events and their points", () => {
   const projections = createProjections(ledger, giver, clock);
   const [older, newer] = [tease(1_000_000_000n), tease(nowNs)];
   for (const event of [older, newer, tease(nowNs, "bob", "alice")]) addEvent(ledger, event);
-  const reasons = projections.why("alice", "clout");
+  const reasons = whyBelieved("alice", "clout", { projections, ledger, atNs: nowNs });
   expect(reasons.map(({ id }) => id)).toEqual([newer.id, older.id]);
   const sum = reasons.reduce((points, { value }) => points + value, 0);
   expect(sum).toBeCloseTo(projections.clout.scoreOf("alice", nowS), 9);
@@ -184,8 +189,12 @@ test("the number of reasons is limited", () => {
   const ledger = createLedger({ capacity: 1000 });
   const projections = createProjections(ledger, giver, clock);
   for (let index = 1n; index <= 300n; index++) addEvent(ledger, tease(index));
-  expect(projections.why("alice", "online")).toHaveLength(maxReasons);
-  expect(projections.why("alice", "clout")).toHaveLength(maxReasons);
+  expect(whyBelieved("alice", "online", { projections, ledger, atNs: nowNs })).toHaveLength(
+    maxReasons,
+  );
+  expect(whyBelieved("alice", "clout", { projections, ledger, atNs: nowNs })).toHaveLength(
+    maxReasons,
+  );
 });
 
 test("after a stop the projections no longer change", () => {

@@ -10,14 +10,12 @@
  * Unsigned events (hearsay) count only in opinions.
  */
 
-import { secondsOf } from "../base/nanoseconds.ts";
 import type { Cancel, Clock } from "../base/ports.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { EventTrust, ForgottenEvent, Ledger } from "../ledger/ledger.ts";
 import { type Clout, createClout } from "./clout.ts";
 import { createOnlineStatus, type OnlineStatus } from "./online-status.ts";
 import { createOpinions, type Opinions } from "./opinion.ts";
-import type { Belief, Reason } from "./reasons.ts";
 import type { TrustedReporters } from "./reports.ts";
 import { createRoundTrips, type RoundTrips } from "./round-trips.ts";
 import type { CloutGiver } from "./social-weight.ts";
@@ -34,24 +32,16 @@ export interface Projections {
   readonly clout: Read<Clout>;
   readonly teases: Read<Teases>;
   readonly roundTrips: Read<RoundTrips>;
-  /**
-   * The events behind a belief about a nara, at most `maxReasons`. A checkpoint comes first, then
-   * the others, the newest first.
-   */
-  why(name: string, belief: Belief): readonly Reason[];
   /** Stops following the ledger. The projections keep their state. */
   stop(): void;
 }
-
-/** More than a person would read. */
-export const maxReasons = 200;
 
 /**
  * @param giver the nara whose view of the others `clout` shows
  * @param trusted whose reports about others count. Without it, all count in the same way
  */
 export function createProjections(
-  ledger: Pick<Ledger, "about" | "events" | "trustOf" | "onAdd" | "onForget" | "onVouch">,
+  ledger: Pick<Ledger, "events" | "trustOf" | "onAdd" | "onForget" | "onVouch">,
   giver: CloutGiver,
   clock: Pick<Clock, "nowNs">,
   trusted?: TrustedReporters,
@@ -84,24 +74,6 @@ export function createProjections(
     for (const projection of provenOnly) projection.remove(event, reason);
   };
 
-  const whyClout = (name: string): readonly Reason[] => {
-    const nowS = secondsOf(clock.nowNs());
-    return ledger
-      .about(name)
-      .filter(({ id }) => ledger.trustOf(id)?.tier === "proven")
-      .flatMap((event) => {
-        const contribution = clout.contributionOf(event, nowS);
-        return contribution?.name === name ? [{ event, points: contribution.points }] : [];
-      })
-      .sort((left, right) => Number(right.event.tsNs - left.event.tsNs))
-      .map(({ event, points }) => ({
-        id: event.id,
-        status: "kept",
-        reporter: event.emitter,
-        value: points,
-      }));
-  };
-
   for (const event of ledger.events()) {
     add(event, ledger.trustOf(event.id) ?? { tier: "proven", vouchers: [] });
   }
@@ -118,18 +90,6 @@ export function createProjections(
     clout,
     teases,
     roundTrips,
-    why(name, belief) {
-      switch (belief) {
-        case "online":
-          return online.why(name, maxReasons);
-        case "uptime":
-          return uptimes.why(name).slice(0, maxReasons);
-        case "clout":
-          return whyClout(name).slice(0, maxReasons);
-        default:
-          return opinions.why(name, belief).slice(0, maxReasons);
-      }
-    },
     stop() {
       for (const cancel of subscriptions) cancel();
     },

@@ -22,6 +22,8 @@ export interface ClaimedIds {
  * push out an owner with standing, and the votes of others do not count.
  */
 const maxOwnersOfId = 4;
+/** An id has up to 44 characters (docs/protocol/identity.md). Much longer ones would only fill the memory. */
+export const maxIdLength = 100;
 /** As many as pinned names (keyring.ts). */
 const maxIds = 10_000;
 
@@ -49,7 +51,7 @@ export function createClaimedIds(hasStanding: (publicKey: string) => boolean): C
 
   return {
     claim(id, owner) {
-      if (id === "" || owner.publicKey === "") return;
+      if (id === "" || id.length > maxIdLength || owner.publicKey === "") return;
       const others = (ownersById.get(id) ?? []).filter(
         ({ publicKey }) => publicKey !== owner.publicKey,
       );

@@ -84,13 +84,15 @@ export function createEventGate(parts: EventGateParts): EventGate {
   };
 
   const prepareCheckpoint = (event: SyncEventOf<"checkpoint">): PreparedEvent => {
-    const votes = votesToVerify(event.payload, { keyring, hasStanding: standing.hasKey, keyBytes });
+    // Only the votes that are kept may prove the checkpoint.
+    const kept = withoutUnsignedFields(event);
+    const votes = votesToVerify(kept.payload, { keyring, hasStanding: standing.hasKey, keyBytes });
     if (!votes.ok) {
       return votes.refusal;
     }
     // The signature of the nara that sent a checkpoint proves nothing.
     return {
-      event: { ...withoutUnsignedFields(event), emitter: "", sig: "" },
+      event: { ...kept, emitter: "", sig: "" },
       claims: votes.value,
       isProvenBy(verdicts) {
         const valid = votes.value.filter((_, index) => verdicts[index] === true);

@@ -9,7 +9,7 @@
  */
 import type { DropReason } from "../base/drops.ts";
 import type { Guide } from "../base/mesh-transport.ts";
-import { createClaimedIds, type IdOwner } from "./claimed-ids.ts";
+import { createClaimedIds, type IdOwner, maxIdLength } from "./claimed-ids.ts";
 
 export interface KeyConflict {
   readonly name: string;
@@ -48,7 +48,7 @@ export interface Keyring {
   idOf(name: string): string;
   nameOfId(id: string): string | undefined;
   /**
-   * Pins a key whose signature has been verified. With an empty id only the name is pinned,
+   * Pins a key whose signature has been verified. With an empty or too long id only the name is pinned,
    * and the id can be added later. An id that belongs to another key is ignored. One that belongs to
    * another name with the same key is refused: it is a newspaper that somebody has published again
    * under that name. Ignored and refused claims are recorded as conflicts.
@@ -212,7 +212,8 @@ export function createKeyring(
     idOf: (name) => byName.get(name)?.id ?? "",
     nameOfId: (id) => nameOfId.get(id),
     judge,
-    pin(name, id, publicKey, nameIsSigned = true) {
+    pin(name, claimedId, publicKey, nameIsSigned = true) {
+      const id = claimedId.length > maxIdLength ? "" : claimedId;
       const verdict = judge(name, id, publicKey, nameIsSigned);
       if (verdict === "too_many_neighbours") return verdict;
       if (verdict !== "pinned" && verdict !== "known") {
@@ -228,9 +229,11 @@ export function createKeyring(
         isNameProven: false,
         introducer: "",
       };
-      countIntroduced(pin.introducer, -1);
-      pin.introducer = "";
-      pin.isNameProven ||= nameIsSigned;
+      if (nameIsSigned) {
+        countIntroduced(pin.introducer, -1);
+        pin.introducer = "";
+        pin.isNameProven = true;
+      }
       byName.set(name, pin);
       if (id === "" || id === pin.id) return verdict;
       if (pin.id !== "" || !winsId(id, publicKey)) {

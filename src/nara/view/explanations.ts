@@ -12,6 +12,7 @@ import type { Ledger } from "../ledger/ledger-types.ts";
 import { type PastParts, pastProjections } from "../projections/past-projections.ts";
 import type { Projections } from "../projections/projections.ts";
 import type { Belief, Reason } from "../projections/reasons.ts";
+import { type BeliefSource, whyBelieved } from "../projections/why-believed.ts";
 import type { IgnoredTeases } from "../trust/ignored-teases.ts";
 import type { IntakeSource } from "../trust/judgement.ts";
 import { type EntryParts, entryOf } from "./event-entries.ts";
@@ -60,7 +61,7 @@ export function createExplanations(parts: ExplanationsParts): Explanations {
         author: isSigned(event) ? event.emitter : "",
         vouchers: ledger.trustOf(id)?.vouchers ?? [],
         arrival: isOwn ? { path: "own" } : parts.arrivalOf(id),
-        effects: effectsOf(event, projections),
+        effects: effectsOf(event, { projections, ledger, atNs: clock.nowNs() }),
         source: encodeSyncEvent(event),
       };
     },
@@ -68,7 +69,7 @@ export function createExplanations(parts: ExplanationsParts): Explanations {
       const nowNs = clock.nowNs() - nsOfMs(agoMs);
       const known = agoMs === 0 ? projections : pastProjections(name, nowNs, parts);
       return everyBelief.map((belief) => {
-        const reasons = known.why(name, belief);
+        const reasons = whyBelieved(name, belief, { projections: known, ledger, atNs: nowNs });
         return {
           belief,
           value: believedValue(name, belief, known, nowNs),
@@ -114,13 +115,12 @@ const everyBelief: readonly Belief[] = [
 ];
 
 /** The beliefs about the actor and the target that are based on an event. */
-const effectsOf = (event: SyncEvent, projections: Projections): readonly EventEffect[] =>
+const effectsOf = (event: SyncEvent, source: BeliefSource): readonly EventEffect[] =>
   [...new Set([actorOf(event), targetOf(event)])]
     .filter((name) => name !== "")
     .flatMap((about) =>
       everyBelief.flatMap((belief) =>
-        projections
-          .why(about, belief)
+        whyBelieved(about, belief, source)
           .filter(({ id }) => id === event.id)
           .slice(0, 1)
           .map(({ status, value }) => ({ about, belief, status, value })),

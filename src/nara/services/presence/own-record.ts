@@ -222,9 +222,9 @@ export function createOwnRecord(
       // Signers without standing are checked too, because their reports count once they have it.
       if (signer !== undefined && standing.isGuide(signer)) return false;
       const { subject, type, start_time, restart_num, last_restart } = report.payload;
-      // This nara knows that it has not restarted since its start.
-      if (subject === me.name && last_restart > own.life().lastRestartS + maxStartDelayS)
-        return true;
+      // Go naras may take the return of a frozen page for a restart. The page knows better.
+      const isAfterMyStart = last_restart > own.life().lastRestartS + maxStartDelayS;
+      if (!signer && subject === me.name && isAfterMyStart) return true;
       const life = recordOf(subject) ?? (signer ? undefined : recordOnceHistoryIsFetched(report));
       // Memories that the owner imports may come before the guides have answered.
       if (life === undefined) return !signer && standing.waitsForGuides() && path !== "import";
