@@ -7,8 +7,8 @@
 export type StartPriority = "first" | "rest";
 
 export interface StartQueue {
-  /** Runs the task after the earlier ones of its turn. Once the page is complete, it runs immediately. */
-  add(turn: StartPriority, task: () => void): void;
+  /** Runs the task after the earlier ones of its priority. Once the page is complete, it runs immediately. */
+  add(priority: StartPriority, task: () => void): void;
   setPaused(isPaused: boolean): void;
 }
 
@@ -21,13 +21,13 @@ export const createStartQueue = (later: (run: () => void) => void): StartQueue =
 
   const runNext = (): void => {
     isScheduled = false;
-    const turn = waiting.first.length > 0 || isPaused ? "first" : "rest";
-    const task = waiting[turn].shift();
+    const priority = waiting.first.length > 0 || isPaused ? "first" : "rest";
+    const task = waiting[priority].shift();
     if (task === undefined) return;
     // Before the task, so that an error in one part does not stop the others.
     schedule();
     task();
-    isComplete = turn === "rest" && waiting.first.length + waiting.rest.length === 0;
+    isComplete = priority === "rest" && waiting.first.length + waiting.rest.length === 0;
   };
   const schedule = (): void => {
     if (!isScheduled) later(runNext);
@@ -35,12 +35,12 @@ export const createStartQueue = (later: (run: () => void) => void): StartQueue =
   };
 
   return {
-    add(turn, task) {
+    add(priority, task) {
       if (isComplete) {
         task();
         return;
       }
-      waiting[turn].push(task);
+      waiting[priority].push(task);
       schedule();
     },
     setPaused(isPausedNow) {

@@ -15,7 +15,7 @@ import {
   type SyncEvent,
   signedDigest,
 } from "../../src/nara/events/sync-event.ts";
-import { isNameWeAccept } from "../../src/nara/identity/names.ts";
+import { isValidPeerName } from "../../src/nara/identity/names.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { decodeHowdy, encodeHowdy } from "../../src/nara/services/presence/howdy.ts";
 import { decodeNewspaper, encodeNewspaper } from "../../src/nara/services/presence/newspaper.ts";
@@ -492,7 +492,7 @@ function fieldsFromHowdy(friend: NeighbourView, now: NeighbourView | undefined) 
 /** Checks that a page can show all values of a neighbour. */
 function expectDisplayable(neighbour: NeighbourView, nowMs: number): void {
   const { name, buzz, chattiness, aura, personality, restarts } = neighbour;
-  expect(isNameWeAccept(name)).toBe(true);
+  expect(isValidPeerName(name)).toBe(true);
   for (const [value, most] of [
     [buzz, 182],
     [chattiness, 100],

@@ -23,7 +23,7 @@ import {
   type SyncEvent,
   whyInvalid,
 } from "../../src/nara/events/sync-event.ts";
-import { isNameWeAccept } from "../../src/nara/identity/names.ts";
+import { isValidPeerName } from "../../src/nara/identity/names.ts";
 import type { EventList } from "../../src/nara/sync/event-list.ts";
 import { importClaim, readImportRequest } from "../../src/nara/sync/import-request.ts";
 import {
@@ -292,7 +292,7 @@ function checkLegacyAnswer(row: LegacyAnswerCase): void {
   const me = decodedAs(ledgerResponse, row.response).From;
   const request = readLedgerRequest(row.request);
   const asker = decodedAs(ledgerRequest, row.request).From;
-  if (!isNameWeAccept(asker)) {
+  if (!isValidPeerName(asker)) {
     // docs/differences.md, "old ledger requests of names that no topic can carry".
     expect(request).toEqual({ ok: false, refusal: "bad_name" });
     return;

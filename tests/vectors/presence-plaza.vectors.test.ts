@@ -8,7 +8,7 @@ import { decodeBase64 } from "../../src/nara/codec/base64.ts";
 import { goString } from "../../src/nara/codec/go-json.ts";
 import { decodeGo, raw, struct } from "../../src/nara/codec/go-types.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
-import { isNameWeAccept } from "../../src/nara/identity/names.ts";
+import { isValidPeerName } from "../../src/nara/identity/names.ts";
 import { type LifeRecord, mergeLife, noLife } from "../../src/nara/neighbours/life-record.ts";
 import type { Neighbour } from "../../src/nara/neighbours/neighbourhood.ts";
 import { decodeStatus, encodeStatus } from "../../src/nara/neighbours/status.ts";
@@ -102,7 +102,7 @@ coverSections("presence.json", {
       const { from, to } = howdy;
       const signed = utf8(howdyText(howdy));
       expect(await verifies(howdy.me.publicKey, signed, howdy.signature)).toBe(vector.verifies);
-      expect(decodeHowdy(vector.wire).ok).toBe(isNameWeAccept(from) && isNameWeAccept(to));
+      expect(decodeHowdy(vector.wire).ok).toBe(isValidPeerName(from) && isValidPeerName(to));
       if (vector.signs === undefined) return;
       expect(howdyBehaviour.plaza?.filter).toBe(vector.topic);
       expect(encodeHowdy(howdy)).toBe(vector.wire);
@@ -284,7 +284,7 @@ async function checkNewspaperIn(vector: NewspaperCase): Promise<void> {
   const heard = await listening.hear(newspaper, vector.topic, vector.wire);
   // The reference stores newspapers with invalid signatures and names. We do not.
   const believed =
-    vector.stored === true && isNameWeAccept(from) && decodeBase64(own)?.length === 32;
+    vector.stored === true && isValidPeerName(from) && decodeBase64(own)?.length === 32;
   expect(heard !== undefined).toBe(believed && (await holdsUnder(own)));
   if (heard === undefined) return;
 

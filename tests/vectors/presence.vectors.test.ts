@@ -23,7 +23,7 @@ import {
   signSyncEvent,
   whyInvalid,
 } from "../../src/nara/events/sync-event.ts";
-import { isNameWeAccept } from "../../src/nara/identity/names.ts";
+import { isValidPeerName } from "../../src/nara/identity/names.ts";
 import { encodeLifeRecord, type LifeRecord } from "../../src/nara/neighbours/life-record.ts";
 import type { Neighbour } from "../../src/nara/neighbours/neighbourhood.ts";
 import { afterMyChau, chauPayload, receiveChau } from "../../src/nara/services/presence/chau.ts";
@@ -297,7 +297,7 @@ function isDroppedByUs(wire: string, pinnedKey?: string): boolean {
     event.emitter !== from ||
     event.id !== eventId(event) ||
     event.tsNs > BigInt(nowS) * 1_000_000_000n + maxFutureNs ||
-    !isNameWeAccept(from) ||
+    !isValidPeerName(from) ||
     publicKey === "" ||
     (pinnedKey !== undefined && pinnedKey !== publicKey)
   );

@@ -20,6 +20,25 @@ export function setNewest<Key, Value>(
   }
 }
 
+/** A map of limited size. When it is full, it forgets the older half of its entries. */
+export interface BoundedMap<Value> {
+  get(key: string): Value | undefined;
+  set(key: string, value: Value): void;
+}
+
+/** Keeps two maps. When the newer one is full, the older one is deleted as a whole. */
+export function createBoundedMap<Value>(bound: number): BoundedMap<Value> {
+  let newer = new Map<string, Value>();
+  let older = newer;
+  return {
+    get: (key) => newer.get(key) ?? older.get(key),
+    set(key, value) {
+      if (newer.size >= bound / 2) [older, newer] = [newer, new Map()];
+      newer.set(key, value);
+    },
+  };
+}
+
 /**
  * V8 gives all very long texts of the same length the same hash. An attacker could make each lookup compare
  * all of them.

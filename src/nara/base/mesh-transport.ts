@@ -29,8 +29,8 @@ export interface MeshRequest extends NeedsReadPermit {
   readonly headers: MeshHeaders;
   readonly body: Uint8Array;
   /**
-   * Charges this import to the budget that a host with many naras has for those without a proof. False
-   * if the budget is used up.
+   * Counts this import against the host's limit for imports that are not proven to come from the owner.
+   * Returns false if the limit is reached.
    */
   readonly spendUnprovenBudget?: () => boolean;
 }

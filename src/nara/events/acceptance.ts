@@ -7,7 +7,7 @@
 import type { DropReason } from "../base/drops.ts";
 import { maxFieldBytes, maxFutureNs } from "../base/limits.ts";
 import { utf8Length } from "../codec/utf8.ts";
-import { isNameWeAccept } from "../identity/names.ts";
+import { isValidPeerName } from "../identity/names.ts";
 import { isSigned, kindOf, type SyncEvent, whyInvalid } from "./sync-event.ts";
 
 /** One second after the beginning of 1970. */
@@ -21,8 +21,8 @@ export function whyNotAccepted(event: SyncEvent, nowNs: bigint): DropReason | un
   const kind = kindOf(event);
   if (event.tsNs < firstNs) return "out_of_range";
   if (kind.isPossible?.(event.payload, event.tsNs) === false) return "out_of_range";
-  for (const name of kind.mentions(event.payload)) if (!isNameWeAccept(name)) return "bad_name";
-  if (event.emitter !== "" && !isNameWeAccept(event.emitter)) return "bad_name";
+  for (const name of kind.mentions(event.payload)) if (!isValidPeerName(name)) return "bad_name";
+  if (event.emitter !== "" && !isValidPeerName(event.emitter)) return "bad_name";
   for (const word of kind.freeTexts(event.payload)) if (word.includes(":")) return "invalid";
   const actor = kind.actor(event.payload);
   return isSigned(event) && actor !== "" && event.emitter !== actor ? "not_its_author" : undefined;

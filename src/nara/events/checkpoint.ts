@@ -80,7 +80,7 @@ const wrongSubject = "r2d2";
 const minSignatures = 5;
 
 /** An id has up to 44 characters, and a signature has 88. */
-const usualVote = /^[ -~]{0,160}$/;
+const shortPrintableAscii = /^[ -~]{0,160}$/;
 
 export const checkpoint = eventKind("checkpoint", {
   /**
@@ -136,7 +136,7 @@ export const checkpoint = eventKind("checkpoint", {
     const round = p.round === 2n ? 2n : 1n;
     // Whoever passes a checkpoint on can add invented votes, to make it large.
     const isUsualVote = (_: string, at: number): boolean =>
-      usualVote.test(`${p.voter_ids?.[at]}${p.signatures?.[at]}`);
+      shortPrintableAscii.test(`${p.voter_ids?.[at]}${p.signatures?.[at]}`);
     const voter_ids = p.voter_ids?.filter(isUsualVote) ?? null;
     const signatures = p.signatures?.filter(isUsualVote) ?? null;
     return { ...p, observation, previous_checkpoint_id, round, voter_ids, signatures };

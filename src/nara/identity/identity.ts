@@ -3,7 +3,7 @@
 import { personalFlair } from "./flair.ts";
 import { gemstoneOf } from "./gemstone.ts";
 import type { Personality } from "./looks.ts";
-import { isGenericName, isNameWeAccept, isValidOwnName, nameFromSeed } from "./names.ts";
+import { isGenericName, isValidOwnName, isValidPeerName, nameFromSeed } from "./names.ts";
 import { personalityOf } from "./personality.ts";
 import { formatSoul, isBoundTo, mintSoulWithGeneratedName, naraId, type Soul } from "./soul.ts";
 
@@ -62,6 +62,6 @@ export function identityNamed(soul: Soul, givenName: string): Identity | undefin
     return createIdentity(soul, nameFromSeed(soul.seed));
   }
   const isName =
-    isValidOwnName(givenName) || (isNameWeAccept(givenName) && isBoundTo(soul, givenName));
+    isValidOwnName(givenName) || (isValidPeerName(givenName) && isBoundTo(soul, givenName));
   return isName ? createIdentity(soul, givenName) : undefined;
 }

@@ -3,8 +3,8 @@ import {
   generateName,
   isGeneratedName,
   isGenericName,
-  isNameWeAccept,
   isValidOwnName,
+  isValidPeerName,
   isVillageResidentName,
   villageResidentName,
 } from "./names.ts";
@@ -18,7 +18,7 @@ test("a name is generated from the UTF-8 of the id, and an empty id gives unname
 test("every generated name is allowed for our naras and for others", () => {
   for (let id = 0; id < 50; id++) {
     const name = generateName(`id-${id}`);
-    expect(isValidOwnName(name) && isNameWeAccept(name), name).toBe(true);
+    expect(isValidOwnName(name) && isValidPeerName(name), name).toBe(true);
   }
 });
 
@@ -53,7 +53,7 @@ test.each(["", "-a", "Blue", "a_b", "a.b", "a b", "a\n", "río", "a".repeat(64),
 test.each(["a", "Blue_Jay.7", "río", "日本", "٣", "-", "..", "𐐀".repeat(63)])(
   "other naras may have the name %j",
   (name) => {
-    expect(isNameWeAccept(name)).toBe(true);
+    expect(isValidPeerName(name)).toBe(true);
   },
 );
 
@@ -75,7 +75,7 @@ test.each([
   "𐐀".repeat(64),
   "a".repeat(64),
 ])("other naras may not have the name %j", (name) => {
-  expect(isNameWeAccept(name)).toBe(false);
+  expect(isValidPeerName(name)).toBe(false);
 });
 
 test.each([

@@ -82,7 +82,7 @@ export function isValidOwnName(name: string): boolean {
  * Whether another nara may have the name: letters and digits of any script in NFC, `.`, `_` and
  * `-`, at most 63 code points (docs/differences.md, Presence).
  */
-export function isNameWeAccept(name: string): boolean {
+export function isValidPeerName(name: string): boolean {
   if (/^[A-Za-z0-9._-]{1,63}$/.test(name)) return true;
   const isShort = name.length <= 2 * maxNameCodePoints && [...name].length <= maxNameCodePoints;
   return isShort && /^[\p{L}\p{Nd}._-]+$/u.test(name) && name === name.normalize("NFC");

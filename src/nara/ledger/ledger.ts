@@ -127,17 +127,17 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
    * other one are dropped. Anybody can make a copy that differs, because the id of a restart does not
    * even contain the observer.
    *
-   * @param hasNoPlace whether the new copy is too large to be kept
+   * @param exceedsLargeLimit whether the new copy is too large to be kept
    */
   const addCopy = (
     slot: number,
     event: SyncEvent,
     trust: EventTrust,
-    hasNoPlace: boolean,
+    exceedsLargeLimit: boolean,
   ): AddOutcome => {
     const keptTrust = store.trustAt(slot);
     const keptRank = rankOfCopy(store.eventAt(slot), keptTrust);
-    if (!hasNoPlace && keptRank < bestRankOfCopy && rankOfCopy(event, trust) > keptRank) {
+    if (!exceedsLargeLimit && keptRank < bestRankOfCopy && rankOfCopy(event, trust) > keptRank) {
       return remember(event, trust, forget(slot, "replaced"));
     }
     if (keptTrust.tier === "vouched") for (const voucher of trust.vouchers) vouch(slot, voucher);
@@ -169,24 +169,24 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
 
   const isCheckpointOfStranger = ({ kind, payload }: SyncEvent): boolean =>
     kind === "checkpoint" && !hasStanding(payload.subject);
-  const checkpointDisplacedBy = createCheckpointLimit(
+  const registerAndFindEvicted = createCheckpointLimit(
     (checkpoint) => isCheckpointOfStranger(checkpoint) && store.find(checkpoint.id) !== noSlot,
   );
 
   const add = (event: CheckedEvent, options = noOptions): AddOutcome => {
     const slot = store.find(event.id);
     const trust = trustFor(options);
-    const hasNoPlace =
+    const exceedsLargeLimit =
       store.largeSize() >= maxLargeEvents &&
       isLarge(event) &&
       !isTrusted(event, trust, hasStanding);
-    if (slot !== noSlot) return addCopy(slot, event, trust, hasNoPlace);
-    if (hasNoPlace) return refuse("ledger_full");
+    if (slot !== noSlot) return addCopy(slot, event, trust, exceedsLargeLimit);
+    if (exceedsLargeLimit) return refuse("ledger_full");
     const isMine = options.tier !== "vouched" && options.isOwnObservation === true;
     if (isMine && isKnownFact(store, event, hasStanding)) return refuse("known_fact");
     const place = store.rivalCount(event) < fewestRivals ? admitted : admit(event, trust);
     if (place === "outdated") return refuse("outdated");
-    const oldCheckpoint = isCheckpointOfStranger(event) && checkpointDisplacedBy(event);
+    const oldCheckpoint = isCheckpointOfStranger(event) && registerAndFindEvicted(event);
     let forgotten: ForgottenEvent | undefined;
     if (oldCheckpoint) {
       forgotten = forget(store.find(oldCheckpoint.id), "capacity");

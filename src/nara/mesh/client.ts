@@ -247,9 +247,9 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
     },
 
     fetchEvents: (name, question) =>
-      askForList(async (fromHost) => {
+      askForList(async (hostHooks) => {
         const body = encodeGo(syncRequest, toSyncRequest(me.name, question));
-        const request = { ...post("/events/sync", body), ...fromHost };
+        const request = { ...post("/events/sync", body), ...hostHooks };
         const read = await askAndRead(name, request, readSyncResponse);
         if (!read.ok) return read;
         if (read.value.from !== name) {
@@ -262,8 +262,8 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
       }),
 
     exchangeZine: (name, mine) =>
-      askForList(async (fromHost) => {
-        const request = { ...post("/gossip/zine", zineOf(mine)), ...fromHost };
+      askForList(async (hostHooks) => {
+        const request = { ...post("/gossip/zine", zineOf(mine)), ...hostHooks };
         const read = await askAndRead(name, request, readZine, "zine");
         if (!read.ok) return read;
         const verdict = checkZine(read.value, name, clock.nowNs());
@@ -298,9 +298,9 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
     },
 
     fetchCheckpoints: (name, limit, offset) =>
-      askForList(async (fromHost) => {
+      askForList(async (hostHooks) => {
         const query = `limit=${limit}&offset=${offset}`;
-        const request = { ...get("/api/checkpoints/all"), query, ...fromHost };
+        const request = { ...get("/api/checkpoints/all"), query, ...hostHooks };
         const read = await askAndRead(name, request, (page) =>
           readListMessage(page, checkpointsPage),
         );

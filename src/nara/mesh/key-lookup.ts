@@ -8,7 +8,7 @@
 import type { MeshHint, MeshHints } from "../base/mesh-transport.ts";
 import type { Clock } from "../base/ports.ts";
 import { createRateLimit } from "../base/rate-limit.ts";
-import { isNameWeAccept } from "../identity/names.ts";
+import { isValidPeerName } from "../identity/names.ts";
 import type { Keyring } from "../trust/keyring.ts";
 import type { MeshClient } from "./client.ts";
 import type { PeerRegistry } from "./peers.ts";
@@ -40,7 +40,7 @@ export const relayAsIntroducer = "the relay";
 export function createKeyLookup(parts: KeyLookupParts): (name: string) => Promise<boolean> {
   const mayAsk = createRateLimit(parts.clock, 1);
   return async (name) => {
-    if (!isNameWeAccept(name) || parts.keyring.keyOf(name) !== undefined) return false;
+    if (!isValidPeerName(name) || parts.keyring.keyOf(name) !== undefined) return false;
     if (!mayAsk("names", namesPerMinute)) return false;
     const hint = (await parts.hints(name)).find((other) => other.name === name);
     if (hint !== undefined && (await pinIfConfirmed(hint, relayAsIntroducer, parts))) return true;

@@ -196,11 +196,3 @@ test("the number of reasons is limited", () => {
     maxReasons,
   );
 });
-
-test("after a stop the projections no longer change", () => {
-  const ledger = createLedger({ capacity: 10 });
-  const projections = createProjections(ledger, giver, clock);
-  projections.stop();
-  addEvent(ledger, tease(nowNs));
-  expect(projections.online.names()).toEqual([]);
-});

@@ -10,7 +10,7 @@
  * Unsigned events (hearsay) count only in opinions.
  */
 
-import type { Cancel, Clock } from "../base/ports.ts";
+import type { Clock } from "../base/ports.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { EventTrust, ForgottenEvent, Ledger } from "../ledger/ledger.ts";
 import { type Clout, createClout } from "./clout.ts";
@@ -32,8 +32,6 @@ export interface Projections {
   readonly clout: Read<Clout>;
   readonly teases: Read<Teases>;
   readonly roundTrips: Read<RoundTrips>;
-  /** Stops following the ledger. The projections keep their state. */
-  stop(): void;
 }
 
 /**
@@ -77,11 +75,9 @@ export function createProjections(
   for (const event of ledger.events()) {
     add(event, ledger.trustOf(event.id) ?? { tier: "proven", vouchers: [] });
   }
-  const subscriptions: readonly Cancel[] = [
-    ledger.onAdd((added) => add(added.event, added)),
-    ledger.onForget(remove),
-    ledger.onVouch(({ event, vouchers }) => opinions.add(event, vouchers.at(-1))),
-  ];
+  ledger.onAdd((added) => add(added.event, added));
+  ledger.onForget(remove);
+  ledger.onVouch(({ event, vouchers }) => opinions.add(event, vouchers.at(-1)));
 
   return {
     online,
@@ -90,8 +86,5 @@ export function createProjections(
     clout,
     teases,
     roundTrips,
-    stop() {
-      for (const cancel of subscriptions) cancel();
-    },
   };
 }

@@ -3,7 +3,8 @@
  * messages, and starts and stops the services. It does not decide what the nara sends.
  */
 
-import { createBoundedMap, createBoundedSet } from "../base/bounded-set.ts";
+import { createBoundedMap } from "../base/bounded-map.ts";
+import { createBoundedSet } from "../base/bounded-set.ts";
 import { createDropCounters, type DropCounters, type DropReason } from "../base/drops.ts";
 import { maxFrameBytes } from "../base/limits.ts";
 import { accept, type Outcome } from "../base/outcome.ts";

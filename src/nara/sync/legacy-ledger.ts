@@ -26,7 +26,7 @@ import {
   type SyncEventOf,
   whyInvalid,
 } from "../events/sync-event.ts";
-import { isNameWeAccept } from "../identity/names.ts";
+import { isValidPeerName } from "../identity/names.ts";
 
 export type LegacyEvent = ValueOf<typeof legacyEvent>;
 
@@ -65,7 +65,7 @@ export function readLedgerRequest(
   const wire = decodeGo(ledgerRequest, source);
   if (!wire.ok) return wire;
   const { From: from, Subjects: subjects } = wire.value;
-  return isNameWeAccept(from) ? accept({ from, subjects: subjects ?? [] }) : refuse("bad_name");
+  return isValidPeerName(from) ? accept({ from, subjects: subjects ?? [] }) : refuse("bad_name");
 }
 
 /**

@@ -60,7 +60,10 @@ function idsWith(
       .filter((event) => {
         const { text, detail } = descriptionOf(event, texts);
         const searchedText = jokeKeyOfEvent(event) ? text : `${text} ${detail}`;
-        return jokeKeys.includes(detail) || searchedText.toLowerCase().includes(wanted);
+        return (
+          (event.kind === "social" && jokeKeys.includes(detail)) ||
+          searchedText.toLowerCase().includes(wanted)
+        );
       })
       .map(({ id }) => id),
   );

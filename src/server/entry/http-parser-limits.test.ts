@@ -24,7 +24,7 @@ test("a caller that asks for an upgrade and resets its refused connection does n
   server.close();
 });
 
-/** Sends a head, and then an empty line. The caller never closes its end. Only the test moves timers. */
+/** Sends a head. The caller never closes its end. Only the test moves timers. */
 async function sendHead(head: string) {
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   const server = createServer((_, response) => response.end());
@@ -40,7 +40,6 @@ async function sendHead(head: string) {
   caller.on("error", () => {}).write(`${head}\r\n\r\n`);
   const [connection] = (await accepted) as [Socket];
   const [answer = ""] = await Promise.race([once(caller, "data"), once(caller, "end")]);
-  caller.write("\r\n");
   vi.advanceTimersByTime(server.keepAliveTimeout + server.headersTimeout);
   return { answer: String(answer), refusals, isClosed: connection.destroyed };
 }

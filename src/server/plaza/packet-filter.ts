@@ -15,7 +15,7 @@
 import mqttPacket, { type IConnectPacket, type Packet } from "mqtt-packet";
 import { newClientId } from "../../adapters/plaza/client-ids.ts";
 import { keptChauTopic } from "../../adapters/plaza/village-connection.ts";
-import { isNameWeAccept } from "../../nara/identity/names.ts";
+import { isValidPeerName } from "../../nara/identity/names.ts";
 import { createTokenBucket } from "../entry/token-bucket.ts";
 import type { PlazaClientLimits } from "../limits.ts";
 import type { VillageRules } from "./client-connection.ts";
@@ -106,7 +106,7 @@ export function createPacketFilter(parts: PacketFilterParts): PacketFilter {
       return disconnect("only MQTT 3.1 and 3.1.1 are supported", connack(wrongVersion));
     }
     const newId = connect.clientId === "" ? parts.createClientName() : connect.clientId;
-    if (!isNameWeAccept(newId)) {
+    if (!isValidPeerName(newId)) {
       return disconnect("the client id is no nara's name", connack(nameRefused));
     }
     clientId = newId;

@@ -7,7 +7,7 @@ import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
 import { refuse } from "../../nara/base/outcome.ts";
 import { createIdentity } from "../../nara/identity/identity.ts";
-import { isNameWeAccept } from "../../nara/identity/names.ts";
+import { isValidPeerName } from "../../nara/identity/names.ts";
 import { bindSoul } from "../../nara/identity/soul.ts";
 import { createNara } from "../../nara/nara.ts";
 import { openingTopic } from "../../nara/services/one-device/messages.ts";
@@ -56,7 +56,7 @@ export function mayPublish(topic: string): boolean {
       declared.length === levels.length &&
       declared.every((level, index) => {
         const given = levels[index] ?? "";
-        return level === anyName ? isNameWeAccept(given) : level === given;
+        return level === anyName ? isValidPeerName(given) : level === given;
       }),
   );
 }

@@ -103,7 +103,7 @@ export function createAnswerLimit(
 function createPendingVerifications() {
   let pending = 0;
   const waiting: (() => void)[] = [];
-  // By then, a service has begun to verify its list (mesh-transport.ts, `askForList`).
+  // Wait one turn of the event loop, so that the service can call `nara.take` first (mesh-transport.ts, `askForList`).
   const checkInNextTurn = (): void =>
     void setImmediate(() => {
       if (pending === 0) for (const task of waiting.splice(0)) task();

@@ -8,7 +8,7 @@ import type { IncomingMessage } from "node:http";
 import { decodeBase64 } from "../../nara/codec/base64.ts";
 import { decodeGoStream } from "../../nara/codec/go-types.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
-import { isNameWeAccept } from "../../nara/identity/names.ts";
+import { isValidPeerName } from "../../nara/identity/names.ts";
 import { pingAnswer as pingAnswerType } from "../../nara/mesh/endpoints/ping.ts";
 import { createBodyCollector } from "../../tunnel/whole-bodies.ts";
 import type { NetworkSource } from "../entry/sources.ts";
@@ -158,6 +158,6 @@ function readPing(body: Uint8Array): PingAnswer | undefined {
   const read = decodeGoStream(pingAnswerType, fromUtf8(body));
   if (!read.ok) return undefined;
   const { from: name, public_key: publicKey } = read.value;
-  const isNara = isNameWeAccept(name) && decodeBase64(publicKey)?.length === 32;
+  const isNara = isValidPeerName(name) && decodeBase64(publicKey)?.length === 32;
   return isNara ? { name, publicKey, body } : undefined;
 }

@@ -29,8 +29,8 @@ export function createReadPermits(
 }
 
 /**
- * The part of one source: a quarter of each pool, which means one large list at a time. A request takes
- * this part first, so that few lists of one source wait before those of others.
+ * Each source has its own pools, a quarter of the shared size. That is one large list at a time. A request
+ * needs a permit from these first, and then a shared one.
  */
 export const createReadPermitsOfSource = (limits: ResidentMemoryLimits): TakeReadPermit =>
   createPools(limits.heapOfSmallLists / 4, limits.heapOfLargeLists / 4);

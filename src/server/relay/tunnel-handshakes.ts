@@ -8,7 +8,7 @@ import type { WebSocket } from "ws";
 import { isCornerCase } from "../../adapters/crypto/encodings.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock, Crypto, Random } from "../../nara/base/ports.ts";
-import { isNameWeAccept } from "../../nara/identity/names.ts";
+import { isValidPeerName } from "../../nara/identity/names.ts";
 import {
   type Challenge,
   challengeText,
@@ -93,7 +93,7 @@ export function createTunnelHandshakes(parts: TunnelHandshakesParts): TunnelHand
       const answer = readAnswer(data.toString("utf8"), challenge, wallMs());
       if (!answer.ok) return refuse(socket, closeCode.policy, answer.refusal);
       const { name, id, publicKey, claim } = answer.value;
-      if (!isNameWeAccept(name)) return refuse(socket, closeCode.policy, "not a name");
+      if (!isValidPeerName(name)) return refuse(socket, closeCode.policy, "not a name");
       if (isCornerCase(publicKey)) {
         return refuse(socket, closeCode.policy, "a key with which anybody can sign");
       }

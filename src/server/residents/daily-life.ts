@@ -78,7 +78,7 @@ type TurnAction = (roles: TurnRoles) => Promise<boolean>;
 /** @returns a function that ends it */
 export function startDailyLife(parts: DailyLifeParts): Cancel {
   const { clock, random, residents, arrivedAtMs } = parts;
-  const deeds = createDeeds(parts);
+  const deeds = createTurnActions(parts);
   let turnCount = 0;
 
   /** The online visitors, each with the time since its latest arrival. */
@@ -129,7 +129,7 @@ export function startDailyLife(parts: DailyLifeParts): Cancel {
   return () => cancel();
 }
 
-function createDeeds({
+function createTurnActions({
   clock,
   random,
   nextTopic,

@@ -6,7 +6,7 @@ import type { ServerResponse } from "node:http";
 import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";
 import { decodeSubject } from "../../addresses.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
-import { isNameWeAccept } from "../../nara/identity/names.ts";
+import { isValidPeerName } from "../../nara/identity/names.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
 import { createClientCounter } from "../entry/client-counter.ts";
 import { closeConnectionOf } from "../entry/end-connection.ts";
@@ -37,7 +37,7 @@ const lookUpEveryMs = 1_000;
 export function nameInNewsPath(path: string): string | undefined {
   const [, encoded] = /^\/embed\/([^/]+)\/news$/.exec(path) ?? [];
   const name = decodeSubject(encoded ?? "");
-  return isNameWeAccept(name) ? name : undefined;
+  return isValidPeerName(name) ? name : undefined;
 }
 
 export function createEmbedNews({ clock, findNara, limits }: EmbedNewsParts): EmbedNewsStreams {

@@ -1,6 +1,6 @@
 /** What messengers, search engines and editors show instead of a link: title, description and picture. */
 import { addressOf, type View, viewAt } from "../../addresses.ts";
-import { isNameWeAccept } from "../../nara/identity/names.ts";
+import { isValidPeerName } from "../../nara/identity/names.ts";
 import { escapeHtml } from "../../ui/escape-html.ts";
 import { titlesTexts } from "../../ui/texts/en/titles.ts";
 import { cardPixels } from "../cards/draw-card.ts";
@@ -23,7 +23,7 @@ const generalPicture: PreviewPicture = {
  */
 export const viewInPreview = ({ name, subject }: View): View => ({
   name,
-  subject: isNameWeAccept(subject) ? subject : "",
+  subject: isValidPeerName(subject) ? subject : "",
 });
 
 /**

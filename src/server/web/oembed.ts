@@ -3,7 +3,7 @@
  * find this address in the page of the nara (link-preview.ts).
  */
 import { viewAt } from "../../addresses.ts";
-import { isNameWeAccept } from "../../nara/identity/names.ts";
+import { isValidPeerName } from "../../nara/identity/names.ts";
 import { escapeHtml } from "../../ui/escape-html.ts";
 import { cardPixels } from "../cards/draw-card.ts";
 
@@ -51,7 +51,7 @@ function nameAt(address: string, origin: string): string | undefined {
   if (host?.toLowerCase() !== new URL(origin).host || !URL.canParse(address)) return undefined;
   const view = viewAt(new URL(address).pathname);
   if (view?.name !== "nara") return undefined;
-  return isNameWeAccept(view.subject) ? view.subject : undefined;
+  return isValidPeerName(view.subject) ? view.subject : undefined;
 }
 
 const atMost = (limit: string | null, wanted: number): number =>

@@ -16,7 +16,7 @@ const maxSignatures = 10;
 
 /**
  * The checkpoint that at least five voters have signed; undefined if there is none. The proposer's
- * signature comes first, if the proposer signed the same. A checkpoint is never forgotten, so there
+ * signature comes first, if the proposer signed the same. A checkpoint is kept for long, so there
  * is none without a start time.
  *
  * @param votes verified votes on this proposal, one for each voter

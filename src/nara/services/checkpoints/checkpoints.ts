@@ -109,6 +109,7 @@ const minIntervalS = 600n;
  * and all others. Each proposal makes every nara sign and publish, so free keys must share a limit.
  */
 export const votesPerMinuteOfGroup = 60;
+const groupCount = 3;
 
 export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
   const history = createBallotHistory(parts.onChange);
@@ -267,17 +268,21 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
     const proposeAgain = (first: Proposal, voted: Figures): void => {
       // Voters tolerate a few restarts that nobody has reported, so this nara keeps those that it knows of.
       const restarts = BigInt(parts.ownLife().restarts);
-      const means =
+      const figures =
         restarts > voted.restarts && agrees({ ...voted, restarts }, voted)
           ? { ...voted, restarts }
           : voted;
       // The voters may have believed a lie, and this nara must not sign it.
       if (
-        parts.refusesCheckpoint({ ...first, observation: toObservation(means), voter_ids: [me.id] })
+        parts.refusesCheckpoint({
+          ...first,
+          observation: toObservation(figures),
+          voter_ids: [me.id],
+        })
       ) {
         endedAtS = nowS();
         endWithoutAgreement((texts) => texts.votersRememberOtherwise);
-      } else if (!propose(2, means).ok) endWithoutAgreement((texts) => texts.notProposedAgain);
+      } else if (!propose(2, figures).ok) endWithoutAgreement((texts) => texts.notProposedAgain);
     };
 
     const publishCheckpoint = async (
@@ -300,9 +305,11 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
     const isIdDisputed = ({ subject, subject_id }: Proposal): boolean =>
       !nara.standing.has(subject) && nara.keyring.ownersOfId(subject_id).length > 1;
 
-    const isWithinRate = createRateLimit(clock, 3);
-    const groupOf = (name: string): string =>
-      `${nara.standing.has(name)} ${nara.standing.hasStayed(name)}`;
+    const isWithinRate = createRateLimit(clock, groupCount);
+    const groupOf = (name: string): string => {
+      if (nara.standing.has(name)) return "standing";
+      return nara.standing.hasStayed(name) ? "stayed" : "new";
+    };
 
     const answerProposal = (request: Proposal): void => {
       if (parts.booting() || isPaused()) return;

@@ -10,7 +10,7 @@ import type { Outcome } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { shuffled } from "../../base/shuffled.ts";
 import { seen } from "../../events/seen.ts";
-import { isNameWeAccept } from "../../identity/names.ts";
+import { isValidPeerName } from "../../identity/names.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
 import { pinIfConfirmed, relayAsIntroducer } from "../../mesh/key-lookup.ts";
 import type { TransportMode } from "../../mesh/transport-mode.ts";
@@ -92,7 +92,7 @@ export function createDiscovery(parts: DiscoveryParts): Discovery {
     for (const hint of hints) {
       const { name } = hint;
       if (strangers.size >= maxContacts) break;
-      if (name === me.name || !isNameWeAccept(name) || isOnlineNeighbour(name)) continue;
+      if (name === me.name || !isValidPeerName(name) || isOnlineNeighbour(name)) continue;
       if (!strangers.has(name)) strangers.set(name, hint);
     }
     await Promise.all([...strangers.values()].map(contact));

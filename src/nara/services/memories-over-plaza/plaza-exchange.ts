@@ -4,7 +4,7 @@
  * signed, so an unsigned copy never replaces the signed original.
  * (docs/protocol/events-and-ledger.md §6, Legacy MQTT; docs/differences.md, Lists of events)
  */
-import { isNameWeAccept } from "../../identity/names.ts";
+import { isValidPeerName } from "../../identity/names.ts";
 import { provenOnly } from "../../ledger/queries.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
 import { answerLedgerRequest } from "../../sync/legacy-ledger.ts";
@@ -38,7 +38,7 @@ export function createPlazaExchange(me: string): PlazaExchange {
 
     const ask: PlazaExchange["ask"] = (neighbours, subjects) => {
       if (!nara.plazaIsOpen()) return 0;
-      const peers = neighbours.filter((name) => isNameWeAccept(name) && name !== me);
+      const peers = neighbours.filter((name) => isValidPeerName(name) && name !== me);
       const shares = partitionSubjects(subjects, Math.min(peers.length, maxAsked));
       const nowMs = clock.monotonicMs();
       for (const [name, askedMs] of asked) if (nowMs - askedMs > answerMs) asked.delete(name);

@@ -9,7 +9,7 @@ import { setNewest } from "../../base/bounded-map.ts";
 import { maxFieldBytes, maxPostcardHops, maxStringBytes } from "../../base/limits.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 import type { SocialPayload } from "../../events/social.ts";
-import { isNameWeAccept } from "../../identity/names.ts";
+import { isValidPeerName } from "../../identity/names.ts";
 import type { Postcard } from "../../mesh/wire/postcard.ts";
 import { hasVisited, hopsOf } from "./chain.ts";
 import type { JourneyNotice } from "./notice.ts";
@@ -142,7 +142,7 @@ function whyInvalid(card: Postcard): string | undefined {
   if (idBytes < minIdBytes || idBytes > maxFieldBytes)
     return "the postcard id has an invalid length";
   if (utf8Length(card.message) > maxStringBytes) return "postcard message is too long";
-  if (!isNameWeAccept(card.originator)) return "the originator's name is not valid";
+  if (!isValidPeerName(card.originator)) return "the originator's name is not valid";
   if (hops.length >= maxPostcardHops) return "postcard has too many hops";
   const isLong = hops.some(
     ({ nara, signature, stamp }) =>

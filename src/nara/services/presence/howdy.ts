@@ -11,7 +11,7 @@ import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { convertedType } from "../../codec/converted-type.ts";
 import { decodeGo, encodeGo, list, safeInt, struct, text } from "../../codec/go-types.ts";
 import { utf8Length } from "../../codec/utf8.ts";
-import { isNameWeAccept } from "../../identity/names.ts";
+import { isValidPeerName } from "../../identity/names.ts";
 import { type LifeRecord, lifeRecordType, noLife } from "../../neighbours/life-record.ts";
 import { type NaraStatus, refuseStatus, statusType } from "../../neighbours/status.ts";
 
@@ -170,7 +170,7 @@ export function decodeHowdy(json: string): Outcome<Howdy, DropReason> {
   const decoded = decodeGo(wireType, json);
   if (!decoded.ok) return decoded;
   const wire = decoded.value;
-  if (!isNameWeAccept(wire.From) || !isNameWeAccept(wire.To)) return refuse("bad_name");
+  if (!isValidPeerName(wire.From) || !isValidPeerName(wire.To)) return refuse("bad_name");
   const refusal = refuseStatus(wire.Me);
   if (refusal !== undefined) return refuse(refusal);
   return accept({
@@ -220,6 +220,6 @@ export function chooseNeighbours<Known extends Recommendable>(
 function isValidNeighbour(neighbour: HowdyNeighbour): boolean {
   const fields = [neighbour.publicKey, neighbour.meshIp, neighbour.id];
   return (
-    isNameWeAccept(neighbour.name) && fields.every((field) => utf8Length(field) <= maxFieldBytes)
+    isValidPeerName(neighbour.name) && fields.every((field) => utf8Length(field) <= maxFieldBytes)
   );
 }

@@ -8,7 +8,7 @@ import { setNewest } from "../../base/bounded-map.ts";
 import type { DropReason } from "../../base/drops.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { decodeGo, encodeGo, raw, struct, text } from "../../codec/go-types.ts";
-import { isNameWeAccept } from "../../identity/names.ts";
+import { isValidPeerName } from "../../identity/names.ts";
 import { onlineWithoutRestart } from "../../neighbours/life-record.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import { decodeStatus, encodeStatus, type NaraStatus } from "../../neighbours/status.ts";
@@ -36,7 +36,7 @@ export const newspaperTopic = (name: string): string => `${topicPrefix}${name}`;
 function authorFromTopic(topic: string): Outcome<string, DropReason> {
   if (!topic.startsWith(topicPrefix)) return refuse("wrong_topic");
   const name = topic.slice(topicPrefix.length);
-  return isNameWeAccept(name) ? accept(name) : refuse("bad_name");
+  return isValidPeerName(name) ? accept(name) : refuse("bad_name");
 }
 
 /** The text that this nara signs and sends: its Status without observations. */

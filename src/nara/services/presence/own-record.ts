@@ -222,7 +222,7 @@ export function createOwnRecord(
       // Signers without standing are checked too, because their reports count once they have it.
       if (signer !== undefined && standing.isGuide(signer)) return false;
       const { subject, type, start_time, restart_num, last_restart } = report.payload;
-      // Go naras may take the return of a frozen page for a restart. The page knows better.
+      // Go naras may take the return of a frozen page for a restart. This nara knows its own start.
       const isAfterMyStart = last_restart > own.life().lastRestartS + maxStartDelayS;
       if (!signer && subject === me.name && isAfterMyStart) return true;
       const life = recordOf(subject) ?? (signer ? undefined : recordOnceHistoryIsFetched(report));

@@ -248,11 +248,12 @@ export function createReports(
    */
   const reportMissedAbsences = (name: string, { lastRestartS }: LifeRecord): void => {
     if (lastRestartS === 0) return;
-    // A relay can publish a chau for a page that is still online. The evidence after it may be missing in
-    // the ledger. So only the latest chau counts, and only a return since the start of this nara. Residents
-    // leave no chau with a relay, so a resident believes all chaus of itself and of its guides.
+    // A relay can publish a chau for a page that is still online, and the ledger may lack the evidence after
+    // it. So usually only the latest chau counts, and only if the return was after the start of this nara.
+    const leavesNoChauWithRelay = nara.mesh.leaveChau === undefined;
+    // Residents leave no chau with a relay. So a resident believes all chaus of itself and of its guides.
     const believesAllChaus =
-      nara.mesh.leaveChau === undefined && (name === me.name || nara.standing.isGuide(name));
+      leavesNoChauWithRelay && (name === me.name || nara.standing.isGuide(name));
     const lastChauNs = latestEventNs(state, "chau", name);
     const doneUntilNs = reportedChauNs.get(name) ?? 0n;
     if (lastChauNs <= doneUntilNs || lastChauNs < checkpointNsOf(name)) return;

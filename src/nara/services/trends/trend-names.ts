@@ -1,6 +1,6 @@
 /** The names and emojis of trends (docs/protocol/tables/trends.json; identity.md §8). */
 import { founderOf, trendNameOf } from "../../base/trend-founder.ts";
-import { isNameWeAccept } from "../../identity/names.ts";
+import { isValidPeerName } from "../../identity/names.ts";
 import type { NaraStatus } from "../../neighbours/status.ts";
 import type { TimelineNote } from "../../runtime/timeline-note.ts";
 
@@ -39,7 +39,7 @@ export const trendNote = (
  * allowed name.
  */
 export const isValidTrend = (trend: string): boolean =>
-  hasStyleSuffix(trend) && isNameWeAccept(founderOf(trend));
+  hasStyleSuffix(trend) && isValidPeerName(founderOf(trend));
 
 const hasStyleSuffix = (trend: string): boolean => trend !== founderOf(trend);
 
