@@ -516,7 +516,6 @@ function checkFramework(vector: FrameworkVector): void {
       expect(beliefsOf(projections, held, vector.now)).toEqual(
         beliefsOf(replayed, held, vector.now),
       );
-      replayed.stop();
     } else if (op.op === "add" || op.op === "remove" || op.op === "prune") ledger.apply(op);
   }
 }

@@ -76,6 +76,8 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
   const store = createEventStore(naras);
   let capacity = initialCapacity;
   let version = 0;
+  /** The vouchers of all events, except the first one of each. */
+  let furtherVouchers = 0;
   const counters = createForgottenCounters();
   const adds = createListeners<AddedEvent>();
   const forgets = createListeners<ForgottenEvent>();
@@ -92,6 +94,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
       const trust = store.trustAt(slot);
       const event = store.remove(slot);
       counters.count(event.kind, reason);
+      furtherVouchers -= Math.max(0, trust.vouchers.length - 1);
       forgotten.push({ event, reason, ...trust });
     }
     if (forgotten.length > 0) version++;
@@ -116,8 +119,10 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
 
   const vouch = (slot: number, voucher: string): void => {
     const { vouchers } = store.trustAt(slot);
-    const hasRoom = vouchers.length < maxVouchers || hasStanding(voucher);
-    if (vouchers.includes(voucher) || !hasRoom) return;
+    // A voucher needs almost as much memory as an event, so their sum is limited too.
+    const hasRoom = vouchers.length < maxVouchers && furtherVouchers < capacity / 2;
+    if (vouchers.includes(voucher) || !(hasRoom || hasStanding(voucher))) return;
+    furtherVouchers += 1;
     store.setVouchers(slot, [...vouchers, voucher]);
     vouches.notify({ event: store.eventAt(slot), ...store.trustAt(slot) });
   };

@@ -4,6 +4,7 @@ import type { ObservationPayload } from "../events/observation.ts";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { createOpinions } from "./opinion.ts";
 import { createUptimes } from "./uptime.ts";
+import { whyOpinion } from "./why-opinion.ts";
 
 const second = 1_000_000_000n;
 const observedBy = (observer: string, atS: bigint, changes: Partial<ObservationPayload> = {}) =>
@@ -146,9 +147,11 @@ test("after a checkpoint, two reporters are enough to add a restart that others 
   const { opinions, ofAlice } = after(checkpoint, ...first, ...second, liar);
   expect(ofAlice().restarts).toBe(2);
   expect(
-    opinions
-      .why("alice", "restarts")
-      .map(({ reporter, value, status }) => [reporter, value, status]),
+    whyOpinion(opinions, "alice", "restarts").map(({ reporter, value, status }) => [
+      reporter,
+      value,
+      status,
+    ]),
   ).toEqual([
     ["", 0, "kept"],
     ["bob", 2, "kept"],
@@ -165,7 +168,7 @@ test("a checkpoint does not erase restarts that two naras reported before it", (
   const { opinions, ofAlice } = after(...reported, checkpointAt(5000n, { restarts: 0n }));
   expect(ofAlice().restarts).toBe(1);
   expect(opinions.confirmedRestartsOf("alice")).toBe(1);
-  expect(opinions.why("alice", "restarts").map(({ status }) => status)).toEqual([
+  expect(whyOpinion(opinions, "alice", "restarts").map(({ status }) => status)).toEqual([
     "kept",
     "kept",
     "kept",
@@ -214,19 +217,19 @@ test("the reasons show which observations count, which are outliers and which ar
     restartsObservedBy("liar", 2003n, 500n),
   ] as const;
   const { opinions } = after(old, bob, carol, liar);
-  expect(opinions.why("alice", "restarts")).toEqual([
+  expect(whyOpinion(opinions, "alice", "restarts")).toEqual([
     { id: liar.id, status: "outlier", reporter: "liar", value: 500 },
     { id: carol.id, status: "kept", reporter: "carol", value: 5 },
     { id: bob.id, status: "kept", reporter: "bob", value: 5 },
     { id: old.id, status: "superseded", reporter: "bob", value: 4 },
   ]);
-  expect(opinions.why("alice", "start-time").map(({ status }) => status)).toEqual([
+  expect(whyOpinion(opinions, "alice", "start-time").map(({ status }) => status)).toEqual([
     "kept",
     "kept",
     "kept",
     "superseded",
   ]);
-  expect(opinions.why("alice", "last-restart")).toEqual([]);
+  expect(whyOpinion(opinions, "alice", "last-restart")).toEqual([]);
 });
 
 test("a checkpoint comes first among the reasons", () => {
@@ -237,7 +240,7 @@ test("a checkpoint comes first among the reasons", () => {
     ["start-time", 900],
     ["restarts", 40],
   ] as const) {
-    const [first, second] = opinions.why("alice", belief);
+    const [first, second] = whyOpinion(opinions, "alice", belief);
     expect(first).toEqual({ id: checkpoint.id, status: "kept", reporter: "", value });
     expect(second).toMatchObject({ id: observed.id, status: "superseded" });
   }
@@ -251,6 +254,6 @@ test("only observers with standing count", () => {
   expect(ofAlice()).toMatchObject({ restarts: 99 });
   for (const { payload } of sybils) strangers.add(payload.observer);
   expect(ofAlice()).toMatchObject({ restarts: 3, startTimeS: 1000 });
-  const kept = opinions.why("alice", "restarts").filter(({ status }) => status === "kept");
+  const kept = whyOpinion(opinions, "alice", "restarts").filter(({ status }) => status === "kept");
   expect(kept.map(({ reporter }) => reporter)).toEqual(["bob"]);
 });

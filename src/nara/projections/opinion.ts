@@ -14,7 +14,6 @@
  */
 import type { SyncEvent, SyncEventOf } from "../events/sync-event.ts";
 import { plausibleTimeS } from "./plausible.ts";
-import type { Reason, ReasonStatus } from "./reasons.ts";
 import {
   allReportersCount,
   createSubjectReports,
@@ -54,8 +53,8 @@ export interface Opinions {
   confirmedRestartsOf(subject: string): number;
   /** Of the reporters that have signed their number of restarts, the one with the highest. */
   signerOfMostRestarts(subject: string): Reporter | undefined;
-  /** The events behind a belief, the newest first. */
-  why(subject: string, belief: "start-time" | "restarts" | "last-restart"): readonly Reason[];
+  /** The reports and the checkpoint from which the opinion about a nara follows (why-opinion.ts). */
+  sourcesOf(subject: string): readonly [SubjectReports, Checkpoint | undefined];
 }
 
 /** The result of all reports about a nara, together with its checkpoint. */
@@ -127,17 +126,14 @@ export function createOpinions(
     },
     confirmedRestartsOf: (name) => combinedReportsOf(name).confirmedRestarts,
     signerOfMostRestarts: (name) => combinedReportsOf(name).signerOfMostRestarts,
-    why(name, belief) {
-      const reports = subjects.get(name)?.reports ?? createSubjectReports(trusted);
-      const checkpoint = uptimes.checkpointOf(name);
-      if (belief === "start-time") return whyStartTime(reports, checkpoint);
-      if (belief === "restarts") return whyRestarts(reports, checkpoint);
-      return whyLastRestart(reports, combinedReportsOf(name).lastRestartS);
-    },
+    sourcesOf: (name) => [
+      subjects.get(name)?.reports ?? createSubjectReports(trusted),
+      uptimes.checkpointOf(name),
+    ],
   };
 }
 
-type Checkpoint = SyncEventOf<"checkpoint">;
+export type Checkpoint = SyncEventOf<"checkpoint">;
 
 function combineReports(
   reports: SubjectReports,
@@ -166,22 +162,22 @@ function combineReports(
 }
 
 /** 0 without a checkpoint, or if its start time is impossible. */
-const checkpointStartS = (checkpoint: Checkpoint | undefined): number =>
+export const checkpointStartS = (checkpoint: Checkpoint | undefined): number =>
   checkpoint === undefined
     ? 0
     : plausibleTimeS(checkpoint.payload.observation.start_time, checkpoint.tsNs);
 
-const meanStartTime = (reporters: readonly Reporter[]): TrimmedMean =>
+export const meanStartTime = (reporters: readonly Reporter[]): TrimmedMean =>
   trimmedMeanPositive(reporters.map(({ startTimeS }) => startTimeS));
 
-const meanRestarts = (reporters: readonly Reporter[]): TrimmedMean =>
+export const meanRestarts = (reporters: readonly Reporter[]): TrimmedMean =>
   trimmedMeanPositive(reporters.map(({ restarts }) => restarts));
 
 /** The highest number counts if there is only one reporter, because there is nothing to compare. */
-const mostRestartsOf = (reporters: readonly Reporter[]): number =>
+export const mostRestartsOf = (reporters: readonly Reporter[]): number =>
   reporters.reduce((most, { mostRestarts }) => Math.max(most, mostRestarts), 0);
 
-const isOnlyReporter = (reporters: readonly Reporter[]): boolean =>
+export const isOnlyReporter = (reporters: readonly Reporter[]): boolean =>
   reporters.filter(({ restarts }) => restarts > 0).length < 2;
 
 /**
@@ -202,7 +198,10 @@ function restartsSince(
  * The highest number that at least two reporters have reached; 0 if there are fewer. The number only
  * grows, so those that reported less have missed restarts. Outliers are ignored.
  */
-function confirmedRestarts(reporters: readonly Reporter[], { highest }: TrimmedMean): number {
+export function confirmedRestarts(
+  reporters: readonly Reporter[],
+  { highest }: TrimmedMean,
+): number {
   let most = 0;
   let secondMost = 0;
   for (const { restarts } of reporters) {
@@ -217,7 +216,7 @@ function confirmedRestarts(reporters: readonly Reporter[], { highest }: TrimmedM
  * Start times after `asOfS`. Reporters with more than five times as many as the median are ignored,
  * because they may have invented them.
  */
-function startTimesAfter(reports: SubjectReports, asOfS: number): ReadonlySet<number> {
+export function startTimesAfter(reports: SubjectReports, asOfS: number): ReadonlySet<number> {
   const startsByReporter = reports
     .reporters()
     .map(({ name }) => new Set(restartTimesAfter(reports.statementsOf(name), asOfS)))
@@ -231,79 +230,3 @@ const restartTimesAfter = (statements: readonly Statement[], asOfS: number): rea
   statements
     .filter(({ isRestart, startTimeS }) => isRestart && startTimeS > asOfS)
     .map(({ startTimeS }) => startTimeS);
-
-// ── Reasons ───────────────────────────────────────────────────────────────────────────────────
-
-/** Finds the value in a statement, and whether it counts. */
-type Assess = (statement: Statement, by: Reporter) => { value: number; status: ReasonStatus };
-
-function whyStartTime(
-  reports: SubjectReports,
-  checkpoint: Checkpoint | undefined,
-): readonly Reason[] {
-  const checkpointS = checkpointStartS(checkpoint);
-  const mean = meanStartTime(reports.reporters());
-  const reasons = reasonsFrom(reports, (statement, by) => {
-    const value = statement.startTimeS;
-    const isLatest = checkpointS === 0 && statement === by.startTimeStatement;
-    return { value, status: isLatest ? statusWithin(mean, value) : "superseded" };
-  });
-  if (checkpoint === undefined || checkpointS === 0) return reasons;
-  return [{ id: checkpoint.id, status: "kept", reporter: "", value: checkpointS }, ...reasons];
-}
-
-function whyRestarts(
-  reports: SubjectReports,
-  checkpoint: Checkpoint | undefined,
-): readonly Reason[] {
-  const reporters = reports.reporters();
-  const mean = meanRestarts(reporters);
-  if (checkpoint === undefined) {
-    const highest = isOnlyReporter(reporters) ? mostRestartsOf(reporters) : undefined;
-    return reasonsFrom(reports, (statement, by) => {
-      const value = statement.restarts;
-      if (highest !== undefined) {
-        return { value, status: value === highest ? "kept" : "superseded" };
-      }
-      const isLatest = statement === by.restartsStatement;
-      return { value, status: isLatest ? statusWithin(mean, value) : "superseded" };
-    });
-  }
-  const { as_of_time, observation } = checkpoint.payload;
-  const confirmed = confirmedRestarts(reporters, mean);
-  const starts = startTimesAfter(reports, Number(as_of_time));
-  const reasons = reasonsFrom(reports, (statement, by) => {
-    const value = statement.restarts;
-    if (starts.has(statement.startTimeS)) return { value, status: "kept" };
-    const isLatest = confirmed > observation.restarts && statement === by.restartsStatement;
-    if (!isLatest || value < confirmed) return { value, status: "superseded" };
-    return { value, status: value === confirmed ? "kept" : "outlier" };
-  });
-  const value = Number(observation.restarts);
-  return [{ id: checkpoint.id, status: "kept", reporter: "", value }, ...reasons];
-}
-
-const whyLastRestart = (reports: SubjectReports, latestS: number): readonly Reason[] =>
-  reasonsFrom(reports, ({ lastRestartS: value }) => ({
-    value,
-    status: value === latestS ? "kept" : "superseded",
-  }));
-
-const statusWithin = ({ lowest, highest }: TrimmedMean, value: number): ReasonStatus =>
-  value >= lowest && value <= highest ? "kept" : "outlier";
-
-/** All statements that contain a value, the newest first. */
-function reasonsFrom(reports: SubjectReports, assess: Assess): readonly Reason[] {
-  const trusted = new Set(reports.reporters());
-  return reports
-    .allReporters()
-    .flatMap((by) => reports.statementsOf(by.name).map((statement) => ({ statement, by })))
-    .sort((left, right) => Number(right.statement.tsNs - left.statement.tsNs))
-    .map(({ statement, by }) => ({
-      id: statement.id,
-      reporter: by.name,
-      ...assess(statement, by),
-      ...(!trusted.has(by) && { status: "untrusted" as const }),
-    }))
-    .filter(({ value }) => value > 0);
-}

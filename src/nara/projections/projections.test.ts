@@ -6,6 +6,7 @@ import { addEvent } from "../testing/add-event.ts";
 import { createProjections, type Projections } from "./projections.ts";
 import type { CloutGiver } from "./social-weight.ts";
 import { maxReasons, whyBelieved } from "./why-believed.ts";
+import { whyOpinion } from "./why-opinion.ts";
 
 const giver: CloutGiver = {
   soulText: "test-soul",
@@ -90,7 +91,7 @@ const beliefs = ({ online, opinions, uptimes, clout, teases, roundTrips }: Proje
       online.why(name, maxReasons),
       uptimes.why(name),
       ...(["start-time", "restarts", "last-restart"] as const).map((belief) =>
-        opinions.why(name, belief),
+        whyOpinion(opinions, name, belief),
       ),
     ].map((reasons) => new Set(reasons.map((reason) => JSON.stringify(reason)))),
   })),
@@ -166,12 +167,14 @@ test("each peer that vouches is a reporter, until the signed event replaces them
   const observation = restart(nowNs, "bob", 3n);
   take(ledger, observation, "carol");
   take(ledger, observation, "dave");
-  expect(opinions.why("alice", "restarts").map(({ reporter }) => reporter)).toEqual([
+  expect(whyOpinion(opinions, "alice", "restarts").map(({ reporter }) => reporter)).toEqual([
     "carol",
     "dave",
   ]);
   take(ledger, observation);
-  expect(opinions.why("alice", "restarts").map(({ reporter }) => reporter)).toEqual(["bob"]);
+  expect(whyOpinion(opinions, "alice", "restarts").map(({ reporter }) => reporter)).toEqual([
+    "bob",
+  ]);
 });
 
 test("the reasons for clout are the events and their points", () => {

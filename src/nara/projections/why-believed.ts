@@ -1,8 +1,10 @@
 /** Finds the events behind a belief about a nara. Only explanations for people need this. */
+
 import { secondsOf } from "../base/nanoseconds.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import type { Projections } from "./projections.ts";
 import type { Belief, Reason } from "./reasons.ts";
+import { whyOpinion } from "./why-opinion.ts";
 
 /** More than a person would read. */
 export const maxReasons = 200;
@@ -25,7 +27,7 @@ export function whyBelieved(name: string, belief: Belief, source: BeliefSource):
     case "clout":
       return whyClout(name, source).slice(0, maxReasons);
     default:
-      return opinions.why(name, belief).slice(0, maxReasons);
+      return whyOpinion(opinions, name, belief).slice(0, maxReasons);
   }
 }
 

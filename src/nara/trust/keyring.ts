@@ -84,6 +84,11 @@ export interface Keyring {
   judge(name: string, id: string, publicKey: string, nameIsSigned?: boolean): PinVerdict;
   conflictsOf(name: string): number;
   forget(name: string): void;
+  /**
+   * If the keyring is nearly full, forgets all keys that are not needed. Introduced keys stay, because they
+   * have their own limit.
+   */
+  makeRoom(isNeeded: (name: string) => boolean): void;
   readonly size: number;
 }
 
@@ -97,6 +102,8 @@ const maxConflicts = 500;
  * rarely reached.
  */
 const maxPins = 10_000;
+/** More than the neighbours, the kept keys and the introduced names together. */
+const nearlyFullPins = 9_500;
 /** Number of names that all introducers together can add. */
 const maxIntroduced = maxPins / 2;
 /** An introducer without standing can only add names up to this number. */
@@ -282,6 +289,10 @@ export function createKeyring(
     isProven: (name) => byName.get(name)?.isNameProven === true,
     conflictsOf: (name) => conflicts.get(name)?.times ?? 0,
     forget,
+    makeRoom(isNeeded) {
+      if (byName.size < nearlyFullPins) return;
+      for (const [name, { introducer }] of byName) if (!introducer && !isNeeded(name)) forget(name);
+    },
     get size() {
       return byName.size;
     },

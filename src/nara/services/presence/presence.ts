@@ -200,6 +200,7 @@ export function createPresence(parts: PresenceParts): Presence {
 
     const update = (): void => {
       own.reduceBuzz();
+      nara.keyring.makeRoom((name) => neighbourhood.has(name) || keptKeys.has(name));
       listening.check();
       missingDetector.check();
       listener.onOwnChange();

@@ -1,0 +1,30 @@
+/** Many keys that vouch for the same hearsay. Each voucher needs almost as much memory as an event. */
+import { expect, test } from "vitest";
+import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { createLedger } from "../../src/nara/ledger/ledger.ts";
+import { addEvent } from "../../src/nara/testing/add-event.ts";
+import { nowNs, repeat } from "./attacked-nara.ts";
+
+test("all events together have a limited number of vouchers without standing", () => {
+  const ledger = createLedger({ capacity: 100, hasStanding: (name) => name === "bob" });
+  const reports = repeat(10, (index) => {
+    const report = {
+      observer: "carol",
+      subject: `key-${index}`,
+      type: "first-seen",
+      importance: 3n,
+    };
+    return newSyncEvent("observation", nowNs, { ...report, start_time: 1n });
+  });
+  const vouchForAll = (voucher: string): void => {
+    for (const report of reports) addEvent(ledger, report, { tier: "vouched", voucher });
+  };
+  const vouchers = () => reports.flatMap(({ id }) => ledger.trustOf(id)?.vouchers ?? []);
+  for (let index = 0; index < 30; index++) vouchForAll(`key-${index + 10}`);
+  expect(vouchers()).toHaveLength(reports.length + 50);
+  ledger.removeNaras(["key-0"]);
+  vouchForAll("mallory");
+  expect(vouchers()).toHaveLength(reports.length + 50);
+  vouchForAll("bob");
+  expect(vouchers().filter((name) => name === "bob")).toHaveLength(reports.length);
+});
