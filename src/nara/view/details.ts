@@ -17,6 +17,9 @@ import type {
   MemoryQuery,
 } from "./view.ts";
 
+// It is in the same script, because each further script makes the download larger.
+export { whileAwayFromLedger } from "./while-away.ts";
+
 export interface Details extends Explanations {
   page(query: MemoryQuery): MemoryPage;
   /** The proven checkpoints about a nara, the latest first. */

@@ -27,7 +27,7 @@ type Remembered = Pick<
 export function createRecall(parts: RecallParts): Recall {
   const { ledger } = parts;
   return {
-    whileAway: async (query) => (await import("./while-away.ts")).whileAwayFromLedger(query, parts),
+    whileAway: async (query) => (await import("./details.ts")).whileAwayFromLedger(query, parts),
     details: async () => (await import("./details.ts")).createDetails(parts),
     memory: (mode) => ({
       mode,
