@@ -75,3 +75,21 @@ test("line breaks in signatures cannot make a nara keep a checkpoint without its
     honest.voter_ids,
   ]);
 });
+
+test("the checkpoints about a nara are found without reading its other events", () => {
+  const ledger = createLedger({ capacity: 100 });
+  const report = { observer: "mallory", subject: "bob", type: "first-seen", importance: 3n };
+  let reads = 0;
+  const watched = new Proxy(newSyncEvent("observation", nowNs, { ...report, start_time: 1n }), {
+    get(event, field) {
+      reads += 1;
+      return Reflect.get(event, field);
+    },
+  });
+  const checkpoint = newSyncEvent("checkpoint", nowNs, checkpointOf(bob, [carol, dave]));
+  for (const event of [watched, checkpoint]) expect(addEvent(ledger, event).ok).toBe(true);
+  const readsBefore = reads;
+  expect(readsBefore).toBeGreaterThan(0);
+  expect(ledger.targeting("checkpoint", "bob")).toEqual([checkpoint]);
+  expect(reads).toBe(readsBefore);
+});

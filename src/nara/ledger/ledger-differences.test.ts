@@ -356,7 +356,7 @@ test("each voucher is listed once, and a proven copy has no vouchers", () => {
 });
 
 test("at most 64 vouchers without standing are listed for one event", () => {
-  const ledger = createLedger({ capacity: 10, hasStanding: () => false });
+  const ledger = createLedger({ capacity: 1000, hasStanding: () => false });
   for (const index of Array(100).keys()) addEvent(ledger, change(1n), hearsay(`peer-${index}`));
   expect(ledger.trustOf(change(1n).id)?.vouchers).toHaveLength(64);
 });

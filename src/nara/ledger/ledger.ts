@@ -252,7 +252,10 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
       eventsAt(store.ofKind(kind)) as SyncEventOf<Kind>[],
     about: (name) => eventsAt(store.about(name)),
     targeting: <Kind extends EventKindName>(kind: Kind, name: string) =>
-      eventsAt(store.targeting(name)).filter((event) => event.kind === kind) as SyncEventOf<Kind>[],
+      // Each incoming checkpoint is compared with these before it is verified, so they have an index.
+      eventsAt(kind === "checkpoint" ? store.checkpointsOf(name) : store.targeting(name)).filter(
+        (event) => event.kind === kind,
+      ) as SyncEventOf<Kind>[],
     since: (tsNs, limit = Number.POSITIVE_INFINITY, wanted) =>
       takeFirst(limit, store.since(tsNs), store.eventAt, wanted),
     newest: (limit, wanted, { upToNs, named } = {}) =>

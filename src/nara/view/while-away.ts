@@ -1,11 +1,22 @@
 /** Sums up what happened while a person was away: at most seven lines, the most personal first. */
 import { nsOfMs } from "../base/nanoseconds.ts";
+import type { Clock } from "../base/ports.ts";
 import { socialAction } from "../events/social.ts";
 import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
-import type { Texts } from "../texts/texts.ts";
-import type { DetailsParts } from "./details.ts";
+import type { Ledger } from "../ledger/ledger-types.ts";
+import type { Projections } from "../projections/projections.ts";
+import type { CurrentTexts, Texts } from "../texts/texts.ts";
+import type { IgnoredTeases } from "../trust/ignored-teases.ts";
 import { descriptionOf } from "./event-entries.ts";
 import type { AwayLine, AwayQuery } from "./view.ts";
+
+export interface AwaySources {
+  readonly clock: Pick<Clock, "nowNs">;
+  readonly ledger: Pick<Ledger, "newest">;
+  readonly projections: Pick<Projections, "online">;
+  readonly ignoredTeases: Pick<IgnoredTeases, "all">;
+  readonly texts: CurrentTexts;
+}
 
 export interface AwayParts extends Pick<AwayQuery, "myName" | "before" | "seenIds"> {
   /** The events of that time, the newest first. */
@@ -28,7 +39,7 @@ const enoughLines = 3;
 const maxEventsWhileAway = 5000;
 export function whileAwayFromLedger(
   { fromMs, toMs, ...query }: AwayQuery,
-  { clock, ledger, projections, ignoredTeases, texts }: DetailsParts,
+  { clock, ledger, projections, ignoredTeases, texts }: AwaySources,
 ): readonly AwayLine[] {
   const fromNs = nsOfMs(fromMs);
   const upToNs = nsOfMs(toMs);

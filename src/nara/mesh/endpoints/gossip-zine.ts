@@ -72,7 +72,7 @@ export function gossipZineEndpoint(parts: GossipZineParts): Endpoint {
       );
       let signatures = 0;
       for (const event of zine.events) {
-        signatures += event.kind === "checkpoint" ? (event.payload.signatures?.length ?? 1) : 1;
+        signatures += (event.kind === "checkpoint" && event.payload.signatures?.length) || 1;
       }
       const addingMs = costOfAdding(signatures, arrivals.length);
       const retryAfterS = workBudget.retryAfterS(payer, addingMs);
