@@ -264,7 +264,7 @@ async function startWith(
           file: `${soulsFile}.visitors`,
           clock,
           log: parts.log,
-          residentCount: identities.length,
+          residentNames: identities.map(({ name }) => name),
         });
   const welcome = createWelcome({ clock, random });
   const residents = startResidents({

@@ -233,7 +233,12 @@ test("after a restart of all residents, nobody can take a visitor's name, or mak
   await before.network.clock.pass({ minutes: 8 });
   await Promise.all([alice.stop(), before.network.clock.pass({ minutes: 1 })]);
   const visitorsAt = ({ network: { clock } }: typeof before) =>
-    createVisitors({ file: join(folder, "visitors"), clock, log: () => {}, residentCount: 1 });
+    createVisitors({
+      file: join(folder, "visitors"),
+      clock,
+      log: () => {},
+      residentNames: before.residents.map(({ name }) => name),
+    });
   await visitorsAt(before).write(before.residents);
 
   const after = await startResidents(1, before.network);
@@ -257,7 +262,12 @@ test("after a restart of all residents, copies of a visitor's messages do not ma
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const before = await startResidents(1);
   const visitorsAt = ({ clock }: Network) =>
-    createVisitors({ file: join(folder, "visitors"), clock, log: () => {}, residentCount: 1 });
+    createVisitors({
+      file: join(folder, "visitors"),
+      clock,
+      log: () => {},
+      residentNames: before.residents.map(({ name }) => name),
+    });
   const alice = before.network.join("alice", { meshIp: "100.64.0.99" });
   await before.network.clock.pass({ minutes: 8 });
   before.network.join("guest");
@@ -287,7 +297,12 @@ test("after a restart of all residents, invented naras cannot push out the keys 
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const before = await startResidents(1);
   const visitorsAt = ({ clock }: Network) =>
-    createVisitors({ file: join(folder, "visitors"), clock, log: () => {}, residentCount: 1 });
+    createVisitors({
+      file: join(folder, "visitors"),
+      clock,
+      log: () => {},
+      residentNames: before.residents.map(({ name }) => name),
+    });
   const alice = before.network.join("alice");
   await before.network.clock.pass({ minutes: 8 });
   await visitorsAt(before.network).write(before.residents);

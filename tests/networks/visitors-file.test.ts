@@ -28,7 +28,7 @@ function createServer() {
       file,
       clock,
       log: () => {},
-      residentCount: residentNames.length,
+      residentNames,
     });
   let visitors = openFile();
   let residents: readonly Nara[] = [];
@@ -43,6 +43,13 @@ function createServer() {
       await Promise.all([...residents.map(visitors.introduceTo), clock.pass({ seconds: 1 })]);
       for (const resident of residents) resident.start();
       return residents;
+    },
+    /** The file is written regularly, but the residents say no chau that anybody hears. */
+    async crash(): Promise<void> {
+      await visitors.write(residents);
+      network.broker.down();
+      await Promise.all([...residents.map((nara) => nara.stop()), clock.pass({ seconds: 10 })]);
+      network.broker.up();
     },
     async stop(): Promise<void> {
       await Promise.all([...residents.map((nara) => nara.stop()), clock.pass({ seconds: 5 })]);
@@ -206,4 +213,49 @@ test("the life in a damaged line is not given to another nara", async () => {
   const [alice] = await start();
   expect(alice?.runtime.standing.storedLifeOf("bob")).toBeDefined();
   expect(alice?.runtime.standing.storedLifeOf("stranger")).toBeUndefined();
+});
+
+test.each([
+  { upMinutes: 1, downMinutes: 1 },
+  { upMinutes: 7, downMinutes: 2 },
+  { upMinutes: 12, downMinutes: 8 * 60 },
+])(
+  "residents keep their lives after $upMinutes minutes up and $downMinutes down",
+  async ({ upMinutes, downMinutes }) => {
+    const { network, start, stop } = createServer();
+    const { clock } = network;
+    const startedS = Number(clock.nowNs() / 1_000_000_000n);
+    await start();
+    await clock.pass({ minutes: upMinutes });
+    await stop();
+    await clock.pass({ minutes: downMinutes });
+    const residents = await start();
+    await clock.pass({ minutes: 2 });
+    const life = { startTimeS: expect.closeTo(startedS, -1.2), restarts: 1 };
+    expect(livesOf("bob", residents)).toEqual([life, life]);
+  },
+);
+
+test("a hey_there from before a crash of the server begins no uptime", async () => {
+  const { network, start, crash } = createServer();
+  const { clock, broker, crypto } = network;
+  await start();
+  const gopher = inventedNara("gopher", crypto);
+  await clock.pass({ seconds: 10 });
+  broker.inject("nara/plaza/hey_there", gopher.heyThere(clock.nowNs()));
+  await clock.pass({ minutes: 3 });
+  await crash();
+  await clock.pass({ hours: 8 });
+  const residents = await start();
+  await clock.pass({ seconds: 6 });
+  // A newspaper has no date, so the latest event of its author is still the one in the file.
+  broker.inject("nara/newspaper/gopher", gopher.newspaper());
+  await clock.pass({ minutes: 1 });
+  const nowS = Number(clock.nowNs() / 1_000_000_000n);
+  for (const resident of residents) {
+    expect(resident.neighbour("gopher")?.life.online).toBe("ONLINE");
+    for (const name of ["gopher", ...residentNames]) {
+      expect(resident.runtime.projections.uptimes.uptimeOf(name, nowS), name).toBeLessThan(70);
+    }
+  }
 });

@@ -10,7 +10,10 @@ export interface Visitor {
   readonly life: LifeFacts | undefined;
 }
 
-/** Nobody counts restarts while the server is down. So after this time, the stored lives are not used. */
+/**
+ * Nobody counts restarts while the server is down. So after this time, the stored lives of visitors are not
+ * used. Residents do not run without their server, so their lives stay true.
+ */
 const maxDowntimeS = 3600;
 
 /** `MINUTES [SAVED_AT,START,RESTARTS,LAST_RESTART] EVENT`, with times in Unix seconds. */
@@ -26,14 +29,21 @@ export function lineOf({ onlineMinutes, life, event }: Visitor, nowS: number): s
  *
  * @returns undefined if the line is damaged
  */
-export function readVisitor(line: string, nowS: number): [string, Visitor] | undefined {
-  const [, minutes = "0", figures = "", text = ""] =
+export function readVisitor(
+  line: string,
+  nowS: number,
+  residentNames: readonly string[],
+): [string, Visitor] | undefined {
+  const [, minutes = "0", figures, text = ""] =
     /^(?:(\d+) )?(?:(\d{1,10}(?:,\d{1,10}){3}) )?(.*)$/.exec(line) ?? [];
   const event = decodeSyncEvent(text);
   if (!event.ok) return undefined;
-  const [savedAtS = 0, startTimeS = 0, restarts = 0, lastRestartS = 0] = figures
+  const [savedAtS = 0, startTimeS = 0, restarts = 0, lastRestartS = 0] = (figures ?? "")
     .split(",")
     .map(Number);
-  const life = nowS - savedAtS <= maxDowntimeS ? { startTimeS, restarts, lastRestartS } : undefined;
+  const isStillTrue =
+    nowS - savedAtS <= maxDowntimeS || residentNames.includes(event.value.emitter);
+  const life =
+    figures !== undefined && isStillTrue ? { startTimeS, restarts, lastRestartS } : undefined;
   return [event.value.emitter, { onlineMinutes: Number(minutes), event: event.value, life }];
 }

@@ -27,20 +27,20 @@ export interface VisitorsParts {
   readonly file: string;
   readonly clock: Pick<Clock, "nowNs">;
   readonly log: Log;
-  /** How many residents will join. Nothing is written before, so that nobody is left out. */
-  readonly residentCount: number;
+  /** Nothing is written before all of them have joined, so that nobody is left out. */
+  readonly residentNames: readonly string[];
 }
 
 const weekNs = 7n * 86_400_000_000_000n;
 /** As many as a nara has places for neighbours. */
 const maxVisitors = 2000;
 
-export function createVisitors({ file, clock, log, residentCount }: VisitorsParts): Visitors {
+export function createVisitors({ file, clock, log, residentNames }: VisitorsParts): Visitors {
   const nowS = (): number => secondsOf(clock.nowNs());
   const startedS = nowS();
   const lineFile = createLineFile(file, log);
   const stored: ReadonlyMap<string, Visitor> = new Map(
-    lineFile.read((line) => readVisitor(line, startedS)),
+    lineFile.read((line) => readVisitor(line, startedS, residentNames)),
   );
   const visitors = new Map(stored);
 
@@ -60,6 +60,19 @@ export function createVisitors({ file, clock, log, residentCount }: VisitorsPart
     if (!hasRestarted || before.life === undefined || visitor === undefined) return;
     const life = { ...before.life, restarts: before.life.restarts + 1, lastRestartS: startedS };
     if (life.restarts > (visitor.life?.restarts ?? 0)) visitors.set(name, { ...visitor, life });
+  };
+
+  /** A resident that was born in this run needs no ten minutes, unless somebody knows it from earlier. */
+  const lifeOfNewResident = (
+    name: string,
+    residents: readonly Pick<AskedResident, "neighbour">[],
+  ): LifeFacts | undefined => {
+    if (!residentNames.includes(name) || stored.has(name)) return undefined;
+    const isOlder = residents.some((resident) => {
+      const startTimeS = resident.neighbour(name)?.life.startTimeS || startedS;
+      return startTimeS < startedS;
+    });
+    return isOlder ? undefined : { startTimeS: startedS, restarts: 0, lastRestartS: startedS };
   };
 
   /**
@@ -84,7 +97,7 @@ export function createVisitors({ file, clock, log, residentCount }: VisitorsPart
       );
     },
     async write(residents) {
-      if (residents.length < residentCount) return;
+      if (residents.length < residentNames.length) return;
       for (const { runtime } of residents) {
         for (const kind of ["hey-there", "chau"] as const) {
           for (const event of runtime.ledger.ofKind(kind)) {
@@ -104,7 +117,10 @@ export function createVisitors({ file, clock, log, residentCount }: VisitorsPart
         if (event.tsNs < oldestNs && !isHere) visitors.delete(name);
       }
       forgetLeastImportant();
-      await lineFile.write([...visitors.values()].map((visitor) => lineOf(visitor, nowS())));
+      const lines = [...visitors].map(([name, visitor]) =>
+        lineOf({ ...visitor, life: visitor.life ?? lifeOfNewResident(name, residents) }, nowS()),
+      );
+      await lineFile.write(lines);
     },
   };
 }
