@@ -50,7 +50,7 @@ export async function createNara({ server, soul, name = "" }: NaraOptions): Prom
   });
   const nara = createAnyNara({
     identity,
-    // Checkpoints are kept for long, and most programs soon end.
+    // Checkpoints are kept for a long time, and most programs soon end.
     checkpointSchedule: "when-asked",
     ports: { clock, random, crypto, log: logErrors, ...connection },
   });

@@ -264,7 +264,7 @@ async function startWith(
           file: `${soulsFile}.visitors`,
           clock,
           log: parts.log,
-          residentNames: identities.map(({ name }) => name),
+          identities,
         });
   const welcome = createWelcome({ clock, random });
   const residents = startResidents({

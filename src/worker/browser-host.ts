@@ -87,7 +87,7 @@ async function createNaraMaker(
         ...continuation,
         // The readers of a website learn nothing about the machines of others.
         host: isInVillage ? unknownHost : machine,
-        // Checkpoints are kept for long, and most pages are soon closed.
+        // Checkpoints are kept for a long time, and most pages are soon closed.
         checkpointSchedule: "when-asked",
         ports: { ...shared, crypto, ...connection },
       });

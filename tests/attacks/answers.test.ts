@@ -4,6 +4,8 @@ import { beforeEach, expect, test } from "vitest";
 import { maxAnsweringBurstMs } from "../../src/nara/base/limits.ts";
 import type { MeshHeaders, MeshResponse } from "../../src/nara/base/mesh-transport.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
+import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { costOfAdding } from "../../src/nara/mesh/endpoints/cost-of-events.ts";
 import { createWorkBudget } from "../../src/nara/mesh/endpoints/work-budget.ts";
 import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
 import { sourceHeader } from "../../src/nara/mesh/wire/source.ts";
@@ -198,4 +200,18 @@ test("one source that sends requests without a name and without pause leaves ans
     while (answers < 1_000 && (await ask("flood")) === 200) answers++;
     expect([target, answers < 1_000, await ask("other")]).toEqual([target, true, 200]);
   }
+});
+
+test("a checkpoint without votes costs its sender as much as any other event", async () => {
+  const spentMs: number[] = [];
+  const workBudget = {
+    ...createWorkBudget({ clock, knownSinceMs: () => undefined }),
+    spend: (_: string, workMs: number) => void spentMs.push(workMs),
+  };
+  nara = createMeshNara({ me: bob, ...bob, clock, crypto, known: [mallory], more: { workBudget } });
+  const junk = newSyncEvent("checkpoint", clock.nowNs(), { subject: "alice" });
+  const text = zineText([junk], mallory, clock.nowNs());
+  const zine = utf8(text.replace('"checkpoint":{', '"checkpoint":{"signatures":[],'));
+  await post("/gossip/zine", signedHeaders(mallory, "/gossip/zine"), zine);
+  expect(spentMs).toContain(costOfAdding(1, 0));
 });

@@ -13,7 +13,7 @@ import { createNetwork } from "../support/network.ts";
 const residentNames = ["alice", "bob", "carol"];
 
 /** A server whose residents have no guides, like one that joins a plaza elsewhere. */
-function createServer() {
+function createServer({ hasNewSouls = true } = {}) {
   const network = createNetwork({
     crypto: createSimulatedCrypto(),
     plazaLatencyMs: 20,
@@ -23,12 +23,13 @@ function createServer() {
   const folder = mkdtempSync(join(tmpdir(), "nara-visitors-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, "visitors");
+  let starts = 0;
   const openFile = () =>
     createVisitors({
       file,
       clock,
       log: () => {},
-      residentNames,
+      identities: residentNames.map((name) => ({ name, isNewborn: hasNewSouls && starts === 1 })),
     });
   let visitors = openFile();
   let residents: readonly Nara[] = [];
@@ -36,6 +37,7 @@ function createServer() {
     network,
     file,
     async start(): Promise<readonly Nara[]> {
+      starts += 1;
       visitors = openFile();
       residents = residentNames.map((name, at) =>
         network.join(name, { meshIp: `100.64.0.${at + 1}`, startsLater: true }),
@@ -258,4 +260,13 @@ test("a hey_there from before a crash of the server begins no uptime", async () 
       expect(resident.runtime.projections.uptimes.uptimeOf(name, nowS), name).toBeLessThan(70);
     }
   }
+});
+
+test("a resident with an old soul gets no stored life from a short run, because others may know more", async () => {
+  const { network, start, stop } = createServer({ hasNewSouls: false });
+  await start();
+  await network.clock.pass({ minutes: 1 });
+  await stop();
+  const [alice] = await start();
+  expect(alice?.runtime.standing.storedLifeOf("alice")).toBeUndefined();
 });

@@ -9,8 +9,8 @@ export const maxCheckpointsOfStrangers = 1000;
 
 /**
  * @param counts whether this checkpoint is still in the ledger, and its subject still has no standing
- * @returns a function to call before such a checkpoint is added. It returns the oldest of the others, if
- * that one must make room
+ * @returns a function to call before such a checkpoint is added. If the limit is reached, it returns
+ * the oldest checkpoint, which the caller must forget
  */
 export function createCheckpointLimit(
   counts: (checkpoint: SyncEvent) => boolean,

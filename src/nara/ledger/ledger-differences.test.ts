@@ -362,7 +362,7 @@ test("at most 64 vouchers without standing are listed for one event", () => {
 });
 
 test("a voucher with standing is listed also after 64 others", () => {
-  const ledger = createLedger({ capacity: 10, hasStanding: (name) => !name.startsWith("peer") });
+  const ledger = createLedger({ capacity: 1000, hasStanding: (name) => !name.startsWith("peer") });
   addEvent(ledger, change(1n), hearsay("dave"));
   for (const index of Array(100).keys()) addEvent(ledger, change(1n), hearsay(`peer-${index}`));
   addEvent(ledger, change(1n), hearsay("carol"));

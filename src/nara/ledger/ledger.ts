@@ -77,7 +77,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
   let capacity = initialCapacity;
   let version = 0;
   /** The vouchers of all events, except the first one of each. */
-  let furtherVouchers = 0;
+  let extraVoucherCount = 0;
   const counters = createForgottenCounters();
   const adds = createListeners<AddedEvent>();
   const forgets = createListeners<ForgottenEvent>();
@@ -94,7 +94,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
       const trust = store.trustAt(slot);
       const event = store.remove(slot);
       counters.count(event.kind, reason);
-      furtherVouchers -= Math.max(0, trust.vouchers.length - 1);
+      extraVoucherCount -= Math.max(0, trust.vouchers.length - 1);
       forgotten.push({ event, reason, ...trust });
     }
     if (forgotten.length > 0) version++;
@@ -119,10 +119,10 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
 
   const vouch = (slot: number, voucher: string): void => {
     const { vouchers } = store.trustAt(slot);
-    // A voucher needs almost as much memory as an event, so their sum is limited too.
-    const hasRoom = vouchers.length < maxVouchers && furtherVouchers < capacity / 2;
+    // A voucher needs almost as much memory as an event, so the total number is limited too.
+    const hasRoom = vouchers.length < maxVouchers && extraVoucherCount < capacity / 2;
     if (vouchers.includes(voucher) || !(hasRoom || hasStanding(voucher))) return;
-    furtherVouchers += 1;
+    extraVoucherCount += 1;
     store.setVouchers(slot, [...vouchers, voucher]);
     vouches.notify({ event: store.eventAt(slot), ...store.trustAt(slot) });
   };
@@ -174,7 +174,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
 
   const isCheckpointOfStranger = ({ kind, payload }: SyncEvent): boolean =>
     kind === "checkpoint" && !hasStanding(payload.subject);
-  const registerAndFindEvicted = createCheckpointLimit(
+  const trackCheckpointAndPickEvicted = createCheckpointLimit(
     (checkpoint) => isCheckpointOfStranger(checkpoint) && store.find(checkpoint.id) !== noSlot,
   );
 
@@ -191,7 +191,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     if (isMine && isKnownFact(store, event, hasStanding)) return refuse("known_fact");
     const place = store.rivalCount(event) < fewestRivals ? admitted : admit(event, trust);
     if (place === "outdated") return refuse("outdated");
-    const oldCheckpoint = isCheckpointOfStranger(event) && registerAndFindEvicted(event);
+    const oldCheckpoint = isCheckpointOfStranger(event) && trackCheckpointAndPickEvicted(event);
     let forgotten: ForgottenEvent | undefined;
     if (oldCheckpoint) {
       forgotten = forget(store.find(oldCheckpoint.id), "capacity");
@@ -252,7 +252,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
       eventsAt(store.ofKind(kind)) as SyncEventOf<Kind>[],
     about: (name) => eventsAt(store.about(name)),
     targeting: <Kind extends EventKindName>(kind: Kind, name: string) =>
-      // Each incoming checkpoint is compared with these before it is verified, so they have an index.
+      // Checkpoints have their own index, because each incoming one needs this lookup before it is verified.
       eventsAt(kind === "checkpoint" ? store.checkpointsOf(name) : store.targeting(name)).filter(
         (event) => event.kind === kind,
       ) as SyncEventOf<Kind>[],

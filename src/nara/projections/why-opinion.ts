@@ -14,7 +14,7 @@ import type { Reason, ReasonStatus } from "./reasons.ts";
 import type { Reporter, Statement, SubjectReports } from "./reports.ts";
 import type { TrimmedMean } from "./trimmed-mean.ts";
 
-/** The newest first. */
+/** The events behind a belief: the checkpoint first, then the reports, the newest first. */
 export function whyOpinion(
   opinions: Pick<Opinions, "sourcesOf" | "opinionOf">,
   name: string,
@@ -23,6 +23,7 @@ export function whyOpinion(
   const [reports, checkpoint] = opinions.sourcesOf(name);
   if (belief === "start-time") return whyStartTime(reports, checkpoint);
   if (belief === "restarts") return whyRestarts(reports, checkpoint);
+  // Only the uptime depends on the time, so any time will do.
   return whyLastRestart(reports, opinions.opinionOf(name, 0).lastRestartS);
 }
 

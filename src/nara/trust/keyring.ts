@@ -102,7 +102,7 @@ const maxConflicts = 500;
  * rarely reached.
  */
 const maxPins = 10_000;
-/** More than the neighbours, the kept keys and the introduced names together. */
+/** Must stay above `maxNeighbours` + `maxKeptKeys` + `maxIntroduced`, which is 9000. */
 const nearlyFullPins = 9_500;
 /** Number of names that all introducers together can add. */
 const maxIntroduced = maxPins / 2;

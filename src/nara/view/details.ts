@@ -17,7 +17,7 @@ import type {
   MemoryQuery,
 } from "./view.ts";
 
-// It is in the same script, because each further script makes the download larger.
+// Exported here so that the bundler puts it into this chunk. A separate chunk would make the download larger.
 export { whileAwayFromLedger } from "./while-away.ts";
 
 export interface Details extends Explanations {

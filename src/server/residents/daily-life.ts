@@ -78,7 +78,7 @@ type TurnAction = (roles: TurnRoles) => Promise<boolean>;
 /** @returns a function that ends it */
 export function startDailyLife(parts: DailyLifeParts): Cancel {
   const { clock, random, residents, arrivedAtMs } = parts;
-  const deeds = createTurnActions(parts);
+  const turnActions = createTurnActions(parts);
   let turnCount = 0;
 
   /** The online visitors, each with the time since its latest arrival. */
@@ -108,7 +108,7 @@ export function startDailyLife(parts: DailyLifeParts): Cancel {
     turnCount = visitor === undefined ? 0 : turnCount + 1;
     if (visitor === undefined || turn === undefined) return;
     const roles = { actor, others, visitor, witnesses };
-    if (!(await deeds[turn](roles))) await deeds.waveAtResident(roles);
+    if (!(await turnActions[turn](roles))) await turnActions.waveAtResident(roles);
   };
 
   const pauseMs = (): number => {

@@ -27,17 +27,18 @@ export interface VisitorsParts {
   readonly file: string;
   readonly clock: Pick<Clock, "nowNs">;
   readonly log: Log;
-  /** Nothing is written before all of them have joined, so that nobody is left out. */
-  readonly residentNames: readonly string[];
+  /** Those of all residents. `write` does nothing until all have joined, so that nobody is left out. */
+  readonly identities: readonly { readonly name: string; readonly isNewborn?: boolean }[];
 }
 
 const weekNs = 7n * 86_400_000_000_000n;
 /** As many as a nara has places for neighbours. */
 const maxVisitors = 2000;
 
-export function createVisitors({ file, clock, log, residentNames }: VisitorsParts): Visitors {
+export function createVisitors({ file, clock, log, identities }: VisitorsParts): Visitors {
   const nowS = (): number => secondsOf(clock.nowNs());
   const startedS = nowS();
+  const residentNames = identities.map(({ name }) => name);
   const lineFile = createLineFile(file, log);
   const stored: ReadonlyMap<string, Visitor> = new Map(
     lineFile.read((line) => readVisitor(line, startedS, residentNames)),
@@ -62,18 +63,11 @@ export function createVisitors({ file, clock, log, residentNames }: VisitorsPart
     if (life.restarts > (visitor.life?.restarts ?? 0)) visitors.set(name, { ...visitor, life });
   };
 
-  /** A resident that was born in this run needs no ten minutes, unless somebody knows it from earlier. */
-  const lifeOfNewResident = (
-    name: string,
-    residents: readonly Pick<AskedResident, "neighbour">[],
-  ): LifeFacts | undefined => {
-    if (!residentNames.includes(name) || stored.has(name)) return undefined;
-    const isOlder = residents.some((resident) => {
-      const startTimeS = resident.neighbour(name)?.life.startTimeS || startedS;
-      return startTimeS < startedS;
-    });
-    return isOlder ? undefined : { startTimeS: startedS, restarts: 0, lastRestartS: startedS };
-  };
+  /** The life of a resident whose soul was minted in this run is certain, so it is stored at once. */
+  const lifeOfNewborn = (name: string): LifeFacts | undefined =>
+    identities.some((identity) => identity.name === name && identity.isNewborn)
+      ? { startTimeS: startedS, restarts: 0, lastRestartS: startedS }
+      : undefined;
 
   /**
    * Keeps the visitors that were online for longest. If they are equal, keeps those that came first.
@@ -118,7 +112,7 @@ export function createVisitors({ file, clock, log, residentNames }: VisitorsPart
       }
       forgetLeastImportant();
       const lines = [...visitors].map(([name, visitor]) =>
-        lineOf({ ...visitor, life: visitor.life ?? lifeOfNewResident(name, residents) }, nowS()),
+        lineOf({ ...visitor, life: visitor.life ?? lifeOfNewborn(name) }, nowS()),
       );
       await lineFile.write(lines);
     },

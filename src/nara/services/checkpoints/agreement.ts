@@ -16,8 +16,8 @@ const maxSignatures = 10;
 
 /**
  * The checkpoint that at least five voters have signed; undefined if there is none. The proposer's
- * signature comes first, if the proposer signed the same. A checkpoint is kept for long, so there
- * is none without a start time.
+ * signature comes first, if the proposer signed the same. Naras keep checkpoints for a long
+ * time, so a checkpoint must have a start time.
  *
  * @param votes verified votes on this proposal, one for each voter
  * @param uptimeOf finds the uptime of a voter by name. The votes with the longest uptimes are kept

@@ -16,7 +16,7 @@ import { lifeFactsOf } from "./adopt-opinions.ts";
 import { afterMyChau, chauPayload } from "./chau.ts";
 import { buzzOfMyHeyThere, heyTherePayload, maySendHeyThere } from "./hey-there.ts";
 import type { HowdySender } from "./howdy-sender.ts";
-import { createChauAtRelay } from "./kept-chau.ts";
+import { createKeptChau } from "./kept-chau.ts";
 import { markOnline } from "./mark-online.ts";
 import { newspaper } from "./messages.ts";
 import { newspaperStatusText } from "./newspaper.ts";
@@ -88,7 +88,7 @@ export function createAnnouncer(
   let announcedAddress = "";
   let cancelAddressChange: Cancel = () => {};
   let omitsChau = false;
-  const keptChau = createChauAtRelay(nara);
+  const keptChau = createKeptChau(nara);
   const mayPublishKey = createRateLimit(clock, 100);
 
   const canSend = (): boolean => nara.plazaIsOpen() || state.gossipsOnly;

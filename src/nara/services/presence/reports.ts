@@ -284,9 +284,10 @@ export function createReports(
     // A hey_there shows that a nara has just started. Others may have been here for long.
     const isNews = presence === "OFFLINE" || latest.kind === "hey-there" || isSinceCheckpoint;
     if (!isNews && mayLearnMore()) return;
-    // The nara may have crashed after an event from before the start of this one, and be back only now.
-    const isOld = latest.tsNs < startedNs - startTogetherNs;
-    if (presence === "ONLINE" && isOld && !isSinceCheckpoint) return;
+    // An event from before this nara started does not prove that the neighbour has been online since then.
+    // It may have crashed.
+    const isFromBeforeMyStart = latest.tsNs < startedNs - startTogetherNs;
+    if (presence === "ONLINE" && isFromBeforeMyStart && !isSinceCheckpoint) return;
     const returnedNs = presence === "ONLINE" ? returnAfter(name, changedNs) : undefined;
     const atNs = isSinceCheckpoint ? checkpointNs + nsPerS : (returnedNs ?? latest.tsNs);
     reportChange(name, presence, atNs);
