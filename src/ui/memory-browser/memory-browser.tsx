@@ -111,7 +111,7 @@ export const MemoryBrowser = (props: MemoryBrowserProps) => {
         </label>
       </div>
       <Show when={isFiltered()}>
-        <p class="soft">{texts.ignoredTeases}</p>
+        <p class="soft">{texts.notRemembered}</p>
       </Show>
       <Show
         when={results().total() !== 0}
