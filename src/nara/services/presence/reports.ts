@@ -13,6 +13,7 @@ import type { SyncEvent } from "../../events/sync-event.ts";
 import type { OnlineState } from "../../identity/looks.ts";
 import type { LifeRecord } from "../../neighbours/life-record.ts";
 import { maxNeighbours, type Neighbour } from "../../neighbours/neighbourhood.ts";
+import { missingAfterNs } from "../../projections/online-status.ts";
 import type { EmitEventOptions } from "../../runtime/service.ts";
 import { oldestFirst } from "../../sync/time-order.ts";
 import {
@@ -284,10 +285,9 @@ export function createReports(
     // A hey_there shows that a nara has just started. Others may have been here for long.
     const isNews = presence === "OFFLINE" || latest.kind === "hey-there" || isSinceCheckpoint;
     if (!isNews && mayLearnMore()) return;
-    // An event from before this nara started does not prove that the neighbour has been online since then.
-    // It may have crashed.
-    const isFromBeforeMyStart = latest.tsNs < startedNs - startTogetherNs;
-    if (presence === "ONLINE" && isFromBeforeMyStart && !isSinceCheckpoint) return;
+    // An old event does not prove that the neighbour has been online since then. It may have crashed.
+    const isOld = clock.nowNs() - latest.tsNs > missingAfterNs;
+    if (presence === "ONLINE" && isOld && !isSinceCheckpoint) return;
     const returnedNs = presence === "ONLINE" ? returnAfter(name, changedNs) : undefined;
     const atNs = isSinceCheckpoint ? checkpointNs + nsPerS : (returnedNs ?? latest.tsNs);
     reportChange(name, presence, atNs);

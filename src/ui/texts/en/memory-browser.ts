@@ -16,7 +16,8 @@ export const memoryBrowserTexts = {
   search: "Search",
   searchHint: "A name or a word",
   nothingFound: "No memories found.",
-  notRemembered: "Your nara does not remember the words of postcards. If it is relaxed, it also forgets many teases at once, even its own. The diary and the album may still have them.",
+  notRemembered:
+    "Your nara does not remember the words of postcards. If it is relaxed, it also forgets many teases at once, even its own. The diary and the album may still have them.",
   list: "Memories, newest first",
   tooLong: "The list is too long to show the rest. Choose a kind or a name.",
   kinds: "Kinds of memories",
