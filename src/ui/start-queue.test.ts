@@ -5,7 +5,8 @@ const setUp = () => {
   const tasks: (() => void)[] = [];
   const done: string[] = [];
   const queue = createStartQueue((run) => tasks.push(run));
-  const add = (turn: StartPriority, name: string): void => queue.add(turn, () => done.push(name));
+  const add = (priority: StartPriority, name: string): void =>
+    queue.add(priority, () => done.push(name));
   return { queue, done, add, runNextTask: () => tasks.shift()?.() };
 };
 

@@ -211,7 +211,8 @@ test("a checkpoint without votes costs its sender as much as any other event", a
   nara = createMeshNara({ me: bob, ...bob, clock, crypto, known: [mallory], more: { workBudget } });
   const junk = newSyncEvent("checkpoint", clock.nowNs(), { subject: "alice" });
   const text = zineText([junk], mallory, clock.nowNs());
-  const zine = utf8(text.replace('"checkpoint":{', '"checkpoint":{"signatures":[],'));
-  await post("/gossip/zine", signedHeaders(mallory, "/gossip/zine"), zine);
+  const zine = text.replace('"checkpoint":{', '"checkpoint":{"signatures":[],');
+  expect(zine).not.toBe(text);
+  await post("/gossip/zine", signedHeaders(mallory, "/gossip/zine"), utf8(zine));
   expect(spentMs).toContain(costOfAdding(1, 0));
 });

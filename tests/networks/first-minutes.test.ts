@@ -5,7 +5,9 @@ import type { Plaza } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { heyThereTopic } from "../../src/nara/events/hey-there.ts";
+import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
+import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, onlineStates, realCrypto, seedOf } from "../support/network.ts";
 
 /** Badges in the flair (docs/protocol/identity.md §4). */
@@ -157,4 +159,18 @@ test("no nara says howdy before its own hey_there", async () => {
     expect(greeted, "naras that have sent a hey_there").toContain(from);
   }
   expect(howdys).toBeGreaterThan(5);
+});
+
+test("a nara counts an uptime from a hey_there that came shortly before its own start", async () => {
+  const { clock, broker, crypto, join } = createNetwork();
+  const bob = inventedNara("bob", crypto);
+  const heyThere = decodeSyncEvent(fromUtf8(bob.heyThere(clock.nowNs())));
+  if (!heyThere.ok) throw new Error(heyThere.refusal);
+  await clock.pass({ minutes: 2 });
+  const ana = join("ana");
+  await Promise.all([ana.remember([heyThere.value]), clock.pass({ seconds: 10 })]);
+  broker.inject("nara/newspaper/bob", bob.newspaper());
+  await clock.pass({ seconds: 50 });
+  const nowS = Number(clock.nowNs() / 1_000_000_000n);
+  expect(ana.runtime.projections.uptimes.uptimeOf("bob", nowS)).toBe(180);
 });

@@ -17,7 +17,7 @@ export const memoryBrowserTexts = {
   searchHint: "A name or a word",
   nothingFound: "No memories found.",
   notRemembered:
-    "Your nara does not remember the words of postcards. If it is relaxed, it also forgets many teases at once, even its own. The diary and the album may still have them.",
+    "Your nara does not remember the words of postcards. Depending on its character, it also ignores some teases, even its own. The diary and the album may still have them.",
   list: "Memories, newest first",
   tooLong: "The list is too long to show the rest. Choose a kind or a name.",
   kinds: "Kinds of memories",

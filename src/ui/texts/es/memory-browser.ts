@@ -14,7 +14,7 @@ export const memoryBrowser: typeof memoryBrowserTexts = {
   searchHint: "Nombre o palabra",
   nothingFound: "No se encontraron recuerdos.",
   notRemembered:
-    "Tu nara no recuerda las palabras de las postales. Si es tranquilo, también olvida muchas bromas enseguida, incluso las suyas. Puede que sigan en el diario o en el álbum.",
+    "Tu nara no recuerda las palabras de las postales. Según su carácter, también ignora algunas bromas, incluso las suyas. Puede que sigan en el diario o en el álbum.",
   list: "Recuerdos, primero los más recientes",
   tooLong: "La lista es demasiado larga para mostrar el resto. Elige un tipo o un nombre.",
   kinds: "Tipos de recuerdos",
