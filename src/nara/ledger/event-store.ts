@@ -18,7 +18,10 @@ import { createSlotOrder } from "./slot-order.ts";
 
 export interface EventStore
   extends Pick<EvictionQueue, "nextToEvict" | "wouldBeEvictedFirst">,
-    Pick<NameIndex, "targeting" | "checkpointsOf" | "rivalsOf" | "rivalCount" | "matchNames"> {
+    Pick<
+      NameIndex,
+      "targeting" | "checkpointsOf" | "rivalsOf" | "rivalCount" | "countAbout" | "matchNames"
+    > {
   /** The slot of an id, or {@link noSlot}. */
   find(id: string): number;
   /** Adds an event. Its id must be new. */
@@ -198,6 +201,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
     checkpointsOf: names.checkpointsOf,
     rivalsOf: names.rivalsOf,
     rivalCount: names.rivalCount,
+    countAbout: names.countAbout,
     matchNames: names.matchNames,
     since: (tsNs) => timeline.from((slot) => eventAt(slot).tsNs > tsNs),
     newestFirst: (upToNs) =>

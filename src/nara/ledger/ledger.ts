@@ -11,6 +11,7 @@
  * | `retention.ts`, `eviction-queue.ts` | decide which event is forgotten |
  * | `large-events.ts` | limits events with unusually long texts |
  * | `checkpoints-of-strangers.ts` | limits the checkpoints about naras without standing |
+ * | `crowded-names.ts` | limits the events that naras without standing tell about one name |
  * | `queries.ts` | computes restarts, uptime and round trips from the events about a nara |
  */
 
@@ -20,6 +21,7 @@ import { type EventKindName, eventKinds } from "../events/event-kinds.ts";
 import { isSigned, mentionsOf, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
 import type { CheckedEvent } from "./checked-event.ts";
 import { createCheckpointLimit } from "./checkpoints-of-strangers.ts";
+import { createNameLimit } from "./crowded-names.ts";
 import { createEventStore, type EventStore, provenTrust } from "./event-store.ts";
 import { isTrusted, reportersOf } from "./event-trust.ts";
 import type { KnownNaras } from "./eviction-queue.ts";
@@ -101,6 +103,12 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     return forgotten;
   };
 
+  const forgetAndNotify = (slots: Iterable<number>, reason: ForgetReason): number => {
+    const forgotten = forgetAll(slots, reason);
+    for (const one of forgotten) forgets.notify(one);
+    return forgotten.length;
+  };
+
   const forget = (slot: number, reason: ForgetReason): ForgottenEvent | undefined =>
     forgetAll([slot], reason)[0];
 
@@ -178,15 +186,16 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     (checkpoint) => isCheckpointOfStranger(checkpoint) && store.find(checkpoint.id) !== noSlot,
   );
 
+  const countAndPickSurplus = createNameLimit(store, naras);
+
   const add = (event: CheckedEvent, options = noOptions): AddOutcome => {
     const slot = store.find(event.id);
     const trust = trustFor(options);
-    const exceedsLargeLimit =
-      store.largeSize() >= maxLargeEvents &&
-      isLarge(event) &&
-      !isTrusted(event, trust, hasStanding);
+    const isUntrusted = !isTrusted(event, trust, hasStanding);
+    const exceedsLargeLimit = isUntrusted && store.largeSize() >= maxLargeEvents && isLarge(event);
     if (slot !== noSlot) return addCopy(slot, event, trust, exceedsLargeLimit);
     if (exceedsLargeLimit) return refuse("ledger_full");
+    if (isUntrusted) forgetAndNotify(countAndPickSurplus(event, capacity), "capacity");
     const isMine = options.tier !== "vouched" && options.isOwnObservation === true;
     if (isMine && isKnownFact(store, event, hasStanding)) return refuse("known_fact");
     const place = store.rivalCount(event) < fewestRivals ? admitted : admit(event, trust);
@@ -207,8 +216,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
   };
 
   const trim = (): boolean => {
-    const trimmed = forgetAll(slotsToTrim(store, capacity), "capacity");
-    for (const forgotten of trimmed) forgets.notify(forgotten);
+    forgetAndNotify(slotsToTrim(store, capacity), "capacity");
     return store.size() <= Math.max(0, capacity);
   };
 
@@ -224,11 +232,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     },
     trim,
     add,
-    removeNaras(names) {
-      const removed = forgetAll(slotsNaming(store, names), "removed");
-      for (const forgotten of removed) forgets.notify(forgotten);
-      return removed.length;
-    },
+    removeNaras: (names) => forgetAndNotify(slotsNaming(store, names), "removed"),
     has: (id) => store.find(id) !== noSlot,
     get(id) {
       const slot = store.find(id);

@@ -17,6 +17,8 @@ export interface NameIndex {
    * subject. Other events have no rivals.
    */
   rivalsOf(event: SyncEvent): Iterable<number>;
+  /** Number of events whose actor has this name, plus the number of those whose target has it. */
+  countAbout(name: string): number;
   /** Number of rivals. */
   rivalCount(event: SyncEvent): number;
   /** Slots of checkpoints about this nara, in order of arrival. */
@@ -145,6 +147,10 @@ export function createNameIndex(): NameIndex {
     },
     byActor: (name) => walk(byName.get(name)?.asActor, actorLinks.next),
     targeting: (name) => walk(byName.get(name)?.asTarget, targetLinks.next),
+    countAbout(name) {
+      const entry = byName.get(name);
+      return entry === undefined ? 0 : entry.asActor.size + entry.asTarget.size;
+    },
     rivalsOf: (event) => walk(rivalsIn(byName, event), sameKindLinks.next),
     checkpointsOf: (name) => walk(byName.get(name)?.checkpoints, sameKindLinks.next),
     rivalCount: (event) => rivalsIn(byName, event)?.size ?? 0,

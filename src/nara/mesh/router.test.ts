@@ -323,10 +323,10 @@ async function chargeFor(path: string, body: string) {
 test("work for an answer is counted once, by an estimate or by the measured time", async () => {
   const zine = zineOf(alice, [teaseBy(alice)]);
   const readingMs = costOfReading(zine.length);
-  // The last measured part is the signature of the answer.
+  // The last measured parts are adding the event, and the signature of the answer.
   expect(await chargeFor("/gossip/zine", zine)).toEqual({
     estimateMs: readingMs + costOfAdding(1, 0),
-    creditsMs: [readingMs, readingMs, 0],
+    creditsMs: [readingMs, readingMs, costOfAdding(1, 0), 0],
   });
   expect(await chargeFor("/events/sync", '{"from":"alice","mode":"sample"}')).toEqual({
     estimateMs: 0,

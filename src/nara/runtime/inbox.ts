@@ -41,7 +41,7 @@ export interface OpenedText {
 export type OpenResult = OpenedText | Refused;
 
 export interface InboxParts {
-  readonly clock: Pick<Clock, "monotonicMs">;
+  readonly clock: Pick<Clock, "monotonicMs" | "yieldToEventLoop">;
   readonly keyring: Keyring;
   readonly knownNames: KnownNames;
   /** Whether a message contains nothing new. */
@@ -54,6 +54,8 @@ export interface InboxParts {
 
 /** Texts that are decoded and verified together. */
 const batchSize = 64;
+/** Reading more characters takes several milliseconds, so other tasks get their turn first. */
+const charactersAtOnce = 32_000;
 
 interface Waiting {
   readonly behaviour: AnyBehaviour;
@@ -131,6 +133,8 @@ export function createInbox(parts: InboxParts): Inbox {
 
   const processAll = async (): Promise<void> => {
     while (waiting.length > 0) {
+      const isMuch = waiting.length > batchSize || waitingCharacters > charactersAtOnce;
+      if (isMuch) await clock.yieldToEventLoop();
       const batch = waiting.splice(0, batchSize).map((entry) => ({ entry, opened: open(entry) }));
       waitingCharacters = charactersOf(waiting);
       for (const { entry, opened } of batch) {

@@ -56,8 +56,14 @@ export interface Intake {
   /**
    * Processes a list of events. If there are more than `maxBatchEvents`, the rest is dropped. Never
    * rejects.
+   *
+   * @param measure runs the work of adding each event, so that the sender can be charged for its time
    */
-  take(events: readonly SyncEvent[], source: IntakeSource): Promise<IntakeResult>;
+  take(
+    events: readonly SyncEvent[],
+    source: IntakeSource,
+    measure?: <Result>(work: () => Result) => Result,
+  ): Promise<IntakeResult>;
   /** Why an event is not needed, even if it is valid; undefined if it is. */
   whyNotWanted(event: SyncEvent): DropReason | undefined;
   /**
@@ -78,6 +84,8 @@ export interface Intake {
  * enough not to block other tasks.
  */
 const sliceLength = 256;
+/** Number of events that are added without a pause. Services may need a millisecond for each. */
+const addedAtOnce = 32;
 /**
  * Limits for the observations of one reporter about one subject. They are half of those for all
  * reporters, so that nobody can use up the limit alone. Reporters with standing have a limit for all
@@ -86,7 +94,7 @@ const sliceLength = 256;
 const reporterLimits = {
   ...observationLimits,
   events: observationLimits.events / 2,
-  subjects: 4 * observationLimits.subjects,
+  subjects: 2 * observationLimits.subjects,
 };
 
 export function createIntake(parts: IntakeParts): Intake {
@@ -201,7 +209,7 @@ export function createIntake(parts: IntakeParts): Intake {
         return { reason };
       };
     },
-    async take(events, source) {
+    async take(events, source, measure = (work) => work()) {
       const dropped = new Map<DropReason, number>();
       let added = 0;
       const drop = (reason: DropReason): void => {
@@ -222,8 +230,9 @@ export function createIntake(parts: IntakeParts): Intake {
       const takeAll = async (wanted: readonly SyncEvent[]): Promise<void> => {
         let pending: Promise<readonly Judgement[]> | undefined;
         const finish = async (): Promise<void> => {
-          for (const judged of (await pending) ?? []) {
-            const reason = addToLedger(judged, source);
+          for (const [index, judged] of ((await pending) ?? []).entries()) {
+            if ((index + 1) % addedAtOnce === 0) await clock?.yieldToEventLoop();
+            const reason = measure(() => addToLedger(judged, source));
             if (reason === undefined) added++;
             else drop(reason);
           }

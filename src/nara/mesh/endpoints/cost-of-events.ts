@@ -1,6 +1,6 @@
 /**
- * Estimates how long it takes to read and add events. This work is done in parts, and other work
- * happens between them, so only the reading can be measured (router.ts). Reading, verifying and adding an event of 500
+ * Estimates how long it takes to read and add events. A sender pays this in advance, and the
+ * difference later if the measured time is longer (router.ts). Reading, verifying and adding an event of 500
  * bytes takes 0.1 ms. Signing the answer takes about 1 ms (`npm run bench -- answers`).
  */
 export const costOfEvents = (bodyBytes: number): number => 1 + bodyBytes / 5_000;

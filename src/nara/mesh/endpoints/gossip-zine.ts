@@ -82,8 +82,10 @@ export function gossipZineEndpoint(parts: GossipZineParts): Endpoint {
       }
       workBudget.spend(payer, addingMs);
 
+      const credit = { workMs: addingMs };
       await takeZine(zine, {
-        take: intake.take,
+        take: (events, source) =>
+          intake.take(events, source, (work) => workBudget.measure(payer, work, credit)),
         countDrop: parts.countDrop,
         signOfLife: parts.onSignOfLife,
       });

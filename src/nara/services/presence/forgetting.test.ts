@@ -24,9 +24,9 @@ function forgotten(neighbours: readonly Neighbour[], said: readonly SyncEvent[] 
   const standing = createStanding({ me: "", keyOf: () => undefined });
   const neighbourhood = createNeighbourhood({ standing });
   for (const neighbour of neighbours) neighbourhood.put(neighbour);
-  const about = (name: string): readonly SyncEvent[] =>
+  const targeting = (_kind: string, name: string): readonly SyncEvent[] =>
     said.filter((event) => event.kind === "observation" && event.payload.subject === name);
-  const nara = { clock: { nowNs: () => BigInt(nowS) * 1_000_000_000n }, ledger: { about } };
+  const nara = { clock: { nowNs: () => BigInt(nowS) * 1_000_000_000n }, ledger: { targeting } };
   return findForgettable({ neighbourhood, nara } as unknown as PresenceState);
 }
 

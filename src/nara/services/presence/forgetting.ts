@@ -2,7 +2,7 @@
  * Finds the neighbours to forget: those that have been absent for too long, and those about which
  * nobody knows anything (docs/protocol/presence-and-life.md §5, Ghost, Prune).
  */
-import type { SyncEvent } from "../../events/sync-event.ts";
+import type { ObservationPayload } from "../../events/observation.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import { isDeletableGhost, isForgettable, type KnownLife } from "./forgetting-rules.ts";
 import { nowS, type PresenceState } from "./state.ts";
@@ -39,17 +39,17 @@ function readReports(
   subject: Neighbour,
   neighbours: readonly Neighbour[],
 ): readonly KnownLife[] {
-  const events = nara.ledger.about(subject.name);
+  const byReporter = new Map<string, KnownLife>();
+  for (const { payload } of nara.ledger.targeting("observation", subject.name)) {
+    const known = byReporter.get(payload.observer) ?? nothingKnown;
+    byReporter.set(payload.observer, addReport(known, payload));
+  }
   return neighbours
     .filter((reporter) => reporter.isMet && reporter.name !== subject.name)
-    .map((reporter) =>
-      events.reduce((known, event) => addReport(known, event, reporter.name), nothingKnown),
-    );
+    .map((reporter) => byReporter.get(reporter.name) ?? nothingKnown);
 }
 
-function addReport(known: KnownLife, event: SyncEvent, reporter: string): KnownLife {
-  if (event.kind !== "observation" || event.payload.observer !== reporter) return known;
-  const { payload } = event;
+function addReport(known: KnownLife, payload: ObservationPayload): KnownLife {
   return {
     online: payload.online_state === "ONLINE" ? "ONLINE" : known.online,
     startTimeS: Math.max(known.startTimeS, Number(payload.start_time)),

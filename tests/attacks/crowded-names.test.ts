@@ -1,0 +1,94 @@
+/** Free keys that gather thousands of events about one name, so that each lookup of it takes long. */
+import { expect, test } from "vitest";
+import { social } from "../../src/nara/events/social.ts";
+import { newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
+import { eventsPerCheck, maxUntrustedAboutName } from "../../src/nara/ledger/crowded-names.ts";
+import { createLedger } from "../../src/nara/ledger/ledger.ts";
+import { createInbox } from "../../src/nara/runtime/inbox.ts";
+import { addEvent } from "../../src/nara/testing/add-event.ts";
+import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
+import { createKeyring } from "../../src/nara/trust/keyring.ts";
+import { alice, nowNs, repeat, secondsNs } from "./attacked-nara.ts";
+
+const capacity = 20_000;
+const mostAboutOneName = maxUntrustedAboutName(capacity) + eventsPerCheck;
+
+/** Bob has standing, and dave has stayed. */
+const newLedger = () =>
+  createLedger({
+    capacity,
+    hasStanding: (name) => name === "bob",
+    hasStayed: (name) => name === "dave",
+  });
+
+const tease = (actor: string, target: string, ageS: number): SyncEvent => ({
+  ...newSyncEvent("social", nowNs - secondsNs(ageS), { type: "tease", actor, target }),
+  emitter: actor,
+});
+
+const hearsay = (observer: string, subject: string, ageS: number): SyncEvent =>
+  newSyncEvent("observation", nowNs - secondsNs(ageS), {
+    observer,
+    subject,
+    type: "first-seen",
+    importance: 3n,
+    start_time: 1n,
+  });
+
+test("a ledger keeps a limited number of untrusted events about one name", () => {
+  const ledger = newLedger();
+  const byMallory = { tier: "vouched", voucher: "mallory" } as const;
+  for (let index = 0; index < 3000; index++) {
+    addEvent(ledger, hearsay(`key-${index}`, "subject", index), byMallory);
+    addEvent(ledger, hearsay("observer", `key-${index}`, index), byMallory);
+    addEvent(ledger, tease("teaser", "teaser", index));
+  }
+  for (const name of ["subject", "observer", "teaser"]) {
+    expect(ledger.about(name).length, name).toBeLessThanOrEqual(mostAboutOneName);
+    expect(ledger.about(name).length, name).toBeGreaterThanOrEqual(maxUntrustedAboutName(capacity));
+  }
+});
+
+test("a flood about one name erases neither its own events, nor those of naras that have stayed", () => {
+  const ledger = newLedger();
+  const honest = [
+    ...repeat(100, (index) => tease("carol", "bob", 9000 + index)),
+    ...repeat(1500, (index) => tease("bob", "carol", 9000 + index)),
+    ...repeat(10, (index) => tease("dave", "carol", 9000 + index)),
+  ];
+  for (const event of honest) addEvent(ledger, event);
+  for (let index = 0; index < 3000; index++) addEvent(ledger, tease(`key-${index}`, "carol", 0));
+  expect(honest.filter(({ id }) => !ledger.has(id))).toEqual([]);
+  expect(ledger.about("carol").length).toBeLessThanOrEqual(1500 + mostAboutOneName);
+});
+
+/** @returns for each of the texts, how often the inbox had let other tasks run before it read the text */
+async function pausesBefore(texts: readonly string[]): Promise<readonly number[]> {
+  const clock = createVirtualClock();
+  let pauses = 0;
+  const counts: number[] = [];
+  const inbox = createInbox({
+    clock: {
+      monotonicMs: clock.monotonicMs,
+      async yieldToEventLoop() {
+        pauses++;
+      },
+    },
+    keyring: createKeyring(alice, clock.monotonicMs),
+    knownNames: { myName: alice.name, isKnown: () => true },
+    isNeedless: () => false,
+    open({ kind }) {
+      counts.push(pauses);
+      return { type: "dropped", reason: "invalid", kind };
+    },
+    onVerdict: () => {},
+  });
+  await Promise.all(texts.map((text) => inbox.receive(social, text, { path: "mesh" })));
+  return counts;
+}
+
+test("other tasks run while a nara reads a flood of messages that need no verification", async () => {
+  expect((await pausesBefore(repeat(2000, String))).at(-1)).toBeGreaterThan(30);
+  expect(await pausesBefore(["a".repeat(250_000)])).toEqual([1]);
+  expect(await pausesBefore(["a", "b"])).toEqual([0, 0]);
+});
