@@ -44,6 +44,7 @@ import { createMetrics } from "./relay/metrics.ts";
 import { createRelayMesh } from "./relay/relay-mesh.ts";
 import { startDailyLife } from "./residents/daily-life.ts";
 import { createEmbeddedNaras } from "./residents/embedded-naras.ts";
+import { createHeapGuard, watchHeap } from "./residents/heap-guard.ts";
 import { createLineFile } from "./residents/line-file.ts";
 import { createMemories } from "./residents/memories.ts";
 import { withOutageLog } from "./residents/outage-log.ts";
@@ -298,6 +299,14 @@ async function startWith(
           nextTopic: welcome.nextTopic,
         })
       : undefined;
+  const stopHeapGuard = watchHeap(
+    createHeapGuard({
+      clock,
+      log: parts.log,
+      memory: options.residentSettings.memory,
+      residents: residents.joined,
+    }),
+  );
   const writeStateFiles = async (): Promise<void> => {
     await Promise.all([visitors?.write(residents.joined()), embeddedNaras.write()]);
   };
@@ -315,6 +324,7 @@ async function startWith(
     dump: () => memories.write(residents.joined()),
     stop: async () => {
       clearInterval(stateFilesTimer);
+      stopHeapGuard();
       welcome.stop();
       stopDailyLife?.();
       await residents.stop();

@@ -9,6 +9,7 @@ export interface HostilePlaza {
   cut(): void;
   /** All messages that the nara published, oldest first. */
   readonly published: readonly { readonly topic: string; readonly payload: Uint8Array }[];
+  forgetPublished(): void;
 }
 
 export function createHostilePlaza(): HostilePlaza {
@@ -16,6 +17,7 @@ export function createHostilePlaza(): HostilePlaza {
   let connection: PlazaAttempt | undefined;
   return {
     published,
+    forgetPublished: () => void published.splice(0),
     deliver(topic, payload, retained = false) {
       connection?.onFrame({ topic, payload, retained });
     },

@@ -24,8 +24,8 @@ export interface ClaimedIds {
 const maxOwnersOfId = 4;
 /** An id has up to 44 characters (docs/protocol/identity.md). Much longer ones would only fill the memory. */
 export const maxIdLength = 100;
-/** As many as pinned names (keyring.ts). */
-const maxIds = 10_000;
+/** More than the neighbours and the former neighbours whose keys are kept (keyring.ts). */
+const maxIds = 5000;
 
 /** @param hasStanding whether the owner of this key, base64, has standing (standing.ts) */
 export function createClaimedIds(hasStanding: (publicKey: string) => boolean): ClaimedIds {

@@ -30,7 +30,7 @@ export interface SubjectLimits {
 }
 
 /** Limits of the reference, which never applies them. The limit on subjects is an addition. */
-export const observationLimits: SubjectLimits = { events: 10, windowS: 300, subjects: 5000 };
+export const observationLimits: SubjectLimits = { events: 10, windowS: 300, subjects: 2000 };
 
 export function createSubjectLimiter(limits: SubjectLimits = observationLimits): SubjectLimiter {
   const { events, windowS, subjects } = limits;

@@ -8,9 +8,14 @@ import type { WebApi } from "../../nara/web-api/web-api.ts";
 import { residentStaggerMs } from "../limits.ts";
 import type { LivingResident } from "./daily-life.ts";
 import type { AskedResident } from "./embedded-naras.ts";
+import type { GuardedResident } from "./heap-guard.ts";
 
 /** What the server needs from a nara. */
-export interface Resident extends MemoryOwner, Omit<AskedResident, "runtime">, LivingResident {
+export interface Resident
+  extends MemoryOwner,
+    Omit<AskedResident, "runtime">,
+    LivingResident,
+    Pick<GuardedResident, "setMemory"> {
   /** Undefined while the web API is off. */
   readonly webApi?: WebApi | undefined;
   start(): void;

@@ -1,0 +1,53 @@
+import { expect, test } from "vitest";
+import { memoryProfile } from "../../nara/identity/memory-mode.ts";
+import { createHeapGuard, heapLimitBytes, pauseAfterChangeMs } from "./heap-guard.ts";
+
+function guardResident(count: number) {
+  const state = { count, limits: [] as number[], warnings: 0, nowMs: 0 };
+  const resident = {
+    runtime: { ledger: { count: () => state.count } },
+    setMemory({ maxEvents }: { readonly maxEvents: number }) {
+      state.limits.push(maxEvents);
+      state.count = Math.min(state.count, maxEvents);
+    },
+  };
+  const guard = createHeapGuard({
+    clock: { monotonicMs: () => state.nowMs },
+    log: () => void state.warnings++,
+    memory: memoryProfile("short"),
+    residents: () => [resident],
+  });
+  const collectLater = (...usedShares: readonly number[]): void => {
+    for (const usedShare of usedShares) {
+      state.nowMs += pauseAfterChangeMs;
+      guard(usedShare);
+    }
+  };
+  return { state, guard, collectLater };
+}
+
+test("residents forget half of their events each time that the heap is nearly full, but keep a thousand", () => {
+  const { state, collectLater } = guardResident(6000);
+  collectLater(0.1, 0.6, 0.8, 0.8, 0.8, 0.8);
+  expect(state.limits).toEqual([3000, 1500, 1000]);
+  expect(state.warnings).toBe(3);
+});
+
+test("the guard waits for the effect of a change", () => {
+  const { state, guard } = guardResident(20_000);
+  guard(0.9);
+  guard(0.9);
+  expect(state.limits).toEqual([10_000]);
+});
+
+test("residents get their memory back when there is room, and not more", () => {
+  const { state, collectLater } = guardResident(12_000);
+  collectLater(0.8, 0.6, 0.2, 0.2, 0.2);
+  expect(state.limits).toEqual([6000, 12_000, 20_000]);
+});
+
+test("the last option for the size of the heap counts", () => {
+  const options = ["--max-old-space-size=100", "--inspect", "--max_old_space_size=512"];
+  expect(heapLimitBytes(options)).toBe(512 * 1024 * 1024);
+  expect(heapLimitBytes([])).toBeGreaterThan(0);
+});

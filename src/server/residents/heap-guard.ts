@@ -1,0 +1,85 @@
+/**
+ * Lets the residents remember fewer events while the heap is nearly full. Each store of a nara has a
+ * limit, but a small heap cannot hold all of them for all residents (docs/decisions/open-internet.md,
+ * rule 27). A ledger is the largest store, and first forgets the events of naras without standing.
+ */
+import { constants, PerformanceObserver } from "node:perf_hooks";
+import { getHeapSpaceStatistics, getHeapStatistics } from "node:v8";
+import type { Cancel, Clock, Log } from "../../nara/base/ports.ts";
+import { minMemoryEvents } from "../../nara/identity/memory-bounds.ts";
+import type { MemoryProfile } from "../../nara/identity/memory-mode.ts";
+
+export interface GuardedResident {
+  readonly runtime: { readonly ledger: { count(): number } };
+  setMemory(memory: MemoryProfile): void;
+}
+
+export interface HeapGuardParts {
+  readonly clock: Pick<Clock, "monotonicMs">;
+  readonly log: Log;
+  /** What the operator has chosen. */
+  readonly memory: MemoryProfile;
+  residents(): readonly GuardedResident[];
+}
+
+/** The rest of the heap is needed for lists that are being read, and by the garbage collector. */
+export const nearlyFullShare = 0.7;
+/** Below this share, there is room for twice as many events. */
+export const enoughRoomShare = 0.45;
+/** Forgetting takes some seconds. Only then does the heap show the effect. */
+export const pauseAfterChangeMs = 10_000;
+
+/** @returns a function to call after each full garbage collection, with the share of the heap that is in use */
+export function createHeapGuard(parts: HeapGuardParts): (usedShare: number) => void {
+  const { clock, log, memory } = parts;
+  let maxEvents = memory.maxEvents;
+  let changedAtMs = Number.NEGATIVE_INFINITY;
+
+  const wantedEvents = (usedShare: number): number => {
+    if (usedShare < enoughRoomShare) return Math.min(memory.maxEvents, 2 * maxEvents);
+    if (usedShare < nearlyFullShare) return maxEvents;
+    const counts = parts.residents().map(({ runtime }) => runtime.ledger.count());
+    return Math.min(maxEvents, Math.max(minMemoryEvents, Math.floor(Math.max(0, ...counts) / 2)));
+  };
+
+  return (usedShare) => {
+    if (clock.monotonicMs() - changedAtMs < pauseAfterChangeMs) return;
+    const wanted = wantedEvents(usedShare);
+    if (wanted === maxEvents) return;
+    if (wanted < maxEvents) {
+      const text =
+        `The heap is nearly full. Each resident now remembers at most ${wanted} events, until there is room again. ` +
+        "Give Node more memory with --max-old-space-size, or use fewer residents.";
+      log({ level: "warn", service: "residents", text });
+    }
+    maxEvents = wanted;
+    changedAtMs = clock.monotonicMs();
+    for (const resident of parts.residents()) resident.setMemory({ ...memory, maxEvents });
+  };
+}
+
+/** Calls the listener after each full garbage collection, with the share of the heap that is in use. */
+export function watchHeap(listener: (usedShare: number) => void): Cancel {
+  const limitBytes = heapLimitBytes([process.env.NODE_OPTIONS ?? "", ...process.execArgv]);
+  const observer = new PerformanceObserver((list) => {
+    if (list.getEntries().some(isFullCollection)) listener(oldObjectBytes() / limitBytes);
+  });
+  observer.observe({ entryTypes: ["gc"] });
+  return () => observer.disconnect();
+}
+
+const isFullCollection = (entry: object): boolean =>
+  (entry as { detail?: { kind?: number } }).detail?.kind === constants.NODE_PERFORMANCE_GC_MAJOR;
+
+/** New objects are left out, because most of them are garbage. */
+const oldObjectBytes = (): number =>
+  getHeapSpaceStatistics()
+    .filter(({ space_name }) => !space_name.startsWith("new_"))
+    .reduce((sum, { space_used_size }) => sum + space_used_size, 0);
+
+/** The limit that Node reports includes up to 192 MB for new objects, so the option is more exact. */
+export function heapLimitBytes(nodeOptions: readonly string[]): number {
+  const found = [...nodeOptions.join(" ").matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)];
+  const megabytes = Number(found.at(-1)?.[1] ?? 0);
+  return megabytes > 0 ? megabytes * 1024 * 1024 : getHeapStatistics().heap_size_limit;
+}
