@@ -57,6 +57,7 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
     const profile = here.getByRole("dialog");
     await profile.getByRole("button", { name: `Tease ${you}` }).click();
     await expect(profile.getByRole("status").filter({ hasText: "you whisper" })).toHaveCount(1);
+    await expect(profile.getByRole("button", { name: `Tease ${you} again in` })).toBeDisabled();
     await here.keyboard.press("Escape");
     await expect(timeline(there).filter({ hasText: `${me} teases you` })).not.toHaveCount(0);
   });

@@ -104,6 +104,12 @@ const layers: readonly Layer[] = [
       (typeOnly && target.startsWith("src/nara/")),
   },
   {
+    folder: "src/ui/texts/",
+    rule: "the texts of the page may also import the nara's texts for events, which name each kind",
+    mayImport: (target, typeOnly) =>
+      /^src\/nara\/texts\/\w+\/events\.ts$/.test(target) || mayPageImport(target, typeOnly),
+  },
+  {
     folder: "src/ui/souvenirs/",
     rule: "the album may also check with valibot what it has stored, because it is loaded later",
     mayImport: (target, typeOnly) => target === "valibot" || mayPageImport(target, typeOnly),

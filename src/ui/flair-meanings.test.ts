@@ -16,7 +16,7 @@ test("each emoji of a flair is explained once, in order", () => {
     "🍕 what it likes",
     "🐦 the youngest of its neighbourhood",
     "🆒 its machine is idle",
-    "📡 just started, and only listens",
+    "📡 woke up less than two minutes ago",
   ]);
 });
 

@@ -47,7 +47,7 @@ export interface PageFlags {
 export type PageFlag =
   | "birth-shown"
   | "introduced"
-  | "fashion-explained"
+  | "trend-explained"
   | "install-offer-closed"
   | "soul-reminder-closed"
   /** With the time at which the nara was replaced, so that the next replacement has its notice. */

@@ -3,7 +3,10 @@
  * only names the key of one.
  */
 
-/** Each language has this many jokes for plain teases. */
+/**
+ * Each language has this many jokes for plain teases. The nara cannot count them, because only the page
+ * has them. src/ui/with-joke.test.ts fails if the numbers differ.
+ */
 const plainJokeCount = 40;
 
 export const jokeKeyOfIndex = (index: number): string => `joke-${index}`;

@@ -10,7 +10,7 @@ import type { IgnoredTeases } from "../trust/ignored-teases.ts";
 import { descriptionOf } from "./event-entries.ts";
 import type { AwayLine, AwayQuery } from "./view.ts";
 
-export interface AwaySources {
+export interface AwayParts {
   readonly clock: Pick<Clock, "nowNs">;
   readonly ledger: Pick<Ledger, "newest">;
   readonly projections: Pick<Projections, "online">;
@@ -18,7 +18,8 @@ export interface AwaySources {
   readonly texts: CurrentTexts;
 }
 
-export interface AwayParts extends Pick<AwayQuery, "myName" | "before" | "seenIds"> {
+/** What is known about the time in which a person was away. */
+export interface AwayFacts extends Pick<AwayQuery, "myName" | "before" | "seenIds"> {
   /** The events of that time, the newest first. */
   readonly events: readonly SyncEvent[];
   /** Whether it is online now. */
@@ -39,7 +40,7 @@ const enoughLines = 3;
 const maxEventsWhileAway = 5000;
 export function whileAwayFromLedger(
   { fromMs, toMs, ...query }: AwayQuery,
-  { clock, ledger, projections, ignoredTeases, texts }: AwaySources,
+  { clock, ledger, projections, ignoredTeases, texts }: AwayParts,
 ): readonly AwayLine[] {
   const fromNs = nsOfMs(fromMs);
   const upToNs = nsOfMs(toMs);
@@ -56,7 +57,7 @@ export function whileAwayFromLedger(
 }
 
 export function whileAway(
-  { myName, events: all, before, seenIds, isOnline }: AwayParts,
+  { myName, events: all, before, seenIds, isOnline }: AwayFacts,
   texts: Texts,
 ): readonly AwayLine[] {
   const { timeline } = texts;

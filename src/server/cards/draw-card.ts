@@ -52,7 +52,7 @@ export async function loadCardDrawing(): Promise<DrawCard> {
 
   const drawCreature = (context: SKRSContext2D, { looks, isAsleep }: Card): void => {
     const portrait = portraitOf(looks, isAsleep);
-    const { bias, noise, phase } = portrait.silhouette;
+    const { bias, grainSeed, phase } = portrait.silhouette;
     const drawLayer = (y: number, paint: (context: Context) => void): void => {
       const layer = paintLayer(creatureSide, (on) => {
         paint(on);
@@ -61,7 +61,7 @@ export async function loadCardDrawing(): Promise<DrawCard> {
       context.drawImage(layer, (width - creatureSide) / 2, creatureMiddleY - creatureSide / 2 + y);
     };
     if (!isAsleep) drawLayer(0, (on) => paintHalo(on, creatureSide, portrait, phase));
-    const grain = paintLayer(grainSide, (on) => paintGrain(on, grainSide, noise));
+    const grain = paintLayer(grainSide, (on) => paintGrain(on, grainSide, grainSeed));
     drawLayer(bias * 0.2 * creatureSide, (on) =>
       paintBody(on, creatureSide, portrait, phase, grain as unknown as CanvasImageSource),
     );

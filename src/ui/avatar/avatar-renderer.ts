@@ -8,6 +8,7 @@
  * - While nobody touches the page, only a few frames are drawn (frame-loop.ts). Each of them
  *   moves the large avatars without repainting them. Every sixth frame also moves the small ones.
  */
+import { clamp } from "../clamp.ts";
 import { createFrameLoop } from "./frame-loop.ts";
 import { avatarTemperOf } from "./geometry.ts";
 import { createMotion, type Motion, noPointer, type Pointer } from "./motion.ts";
@@ -192,10 +193,9 @@ export const createAvatarRenderer = (
     onPersonActive();
     const box = avatar.canvas.getBoundingClientRect();
     const reach = Math.max(box.width, 120);
-    const clamp = (part: number): number => Math.min(1, Math.max(-1, part));
     pointer = {
-      x: clamp((event.clientX - box.left - box.width / 2) / reach),
-      y: clamp((event.clientY - box.top - box.height / 2) / reach),
+      x: clamp((event.clientX - box.left - box.width / 2) / reach, -1, 1),
+      y: clamp((event.clientY - box.top - box.height / 2) / reach, -1, 1),
       near: true,
     };
   };
@@ -269,7 +269,7 @@ const averageLooks = { personality: { agreeableness: 50, sociability: 50, chill:
 /** Returns true if the avatar now shows another nara. */
 const applyLooks = (avatar: DrawnAvatar, looks: AvatarLooks, asleep: boolean): boolean => {
   const seed = seedOf(looks);
-  const buzz = Math.min(Math.max(Math.round(looks.buzz), 0), 12);
+  const buzz = clamp(Math.round(looks.buzz), 0, 12);
   const { agreeableness, sociability, chill } = looks.personality;
   const looksKey = [
     seed,
@@ -311,7 +311,7 @@ const paintLayers = (avatar: DrawnAvatar, glint = 1): void => {
   avatar.body ??= createContext(avatar.canvas.ownerDocument, side);
   if (avatar.grain === undefined) {
     avatar.grain = createContext(avatar.canvas.ownerDocument, grainSide);
-    paintGrain(avatar.grain, grainSide, portrait.silhouette.noise);
+    paintGrain(avatar.grain, grainSide, portrait.silhouette.grainSeed);
   }
   const drift = portrait.silhouette.phase + avatar.drift;
   paintHalo(avatar.halo, side, portrait, drift);

@@ -3,8 +3,11 @@
  * is that of the aura. Lightness and chroma stay in ranges in which the creature stands out by day and
  * by night, and is neither brown nor grey (docs/decisions/living-scene.md).
  */
+
 import type { NaraLooks } from "../../nara/view/view.ts";
+import { clamp } from "../clamp.ts";
 import { hexToOklch, type Oklch, oklchToHex, toByte } from "../theme/oklch.ts";
+import { traitFraction } from "./trait-fraction.ts";
 
 export interface AvatarColours {
   readonly dominant: Oklch;
@@ -25,16 +28,16 @@ export const avatarColours = ({
 }: Pick<NaraLooks, "aura" | "personality">): AvatarColours => {
   const auraColour = hexToOklch(aura.primary);
   const base = auraColour ?? unknownAura;
-  const h = (base.h - 10 + 24 * fraction(personality.agreeableness) + 360) % 360;
+  const h = (base.h - 10 + 24 * traitFraction(personality.agreeableness) + 360) % 360;
   // Orange and yellow turn brown if they are dark or dull, so they are lighter and stronger.
-  const warmth = within(0, 1.7 - Math.abs(h - goldHue) / 45, 1);
-  const baseLightness = within(
+  const warmth = clamp(1.7 - Math.abs(h - goldHue) / 45, 0, 1);
+  const baseLightness = clamp(
+    base.l + 0.02 + 0.1 * traitFraction(personality.sociability),
     darkest,
-    base.l + 0.02 + 0.1 * fraction(personality.sociability),
     lightest,
   );
   const l = baseLightness + (lightest - baseLightness) * warmth;
-  const c = auraColour ? within(0.11 + 0.05 * warmth, base.c * 1.15, 0.24) : base.c;
+  const c = auraColour ? clamp(base.c * 1.15, 0.11 + 0.05 * warmth, 0.24) : base.c;
   // The shadow of yellow is orange, and that of yellowish green is green.
   const shadowHue = h + (h < 105 ? -22 : 22) * warmth;
   return {
@@ -47,9 +50,3 @@ export const avatarColours = ({
 /** `#rrggbbaa`. */
 export const cssColour = (colour: Oklch, alpha: number): string =>
   oklchToHex(colour) + toByte(alpha);
-
-const within = (least: number, value: number, most: number): number =>
-  Math.min(most, Math.max(least, value));
-
-const fraction = (trait: number): number =>
-  Number.isFinite(trait) ? within(0, trait / 100, 1) : 0.5;

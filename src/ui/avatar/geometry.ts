@@ -3,8 +3,11 @@
  * features). The silhouette follows from the id and never changes; the temper follows from the
  * personality. Pure functions.
  */
+
 import type { NaraLooks } from "../../nara/view/view.ts";
+import { clamp } from "../clamp.ts";
 import { avatarSeed, createAvatarRandom, latticeNoise, valueNoise } from "./seeds.ts";
+import { traitFraction } from "./trait-fraction.ts";
 
 export type Shape = "round" | "tall" | "wide" | "ring" | "cluster";
 
@@ -22,9 +25,9 @@ export interface Silhouette {
   readonly halfWidth: number;
   readonly halfHeight: number;
   /** Seed of the noise that shapes the halo. */
-  readonly field: number;
+  readonly haloSeed: number;
   /** Seed of the grain on the body. */
-  readonly noise: number;
+  readonly grainSeed: number;
   /** Phase of the breathing at the start, radians. */
   readonly phase: number;
 }
@@ -85,8 +88,8 @@ export const silhouetteOf = (seed: string): Silhouette => {
     hole,
     halfWidth: halfSize * wide,
     halfHeight: halfSize * high,
-    field: avatarSeed("field", seed),
-    noise: avatarSeed("noise", seed),
+    haloSeed: avatarSeed("field", seed),
+    grainSeed: avatarSeed("noise", seed),
     phase: latticeNoise(1, 2, avatarSeed("motion", seed)) * Math.PI * 2,
   };
 };
@@ -96,10 +99,10 @@ export const avatarTemperOf = ({
   personality,
   buzz,
 }: Pick<NaraLooks, "personality" | "buzz">): AvatarTemper => {
-  const chill = fraction(personality.chill);
-  const sociable = fraction(personality.sociability);
-  const agreeable = fraction(personality.agreeableness);
-  const liveliness = (sociable + Math.min(Math.max(buzz, 0), 12) / 12) / 2;
+  const chill = traitFraction(personality.chill);
+  const sociable = traitFraction(personality.sociability);
+  const agreeable = traitFraction(personality.agreeableness);
+  const liveliness = (sociable + clamp(buzz, 0, 12) / 12) / 2;
   const follow = (0.7 * sociable + 0.3 * agreeable) * 2 - 1;
   return {
     speed: interpolate(0.45, 0.12, chill),
@@ -159,16 +162,13 @@ export const haloOf = (silhouette: Silhouette, temper: AvatarTemper, drift: numb
     const noise = valueNoise(
       Math.cos(angle) * temper.haloFrequency + drift,
       Math.sin(angle) * temper.haloFrequency + drift,
-      silhouette.field,
+      silhouette.haloSeed,
     );
     const radius = haloRadius * (1 + (noise - 0.5) * 2 * temper.haloDepth);
     outline.push(Math.cos(angle) * radius, Math.sin(angle) * radius);
   }
   return outline;
 };
-
-const fraction = (trait: number): number =>
-  Number.isFinite(trait) ? Math.min(1, Math.max(0, trait / 100)) : 0.5;
 
 const interpolate = (from: number, to: number, amount: number): number =>
   from + (to - from) * amount;

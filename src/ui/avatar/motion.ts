@@ -1,4 +1,5 @@
 /** Computes how an avatar moves by itself and how it reacts to the pointer, like a spring. */
+import { clamp } from "../clamp.ts";
 import type { AvatarTemper } from "./geometry.ts";
 
 /** Position of the pointer, −1..1 from the centre of the avatar, and whether it is near. */
@@ -72,15 +73,15 @@ export const createMotion = (initialTemper: AvatarTemper, initialPhase: number):
     const dampingFactor = temper.damping ** frames;
     speedX = (speedX + (smoothedPointerX * pull - x) * stiffness * frames) * dampingFactor;
     speedY = (speedY + (smoothedPointerY * pull - y) * stiffness * frames) * dampingFactor;
-    x = clamp(x + speedX * frames, maxOffset);
-    y = clamp(y + speedY * frames, maxOffset);
+    x = clamp(x + speedX * frames, -maxOffset, maxOffset);
+    y = clamp(y + speedY * frames, -maxOffset, maxOffset);
     squashSpeed = (squashSpeed - squash * 0.09 * frames) * 0.9 ** frames;
     squash += squashSpeed * frames;
   };
 
   return {
     step(seconds, pointer) {
-      const stepSeconds = Math.min(Math.max(seconds, 0), 0.5);
+      const stepSeconds = clamp(seconds, 0, 0.5);
       const near = Math.min(1, Math.hypot(smoothedPointerX, smoothedPointerY)) * attention;
       const stepRadians = stepSeconds * (1 + near * 0.8) * temper.speed * Math.PI * 2;
       phaseRadians += stepRadians;
@@ -97,7 +98,11 @@ export const createMotion = (initialTemper: AvatarTemper, initialPhase: number):
         Math.sin(phaseRadians * 2.3) * startle * 0.3;
       pose.scaleX = breath * (1 + squash) * (1 - Math.abs(x) * 0.3);
       pose.scaleY = (2 - breath) * 0.5 * (1 - squash) + breath * 0.5;
-      pose.tilt = clamp(Math.sin(phaseRadians * 0.25 + 0.9) * 0.07 + x * 0.6 + squash * 0.1, 0.16);
+      pose.tilt = clamp(
+        Math.sin(phaseRadians * 0.25 + 0.9) * 0.07 + x * 0.6 + squash * 0.1,
+        -0.16,
+        0.16,
+      );
       pose.haloX = x * 0.35;
       pose.haloY = y * 0.35;
       pose.haloScale = 0.98 + 0.04 * Math.sin(phaseRadians * 0.5 + 0.4) + squash * 0.3;
@@ -113,5 +118,3 @@ export const createMotion = (initialTemper: AvatarTemper, initialPhase: number):
     },
   };
 };
-
-const clamp = (value: number, limit: number): number => Math.min(limit, Math.max(-limit, value));

@@ -9,11 +9,11 @@ test("a line about several naras opens its latest event", () => {
   expect(link).toEqual({ view: "event", subject: "e1" });
 });
 
-test("a fashion is only new if it is certain that nobody wore it before", () => {
+test("a trend is only new if it is certain that nobody wore it before", () => {
   const ann = { name: "ann", online: "ONLINE", trend: "bob-style", trendEmoji: "🎸" } as const;
   const told = (before: readonly (string | undefined)[]) =>
     newTrendLines(noticesTexts, [ann], before).map(({ text }) => text);
-  expect(told(["", "cy-style"])).toEqual(["a new fashion: ann wears bob's style"]);
+  expect(told(["", "cy-style"])).toEqual(["a new trend: ann wears bob's style"]);
   expect([["bob-style"], [undefined], []].flatMap(told)).toEqual([]);
 });
 

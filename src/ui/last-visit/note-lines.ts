@@ -68,7 +68,7 @@ export const newTrendLines = (
     .filter(({ online, trend }) => online === "ONLINE" && !["", ...trendsBefore].includes(trend))
     .slice(0, 1)
     .map(({ name, trend, trendEmoji }) => ({
-      key: "fashion",
+      key: "trend",
       topic: "village",
       icon: trendEmoji,
       text: texts.newFashion(name, founderOf(trend)),

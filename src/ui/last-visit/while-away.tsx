@@ -1,10 +1,12 @@
 /** Welcomes a person who returns, and tells in a few lines what happened in the meantime. */
+
 import { createEffect, createMemo, createResource, For, onCleanup, Show } from "solid-js";
 import { trendNameOf } from "../../worker/protocol.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { noticesTexts } from "../texts/en/notices.ts";
 import { Link } from "../views/navigation.tsx";
+import { WholeNames } from "../whole-names.tsx";
 import { hasHeardAll, idsBefore } from "./has-heard-all.ts";
 import {
   myTrendLines,
@@ -127,7 +129,7 @@ export const WhileAway = () => {
                       {icon}
                     </span>
                     <span>
-                      <bdi>{text}</bdi>
+                      <WholeNames text={text} />
                       <Show when={quote !== ""}>
                         : <q dir="auto">{quote}</q>
                       </Show>

@@ -15,6 +15,6 @@ test("lines that are shown keep their words and their place, and new ones follow
 
 test("what concerns my nara comes first, even if it is learned last", () => {
   const shown = [line("1", "fox came and left again", "passing")];
-  const latest = [line("2", "a new fashion", "village"), line("3", "owl teased you", "me")];
+  const latest = [line("2", "a new trend", "village"), line("3", "owl teased you", "me")];
   expect(withNewLines(shown, latest).map(({ key }) => key)).toEqual(["3", "2", "1"]);
 });

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { accept } from "../../nara/base/outcome.ts";
 import { newSyncEvent } from "../../nara/events/sync-event.ts";
 import { createLedger } from "../../nara/ledger/ledger.ts";
@@ -33,4 +33,11 @@ test("a search finds words that occur in several jokes", async () => {
 
 test("a search does not find the keys of plain jokes, which nobody sees", async () => {
   expect(await found("joke-")).toEqual([]);
+});
+
+test("a query without words has no keys of jokes", async () => {
+  const query = { kinds: [], name: "bob", words: "", cursor: "", limit: 1 };
+  const askNara = vi.fn(async () => accept({ entries: [], cursor: "", total: 0 }));
+  await askWithJokes(jokeTexts, askNara)(query);
+  expect(askNara).toHaveBeenCalledWith(query);
 });

@@ -6,10 +6,11 @@ import { keyedJokes } from "../with-joke.ts";
 
 type AskForPage = (query: MemoryQuery) => Promise<Outcome<MemoryPage>>;
 
-/** Adds the keys of the jokes that contain the words to each query. */
+/** Adds the keys of the jokes that contain the words to each query for words. */
 export const askWithJokes =
   (jokes: typeof jokeTexts, ask: AskForPage): AskForPage =>
   (query) => {
+    if (query.words === "") return ask(query);
     const wanted = query.words.toLowerCase();
     const jokeKeys = keyedJokes(jokes)
       .filter(([, joke]) => joke.toLowerCase().includes(wanted))

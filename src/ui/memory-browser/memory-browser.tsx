@@ -1,7 +1,11 @@
-/** A dialog that lists all remembered events. They can be filtered by kind and searched. */
+/**
+ * A dialog that lists all remembered events. They can be filtered by kind and searched.
+ * A search also looks in the diary and on postcards.
+ */
 import {
   createEffect,
   createMemo,
+  createResource,
   createSignal,
   For,
   on,
@@ -11,6 +15,8 @@ import {
 } from "solid-js";
 import { Dialog } from "../dialog.tsx";
 import { usePage, useTexts } from "../page-context.ts";
+import { openAlbum } from "../souvenirs/album.ts";
+import { postcardOf } from "../souvenirs/souvenir.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { memoryBrowserTexts } from "../texts/en/memory-browser.ts";
 import { EntryContent } from "../timeline/entry-content.tsx";
@@ -19,6 +25,8 @@ import "./memory-browser.css";
 import { askWithJokes } from "./ask-with-jokes.ts";
 import { KindFilter } from "./kind-filter.tsx";
 import { createMemorySearch, type MemorySearch } from "./memory-search.ts";
+import { PageResults } from "./page-results.tsx";
+import { searchPage } from "./page-search.ts";
 import { VirtualList } from "./virtual-list.tsx";
 
 interface MemoryBrowserProps {
@@ -32,7 +40,7 @@ const typingPauseMs = 250;
 const rowsAhead = 250;
 
 export const MemoryBrowser = (props: MemoryBrowserProps) => {
-  const { client } = usePage();
+  const { client, translation } = usePage();
   const texts = useTexts(memoryBrowserTexts);
   const askForPage = askWithJokes(useTexts(jokeTexts), (query) => client.ask("recall", query));
   const [chosen, setChosen] = keptInHistory<readonly string[]>(history, "memoryKinds", []);
@@ -54,10 +62,26 @@ export const MemoryBrowser = (props: MemoryBrowserProps) => {
     const filter = { kinds: chosen(), ...nameOrWords(text()) };
     return {
       results: createMemorySearch(askForPage, filter),
+      filter,
       newest: untrack(newest),
+      timeline: untrack(() => [...client.view.timeline]),
     };
   });
   const results = (): MemorySearch => search().results;
+  const [album] = createResource(openAlbum().read, { initialValue: [] });
+  const matchesOnPage = createMemo(() => {
+    const { filter, timeline } = search();
+    const { me, postcards } = client.view;
+    const albumCards = album.latest.flatMap((souvenir) => postcardOf(souvenir) ?? []);
+    const contents = { timeline, postcards, albumCards, myName: me.name, nowMs: Date.now() };
+    return searchPage(translation, contents, filter);
+  });
+  /** Without the events that the nara has found too, so it is empty until the nara has answered. */
+  const onlyOnPage = createMemo(() =>
+    results().total() === undefined
+      ? []
+      : matchesOnPage().filter(({ entry }) => !(entry.isEvent && results().has(entry.id))),
+  );
   const isFiltered = (): boolean => chosen().length > 0 || text() !== "";
   createEffect(
     on(
@@ -77,7 +101,9 @@ export const MemoryBrowser = (props: MemoryBrowserProps) => {
     const trouble = results().trouble();
     if (trouble !== undefined) return trouble;
     if (total === undefined) return texts.loading;
-    return isFiltered() ? texts.matching(total, client.view.memory.held) : texts.total(total);
+    if (!isFiltered()) return texts.total(total);
+    const matching = texts.matching(total, client.view.memory.held);
+    return onlyOnPage().length === 0 ? matching : texts.withOthers(matching, onlyOnPage().length);
   };
 
   return (
@@ -110,16 +136,21 @@ export const MemoryBrowser = (props: MemoryBrowserProps) => {
           </datalist>
         </label>
       </div>
-      <Show when={isFiltered()}>
-        <p class="soft">{texts.notRemembered}</p>
+      <Show when={onlyOnPage().length > 0}>
+        <PageResults results={onlyOnPage()} names={neighbourNames()} />
+        <Show when={results().total() !== 0}>
+          <h3 class="diary-day">{texts.inMemory}</h3>
+        </Show>
       </Show>
       <Show
         when={results().total() !== 0}
         fallback={
-          <p class="empty">
-            <span aria-hidden="true">🕸️</span>
-            {texts.nothingFound}
-          </p>
+          <Show when={onlyOnPage().length === 0}>
+            <p class="empty">
+              <span aria-hidden="true">🕸️</span>
+              {texts.nothingFound}
+            </p>
+          </Show>
         }
       >
         <VirtualList

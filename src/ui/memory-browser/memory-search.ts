@@ -8,6 +8,8 @@ export interface MemorySearch {
   readonly total: () => number | undefined;
   /** Undefined if it is not loaded yet. */
   at(index: number): TimelineEntry | undefined;
+  /** Whether an event with this id is among those loaded so far. */
+  has(id: string): boolean;
   /** Number of events loaded so far, from the newest on. */
   readonly loaded: () => number;
   /** Why loading failed. The next call of `loadTo` tries again. */
@@ -26,6 +28,7 @@ export const createMemorySearch = (
   filter: MemoryFilter,
 ): MemorySearch => {
   const entries: TimelineEntry[] = [];
+  const ids = new Set<string>();
   const [loaded, setLoaded] = createSignal(0);
   const [total, setTotal] = createSignal<number>();
   const [trouble, setTrouble] = createSignal<string>();
@@ -43,6 +46,7 @@ export const createMemorySearch = (
     }
     const page = result.value;
     entries.push(...page.entries);
+    for (const { id } of page.entries) ids.add(id);
     cursor = page.cursor;
     isComplete = cursor === "";
     batch(() => {
@@ -58,6 +62,7 @@ export const createMemorySearch = (
     loaded,
     trouble,
     at: (index) => (index < loaded() ? entries[index] : undefined),
+    has: (id) => loaded() > 0 && ids.has(id),
     async loadTo(index) {
       lastWanted = Math.max(lastWanted, index);
       if (isLoading) return;

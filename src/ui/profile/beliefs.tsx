@@ -8,6 +8,7 @@ import { usePage, useTexts } from "../page-context.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { opinionsTexts } from "../texts/en/opinions.ts";
 import { profileTexts } from "../texts/en/profile.ts";
+import { WholeNames } from "../whole-names.tsx";
 import "./beliefs.css";
 
 const hourMs = 3_600_000;
@@ -73,6 +74,9 @@ const Belief = (props: BeliefProps) => {
     (props.neighbour &&
       shownValueText(opinions, common, props.belief.belief, props.neighbour, now())) ??
     eventsValue();
+  const isUnknown = (): boolean => shownValue() === opinions.unknown;
+  const listed = () => props.belief.reasons.filter(({ status }) => status !== "superseded");
+  const replacedCount = (): number => props.belief.reasons.length - listed().length;
   const hiddenCount = (): number => props.belief.total - props.belief.reasons.length;
   return (
     <details class="belief" data-belief={props.belief.belief}>
@@ -81,15 +85,23 @@ const Belief = (props: BeliefProps) => {
         <strong>{shownValue()}</strong>
         <span class="belief-why">{texts.why}</span>
       </summary>
-      <Show when={props.belief.reasons.length > 0} fallback={<p class="soft">{texts.noReasons}</p>}>
+      <Show when={isUnknown() || props.belief.reasons.length === 0}>
+        <p class="soft">{isUnknown() ? texts.whyUnknown : texts.noReasons}</p>
+      </Show>
+      <Show when={props.belief.reasons.length > 0}>
         <Show when={shownValue() !== eventsValue()}>
           <p class="soft">{texts.eventsAloneSay(<strong>{eventsValue()}</strong>)}</p>
         </Show>
-        <ul class="reasons" aria-label={texts.reasons} tabindex="0">
-          <For each={props.belief.reasons}>
-            {(reason) => <Reason reason={reason} belief={props.belief.belief} />}
-          </For>
-        </ul>
+        <Show when={listed().length > 0}>
+          <ul class="reasons" aria-label={texts.reasons} tabindex="0">
+            <For each={listed()}>
+              {(reason) => <Reason reason={reason} belief={props.belief.belief} />}
+            </For>
+          </ul>
+        </Show>
+        <Show when={replacedCount() > 0}>
+          <p class="soft">{texts.replacedReasons(replacedCount())}</p>
+        </Show>
         <Show when={hiddenCount() > 0}>
           <p class="soft">{texts.olderReasons(hiddenCount())}</p>
         </Show>
@@ -118,7 +130,8 @@ const Reason = (props: { readonly reason: ReasonView; readonly belief: BeliefVie
           </span>
         </p>
         <p class="soft">
-          <bdi>{reason.text}</bdi>, {texts.reasonWhen(timeAgo(now(), reason.atMs), reason.signed)}
+          <WholeNames text={reason.text} />,{" "}
+          {texts.reasonWhen(timeAgo(now(), reason.atMs), reason.signed)}
         </p>
       </div>
     </li>

@@ -4,6 +4,7 @@ import { type JSX, Show } from "solid-js";
 import { Answer, createAnswer } from "../answer.tsx";
 import { teaseResult, waveResult } from "../deed-results.ts";
 import { hiddenWords } from "../hidden-words.tsx";
+import { minutesUntil } from "../minutes-until.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { deedResultsTexts } from "../texts/en/deed-results.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
@@ -14,12 +15,14 @@ interface DeedsProps {
   readonly name: string;
   /** While the neighbour is away, only a postcard can be written. */
   readonly isOnline: boolean;
+  /** When the person may tease the neighbour again. */
+  readonly mayTeaseAtMs: number;
   /** The neighbour has received a wave or a tease, and cares about it. */
   readonly onReceived: () => void;
 }
 
 export const Deeds = (props: DeedsProps) => {
-  const { client } = usePage();
+  const { client, now } = usePage();
   const results = useTexts(deedResultsTexts);
   const jokes = useTexts(jokeTexts);
   const texts = useTexts(profileTexts);
@@ -32,7 +35,10 @@ export const Deeds = (props: DeedsProps) => {
     );
     if (sent?.isKept) props.onReceived();
   };
+  const minutesToWait = (): number => minutesUntil(props.mayTeaseAtMs, now());
+  const mustWait = (): boolean => minutesToWait() > 0;
   const tease = async (): Promise<void> => {
+    if (mustWait()) return;
     const { name } = props;
     const sent = await answer.send(
       () => client.ask("tease", { name }),
@@ -47,9 +53,17 @@ export const Deeds = (props: DeedsProps) => {
           <Icon>👋</Icon>
           <span>{texts.wave(props.name, hiddenWords)}</span>
         </button>
-        <button type="button" aria-disabled={answer.busy()} onClick={tease}>
+        <button
+          type="button"
+          classList={{ waits: mustWait() }}
+          aria-disabled={answer.busy() || mustWait()}
+          onClick={tease}
+        >
           <Icon>😈</Icon>
           <span>{texts.tease(props.name, hiddenWords)}</span>
+          <Show when={mustWait()}>
+            <small>{texts.teaseAgainIn(minutesToWait())}</small>
+          </Show>
         </button>
         <Link view="game" subject={props.name} class="button">
           <Icon>✂️</Icon>

@@ -127,6 +127,7 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
       <Deeds
         name={neighbour().name}
         isOnline={online() === "ONLINE"}
+        mayTeaseAtMs={neighbour().ownerMayTeaseAtMs}
         onReceived={() => portrait?.pat()}
       />
       <WhatIsThis />

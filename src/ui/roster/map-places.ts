@@ -1,5 +1,7 @@
 /** Where naras stand on the map: nearer neighbours are nearer to the middle, where my nara is. */
+
 import type { DistanceView } from "../../nara/view/view.ts";
+import { clamp } from "../clamp.ts";
 
 /** In hundredths of the side of the map. */
 export interface MapPlace {
@@ -21,7 +23,7 @@ const longestMs = 200;
 /** The distance from the middle grows with the logarithm of the round trip. */
 export const radiusOf = (rttMs: number): number => {
   const share = Math.log(1 + rttMs) / Math.log(1 + longestMs);
-  return smallestRadius + (largestRadius - smallestRadius) * Math.min(1, Math.max(0, share));
+  return smallestRadius + (largestRadius - smallestRadius) * clamp(share, 0, 1);
 };
 
 /**

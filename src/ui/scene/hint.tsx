@@ -1,6 +1,6 @@
 /**
  * The line below the sentence. It invites a new person to touch their nara. After that, it says what the
- * plant beside my nara does tomorrow. Once, it explains what a fashion is.
+ * plant beside my nara does tomorrow. Once, it explains what a trend is.
  */
 import { createEffect, createMemo, createSignal, onCleanup, Show } from "solid-js";
 import { usePage, useTexts } from "../page-context.ts";
@@ -16,7 +16,7 @@ const invitesForMs = 40_000;
 interface HintProps {
   /** The person has not touched the nara yet. */
   readonly isNew: boolean;
-  /** The emoji of a fashion that somebody on the hill wears; "" for none. */
+  /** The emoji of a trend that somebody on the hill wears; "" for none. */
   readonly trendEmoji: string;
 }
 
@@ -31,7 +31,7 @@ export const Hint = (props: HintProps) => {
   onCleanup(() => {
     for (const timer of timers) window.clearTimeout(timer);
   });
-  const [isExplained, setExplained] = createSignal(flags.has("fashion-explained"));
+  const [isExplained, setExplained] = createSignal(flags.has("trend-explained"));
   const explainsTrend = createMemo(
     () => !isInviting() && !isExplained() && props.trendEmoji !== "",
   );
@@ -39,7 +39,7 @@ export const Hint = (props: HintProps) => {
     if (!explainsTrend()) return;
     const timer = window.setTimeout(() => {
       // Nobody has read it in a hidden page, so the next visit shows it again.
-      flags.set("fashion-explained", document.visibilityState === "visible");
+      flags.set("trend-explained", document.visibilityState === "visible");
       setExplained(true);
     }, readAfterMs);
     onCleanup(() => window.clearTimeout(timer));
@@ -55,7 +55,9 @@ export const Hint = (props: HintProps) => {
             <span>{today().plant}</span>
           </p>
           <p class="hint">
-            {explainsTrend() ? texts.fashion(props.trendEmoji) : texts.tomorrow[today().stage]}
+            {explainsTrend()
+              ? texts.trendExplanation(props.trendEmoji)
+              : texts.tomorrow[today().stage]}
           </p>
         </>
       )}

@@ -2,6 +2,7 @@
  * The mood of my nara follows the attention that it gets and what neighbours do. The page shows it in
  * its posture and habits. Nobody else learns about it, and it changes neither buzz nor chattiness.
  */
+import { clamp } from "../clamp.ts";
 import type { News, SceneName, Temper } from "./scenes.ts";
 
 /** From −1 for hurt to 1 for delighted. */
@@ -20,7 +21,7 @@ export const createMood = (): Mood => {
   const at = (nowMs: number): number => mood * 0.5 ** (Math.max(0, nowMs - sinceMs) / halfLifeMs);
   return {
     change(by, nowMs) {
-      mood = Math.min(1, Math.max(-1, at(nowMs) + by));
+      mood = clamp(at(nowMs) + by, -1, 1);
       sinceMs = nowMs;
     },
     at,

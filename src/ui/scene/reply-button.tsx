@@ -1,6 +1,8 @@
 /** Replies to what a neighbour did. The next scene shows the result. */
+
 import { createSignal, Show } from "solid-js";
 import { Answer, createAnswer } from "../answer.tsx";
+import { minutesUntil } from "../minutes-until.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { answerLink } from "../postcards/answer-link.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
@@ -30,9 +32,7 @@ export const ReplyButton = (props: ReplyButtonProps) => {
   const answer = createAnswer();
   const [wasClicked, setClicked] = createSignal(false);
   const isSent = (): boolean => wasClicked() && !answer.refused();
-  // `now()` triggers updates, but may be behind the clock.
-  const minutesLeft = (): number =>
-    Math.ceil((nextTeaseAtMs - Math.max(now(), Date.now())) / 60_000);
+  const minutesLeft = (): number => minutesUntil(nextTeaseAtMs, now());
   const send = (): void => {
     if (isSent()) return;
     setClicked(true);

@@ -4,8 +4,8 @@ import { sampleNews } from "../testing/sample-news.ts";
 import { sampleView } from "../testing/sample-view.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { createNewsReader } from "./read-news.ts";
-import { replyTo } from "./reply.ts";
-import type { SceneName } from "./scenes.ts";
+import { createReplyOffer, replyTo } from "./reply.ts";
+import type { News, SceneName } from "./scenes.ts";
 
 const nowMs = 1e12;
 
@@ -53,4 +53,19 @@ test("nothing is offered if the neighbour has left, or if its postcard is answer
   };
   expect(offered("social wave", true, allLeft)).toBeUndefined();
   expect(offered("postcard-passes", true, answered)).toBeUndefined();
+});
+
+test("a reply that was sent does not turn into another one until other news is shown", () => {
+  const news: News = {
+    ...{ name: "social tease", atMs: nowMs, isMine: true, eventId: "" },
+    ...{ actor: "owl", target: "me", words: "", icon: "" },
+  };
+  const tease = { kind: "tease", name: "owl" } as const;
+  const wave = { kind: "wave", name: "owl" } as const;
+  const offer = createReplyOffer();
+  expect(offer.replyFor(news, wave)).toBe(wave);
+  expect(offer.replyFor(news, tease)).toBe(tease);
+  offer.markSent();
+  expect(offer.replyFor(news, wave)).toBe(tease);
+  expect(offer.replyFor({ ...news, atMs: nowMs + 1 }, wave)).toBe(wave);
 });

@@ -43,3 +43,27 @@ export const replyTo = (
     ? { kind, name: actor, ...(mustWait && { nextTeaseAtMs }) }
     : undefined;
 };
+
+/** Keeps a reply that was sent, so that its button says "Sent" until other news is shown. */
+export interface ReplyOffer {
+  /** @param possible what the person could reply now */
+  replyFor(news: News | undefined, possible: Reply | undefined): Reply | undefined;
+  markSent(): void;
+}
+
+export const createReplyOffer = (): ReplyOffer => {
+  let shownNews: News | undefined;
+  let offered: Reply | undefined;
+  let isSent = false;
+  return {
+    replyFor(news, possible) {
+      if (news !== shownNews) isSent = false;
+      shownNews = news;
+      if (!isSent) offered = possible;
+      return offered;
+    },
+    markSent() {
+      isSent = true;
+    },
+  };
+};

@@ -61,9 +61,13 @@ export const Scene = (props: SceneProps) => {
   let newsWaitsUntilMs = 0;
   let habitAtMs = Date.now() + habitPauseMs;
 
+  const showMood = (): void => {
+    setMoodShown(moodName(mood.at(Date.now())));
+  };
+
   const changeMood = (change: number): void => {
     mood.change(change, Date.now());
-    setMoodShown(moodName(mood.at(Date.now())));
+    showMood();
   };
 
   const bodyOf = (name: string): HTMLElement | undefined =>
@@ -94,7 +98,8 @@ export const Scene = (props: SceneProps) => {
   const startHabit = (stage: Stage, nextOf: LinePicker): void => {
     habitAtMs = Date.now() + habitPauseMs;
     const body = bodyOf(me);
-    changeMood(0);
+    // The mood fades with time.
+    showMood();
     const habit = hasPersonReturned
       ? "notice-person"
       : habitAt(moodShown(), new Date().getHours(), habitCount);

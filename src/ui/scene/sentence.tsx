@@ -1,10 +1,12 @@
 /** The sentence under the name of my nara: what is happening, or what happened to my nara last. */
-import { createEffect, createMemo, createSignal, on, onCleanup, Show, untrack } from "solid-js";
+
+import { createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
 import { usePage, useTexts } from "../page-context.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { sceneTexts } from "../texts/en/scene.ts";
 import { Link } from "../views/navigation.tsx";
-import { replyTo } from "./reply.ts";
+import { WholeNames } from "../whole-names.tsx";
+import { createReplyOffer, replyTo } from "./reply.ts";
 import { ReplyButton } from "./reply-button.tsx";
 import { type News, quoteOf, sceneOf, sentenceOf } from "./scenes.ts";
 
@@ -71,18 +73,23 @@ export const Sentence = (props: SentenceProps) => {
     const other = one.actor === client.view.me.name ? one.target : one.actor;
     return other === "" ? undefined : ({ view: "nara", subject: other } as const);
   };
-  // Not tracked, so that the button still says "Sent" after a tease.
   const nextTeaseAtMs = (name: string) =>
-    untrack(() => client.view.neighbours.find((one) => one.name === name)?.ownerMayTeaseAtMs);
+    client.view.neighbours.find((one) => one.name === name)?.ownerMayTeaseAtMs;
+  const possibleReply = () => {
+    const one = news();
+    if (one === undefined || isOffline()) return undefined;
+    // The button would show the result before the scene does.
+    return isOpening() && sceneOf(one).opening
+      ? undefined
+      : replyTo(one, client.view, Date.now(), nextTeaseAtMs(one.actor));
+  };
+  const offer = createReplyOffer();
+  const onSend = (name: string): void => {
+    offer.markSent();
+    props.onReply(name);
+  };
   const reply = createMemo(
-    () => {
-      const one = news();
-      if (one === undefined || isOffline()) return undefined;
-      // The button would show the result before the scene does.
-      return isOpening() && sceneOf(one).opening
-        ? undefined
-        : replyTo(one, client.view, Date.now(), nextTeaseAtMs(one.actor));
-    },
+    () => offer.replyFor(news(), possibleReply()),
     undefined,
     // The button keeps the focus while it offers the same reply.
     { equals: (one, other) => one?.kind === other?.kind && one?.name === other?.name },
@@ -90,10 +97,10 @@ export const Sentence = (props: SentenceProps) => {
   return (
     <div class="latest">
       <span role="status" aria-live={isRepeated() && !isOffline() ? "off" : "polite"}>
-        <Show when={link()} fallback={text()}>
+        <Show when={link()} fallback={<WholeNames text={text()} />}>
           {(to) => (
             <Link {...to()} class="link">
-              {text()}
+              <WholeNames text={text()} />
             </Link>
           )}
         </Show>
@@ -108,7 +115,7 @@ export const Sentence = (props: SentenceProps) => {
           <q dir="auto">{quote()}</q>
         </Show>
         <Show when={reply()} keyed>
-          {(offered) => <ReplyButton reply={offered} onSend={props.onReply} />}
+          {(offered) => <ReplyButton reply={offered} onSend={onSend} />}
         </Show>
       </div>
     </div>

@@ -1,4 +1,5 @@
 /** The path of a nara that a person has thrown: it falls, bounces, and walks home. Pure. */
+import { clamp } from "../clamp.ts";
 import type { Point } from "./stage.ts";
 
 /** How far it can go from home, in pixels. Home is the ground. */
@@ -27,8 +28,6 @@ const longestFlightMs = 4000;
 
 /** @param speed in pixels per ms */
 export const throwPath = (from: Point, speed: Point, room: Room): ThrowPath => {
-  const clamp = (value: number, least: number, most: number): number =>
-    Math.min(most, Math.max(least, value));
   const points: Point[] = [from];
   let { x, y } = from;
   let speedX = clamp(speed.x, -maxSpeed, maxSpeed);

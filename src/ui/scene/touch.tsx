@@ -1,6 +1,8 @@
 /** My nara can be squashed, stroked, carried and thrown. It answers in its own way. */
+
 import { createSignal, onCleanup, Show } from "solid-js";
 import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
+import { clamp } from "../clamp.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { touchTexts } from "../texts/en/touch.ts";
 import type { Point } from "./stage.ts";
@@ -99,7 +101,7 @@ export const Touch = (props: TouchProps) => {
     wasMoved ||= distance > tapPx;
     if (isCarried) {
       body.style.translate = `${x - start.x}px ${y - start.y}px`;
-      body.style.rotate = `${Math.max(-25, Math.min(25, hold.speed.x * 18))}deg`;
+      body.style.rotate = `${clamp(hold.speed.x * 18, -25, 25)}deg`;
     } else if (hasTurned && turns % strokeTurns === 0) {
       react("stroke");
     }

@@ -1,5 +1,5 @@
 /** Exports all remembered events to a file, and imports such a file. */
-import { createSignal, For, Show } from "solid-js";
+import { createSignal, For, onMount, Show } from "solid-js";
 import type { CommandResults } from "../../worker/protocol.ts";
 import { Answer, createAnswer } from "../answer.tsx";
 import { strong } from "../emphasis.tsx";
@@ -44,16 +44,17 @@ export const MemoryFile = () => {
         <button type="button" disabled={exportAnswer.busy()} onClick={() => void exportFile()}>
           {texts.file.export}
         </button>
+        <label class="button file-button">
+          {texts.file.import}
+          <input
+            type="file"
+            accept=".jsonl,.ndjson,.json,.txt"
+            disabled={importAnswer.busy()}
+            onChange={({ currentTarget }) => void importFile(currentTarget)}
+          />
+        </label>
       </p>
       <Answer answer={exportAnswer} />
-      <label for="memories-file">{texts.file.import}</label>
-      <input
-        id="memories-file"
-        type="file"
-        accept=".jsonl,.ndjson,.json,.txt"
-        disabled={importAnswer.busy()}
-        onChange={({ currentTarget }) => void importFile(currentTarget)}
-      />
       <Show when={importAnswer.busy()}>
         <p class="soft">{texts.file.importing}</p>
       </Show>
@@ -73,8 +74,10 @@ const ImportReport = (props: { readonly imported: Imported }) => {
   const refusals = () =>
     importRefusals(props.imported).filter(({ reason }) => reason !== "duplicate");
   const refused = (): number => refusals().reduce((sum, { count }) => sum + count, 0);
+  let report!: HTMLDivElement;
+  onMount(() => report.scrollIntoView({ block: "nearest" }));
   return (
-    <div class="found">
+    <div class="found" ref={report}>
       <p>{texts.file.imported(strong, props.imported.remembered, known(), refused())}</p>
       <Show when={refusals().length > 0}>
         <table class="count-table">

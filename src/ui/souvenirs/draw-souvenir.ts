@@ -128,7 +128,7 @@ const drawStamp = (
 
   const side = w - 8;
   const portrait = portraitOf({ ...nara, buzz: 0 }, false);
-  const { noise, phase } = portrait.silhouette;
+  const { grainSeed, phase } = portrait.silhouette;
   const layer = (size: number, paint: (context: Context) => void): HTMLCanvasElement => {
     const canvas = document.createElement("canvas");
     canvas.width = canvas.height = size;
@@ -137,7 +137,7 @@ const drawStamp = (
     return canvas;
   };
   const pixels = side * pixelRatio;
-  const grain = layer(32, (on) => paintGrain(on, 32, noise));
+  const grain = layer(32, (on) => paintGrain(on, 32, grainSeed));
   const halo = layer(pixels, (on) => paintHalo(on, pixels, portrait, phase));
   const body = layer(pixels, (on) => paintBody(on, pixels, portrait, phase, grain));
   for (const part of [halo, body]) context.drawImage(part, -side / 2, -side / 2, side, side);

@@ -23,7 +23,7 @@ test("a character has three words, also at the ends of the scale", () => {
 
 test("the founder of a trend does not copy it", () => {
   expect(commonTexts.trend("bob-style", "ann")).toBe("copies bob's style");
-  expect(commonTexts.trend("bob-style", "bob")).toBe("has started a fashion");
+  expect(commonTexts.trend("bob-style", "bob")).toBe("has started a trend");
 });
 
 test("times are shown in their largest unit", () => {

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { isEventKindName } from "../../nara/events/event-kinds.ts";
 import type { TimelineEntry } from "../../nara/view/view.ts";
 import { sampleEntry } from "../testing/sample-view.ts";
 import { diaryTexts } from "../texts/en/diary.ts";
@@ -25,6 +26,7 @@ const entry = (
     text,
     detail: "",
     signed: true,
+    isEvent: isEventKindName(kind),
     isMine,
   };
 };
@@ -68,6 +70,16 @@ test("a day has a few stories only, and keeps those about my nara", () => {
   const [today] = told(mine, ...many);
   expect(today).toHaveLength(1 + 8);
   expect(today?.at(-1)).toBe("owl teases me");
+});
+
+test("events that only tell who is online give way to other events, even if they are about my nara", () => {
+  const stories = Array.from({ length: 8 }, (_, at) =>
+    entry(2, at === 0 ? "checkpoint" : "social", "fox", `story ${at}`),
+  );
+  const routine = (["hey-there", "chau", "observation", "ping", "seen"] as const).map((kind) =>
+    entry(1, kind, "owl", kind, true),
+  );
+  expect(told(...stories, ...routine)).toEqual(told(...stories));
 });
 
 const card = { message: "hello", hops: [], sentAtMs: 0, answer: "" };

@@ -1,6 +1,7 @@
 /** Makes a diary of the timeline: the most important stories of each day, the latest first. */
 
-import type { TimelineEntry, TimelineKind } from "../../nara/view/view.ts";
+import type { TimelineEntry } from "../../nara/view/view.ts";
+import { hasStoryScene } from "../scene/scenes.ts";
 import type { diaryTexts } from "../texts/en/diary.ts";
 import { type Story, storiesOf } from "./stories.ts";
 
@@ -11,7 +12,6 @@ export interface DiaryDay {
   readonly stories: ReadonlyMap<TimelineEntry, Story>;
 }
 
-const storiesPerDay = 8;
 const dayMs = 86_400_000;
 
 /** @param entries the oldest first. @returns the latest day first. */
@@ -20,6 +20,7 @@ export const diaryOf = (
   entries: readonly TimelineEntry[],
   myName: string,
   nowMs: number,
+  storiesPerDay = 8,
 ): readonly DiaryDay[] => {
   const days = new Map<string, TimelineEntry[]>();
   for (const entry of entries) {
@@ -41,22 +42,12 @@ export const diaryOf = (
   });
 };
 
-/** These kinds only tell who is online. There are many such entries, also about my nara. */
-const comingAndGoing: readonly TimelineKind[] = [
-  "hey-there",
-  "chau",
-  "observation",
-  "ping",
-  "seen",
-  "plaza",
-];
-
 /**
  * The postcards of my nara are most important, then what it and others did with each other, then what
- * others did among themselves.
+ * others did among themselves. Last come the many entries that only tell who is online, also about my nara.
  */
-const rank = ({ kind, action, isMine }: TimelineEntry): number => {
-  if (comingAndGoing.includes(kind)) return 3;
+const rank = ({ kind, action, isEvent, isMine }: TimelineEntry): number => {
+  if (kind === "plaza" || (isEvent && !hasStoryScene(kind))) return 3;
   if (!isMine) return 2;
   return action === "journey-complete" ? 0 : 1;
 };

@@ -1,6 +1,6 @@
 /** One entry of the timeline or of the memories: icon, text, time, signature, and a link to the nara. */
 
-import { Show } from "solid-js";
+import { type JSX, Show } from "solid-js";
 import type { TimelineEntry } from "../../nara/view/view.ts";
 import { hiddenWords } from "../hidden-words.tsx";
 import { usePage, useTexts } from "../page-context.ts";
@@ -9,6 +9,7 @@ import { diaryTexts } from "../texts/en/diary.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { Time } from "../time.tsx";
 import { Link } from "../views/navigation.tsx";
+import { WholeNames } from "../whole-names.tsx";
 import { withJoke } from "../with-joke.ts";
 
 interface EntryContentProps {
@@ -19,6 +20,8 @@ interface EntryContentProps {
   readonly times?: number;
   /** The nara that it is about is a neighbour with a profile. */
   readonly hasProfile: boolean;
+  /** More links. */
+  readonly children?: JSX.Element;
 }
 
 export const EntryContent = (props: EntryContentProps) => {
@@ -33,7 +36,7 @@ export const EntryContent = (props: EntryContentProps) => {
       </span>
       <div class="entry-words">
         <p id={props.id} class="entry-text">
-          <bdi>{props.entry.text}</bdi>
+          <WholeNames text={props.entry.text} />
         </p>
         <Show when={props.entry.detail !== ""}>
           <p class="entry-detail">
@@ -63,6 +66,7 @@ export const EntryContent = (props: EntryContentProps) => {
               {texts.more(props.entry.text, hiddenWords)}
             </Link>
           </Show>
+          {props.children}
         </p>
       </div>
     </>

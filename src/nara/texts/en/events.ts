@@ -1,3 +1,14 @@
+/** The name of each kind of event for people. Only the page uses them, so they are not in the worker. */
+export const kindNames = {
+  chau: "Goodbyes",
+  checkpoint: "Agreed ages",
+  "hey-there": "Arrivals",
+  observation: "Who is awake",
+  ping: "Distances",
+  seen: "Sightings",
+  social: "Teases, waves and post",
+};
+
 /** What the events say. Each kind of event chooses its text in `describe`. */
 export const eventTexts = {
   /** What a nara itself says with these events. */

@@ -1,4 +1,14 @@
-import type { eventTexts } from "../en/events.ts";
+import type { kindNames as englishKindNames, eventTexts } from "../en/events.ts";
+
+export const kindNames: typeof englishKindNames = {
+  chau: "Despedidas",
+  checkpoint: "Edades acordadas",
+  "hey-there": "Llegadas",
+  observation: "Quién está despierto",
+  ping: "Distancias",
+  seen: "Encuentros",
+  social: "Bromas, saludos y correo",
+};
 
 export const events: typeof eventTexts = {
   said: { "hey-there": "buenas", chau: "chau" },

@@ -36,7 +36,7 @@ export const commonTexts = {
   buzz: { quiet: "quiet", humming: "humming", buzzing: "buzzing", allAbuzz: "all abuzz" },
   /** "copies bob's style" for the trend `bob-style`, unless bob wears it. */
   trend: (trend: string, wearer: string): string =>
-    trend === trendNameOf(wearer) ? "has started a fashion" : `copies ${founderOf(trend)}'s style`,
+    trend === trendNameOf(wearer) ? "has started a trend" : `copies ${founderOf(trend)}'s style`,
   online: {
     ONLINE: "online",
     OFFLINE: "offline",

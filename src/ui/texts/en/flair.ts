@@ -20,7 +20,7 @@ export const flairTexts = {
     "📈": "its machine is busy",
     "🆒": "its machine is idle",
     "👶": "awake for less than six hours",
-    "📡": "just started, and only listens",
+    "📡": "woke up less than two minutes ago",
     "🌙": "has quiet hours",
     "👤": "its soul was made for another name",
   },

@@ -16,8 +16,15 @@ export const memoryBrowserTexts = {
   search: "Search",
   searchHint: "A name or a word",
   nothingFound: "No memories found.",
-  notRemembered:
-    "Your nara does not remember the words of postcards. Depending on its character, it also ignores some teases, even its own. The diary and the album may still have them.",
+  withOthers: (matching: string, count: number) =>
+    `${matching}. ${count === 1 ? "1 other result" : `${count} other results`}.`,
+  onPage: "In the diary and on postcards",
+  inMemory: "In your nara's memory",
+  postcardUnderWay: "your postcard is under way",
+  openPostcard: <Part>(message: string, hidden: (words: string) => Part) => [
+    "Open the postcard",
+    hidden(` “${message}”`),
+  ],
   list: "Memories, newest first",
   tooLong: "The list is too long to show the rest. Choose a kind or a name.",
   kinds: "Kinds of memories",

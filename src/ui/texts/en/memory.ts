@@ -1,23 +1,14 @@
-/** The settings of the memory, and the names of the kinds of events. */
+/** The settings of the memory. */
 import type { EventKindName } from "../../../nara/events/event-kinds.ts";
+import { kindNames } from "../../../nara/texts/en/events.ts";
 import { withThinSpaces } from "../amounts.ts";
 
 const events = (count: number): string =>
   count === 1 ? "1 event" : `${withThinSpaces(count)} events`;
 
-const kinds: Readonly<Record<EventKindName, string>> = {
-  chau: "Goodbyes",
-  checkpoint: "Agreed ages",
-  "hey-there": "Arrivals",
-  observation: "Who is awake",
-  ping: "Distances",
-  seen: "Sightings",
-  social: "Teases, waves and post",
-};
-
 export const memoryTexts = {
   topic: "memory" as const,
-  kind: (kind: EventKindName) => kinds[kind],
+  kind: (kind: EventKindName) => kindNames[kind],
   introduction:
     "Your nara forgets everything when you close the page, and the least important events when its memory is full. You can export events to a file.",
   fullness: <Part>(held: Part, capacity: number) => [held, ` of ${events(capacity)}`],

@@ -41,8 +41,8 @@ export const noticesTexts = {
       : `your style has caught on: ${commonTexts.countInWords(wearers)} neighbours wear it`,
   newFashion: (wearer: string, founder: string) =>
     wearer === founder
-      ? `${founder} has started a new fashion`
-      : `a new fashion: ${wearer} wears ${founder}'s style`,
+      ? `${founder} has started a new trend`
+      : `a new trend: ${wearer} wears ${founder}'s style`,
   newPostcard: (writer: string) => `you passed on ${writer}'s postcard`,
   closeWhileAway: "OK",
 };

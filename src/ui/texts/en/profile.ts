@@ -24,6 +24,7 @@ export const profileTexts = {
   memories: "Memories",
   wave: <Part>(name: string, hidden: (words: string) => Part) => ["Wave", hidden(` at ${name}`)],
   tease: <Part>(name: string, hidden: (words: string) => Part) => ["Tease", hidden(` ${name}`)],
+  teaseAgainIn: (minutes: number) => `again in ${minutes} min`,
   play: "Play a game",
   writePostcard: "Write a postcard",
   youTwo: "You two",
@@ -75,6 +76,10 @@ export const profileTexts = {
   why: "Why?",
   noReasons:
     "No remembered event says this. It comes from a newspaper, a howdy or a forgotten event.",
+  whyUnknown:
+    "Your nara has no report about this that it can trust. It learns this from neighbours that it has known for a while.",
+  replacedReasons: (count: number) =>
+    `Newer or better proven events replaced ${count === 1 ? "1 event" : `${count} events`}.`,
   eventsAloneSay: <Part>(value: Part) => [
     "These events alone say ",
     value,

@@ -47,7 +47,7 @@ export const sceneTexts = {
   /** Below the name of a neighbour that is no resident. */
   visitor: "visitor",
   /** It fits into one line on a phone. */
-  fashion: (emoji: string) => `${emoji} is a fashion. Naras copy each other.`,
+  trendExplanation: (emoji: string) => `${emoji} is a trend. Naras copy each other.`,
   hill: "On the hill",
   onHill: (name: string) => `${name}, on the hill`,
   /** At most ten words, in the present tense. */
@@ -74,8 +74,8 @@ export const sceneTexts = {
     gameWon: ({ actor }) => `your nara wins rock-paper-scissors against ${named(actor)}`,
     gameLost: ({ actor }) => `${says(actor, "win")} rock-paper-scissors against your nara`,
     gameDrawn: ({ actor }) => `your nara and ${named(actor)} draw at rock-paper-scissors`,
-    joinsTrend: ({ actor }) => `${says(actor, "follow")} a new fashion`,
-    leavesTrend: ({ actor }) => `${says(actor, "stop")} following a fashion`,
+    joinsTrend: ({ actor }) => `${says(actor, "follow")} a new trend`,
+    leavesTrend: ({ actor }) => `${says(actor, "stop")} following a trend`,
     bringsZine: ({ actor }) => `${named(actor)} brings you news`,
   } satisfies Readonly<Record<string, (roles: SceneRoles) => string>>,
   /** Two or more neighbours do the same. */
@@ -86,7 +86,7 @@ export const sceneTexts = {
     leave: (count: number) => `${neighbours(count)} say goodbye and leave`,
     answerPostcard: (count: number) => `${neighbours(count)} answer a postcard`,
     stampPostcard: (count: number) => `${neighbours(count)} stamp a postcard`,
-    joinTrend: (count: number) => `${neighbours(count)} follow a new fashion`,
+    joinTrend: (count: number) => `${neighbours(count)} follow a new trend`,
   },
   /**
    * What naras say in scenes. They have no faces, so a word or two show their character.

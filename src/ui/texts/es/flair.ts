@@ -20,7 +20,7 @@ export const flair: typeof flairTexts = {
     "📈": "su máquina está ocupada",
     "🆒": "su máquina está desocupada",
     "👶": "despierto desde hace menos de seis horas",
-    "📡": "acaba de empezar y solo escucha",
+    "📡": "se despertó hace menos de dos minutos",
     "🌙": "tiene horas de silencio",
     "👤": "su alma se creó para otro nombre",
   },

@@ -13,8 +13,12 @@ export const memoryBrowser: typeof memoryBrowserTexts = {
   search: "Buscar",
   searchHint: "Nombre o palabra",
   nothingFound: "No se encontraron recuerdos.",
-  notRemembered:
-    "Tu nara no recuerda las palabras de las postales. Según su carácter, también ignora algunas bromas, incluso las suyas. Puede que sigan en el diario o en el álbum.",
+  withOthers: (matching, count) =>
+    `${matching}. ${count === 1 ? "1 resultado más" : `${count} resultados más`}.`,
+  onPage: "En el diario y en las postales",
+  inMemory: "En la memoria de tu nara",
+  postcardUnderWay: "tu postal está en camino",
+  openPostcard: (message, hidden) => ["Abrir la postal", hidden(` «${message}»`)],
   list: "Recuerdos, primero los más recientes",
   tooLong: "La lista es demasiado larga para mostrar el resto. Elige un tipo o un nombre.",
   kinds: "Tipos de recuerdos",

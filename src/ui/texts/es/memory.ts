@@ -1,23 +1,13 @@
-import type { EventKindName } from "../../../nara/events/event-kinds.ts";
+import { kindNames } from "../../../nara/texts/es/events.ts";
 import { withThinSpaces } from "../amounts.ts";
 import type { memoryTexts } from "../en/memory.ts";
 
 const events = (count: number): string =>
   count === 1 ? "1 evento" : `${withThinSpaces(count)} eventos`;
 
-const kinds: Readonly<Record<EventKindName, string>> = {
-  chau: "Despedidas",
-  checkpoint: "Edades acordadas",
-  "hey-there": "Llegadas",
-  observation: "Quién está despierto",
-  ping: "Distancias",
-  seen: "Encuentros",
-  social: "Bromas, saludos y correo",
-};
-
 export const memory: typeof memoryTexts = {
   topic: "memory",
-  kind: (kind) => kinds[kind],
+  kind: (kind) => kindNames[kind],
   introduction:
     "Tu nara lo olvida todo cuando cierras la página, y los eventos menos importantes cuando se llena su memoria. Puedes exportar los eventos a un archivo.",
   fullness: (held, capacity) => [held, ` de ${events(capacity)}`],

@@ -19,6 +19,7 @@ export const profile: typeof profileTexts = {
   memories: "Recuerdos",
   wave: (name, hidden) => ["Saludar", hidden(` a ${name}`)],
   tease: (name, hidden) => ["Hacer una broma", hidden(` a ${name}`)],
+  teaseAgainIn: (minutes) => `otra en ${minutes} min`,
   play: "Jugar",
   writePostcard: "Escribir una postal",
   youTwo: "Entre los dos",
@@ -68,6 +69,10 @@ export const profile: typeof profileTexts = {
   why: "¿Por qué?",
   noReasons:
     "Ningún evento recordado lo dice. Viene de un periódico, de un hola o de un evento olvidado.",
+  whyUnknown:
+    "Tu nara no tiene ningún informe confiable sobre esto. Lo aprende de los vecinos que conoce desde hace un tiempo.",
+  replacedReasons: (count) =>
+    `Eventos más recientes o mejor probados reemplazaron ${count === 1 ? "1 evento" : `${count} eventos`}.`,
   eventsAloneSay: (value) => [
     "Estos eventos por sí solos dicen ",
     value,

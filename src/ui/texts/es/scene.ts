@@ -29,7 +29,7 @@ export const scene: typeof sceneTexts = {
   replySent: "Enviado",
   earlier: "hace un momento",
   visitor: "de visita",
-  fashion: (emoji) => `${emoji} es una moda. Los naras se copian.`,
+  trendExplanation: (emoji) => `${emoji} es una moda. Los naras se copian.`,
   hill: "En la colina",
   onHill: (name) => `${name}, en la colina`,
   sentences: {

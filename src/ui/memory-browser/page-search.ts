@@ -1,0 +1,113 @@
+/**
+ * Searches what a person can read on the page, although the nara does not remember it in these words:
+ * postcards, teases that the nara ignored, and the other lines of the diary.
+ */
+import type { PostcardHome, PostcardHop, TimelineEntry } from "../../nara/view/view.ts";
+import type { NaraView } from "../../nara/view/view-parts.ts";
+import { answerLink } from "../postcards/answer-link.ts";
+import { diaryTexts } from "../texts/en/diary.ts";
+import { jokeTexts } from "../texts/en/jokes.ts";
+import { memoryBrowserTexts } from "../texts/en/memory-browser.ts";
+import type { Translation } from "../texts/languages.ts";
+import { diaryOf } from "../timeline/diary.ts";
+import { postcardEntries, withPostcards } from "../timeline/postcard-entries.ts";
+import { entryOf } from "../timeline/stories.ts";
+import { withJoke } from "../with-joke.ts";
+import type { MemoryFilter } from "./memory-search.ts";
+
+export interface PageContents extends Pick<NaraView, "timeline" | "postcards"> {
+  readonly myName: string;
+  readonly albumCards: readonly PostcardHome[];
+  readonly nowMs: number;
+}
+
+export interface PageResult {
+  readonly entry: TimelineEntry;
+  /** Only postcards have it: where the card can be read. */
+  readonly link?:
+    | ReturnType<typeof answerLink>
+    | { readonly view: "postcard"; readonly subject: string };
+}
+
+interface Searchable extends PageResult {
+  /** Texts that find it, besides the words of its entry. */
+  readonly otherTexts: readonly string[];
+}
+
+/** Finds nothing without a name or words. @returns the latest first */
+export const searchPage = (
+  translation: Translation,
+  contents: PageContents,
+  { kinds, name, words }: MemoryFilter,
+): readonly PageResult[] => {
+  const wanted = (name || words).toLowerCase();
+  if (wanted === "") return [];
+  const jokes = translation.of(jokeTexts);
+  return [...postcardsIn(translation, contents), ...storiesIn(translation, contents)]
+    .filter(({ entry }) => kinds.length === 0 || kinds.includes(entry.kind))
+    .filter(({ entry, otherTexts }) =>
+      [`${entry.text} ${withJoke(jokes, entry)}`, ...otherTexts].some((text) =>
+        text.toLowerCase().includes(wanted),
+      ),
+    )
+    .sort((one, other) => other.entry.atMs - one.entry.atMs);
+};
+
+/** All stories, also those for which a day of the diary has no room. Without postcards. */
+const storiesIn = (
+  translation: Translation,
+  { timeline, postcards, myName, nowMs }: PageContents,
+): readonly Searchable[] => {
+  const texts = translation.of(diaryTexts);
+  const cards = postcardEntries(postcards, myName);
+  const entries = withPostcards(timeline, cards).filter((entry) => !cards.includes(entry));
+  return diaryOf(texts, entries, myName, nowMs, Number.POSITIVE_INFINITY)
+    .flatMap(({ stories }) => [...stories.values()])
+    .map((story) => ({
+      entry: entryOf(texts, story, myName),
+      // The diary says "you", and the event names my nara.
+      otherTexts: story.naras.length === 1 ? [story.latest.text] : [],
+    }));
+};
+
+const postcardsIn = (
+  translation: Translation,
+  { postcards: { home, underWay, carriedCards }, albumCards, myName }: PageContents,
+): readonly Searchable[] => {
+  const { aboutYou, toYou } = translation.of(diaryTexts);
+  const { postcardUnderWay } = translation.of(memoryBrowserTexts);
+  const returned = new Map([...albumCards, ...home].map((card) => [card.id, card]));
+  const own = (card: SearchedCard, text: string, atMs: number): Searchable => ({
+    ...postcard(card, myName, text, atMs),
+    link: { view: "postcard", subject: card.id },
+  });
+  return [
+    ...[...returned.values()].map((card) =>
+      own(card, toYou["social journey-complete"](), card.homeAtMs),
+    ),
+    ...underWay.map((card) =>
+      own(card, card.isLost ? toYou["social journey-timeout"]() : postcardUnderWay, card.sentAtMs),
+    ),
+    ...carriedCards.map((card) => ({
+      ...postcard(card, card.from, aboutYou["social journey-pass"](card.from), card.atMs),
+      link: answerLink(card.from),
+    })),
+  ];
+};
+
+interface SearchedCard extends Pick<PostcardHome, "id" | "message"> {
+  readonly hops?: readonly PostcardHop[];
+}
+
+const postcard = (
+  { id, message, hops = [] }: SearchedCard,
+  writer: string,
+  text: string,
+  atMs: number,
+): Searchable => ({
+  entry: {
+    ...{ id, kind: "social", icon: "💌", text, detail: message, atMs, about: writer },
+    ...{ signed: true, isEvent: false, isMine: true },
+  },
+  otherTexts: [writer, ...hops.flatMap(({ nara, stamp }) => [nara, stamp])],
+});
