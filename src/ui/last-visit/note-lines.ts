@@ -71,7 +71,7 @@ export const newTrendLines = (
       key: "trend",
       topic: "village",
       icon: trendEmoji,
-      text: texts.newFashion(name, founderOf(trend)),
+      text: texts.newTrend(name, founderOf(trend)),
       quote: "",
       link: { view: "nara", subject: name },
     }));

@@ -39,7 +39,7 @@ export const noticesTexts = {
     wearers === 1
       ? `${wearer} now wears your style`
       : `your style has caught on: ${commonTexts.countInWords(wearers)} neighbours wear it`,
-  newFashion: (wearer: string, founder: string) =>
+  newTrend: (wearer: string, founder: string) =>
     wearer === founder
       ? `${founder} has started a new trend`
       : `a new trend: ${wearer} wears ${founder}'s style`,

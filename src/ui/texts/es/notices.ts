@@ -33,7 +33,7 @@ export const notices: typeof noticesTexts = {
     wearers === 1
       ? `${wearer} ahora lleva tu estilo`
       : `tu estilo triunfa: lo llevan ${common.countInWords(wearers)} vecinos`,
-  newFashion: (wearer, founder) =>
+  newTrend: (wearer, founder) =>
     wearer === founder
       ? `${founder} ha lanzado una moda nueva`
       : `una moda nueva: ${wearer} lleva el estilo de ${founder}`,
