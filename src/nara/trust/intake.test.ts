@@ -1,4 +1,7 @@
-import { expect, test } from "vitest";
+import nodeCrypto from "node:crypto";
+import { syncBuiltinESMExports } from "node:module";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import type { DropReason } from "../base/drops.ts";
 import { createYieldToEventLoop } from "../base/event-loop-turns.ts";
 import { newSyncEvent, signSyncEvent } from "../events/sync-event.ts";
@@ -104,3 +107,47 @@ test("the id of a nara becomes known from a second copy of its hey_there, if the
   await intake.take([heyThereWith(bob.id)], { path: "sync", from: "dave" });
   expect(keyring.ownersOfId(bob.id)).toEqual([{ name: bob.name, publicKey: bob.publicKey }]);
 });
+
+/** Counts the calls of SHA-256 for texts that begin in this way, until the test ends. */
+function watchHashes(): (beginning: string) => number {
+  const hash = vi.spyOn(nodeCrypto, "hash");
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    hash.mockRestore();
+    syncBuiltinESMExports();
+  });
+  return (beginning) =>
+    hash.mock.calls.filter(([, text]) => `${text}`.startsWith(beginning)).length;
+}
+
+test.for([
+  { path: "plaza", key: "is known" },
+  { path: "plaza", key: "arrives while it waits" },
+  { path: "direct", key: "is known" },
+  { path: "direct", key: "arrives while it waits" },
+] as const)(
+  "an event ($path) whose key $key is hashed and verified once",
+  async ({ path, key }) => {
+    const [alice, bob] = [personNamed("alice"), personNamed("bob")];
+    const clock = createVirtualClock();
+    const crypto = createNobleCrypto();
+    const verify = vi.spyOn(crypto, "verify");
+    const { intake, keyring, ledger } = createMeshNara({
+      ...{ me: alice, keyPair: alice.keyPair, clock, crypto },
+      known: key === "is known" ? [bob] : [],
+    });
+    const payload = { observer: bob.name, target: alice.name, rtt: 12 };
+    const ping = signSyncEvent(newSyncEvent("ping", clock.nowNs(), payload), bob.name, bob.keyPair);
+    const countHashes = watchHashes();
+
+    const finish = intake.begin(ping, { path }, () => undefined);
+    // With a known key, the signature is verified while the event waits.
+    expect(verify).toHaveBeenCalledTimes(key === "is known" ? 1 : 0);
+    keyring.pin(bob.name, bob.id, bob.publicKey);
+    expect(await finish()).toBeUndefined();
+
+    expect(ledger.has(ping.id)).toBe(true);
+    expect(countHashes(`${ping.tsNs}:ping:`)).toBe(1);
+    expect(verify.mock.calls.flatMap(([claims]) => claims)).toHaveLength(1);
+  },
+);

@@ -61,7 +61,8 @@ export interface Intake {
   /** Why an event is not needed, even if it is valid; undefined if it is. */
   whyNotWanted(event: SyncEvent): DropReason | undefined;
   /**
-   * Begins to verify one event whose turn has not come yet.
+   * Begins to verify one event whose turn has not come yet. If the key of its author is unknown, the
+   * event is not judged until its turn.
    *
    * @param whyRefused called when the event is proven. Returns a reason to refuse the event
    * @returns a function that adds the event, and resolves to the reason if it is refused
@@ -183,15 +184,14 @@ export function createIntake(parts: IntakeParts): Intake {
   return {
     whyNotWanted,
     begin(event, source, whyRefused) {
-      const judge = async (): Promise<Judgement> =>
-        (await gate.judge([event], source))[0] ?? { reason: "invalid" };
-      const pending = judge();
+      // An earlier event that still waits may contain the key.
+      const lacksKey =
+        event.kind !== "checkpoint" &&
+        !bringsKey(event) &&
+        keyring.keyOf(event.emitter) === undefined;
+      const pending = lacksKey ? undefined : gate.judge([event], source);
       return async () => {
-        const first = await pending;
-        // An event that was processed meanwhile may have contained the key.
-        const lackedKey = "reason" in first && first.reason === "unknown_sender";
-        const isKnownNow = lackedKey && keyring.keyOf(event.emitter) !== undefined;
-        const judged = isKnownNow ? await judge() : first;
+        const [judged = { reason: "invalid" }] = await (pending ?? gate.judge([event], source));
         if ("reason" in judged) return judged;
         const reason = whyNotWanted(event) ?? whyRefused() ?? addToLedger(judged, source);
         if (reason === undefined) return undefined;
