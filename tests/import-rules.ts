@@ -35,6 +35,7 @@ const workerFilesForPages = [
   "src/worker/generated-names.ts",
   "src/worker/key-values.ts",
   "src/worker/moving/moving-code.ts",
+  "src/worker/moving/moving-secrets.ts",
   "src/worker/static-host.ts",
   "src/worker/worker-names.ts",
 ];

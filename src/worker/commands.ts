@@ -7,6 +7,7 @@ import * as v from "valibot";
 import type { RestoreReport } from "../nara/backup/restore.ts";
 import { hands } from "../nara/base/hands.ts";
 import { maxDumpBytes, maxParcelBytes, maxStringBytes } from "../nara/base/limits.ts";
+import { utf8Length } from "../nara/codec/utf8.ts";
 import { waves } from "../nara/events/social.ts";
 import { stamps } from "../nara/events/stamps.ts";
 import type { Delivery, TeaseDelivery } from "../nara/services/gossip/direct.ts";
@@ -43,13 +44,19 @@ const soulWithName = v.object({ soul: text, name: text });
 const movingCode = v.pipe(text, v.check(isMovingCode, "this is not a code"));
 const parcelWithCode = v.object({
   code: movingCode,
-  parcel: v.pipe(v.blob("a parcel is missing"), v.maxSize(maxParcelBytes, "it is too large")),
+  parcel: v.pipe(
+    v.blob("a parcel is missing"),
+    v.check(({ size }) => size <= maxParcelBytes, "it is too large"),
+  ),
 });
 
 /** Events as in `ExportedEvents`. */
 export const memoryDump = v.pipe(
   v.blob("choose a file with memories"),
-  v.maxSize(maxDumpBytes, `a file with memories can have at most ${maxDumpBytes >> 20} MB`),
+  v.check(
+    ({ size }) => size <= maxDumpBytes,
+    `a file with memories can have at most ${maxDumpBytes >> 20} MB`,
+  ),
 );
 
 export const commands = {
@@ -96,7 +103,10 @@ export const commands = {
     v.object({
       text: v.pipe(
         v.string(),
-        v.maxBytes(maxNoteBytes, `a note can have at most ${maxNoteBytes} bytes`),
+        v.check(
+          (note) => utf8Length(note) <= maxNoteBytes,
+          `a note can have at most ${maxNoteBytes} bytes`,
+        ),
       ),
     }),
   ).returns<void>(),

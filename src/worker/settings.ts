@@ -53,9 +53,14 @@ function setting<Value>(initial: Value, schema: Setting<Value>["schema"]): Setti
 
 const table = Object.entries<Setting<unknown>>(settings);
 
-export const settingChange = v.variant(
-  "setting",
-  table.map(([name, { schema }]) => v.object({ setting: v.literal(name), value: schema })),
+/** The name of the setting decides which values are allowed. `v.variant` is too large for the worker. */
+export const settingChange = v.lazy((change) =>
+  v.object({
+    setting: v.picklist(Object.keys(settings)),
+    value:
+      table.find(([name]) => isRecord(change) && change.setting === name)?.[1].schema ??
+      v.unknown(),
+  }),
 ) as v.GenericSchema<unknown, SettingChange>;
 
 /**

@@ -2,19 +2,22 @@
  * Checks the bytes of an Ed25519 signature before any arithmetic: the rules of RFC 8032 §5.1, and
  * the corner cases in which engines differ (docs/decisions/ed25519.md).
  */
-import { hexToBytes } from "@noble/hashes/utils.js";
 import type { SignatureClaim } from "../../nara/base/ports.ts";
 
 /** Bytes of a seed, a public key, and of each half of a signature (RFC 8032 §5.1.5, §5.1.6). */
 export const encodingBytes = 32;
 
+/** Reads a constant of our own code. It checks nothing, and so is much smaller than noble's `hexToBytes`. */
+export const hexConstant = (hex: string): Uint8Array =>
+  Uint8Array.from(hex.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
+
 /** L, the order of the base point, big-endian (RFC 8032 §5.1). */
-const orderBytes = hexToBytes("1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed");
+const orderBytes = hexConstant("1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed");
 
 /** The y coordinates of the four points of order 8, little-endian, without the sign of x. */
 const orderEightYs = [
-  hexToBytes("26e8958fc2b227b045c3f489f2ef98f0d5dfac05d3c63339b13802886d53fc05"),
-  hexToBytes("c7176a703d4dd84fba3c0b760d10670f2a2053fa2c39ccc64ec7fd7792ac037a"),
+  hexConstant("26e8958fc2b227b045c3f489f2ef98f0d5dfac05d3c63339b13802886d53fc05"),
+  hexConstant("c7176a703d4dd84fba3c0b760d10670f2a2053fa2c39ccc64ec7fd7792ac037a"),
 ];
 
 /** The first half of a signature: an encoded point. */

@@ -2,8 +2,9 @@
  * Client ids at the broker. A broker disconnects a client when another one connects with the same id, so
  * nobody must be able to guess the ids.
  */
-import { bytesToHex, randomBytes } from "@noble/hashes/utils.js";
+import { bytesToHex } from "@noble/hashes/utils.js";
 import type { Plaza } from "../../nara/base/ports.ts";
+import { createSystemRandom } from "../random.ts";
 
 /** The name helps to read the broker's log. */
 const maxNameLength = 32;
@@ -17,7 +18,7 @@ const randomByteCount = 12;
 export function newClientId(name: string): string {
   const withoutAccents = name.normalize("NFKD").replace(/\p{M}/gu, "");
   const plain = withoutAccents.replace(/[^A-Za-z0-9_-]/gu, "_").slice(0, maxNameLength);
-  return `${plain}-${bytesToHex(randomBytes(randomByteCount))}`;
+  return `${plain}-${bytesToHex(createSystemRandom().bytes(randomByteCount))}`;
 }
 
 /** The same plaza, where each connection has an id that nobody can guess. */

@@ -132,11 +132,11 @@ export interface MeshTransport {
    * which no promise of `keepMemoryUntil` is pending. So a service must pass the events to `nara.take`
    * without waiting for a timer or a peer. It may only wait for an earlier `nara.take`.
    *
-   * @param isUrgent whether `ask` must be called at once
+   * @param options.isUrgent whether `ask` must be called at once
    */
   readonly askForList?: <Value>(
     ask: (question: ListQuestion) => Promise<Value>,
-    isUrgent?: boolean,
+    options?: { readonly isUrgent: boolean },
   ) => Promise<Value>;
   /** The nara calls it for each `nara.take`, which verifies events. Absent like `askForList`. */
   readonly keepMemoryUntil?: (taken: Promise<unknown>) => void;

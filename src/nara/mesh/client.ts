@@ -130,9 +130,6 @@ const brief = { deadlineMs: questionTimeoutMs, maxBodyBytes: maxFrameBytes };
 const delivery = { deadlineMs: deliveryTimeoutMs, maxBodyBytes: maxFrameBytes };
 const batch = { deadlineMs: deliveryTimeoutMs, maxBodyBytes: maxBatchBytes };
 
-/** A zine must not wait for other questions, because the last one contains the chau. */
-const isZineUrgent = true;
-
 const success = struct({ from: text, success: bool });
 
 export interface MeshClientParts extends AskParts {
@@ -261,18 +258,22 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
         return read;
       }),
 
+    // A zine must not wait for other questions, because the last one contains the chau.
     exchangeZine: (name, mine) =>
-      askForList(async (hostHooks) => {
-        const request = { ...post("/gossip/zine", zineOf(mine)), ...hostHooks };
-        const read = await askAndRead(name, request, readZine, "zine");
-        if (!read.ok) return read;
-        const verdict = checkZine(read.value, name, clock.nowNs());
-        if (!verdict.ok) return untrusted(verdict.refusal, `the zine is ${verdict.refusal}`);
-        if (!(await isSignedBy(name, (key) => zineClaim(read.value, key)))) {
-          return untrusted("invalid_signature", "the signature of the zine is invalid");
-        }
-        return read;
-      }, isZineUrgent),
+      askForList(
+        async (hostHooks) => {
+          const request = { ...post("/gossip/zine", zineOf(mine)), ...hostHooks };
+          const read = await askAndRead(name, request, readZine, "zine");
+          if (!read.ok) return read;
+          const verdict = checkZine(read.value, name, clock.nowNs());
+          if (!verdict.ok) return untrusted(verdict.refusal, `the zine is ${verdict.refusal}`);
+          if (!(await isSignedBy(name, (key) => zineClaim(read.value, key)))) {
+            return untrusted("invalid_signature", "the signature of the zine is invalid");
+          }
+          return read;
+        },
+        { isUrgent: true },
+      ),
 
     async sendEvent(name, event) {
       const question = post("/dm", encodeSyncEvent(event));

@@ -141,15 +141,11 @@ function combineReports(
   trustedVersion: number,
 ): CombinedReports {
   const reporters = reports.reporters();
-  const mean = meanRestarts(reporters);
-  const confirmed = confirmedRestarts(reporters, mean);
-  const sinceCheckpoint = checkpoint && restartsSince(reports, checkpoint, confirmed);
-  const restarts =
-    sinceCheckpoint ?? (isOnlyReporter(reporters) ? mostRestartsOf(reporters) : mean.mean);
+  const { restarts, confirmed } = restartsFrom(reports, checkpoint);
   return {
-    startTimeS: checkpointStartS(checkpoint) || meanStartTime(reporters).mean,
+    startTimeS: startTimeFrom(reports, checkpoint).startTimeS,
     restarts,
-    confirmedRestarts: sinceCheckpoint ?? (reporters.length === 1 ? restarts : confirmed),
+    confirmedRestarts: checkpoint !== undefined || reporters.length === 1 ? restarts : confirmed,
     signerOfMostRestarts: reporters.reduce<Reporter | undefined>(
       (most, one) =>
         one.restartsStatement?.isSigned && one.restarts > (most?.restarts ?? 0) ? one : most,
@@ -161,47 +157,65 @@ function combineReports(
   };
 }
 
-/** 0 without a checkpoint, or if its start time is impossible. */
-export const checkpointStartS = (checkpoint: Checkpoint | undefined): number =>
-  checkpoint === undefined
-    ? 0
-    : plausibleTimeS(checkpoint.payload.observation.start_time, checkpoint.tsNs);
+/** A start time, and how it was found. */
+interface FoundStartTime {
+  readonly startTimeS: number;
+  /** Missing if the start time is that of the checkpoint. */
+  readonly mean?: TrimmedMean;
+}
 
-export const meanStartTime = (reporters: readonly Reporter[]): TrimmedMean =>
-  trimmedMeanPositive(reporters.map(({ startTimeS }) => startTimeS));
-
-export const meanRestarts = (reporters: readonly Reporter[]): TrimmedMean =>
-  trimmedMeanPositive(reporters.map(({ restarts }) => restarts));
-
-/** The highest number counts if there is only one reporter, because there is nothing to compare. */
-export const mostRestartsOf = (reporters: readonly Reporter[]): number =>
-  reporters.reduce((most, { mostRestarts }) => Math.max(most, mostRestarts), 0);
-
-export const isOnlyReporter = (reporters: readonly Reporter[]): boolean =>
-  reporters.filter(({ restarts }) => restarts > 0).length < 2;
-
-/**
- * The checkpoint's number and the restarts after it. Every later start time is one more restart. If at
- * least two reporters have counted more, their number counts. They may have done so before the checkpoint,
- * because voters also sign a number that is a little too low.
- */
-function restartsSince(
+/** The start time of the checkpoint counts, unless it is impossible. */
+export function startTimeFrom(
   reports: SubjectReports,
-  { payload }: Checkpoint,
-  confirmed: number,
-): number {
-  const starts = startTimesAfter(reports, Number(payload.as_of_time));
-  return Math.max(Number(payload.observation.restarts) + starts.size, confirmed);
+  checkpoint: Checkpoint | undefined,
+): FoundStartTime {
+  const signedS =
+    checkpoint && plausibleTimeS(checkpoint.payload.observation.start_time, checkpoint.tsNs);
+  if (signedS) return { startTimeS: signedS };
+  const mean = trimmedMeanPositive(reports.reporters().map(({ startTimeS }) => startTimeS));
+  return { startTimeS: mean.mean, mean };
+}
+
+/** A number of restarts, and how it was found. Without `mean` and `laterStarts`, there is one reporter. */
+interface FoundRestarts {
+  readonly restarts: number;
+  /** See `confirmedRestarts`. */
+  readonly confirmed: number;
+  /** Set if the number is the mean of the reporters. */
+  readonly mean?: TrimmedMean;
+  /** Set if there is a checkpoint: the start times after it. */
+  readonly laterStarts?: ReadonlySet<number>;
+}
+
+export function restartsFrom(
+  reports: SubjectReports,
+  checkpoint: Checkpoint | undefined,
+): FoundRestarts {
+  const reporters = reports.reporters();
+  const mean = trimmedMeanPositive(reporters.map(({ restarts }) => restarts));
+  const confirmed = confirmedRestarts(reporters, mean);
+  if (checkpoint !== undefined) {
+    // Every later start time is one more restart. If at least two reporters have counted more, their
+    // number counts. They may have done so before the checkpoint, because voters also sign a number that
+    // is a little too low.
+    const { as_of_time, observation } = checkpoint.payload;
+    const laterStarts = startTimesAfter(reports, Number(as_of_time));
+    const restarts = Math.max(Number(observation.restarts) + laterStarts.size, confirmed);
+    return { restarts, confirmed, laterStarts };
+  }
+  if (reporters.filter(({ restarts }) => restarts > 0).length > 1) {
+    return { restarts: mean.mean, confirmed, mean };
+  }
+  // The highest number counts if there is only one reporter, because there is nothing to compare.
+  const restarts = reporters.reduce((most, { mostRestarts }) => Math.max(most, mostRestarts), 0);
+  return { restarts, confirmed };
 }
 
 /**
  * The highest number that at least two reporters have reached; 0 if there are fewer. The number only
  * grows, so those that reported less have missed restarts. Outliers are ignored.
  */
-export function confirmedRestarts(
-  reporters: readonly Reporter[],
-  { highest }: TrimmedMean,
-): number {
+function confirmedRestarts(reporters: readonly Reporter[], { highest }: TrimmedMean): number {
   let most = 0;
   let secondMost = 0;
   for (const { restarts } of reporters) {
@@ -216,7 +230,7 @@ export function confirmedRestarts(
  * Start times after `asOfS`. Reporters with more than five times as many as the median are ignored,
  * because they may have invented them.
  */
-export function startTimesAfter(reports: SubjectReports, asOfS: number): ReadonlySet<number> {
+function startTimesAfter(reports: SubjectReports, asOfS: number): ReadonlySet<number> {
   const startsByReporter = reports
     .reporters()
     .map(({ name }) => new Set(restartTimesAfter(reports.statementsOf(name), asOfS)))

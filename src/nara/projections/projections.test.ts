@@ -139,16 +139,16 @@ test("the projections change immediately when the ledger adds or forgets an even
   const { online, teases } = createProjections(ledger, giver, clock);
   addEvent(ledger, tease(nowNs));
   expect(online.statusOf("alice", nowNs)).toBe("ONLINE");
-  expect(teases.given("alice")).toBe(1);
+  expect(teases.givenByName().get("alice")).toBe(1);
   ledger.removeNaras(["bob"]);
   expect(online.statusOf("alice", nowNs)).toBe("");
-  expect(teases.given("alice")).toBe(0);
+  expect(teases.givenByName().has("alice")).toBe(false);
 });
 
 test("events that were in the ledger before count too", () => {
   const ledger = createLedger({ capacity: 10 });
   addEvent(ledger, tease(nowNs));
-  expect(createProjections(ledger, giver, clock).teases.given("alice")).toBe(1);
+  expect(createProjections(ledger, giver, clock).teases.givenByName().get("alice")).toBe(1);
 });
 
 test("hearsay counts in opinions and nowhere else", () => {

@@ -18,7 +18,6 @@ export interface Teases {
   add(event: SyncEvent): void;
   /** Removes an event that the ledger has forgotten. */
   remove(event: SyncEvent): void;
-  given(name: string): number;
   received(name: string): number;
   /** Number of given teases by name of the nara. */
   givenByName(): ReadonlyMap<string, number>;
@@ -49,7 +48,6 @@ export function createTeases(): Teases {
   return {
     add: (event) => count(event, 1),
     remove: (event) => count(event, -1),
-    given: (name) => teasers.get(name)?.total ?? 0,
     received: (name) => received.get(name) ?? 0,
     givenByName: () => new Map([...teasers].map(([name, { total }]) => [name, total])),
     friendsOf(name) {

@@ -1,15 +1,5 @@
 /** Finds the events behind an opinion, and says which of them count. */
-import {
-  type Checkpoint,
-  checkpointStartS,
-  confirmedRestarts,
-  isOnlyReporter,
-  meanRestarts,
-  meanStartTime,
-  mostRestartsOf,
-  type Opinions,
-  startTimesAfter,
-} from "./opinion.ts";
+import { type Checkpoint, type Opinions, restartsFrom, startTimeFrom } from "./opinion.ts";
 import type { Reason, ReasonStatus } from "./reasons.ts";
 import type { Reporter, Statement, SubjectReports } from "./reports.ts";
 import type { TrimmedMean } from "./trimmed-mean.ts";
@@ -34,40 +24,33 @@ function whyStartTime(
   reports: SubjectReports,
   checkpoint: Checkpoint | undefined,
 ): readonly Reason[] {
-  const checkpointS = checkpointStartS(checkpoint);
-  const mean = meanStartTime(reports.reporters());
+  const { startTimeS, mean } = startTimeFrom(reports, checkpoint);
   const reasons = reasonsFrom(reports, (statement, by) => {
     const value = statement.startTimeS;
-    const isLatest = checkpointS === 0 && statement === by.startTimeStatement;
-    return { value, status: isLatest ? statusWithin(mean, value) : "superseded" };
+    const isInMean = mean !== undefined && statement === by.startTimeStatement;
+    return { value, status: isInMean ? statusWithin(mean, value) : "superseded" };
   });
-  if (checkpoint === undefined || checkpointS === 0) return reasons;
-  return [{ id: checkpoint.id, status: "kept", reporter: "", value: checkpointS }, ...reasons];
+  if (checkpoint === undefined || mean !== undefined) return reasons;
+  return [{ id: checkpoint.id, status: "kept", reporter: "", value: startTimeS }, ...reasons];
 }
 
 function whyRestarts(
   reports: SubjectReports,
   checkpoint: Checkpoint | undefined,
 ): readonly Reason[] {
-  const reporters = reports.reporters();
-  const mean = meanRestarts(reporters);
+  const { restarts, confirmed, mean, laterStarts } = restartsFrom(reports, checkpoint);
   if (checkpoint === undefined) {
-    const highest = isOnlyReporter(reporters) ? mostRestartsOf(reporters) : undefined;
     return reasonsFrom(reports, (statement, by) => {
       const value = statement.restarts;
-      if (highest !== undefined) {
-        return { value, status: value === highest ? "kept" : "superseded" };
-      }
+      if (mean === undefined) return { value, status: value === restarts ? "kept" : "superseded" };
       const isLatest = statement === by.restartsStatement;
       return { value, status: isLatest ? statusWithin(mean, value) : "superseded" };
     });
   }
-  const { as_of_time, observation } = checkpoint.payload;
-  const confirmed = confirmedRestarts(reporters, mean);
-  const starts = startTimesAfter(reports, Number(as_of_time));
+  const { observation } = checkpoint.payload;
   const reasons = reasonsFrom(reports, (statement, by) => {
     const value = statement.restarts;
-    if (starts.has(statement.startTimeS)) return { value, status: "kept" };
+    if (laterStarts?.has(statement.startTimeS)) return { value, status: "kept" };
     const isLatest = confirmed > observation.restarts && statement === by.restartsStatement;
     if (!isLatest || value < confirmed) return { value, status: "superseded" };
     return { value, status: value === confirmed ? "kept" : "outlier" };

@@ -102,10 +102,10 @@ const maxConflicts = 500;
  * rarely reached.
  */
 const maxPins = 10_000;
-/** Must stay above `maxNeighbours` + `maxKeptKeys` + `maxIntroduced`, which is 9000. */
-const nearlyFullPins = 9_500;
+/** Must stay above `maxNeighbours` + `maxKeptKeys` + `maxIntroduced`, the keys that `makeRoom` keeps. */
+export const nearlyFullPins = 9_500;
 /** Number of names that all introducers together can add. */
-const maxIntroduced = maxPins / 2;
+export const maxIntroduced = maxPins / 2;
 /** An introducer without standing can only add names up to this number. */
 const maxIntroducedWithoutStanding = maxPins / 4;
 /** Number of names that one introducer can add: twice the largest planned network (500 naras). */

@@ -1,5 +1,5 @@
 /** Ends connections, also when the other end does not read or close. */
-import { type IncomingMessage, type Server, type ServerResponse, STATUS_CODES } from "node:http";
+import { type Server, type ServerResponse, STATUS_CODES } from "node:http";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { limitSmallPieces } from "./small-pieces.ts";
@@ -58,20 +58,21 @@ export function endUnreadAnswer(answer: ServerResponse, timeoutMs: number): void
  * keep their timers, streams and memory.
  */
 export function closeWaitingAnswers(server: Server): void {
-  server.on("request", addOpenAnswer);
+  const openAnswers = new WeakMap<Socket, Set<ServerResponse>>();
+  server.on("request", ({ socket }, answer) => {
+    const answers = openAnswers.get(socket) ?? watchAnswersOf(socket);
+    openAnswers.set(socket, answers);
+    addOpenAnswer(answers, answer);
+  });
 }
 
-const openAnswers = new WeakMap<Socket, Set<ServerResponse>>();
-
-function addOpenAnswer({ socket }: IncomingMessage, answer: ServerResponse): void {
-  const answers = openAnswers.get(socket) ?? watchAnswersOf(socket);
+function addOpenAnswer(answers: Set<ServerResponse>, answer: ServerResponse): void {
   answers.add(answer);
   answer.on("close", () => answers.delete(answer));
 }
 
 function watchAnswersOf(socket: Socket): Set<ServerResponse> {
   const answers = new Set<ServerResponse>();
-  openAnswers.set(socket, answers);
   socket.on("close", () => {
     for (const answer of answers) if (answer.socket === null) answer.destroy().emit("close");
   });

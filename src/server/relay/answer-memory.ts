@@ -80,9 +80,9 @@ export function createAnswerLimit(
     let waitingQuestions = 0;
     return {
       keepMemoryUntil: verifications.add,
-      async askForList(ask, isUrgent) {
+      async askForList(ask, options) {
         let leaveQueue: Release = () => {};
-        if (!isUrgent && waitingQuestions < limits.waitingQuestionsOfResident) {
+        if (!options?.isUrgent && waitingQuestions < limits.waitingQuestionsOfResident) {
           waitingQuestions += 1;
           leaveQueue = await waitInQueue();
           waitingQuestions -= 1;

@@ -31,11 +31,10 @@ export interface IngressParts {
   naraAt(authority: string): TargetNara | undefined;
 }
 
-const latestAnswers = new WeakMap<Duplex, ServerResponse>();
-
 /** The server does not listen yet. */
 export function createIngress(parts: IngressParts): Server {
   const { callerTimeoutMs } = parts.limits;
+  const latestAnswers = new WeakMap<Duplex, ServerResponse>();
   const server = createServer(
     {
       maxHeaderSize: 16 * 1024,

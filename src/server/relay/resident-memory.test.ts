@@ -59,12 +59,15 @@ function createServer() {
   /** A resident asks for a list of this size. Without `bytes`, it gets no answer. */
   const ask = async (name: string, bytes = 0, isUrgent = false): Promise<void> => {
     const resident = residentCalled(name);
-    const sent = await resident.askForList(async (question) => {
-      const bounds = { deadlineMs: 15_000, maxBodyBytes: bytes };
-      const answer = await question.send!("", requestOf(0), bounds);
-      if (answer.ok) await question.waitForReadPermit!();
-      return answer;
-    }, isUrgent);
+    const sent = await resident.askForList(
+      async (question) => {
+        const bounds = { deadlineMs: 15_000, maxBodyBytes: bytes };
+        const answer = await question.send!("", requestOf(0), bounds);
+        if (answer.ok) await question.waitForReadPermit!();
+        return answer;
+      },
+      { isUrgent },
+    );
     seen.push(`${name} ${sent.ok ? "read" : sent.refusal.type}`);
     if (sent.ok) resident.keepMemoryUntil(verify());
   };

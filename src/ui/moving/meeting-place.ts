@@ -1,6 +1,6 @@
 /** Leaves an encrypted nara at the server of this page, and fetches it there (src/server/web/meeting-places.ts). */
 import type { Outcome } from "../../nara/base/outcome.ts";
-import { meetingPlaceOf } from "../../worker/moving/moving-code.ts";
+import { meetingPlaceOf } from "../../worker/moving/moving-secrets.ts";
 import type { meetingPlaceTexts } from "../texts/en/meeting-place.ts";
 
 const askAgainAfterMs = 1500;

@@ -1,11 +1,7 @@
 /**
  * The code that moves a nara to another device. One device creates and shows it, as text and as a QR
- * code, and the other one reads it. The place where they meet at the server and the key of the parcel
- * follow from it, so the server never learns the key (docs/decisions/one-device.md).
+ * code, and the other one reads it (docs/decisions/one-device.md).
  */
-import { hkdf } from "@noble/hashes/hkdf.js";
-import { sha256 } from "@noble/hashes/sha2.js";
-import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 
 /** Without I, L, O and U, which people confuse with others. Each character has five bits. */
 const characters = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
@@ -40,13 +36,4 @@ export function readMovingCode(text: string): string | undefined {
   return isComplete ? inGroups(code) : undefined;
 }
 
-/** @returns 32 hexadecimal digits that name the place at the server */
-export const meetingPlaceOf = (code: string): string => bytesToHex(derived(code, "place", 16));
-
-/** @returns 32 bytes */
-export const parcelKeyOf = (code: string): Uint8Array => derived(code, "key", 32);
-
 const inGroups = (code: string): string => code.replace(/(.{4})(?=.)/g, "$1 ");
-
-const derived = (code: string, purpose: string, length: number): Uint8Array =>
-  hkdf(sha256, utf8ToBytes(code), utf8ToBytes("nara moving v1"), utf8ToBytes(purpose), length);

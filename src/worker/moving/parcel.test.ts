@@ -6,7 +6,8 @@ import { newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { nonceLength, seal } from "../../nara/identity/seal.ts";
 import { english } from "../../nara/texts/texts.ts";
 import { parseSettings } from "../settings.ts";
-import { meetingPlaceOf, newMovingCode, parcelKeyOf, readMovingCode } from "./moving-code.ts";
+import { newMovingCode, readMovingCode } from "./moving-code.ts";
+import { meetingPlaceOf, parcelKeyOf } from "./moving-secrets.ts";
 import { packNara, unpackNara } from "./parcel.ts";
 
 const ports = { clock: createSystemClock(), random: createSystemRandom() };

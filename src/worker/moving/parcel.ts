@@ -15,7 +15,7 @@ import { chunksOf, exportEvents } from "../event-files.ts";
 import { parseSettings, type Settings } from "../settings.ts";
 import type { NamedSoul } from "../soul-store.ts";
 import { earlierLife } from "./earlier-life.ts";
-import { parcelKeyOf } from "./moving-code.ts";
+import { parcelKeyOf } from "./moving-secrets.ts";
 
 export interface MovingNara extends NamedSoul {
   readonly settings: Settings;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { createNeighbourhood } from "../../neighbours/neighbourhood.ts";
+import { createNeighbourhood, maxNeighbours } from "../../neighbours/neighbourhood.ts";
 import { createVirtualClock } from "../../testing/virtual-clock.ts";
-import { createKeyring } from "../../trust/keyring.ts";
+import { createKeyring, maxIntroduced, nearlyFullPins } from "../../trust/keyring.ts";
 import { createStanding } from "../../trust/standing.ts";
 import { createKeptKeys, maxKeptKeys } from "./kept-keys.ts";
 import { stranger } from "./presence-change.ts";
@@ -75,4 +75,8 @@ test("many other keys cannot push out the key of a nara whose note is kept", () 
   for (let at = 0; at < maxKeptKeys; at++) pinAndKeep(`free-${at}`);
   expect(keyring.keyOf("alice")).toBe("alice's key");
   expect(keyring.keyOf("free-0")).toBeUndefined();
+});
+
+test("the keys of neighbours, kept keys and introduced keys together do not make the keyring nearly full", () => {
+  expect(maxNeighbours + maxKeptKeys + maxIntroduced).toBeLessThan(nearlyFullPins);
 });

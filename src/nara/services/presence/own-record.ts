@@ -19,6 +19,7 @@ import { nowS, type PresenceState } from "./state.ts";
 export interface OwnRecord {
   /**
    * False if a guide has signed the report. Otherwise true in these cases:
+   * - It is unsigned, and says that this nara restarted more than `maxStartDelayS` after its real start.
    * - It contradicts the record.
    * - It is a signed status change that contradicts the presence that this nara sees.
    * - It is unsigned and not imported, there is no record, and the guides have not answered yet.

@@ -23,7 +23,7 @@ const renewEveryMs = 15_000;
  */
 const aheadNs = 25_000_000_000n;
 
-export function createKeptChau(nara: ServiceContext): ChauAtRelay {
+export function createChauAtRelay(nara: ServiceContext): ChauAtRelay {
   const { leaveChau } = nara.mesh;
   if (leaveChau === undefined) return { renew: () => {}, withdraw: () => {} };
   let cancelNext: Cancel = () => {};
