@@ -11,6 +11,28 @@ const report = process.env.TEST_REPORT;
  */
 const inSharedProcesses = { isolate: false };
 
+/** These lie beside their code, but measure the memory of their process. They run with the attacks. */
+const memoryTests = [
+  "src/nara/ledger/shared-texts.test.ts",
+  "src/server/entry/sources.test.ts",
+  "src/server/plaza/packet-splitter.test.ts",
+  "src/server/plaza/sender-names.test.ts",
+  "src/server/web/web-server.test.ts",
+  "src/tunnel/byte-queue.test.ts",
+];
+
+/** These lie beside their code, but run whole servers or simulations for seconds. They run with the networks. */
+const slowTests = [
+  "sim/run.test.ts",
+  "src/server/bus/broker-bus.test.ts",
+  "src/server/entry/https-server.test.ts",
+  "src/server/plaza/embedded-plaza.test.ts",
+  "src/server/plaza/villages.test.ts",
+  "src/server/relay/relay-mesh.test.ts",
+  "src/server/relay/resident-tunnel.test.ts",
+  "src/server/relay/two-relays.test.ts",
+];
+
 export default defineConfig({
   test: {
     allowOnly: false,
@@ -39,7 +61,8 @@ export default defineConfig({
             "tests/networks/**",
             "tests/attacks/**",
             "tests/nats/**",
-            "sim/run.test.ts",
+            ...memoryTests,
+            ...slowTests,
           ],
           // Some run networks for hours of virtual time, and slow machines need real seconds for it.
           testTimeout: 30_000,
@@ -49,7 +72,7 @@ export default defineConfig({
       {
         test: {
           name: "attacks",
-          include: ["tests/attacks/**/*.test.ts"],
+          include: ["tests/attacks/**/*.test.ts", ...memoryTests],
           testTimeout: 120_000,
         },
       },
@@ -57,9 +80,10 @@ export default defineConfig({
         test: {
           name: "networks",
           ...inSharedProcesses,
-          include: ["tests/networks/**/*.test.ts", "sim/run.test.ts"],
-          testTimeout: 120_000,
-          hookTimeout: 120_000,
+          include: ["tests/networks/**/*.test.ts", ...slowTests],
+          // They share the cores with a simulation (scripts/test.mjs).
+          testTimeout: 180_000,
+          hookTimeout: 180_000,
         },
       },
       // These need the program nats-server.

@@ -6,8 +6,8 @@
  *     node scripts/test.mjs all         everything, except for engines, nats and ten-minutes
  *     node scripts/test.mjs unit e2e    these parts
  *
- * Types, lint and import rules count as one each, simulations as one per scenario. Simulations run beside
- * the unit tests, and end before the browsers start, which need a quiet machine.
+ * Types, lint, import rules and the build count as one each, simulations as one per scenario. Parts that
+ * use only one core run beside others (`stages`).
  */
 import { spawn } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
@@ -18,6 +18,7 @@ import { ensureChromium } from "./find-chromium.mjs";
 import { playwrightCounts, simulationCounts, vitestCounts } from "./test-counts.mjs";
 
 /** @import { Counts } from "./test-counts.mjs" */
+/** @typedef {(text: string) => void} OnOutput receives the output instead of the terminal */
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const reports = join(root, "test-results", "reports");
@@ -32,8 +33,8 @@ const graceMs = 5000;
 let isLeaving = false;
 
 /** These show most mistakes. All others run with `more`. */
-const quickScenarios = ["default-install", "churn", "partition", "checkpoint-day"];
-const quickSimulations = ["--scenario", quickScenarios.join(), "--small"];
+const quickScenarios = ["default-install", "partition"];
+const otherScenarios = ["all", ...quickScenarios.map((name) => `-${name}`)];
 /** Marks the end-to-end tests that belong to `npm test`. */
 const importantTag = "@important";
 /** Marks the test that also needs Firefox and WebKit. */
@@ -41,20 +42,43 @@ const enginesTag = "@engines";
 /** Marks end-to-end tests that take longer than all others together. They run only by their name. */
 const tenMinutesTag = "@ten-minutes";
 
-/** @type {{ readonly [part: string]: () => Promise<Counts> }} */
+/** Each further checker repeats much of the work. With the default of four, it takes twice the CPU time. */
+const typeCheck = ["--noEmit", "--checkers", "1"];
+
+/** @type {{ readonly [part: string]: (onOutput?: OnOutput) => Promise<Counts> }} */
 const parts = {
-  types: () =>
-    runAsOneTest(
-      ["typescript", "tsc", "--noEmit"],
-      ["typescript", "tsc", "-p", "tsconfig.nara.json", "--noEmit"],
+  types: async (onOutput) =>
+    asOneTest(
+      await runProgram("typescript", "tsc", typeCheck, { onOutput }),
+      await runProgram("typescript", "tsc", ["-p", "tsconfig.nara.json", ...typeCheck], {
+        onOutput,
+      }),
     ),
-  lint: () => runAsOneTest(["@biomejs/biome", "biome", "check", "--error-on-warnings", "."]),
-  imports: () =>
-    runAsOneTest(["vitest", "vitest", "run", "--project", "unit", "tests/import-rules.test.ts"]),
+  lint: async (onOutput) =>
+    asOneTest(
+      await runProgram("@biomejs/biome", "biome", ["check", "--error-on-warnings", "."], {
+        onOutput,
+      }),
+    ),
+  build: async (onOutput) =>
+    asOneTest(
+      await runNode("the build", [join(root, "scripts", "build.mjs"), "--if-needed"], { onOutput }),
+    ),
+  imports: async () =>
+    asOneTest(
+      await runProgram("vitest", "vitest", [
+        "run",
+        "--project",
+        "unit",
+        "tests/import-rules.test.ts",
+      ]),
+    ),
   unit: () => vitest("unit"),
   vectors: () => vitest("vectors"),
-  simulations: () => simulations(runningSimulations ?? startSimulations(quickSimulations)),
-  "more-simulations": moreSimulations,
+  simulations: (onOutput) =>
+    simulations(["--scenario", quickScenarios.join(), "--small"], onOutput),
+  "more-simulations": () => simulations(["--scenario", otherScenarios.join(), "--small"]),
+  "whole-day": (onOutput) => simulations(["--scenario", "churn"], onOutput),
   pages: () => playwright("pages", ["--grep", importantTag]),
   attacks: () => vitest("attacks"),
   networks: () => vitest("networks"),
@@ -65,8 +89,19 @@ const parts = {
   "ten-minutes": () => playwright("ten-minutes", ["--grep", tenMinutesTag]),
 };
 
-const quick = ["types", "lint", "unit", "vectors", "simulations", "pages"];
-const more = ["attacks", "networks", "more-simulations", "more-pages"];
+/**
+ * The order of the parts. In each stage, the two lists run at the same time, and the output of `beside` is
+ * printed afterwards. Browsers and attacks measure time, so nothing runs beside them.
+ */
+const stages = [
+  { main: ["imports", "unit", "vectors"], beside: ["types", "lint", "build", "simulations"] },
+  { main: ["pages", "attacks"], beside: [] },
+  { main: ["more-simulations", "networks"], beside: ["whole-day"] },
+  { main: ["more-pages", "nats", "engines", "ten-minutes"], beside: [] },
+];
+
+const quick = ["types", "lint", "build", "unit", "vectors", "simulations", "pages"];
+const more = ["attacks", "networks", "more-simulations", "whole-day", "more-pages"];
 /** @type {{ readonly [name: string]: readonly string[] }} */
 const groups = { quick, more, all: [...quick, ...more], e2e: ["pages", "more-pages"] };
 
@@ -79,27 +114,20 @@ if (unknown.length > 0) {
   process.exit(2);
 }
 
-/** @param {string} name */
-const isChosen = (name) => chosen.includes(name);
-
-const runningSimulations = isChosen("simulations") ? startSimulations(quickSimulations) : undefined;
 const total = { passed: 0, failed: 0 };
 /** @type {string[]} */
 const summary = [];
 /** @type {string[]} */
 const allFailures = [];
-for (const [name, run] of Object.entries(parts)) {
-  if (!isChosen(name)) {
-    continue;
-  }
-  console.log(`\n── ${name}`);
-  const { passed, failed, notRun, failures = [] } = await run();
-  total.passed += passed;
-  total.failed += failed;
-  summary.push(
-    `${name}: ${passed} passed, ${failed} failed${notRun > 0 ? `, ${notRun} not run` : ""}`,
-  );
-  allFailures.push(...failures);
+for (const { main, beside } of stages) {
+  let outputBeside = "";
+  await Promise.all([
+    runParts(main),
+    runParts(beside, (text) => {
+      outputBeside += text;
+    }),
+  ]);
+  print(outputBeside);
 }
 // Once more at the end, because the logs of CI keep only their last lines.
 if (allFailures.length > 0) console.log(`\nFailed:\n${allFailures.join("\n\n")}`);
@@ -108,16 +136,39 @@ console.log(`${total.passed} passed, ${total.failed} failed`);
 process.exitCode = total.failed > 0 ? 1 : 0;
 
 /**
- * Runs commands that count as one test.
+ * Runs the chosen ones of these parts one after the other, and adds their results to the summary.
  *
- * @param {...[string, string, ...string[]]} commands package, program, arguments
- * @returns {Promise<Counts>}
+ * @param {readonly string[]} names
+ * @param {OnOutput} [onOutput]
  */
-async function runAsOneTest(...commands) {
-  let failed = 0;
-  for (const [from, program, ...arguments_] of commands) {
-    failed = (await runProgram(from, program, arguments_)) === 0 ? failed : 1;
+async function runParts(names, onOutput) {
+  for (const name of names) {
+    const run = parts[name];
+    if (run === undefined || !chosen.includes(name)) continue;
+    (onOutput ?? print)(`\n── ${name}\n`);
+    const { passed, failed, notRun, failures = [] } = await run(onOutput);
+    total.passed += passed;
+    total.failed += failed;
+    summary.push(
+      `${name}: ${passed} passed, ${failed} failed${notRun > 0 ? `, ${notRun} not run` : ""}`,
+    );
+    allFailures.push(...failures);
   }
+}
+
+/** @param {string} text */
+function print(text) {
+  process.stdout.write(text);
+}
+
+/**
+ * Counts programs as one test.
+ *
+ * @param {...number} exitCodes
+ * @returns {Counts}
+ */
+function asOneTest(...exitCodes) {
+  const failed = exitCodes.every((code) => code === 0) ? 0 : 1;
   return { passed: 1 - failed, failed, notRun: 0 };
 }
 
@@ -125,53 +176,29 @@ async function runAsOneTest(...commands) {
 async function vitest(project) {
   const report = freshReport(project);
   const code = await runProgram("vitest", "vitest", ["run", "--project", project], {
-    TEST_REPORT: report,
+    env: { TEST_REPORT: report },
   });
   return countsOf(report, code, vitestCounts);
 }
 
 /**
- * Starts simulations in the background. Their output is printed later.
- *
  * @param {readonly string[]} which
- */
-function startSimulations(which) {
-  const script = join(root, "scripts", "sim.mjs");
-  const arguments_ = [...which, "--seed", "7", "--summary", "json"];
-  let output = "";
-  const onOutput = (/** @type {string} */ text) => {
-    output += text;
-  };
-  return runNode("the simulation", [script, ...arguments_], { onOutput }).then((code) => ({
-    code,
-    output,
-  }));
-}
-
-/**
- * @param {ReturnType<typeof startSimulations>} running
+ * @param {OnOutput} [onOutput]
  * @returns {Promise<Counts>}
  */
-async function simulations(running) {
-  const { code, output } = await running;
+async function simulations(which, onOutput = print) {
+  const script = join(root, "scripts", "sim.mjs");
+  const arguments_ = [script, ...which, "--seed", "7", "--summary", "json"];
+  let output = "";
+  const code = await runNode("the simulation", arguments_, {
+    onOutput(text) {
+      output += text;
+    },
+  });
   const lines = output.trimEnd().split("\n");
   const report = lines.pop();
-  console.log(lines.join("\n"));
+  onOutput(`${lines.join("\n")}\n`);
   return failedUnless(code === 0, simulationCounts(report ?? ""));
-}
-
-/** The other scenarios in their test size, and beside them a whole day of fifty naras. */
-async function moreSimulations() {
-  const others = ["all", ...quickScenarios.map((name) => `-${name}`)].join();
-  const [small, day] = await Promise.all([
-    simulations(startSimulations(["--scenario", others, "--small"])),
-    simulations(startSimulations(["--scenario", "churn"])),
-  ]);
-  return {
-    passed: small.passed + day.passed,
-    failed: small.failed + day.failed,
-    notRun: small.notRun + day.notRun,
-  };
 }
 
 /**
@@ -188,8 +215,7 @@ async function playwright(part, filter) {
   }
   const report = freshReport(part);
   const code = await runProgram("@playwright/test", "playwright", ["test", ...filter], {
-    CHROMIUM: chromium,
-    TEST_REPORT: report,
+    env: { CHROMIUM: chromium, TEST_REPORT: report },
   });
   return countsOf(report, code, playwrightCounts);
 }
@@ -233,13 +259,13 @@ function failedUnless(hasPassed, counts) {
  * @param {string} from name of the package
  * @param {string} program
  * @param {readonly string[]} arguments_
- * @param {Record<string, string>} [env]
+ * @param {Parameters<typeof runNode>[2]} [options]
  */
-function runProgram(from, program, arguments_, env = {}) {
+function runProgram(from, program, arguments_, options = {}) {
   const manifest = require.resolve(`${from}/package.json`);
   const { bin } = require(manifest);
   const path = join(dirname(manifest), typeof bin === "string" ? bin : bin[program]);
-  return runNode(program, [path, ...arguments_], { env });
+  return runNode(program, [path, ...arguments_], options);
 }
 
 /**
@@ -251,7 +277,7 @@ function runProgram(from, program, arguments_, env = {}) {
  * @param {readonly string[]} arguments_
  * @param {object} options
  * @param {Record<string, string>} [options.env]
- * @param {(text: string) => void} [options.onOutput] receives the output instead of the terminal
+ * @param {OnOutput | undefined} [options.onOutput]
  * @returns {Promise<number>}
  */
 function runNode(program, arguments_, { env = {}, onOutput }) {
