@@ -385,8 +385,10 @@ export const shutdownDeadlineMs = 2_500;
  * Added to the shutdown time when memories must be written. A slow disk writes 100 MB in that time.
  */
 export const dumpDeadlineMs = 20_000;
-/** Time between two updates of the files with visitors and embedded naras. A crash loses later changes. */
+/** Time between two updates of the files beside the souls. A crash loses later changes. */
 export const stateFilesWrittenEveryMs = 60_000;
+/** The first update comes earlier. By then, the residents have joined and said hey_there. */
+export const stateFilesFirstWrittenMs = 20_000;
 /** Time between two residents that join, so that not all howdys come at the same time. */
 export const residentStaggerMs = 400;
 /** A vote about a checkpoint needs six neighbours, so seven residents can vote about each of them. */

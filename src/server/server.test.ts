@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import { get } from "node:https";
 import { createServer } from "node:net";
@@ -300,6 +300,15 @@ test("souls from a file become residents with their names", async () => {
   writeFileSync(file, text);
   const server = await running(`--port 0 --plaza-tcp off --souls ${file}`);
   expect(server.residents).toEqual([nameFromSeed(first.seed), "maria-luisa"]);
+});
+
+test("a start that fails stores no souls, so that they are still new at the next start", async () => {
+  const file = join(page.folder, "souls.txt");
+  const { port } = new URL((await running("--port 0 --plaza-tcp off --residents 0")).url);
+  expect(await refusalOf(`--port ${port} --plaza-tcp off --souls ${file}`)).toContain(port);
+  expect(existsSync(file)).toBe(false);
+  await running(`--port 0 --plaza-tcp off --residents 1 --souls ${file}`);
+  expect(existsSync(file)).toBe(true);
 });
 
 test("a wrong souls file is refused with file and line, without showing the soul", async () => {

@@ -29,6 +29,7 @@ import {
   type PlazaClientLimits,
   plazaClientLimits,
   readAheadOfPausedBytes,
+  stateFilesFirstWrittenMs,
   stateFilesWrittenEveryMs,
 } from "./limits.ts";
 import type { Options } from "./options.ts";
@@ -48,6 +49,7 @@ import { createLineFile } from "./residents/line-file.ts";
 import { createMemories } from "./residents/memories.ts";
 import { withOutageLog } from "./residents/outage-log.ts";
 import { type ChosenResidents, chooseResidents } from "./residents/resident-souls.ts";
+import { createResidentUptimes } from "./residents/resident-uptimes.ts";
 import { type Resident, startResidents } from "./residents/residents.ts";
 import { createVisitors } from "./residents/visitors.ts";
 import { startWebApiServers, type WebApiServers } from "./residents/web-api-servers.ts";
@@ -135,7 +137,7 @@ export async function startServer(parts: ServerParts): Promise<Outcome<RunningSe
 async function startWith(
   parts: ServerParts,
   pages: Hono,
-  { identities, file: soulsFile }: ChosenResidents,
+  { identities, file: soulsFile, storeNewSouls }: ChosenResidents,
 ): Promise<Outcome<RunningServer>> {
   const { options } = parts;
   const memories = createMemories({
@@ -257,15 +259,15 @@ async function startWith(
     return webApis;
   }
 
-  const visitors =
+  storeNewSouls();
+  const fileParts = { clock, crypto, log: parts.log, residents: identities };
+  const historyFiles =
     soulsFile === undefined
-      ? undefined
-      : createVisitors({
-          file: `${soulsFile}.visitors`,
-          clock,
-          log: parts.log,
-          identities,
-        });
+      ? []
+      : [
+          createVisitors({ ...fileParts, file: `${soulsFile}.visitors` }),
+          createResidentUptimes({ ...fileParts, file: `${soulsFile}.uptimes` }),
+        ];
   const welcome = createWelcome({ clock, random });
   const residents = startResidents({
     identities,
@@ -279,7 +281,9 @@ async function startWith(
     create: parts.createResident,
     meshOf: ({ name, soul }) =>
       mesh?.connectResident({ name, publicKey: crypto.keyPair(soul.seed).publicKey }) ?? noMesh,
-    prepare: async (resident) => visitors?.introduceTo(resident),
+    prepare: async (resident) => {
+      for (const file of historyFiles) await file.introduceTo(resident);
+    },
     onJoined: (name, resident) => {
       embeddedNaras.add(resident);
       // On a plaza elsewhere, other servers would welcome the same naras.
@@ -299,8 +303,11 @@ async function startWith(
         })
       : undefined;
   const writeStateFiles = async (): Promise<void> => {
-    await Promise.all([visitors?.write(residents.joined()), embeddedNaras.write()]);
+    await Promise.all(
+      [...historyFiles, embeddedNaras].map((file) => file.write(residents.joined())),
+    );
   };
+  const firstWriteTimer = setTimeout(writeStateFiles, stateFilesFirstWrittenMs);
   const stateFilesTimer = setInterval(writeStateFiles, stateFilesWrittenEveryMs);
   const hostText = hostAndPort(options.host, port.value);
   const isTls = certificate.value !== undefined;
@@ -314,6 +321,7 @@ async function startWith(
       [plaza, villages].map(({ restart }) => restart(String(error))).includes(true),
     dump: () => memories.write(residents.joined()),
     stop: async () => {
+      clearTimeout(firstWriteTimer);
       clearInterval(stateFilesTimer);
       welcome.stop();
       stopDailyLife?.();

@@ -237,7 +237,7 @@ test("after a restart of all residents, nobody can take a visitor's name, or mak
       file: join(folder, "visitors"),
       clock,
       log: () => {},
-      identities: before.residents,
+      residents: before.residents,
     });
   await visitorsAt(before).write(before.residents);
 
@@ -266,7 +266,7 @@ test("after a restart of all residents, copies of a visitor's messages do not ma
       file: join(folder, "visitors"),
       clock,
       log: () => {},
-      identities: before.residents,
+      residents: before.residents,
     });
   const alice = before.network.join("alice", { meshIp: "100.64.0.99" });
   await before.network.clock.pass({ minutes: 8 });
@@ -301,7 +301,7 @@ test("after a restart of all residents, invented naras cannot push out the keys 
       file: join(folder, "visitors"),
       clock,
       log: () => {},
-      identities: before.residents,
+      residents: before.residents,
     });
   const alice = before.network.join("alice");
   await before.network.clock.pass({ minutes: 8 });

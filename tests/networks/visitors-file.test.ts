@@ -29,7 +29,7 @@ function createServer({ hasNewSouls = true } = {}) {
       file,
       clock,
       log: () => {},
-      identities: residentNames.map((name) => ({ name, isNewborn: hasNewSouls && starts === 1 })),
+      residents: residentNames.map((name) => ({ name, isNewborn: hasNewSouls && starts === 1 })),
     });
   let visitors = openFile();
   let residents: readonly Nara[] = [];

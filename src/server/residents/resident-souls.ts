@@ -23,6 +23,11 @@ export interface ChosenResidents {
   readonly identities: readonly Identity[];
   /** The file with their souls; undefined if these are not stored. */
   readonly file: string | undefined;
+  /**
+   * Adds the new souls to the file. Call this when nothing can prevent the start any more. Otherwise the
+   * next start would take them for old souls, whose start time the server does not know.
+   */
+  storeNewSouls(): void;
   /** Lets another server use the default file. Call this when the residents have stopped. */
   release(): void;
 }
@@ -38,16 +43,24 @@ export async function chooseResidents(
   const wanted = options.residents ?? defaultResidents;
   const warn = (text: string): void => log({ level: "warn", service: "souls", text });
   const newSouls = (release = () => {}): Outcome<ChosenResidents> =>
-    accept({ identities: mintResidents(wanted, random), file: undefined, release });
+    accept({
+      identities: mintResidents(wanted, random),
+      file: undefined,
+      storeNewSouls() {},
+      release,
+    });
 
   if (typeof options.souls === "string") {
     const isMissing = !existsSync(options.souls);
     const residents = residentsFromFile(options.souls, options.residents, random, warn);
     if (!residents.ok) return residents;
-    if (isMissing && existsSync(options.souls)) {
-      warn(`${options.souls} did not exist. It was created with new souls`);
-    }
-    return accept({ identities: residents.value, file: options.souls, release() {} });
+    const file = options.souls;
+    const storeNewSouls = (): void => {
+      residents.value.storeNewSouls();
+      if (isMissing && existsSync(file))
+        warn(`${file} did not exist. It was created with new souls`);
+    };
+    return accept({ ...residents.value, storeNewSouls, release() {} });
   }
   if (options.souls === false || defaultFile === undefined || wanted === 0) return newSouls();
   const lock = await lockFile(defaultFile);
@@ -57,14 +70,14 @@ export async function chooseResidents(
   }
   const residents = residentsFromFile(defaultFile, wanted, random, warn);
   if (residents.ok) {
-    return accept({ identities: residents.value, file: defaultFile, release: lock.release });
+    return accept({ ...residents.value, release: lock.release });
   }
   warn(`${residents.refusal}, so the residents have new souls`);
   return newSouls(lock.release);
 }
 
 /**
- * If the file has too few souls, new ones are added to it.
+ * If the file has too few souls, new ones are minted.
  *
  * @param wanted undefined: as many as there are in the file.
  */
@@ -73,17 +86,18 @@ function residentsFromFile(
   wanted: number | undefined,
   random: Random,
   warn: (text: string) => void,
-): Outcome<readonly Identity[]> {
+): Outcome<Omit<ChosenResidents, "release">> {
   const read = readSoulsFile(file);
   if (!read.ok) return read;
   const known = read.value;
   const count = wanted ?? (known.length || defaultResidents);
   const missing = mintResidents(Math.max(0, count - known.length), random, known);
-  if (missing.length > 0) {
+  const storeNewSouls = (): void => {
+    if (missing.length === 0) return;
     const added = addToSoulsFile(file, missing);
     if (!added.ok) warn(`${added.refusal}, so ${missing.length} residents have new souls`);
-  }
-  return accept([...known.slice(0, count), ...missing]);
+  };
+  return accept({ identities: [...known.slice(0, count), ...missing], file, storeNewSouls });
 }
 
 /**

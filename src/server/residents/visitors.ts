@@ -27,18 +27,19 @@ export interface VisitorsParts {
   readonly file: string;
   readonly clock: Pick<Clock, "nowNs">;
   readonly log: Log;
-  /** Those of all residents. `write` does nothing until all have joined, so that nobody is left out. */
-  readonly identities: readonly { readonly name: string; readonly isNewborn?: boolean }[];
+  /** `write` does nothing until all of them have joined, so that nobody is left out. */
+  readonly residents: readonly { readonly name: string; readonly isNewborn?: boolean }[];
 }
 
 const weekNs = 7n * 86_400_000_000_000n;
 /** As many as a nara has places for neighbours. */
 const maxVisitors = 2000;
 
-export function createVisitors({ file, clock, log, identities }: VisitorsParts): Visitors {
+export function createVisitors(parts: VisitorsParts): Visitors {
+  const { file, clock, log } = parts;
   const nowS = (): number => secondsOf(clock.nowNs());
   const startedS = nowS();
-  const residentNames = identities.map(({ name }) => name);
+  const residentNames = parts.residents.map(({ name }) => name);
   const lineFile = createLineFile(file, log);
   const stored: ReadonlyMap<string, Visitor> = new Map(
     lineFile.read((line) => readVisitor(line, startedS, residentNames)),
@@ -65,7 +66,7 @@ export function createVisitors({ file, clock, log, identities }: VisitorsParts):
 
   /** The life of a resident whose soul was minted in this run is certain, so it is stored at once. */
   const lifeOfNewborn = (name: string): LifeFacts | undefined =>
-    identities.some((identity) => identity.name === name && identity.isNewborn)
+    parts.residents.some((resident) => resident.name === name && resident.isNewborn)
       ? { startTimeS: startedS, restarts: 0, lastRestartS: startedS }
       : undefined;
 

@@ -1,0 +1,160 @@
+/**
+ * Remembers when the residents were online, in a file beside their souls. Each line contains the runs of
+ * one resident and its latest checkpoint. After a restart, all residents get the checkpoints back, and the
+ * runs as signed status changes. Other naras fetch these like all reports, so everybody counts the same
+ * uptimes (docs/decisions/reports.md).
+ */
+import type { MemoryOwner } from "../../nara/backup/restore.ts";
+import { nsOfMs, nsOfS } from "../../nara/base/nanoseconds.ts";
+import type { Clock, Crypto, Log } from "../../nara/base/ports.ts";
+import { encodeBase64 } from "../../nara/codec/base64.ts";
+import {
+  decodeSyncEvent,
+  encodeSyncEvent,
+  newSyncEvent,
+  type SyncEvent,
+  type SyncEventOf,
+  signSyncEvent,
+} from "../../nara/events/sync-event.ts";
+import type { Identity } from "../../nara/identity/identity.ts";
+import { oldestFirst } from "../../nara/sync/time-order.ts";
+import { stateFilesWrittenEveryMs } from "../limits.ts";
+import type { AskedResident } from "./embedded-naras.ts";
+import { createLineFile } from "./line-file.ts";
+
+type WithRuntime = Pick<AskedResident, "runtime">;
+
+export interface ResidentUptimes {
+  /** Tells a resident about the earlier runs of all. To be called before it joins. Never rejects. */
+  introduceTo(resident: Pick<MemoryOwner, "remember"> & WithRuntime): Promise<void>;
+  /** Writes the runs of these residents until now, or until their chau. Never rejects. */
+  write(residents: readonly WithRuntime[]): Promise<void>;
+}
+
+export interface ResidentUptimesParts {
+  readonly file: string;
+  readonly clock: Pick<Clock, "nowNs">;
+  readonly crypto: Pick<Crypto, "keyPair">;
+  readonly log: Log;
+  /** The first one signs the status changes, because it is a guide if there are any. */
+  readonly residents: readonly Identity[];
+}
+
+/** From the first hey_there of a resident to its chau, or to the last time when the file was written. */
+interface Run {
+  readonly fromNs: bigint;
+  readonly toNs: bigint;
+}
+
+interface History {
+  /** The oldest first. */
+  readonly runs: readonly Run[];
+  readonly checkpoint: SyncEventOf<"checkpoint"> | undefined;
+}
+
+/** Older runs count only if a checkpoint contains them. */
+const maxRuns = 50;
+/** A server that has crashed was down at the latest this long after it wrote the file. */
+const crashedWithinNs = nsOfMs(stateFilesWrittenEveryMs + 5_000);
+
+export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUptimes {
+  const { clock, crypto, residents } = parts;
+  const startedNs = clock.nowNs();
+  const lineFile = createLineFile(parts.file, parts.log);
+  /** By id, because a name can get another soul. */
+  const stored: ReadonlyMap<string, History> = new Map(lineFile.read(readHistory));
+  const histories = new Map(stored);
+  const returning = residents.flatMap(({ name, id, soul }) => {
+    const history = stored.get(id);
+    const publicKey = encodeBase64(crypto.keyPair(soul.seed).publicKey);
+    return history === undefined ? [] : [{ name, id, publicKey, ...history }];
+  });
+  const [signer] = residents.map(({ name, soul }) => ({ name, keys: crypto.keyPair(soul.seed) }));
+
+  const statusChange = (subject: string, online_state: string, atNs: bigint): SyncEvent[] => {
+    if (signer === undefined) return [];
+    const fields = { observer: signer.name, subject, type: "status-change", importance: 2n };
+    const event = newSyncEvent("observation", atNs, { ...fields, online_state });
+    return [signSyncEvent(event, signer.name, signer.keys)];
+  };
+
+  const changesOf = (
+    { name, runs, checkpoint }: History & { readonly name: string },
+    { ledger, projections }: WithRuntime["runtime"],
+  ): SyncEvent[] => {
+    // After a checkpoint, uptime counts only from the next change.
+    const afterCheckpointNs = nsOfS((checkpoint?.payload.as_of_time ?? 0n) + 1n);
+    // The resident may be unable to prove the checkpoint, because it does not know the voters yet.
+    const countedNs = projections.uptimes.checkpointOf(name) ? afterCheckpointNs : 0n;
+    const changes = runs.flatMap(({ fromNs, toNs }) => [
+      { state: "ONLINE", atNs: fromNs },
+      ...(fromNs < afterCheckpointNs && afterCheckpointNs < toNs
+        ? [{ state: "ONLINE", atNs: afterCheckpointNs }]
+        : []),
+      { state: "OFFLINE", atNs: toNs },
+    ]);
+    const lastNs = runs.at(-1)?.toNs ?? 0n;
+    // Others may have a checkpoint or an ONLINE report from the last minute before a crash.
+    if (!ledger.targeting("chau", name).some(({ tsNs }) => tsNs >= lastNs)) {
+      const downNs = lastNs + crashedWithinNs;
+      changes.push({ state: "OFFLINE", atNs: downNs < startedNs ? downNs : startedNs });
+    }
+    return changes
+      .filter(({ atNs }) => atNs >= countedNs)
+      .flatMap(({ state, atNs }) => statusChange(name, state, atNs));
+  };
+
+  const noteRun = ({ me, ledger, projections }: WithRuntime["runtime"]): void => {
+    const sinceStart = (kind: "hey-there" | "chau") =>
+      oldestFirst(ledger.targeting(kind, me.name)).filter(({ tsNs }) => tsNs >= startedNs);
+    const earlier = stored.get(me.id)?.runs ?? [];
+    const known = histories.get(me.id);
+    // The ledger may have forgotten the first hey_there since the last call.
+    const noted = known === stored.get(me.id) ? undefined : known?.runs.at(-1);
+    const fromNs = noted?.fromNs ?? sinceStart("hey-there")[0]?.tsNs;
+    if (fromNs === undefined) return;
+    const toNs = sinceStart("chau").at(-1)?.tsNs ?? clock.nowNs();
+    const latest = projections.uptimes.checkpointOf(me.name);
+    const isNewer =
+      (latest?.payload.as_of_time ?? 0n) > (known?.checkpoint?.payload.as_of_time ?? 0n);
+    histories.set(me.id, {
+      runs: [...earlier, { fromNs, toNs }].slice(-maxRuns),
+      checkpoint: isNewer ? latest : known?.checkpoint,
+    });
+  };
+
+  return {
+    async introduceTo({ remember, runtime }) {
+      // A checkpoint names its subject and its voters by their ids.
+      for (const { name, id, publicKey } of returning) runtime.keyring.pin(name, id, publicKey);
+      await remember(returning.flatMap(({ checkpoint }) => checkpoint ?? []));
+      await remember(returning.flatMap((resident) => changesOf(resident, runtime)));
+    },
+    async write(joined) {
+      for (const { runtime } of joined) noteRun(runtime);
+      await lineFile.write([...histories].map(lineOf));
+    },
+  };
+}
+
+/** `ID FROM-TO,FROM-TO,… [CHECKPOINT]`, with times in Unix nanoseconds. */
+function lineOf([id, { runs, checkpoint }]: readonly [string, History]): string {
+  const line = `${id} ${runs.map(({ fromNs, toNs }) => `${fromNs}-${toNs}`).join()}`;
+  return checkpoint === undefined ? line : `${line} ${encodeSyncEvent(checkpoint)}`;
+}
+
+/** @returns undefined if the line is damaged */
+function readHistory(line: string): [string, History] | undefined {
+  const [, id, times, text] =
+    /^(\S+) (\d{19}-\d{19}(?:,\d{19}-\d{19})*)(?: (.+))?$/.exec(line) ?? [];
+  if (id === undefined || times === undefined) return undefined;
+  const runs = times.split(",").map((run) => {
+    const [fromNs = 0n, toNs = 0n] = run.split("-").map(BigInt);
+    return { fromNs, toNs };
+  });
+  if (runs.some(({ fromNs, toNs }) => fromNs > toNs)) return undefined;
+  if (text === undefined) return [id, { runs, checkpoint: undefined }];
+  const event = decodeSyncEvent(text);
+  if (!event.ok || event.value.kind !== "checkpoint") return undefined;
+  return [id, { runs, checkpoint: event.value }];
+}

@@ -1,0 +1,206 @@
+/** The uptimes of residents after restarts and crashes of their server, with the help of its files. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
+import { encodeBase64 } from "../../src/nara/codec/base64.ts";
+import { createIdentity } from "../../src/nara/identity/identity.ts";
+import { bindSoul } from "../../src/nara/identity/soul.ts";
+import type { Nara } from "../../src/nara/nara.ts";
+import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createResidentUptimes } from "../../src/server/residents/resident-uptimes.ts";
+import { createVisitors } from "../../src/server/residents/visitors.ts";
+import { createNetwork, seedOf } from "../support/network.ts";
+
+const names = ["alice", "bob", "carol", "dave", "erin", "frank", "grace"];
+
+function createServer({ hasGuides = true } = {}) {
+  const crypto = createSimulatedCrypto();
+  const network = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
+  const { clock, broker, mesh } = network;
+  const folder = mkdtempSync(join(tmpdir(), "nara-uptimes-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const identities = names.map((name) =>
+    createIdentity(bindSoul(seedOf(`${name} of the seed`), name), name),
+  );
+  const guides = (hasGuides ? identities : []).map(({ name, soul }) => ({
+    name,
+    publicKey: encodeBase64(crypto.keyPair(soul.seed).publicKey),
+  }));
+  const nowS = (): number => secondsOf(clock.nowNs());
+  const openFiles = (isNewborn: boolean) => {
+    const residents = identities.map((identity) => ({ ...identity, isNewborn }));
+    const parts = { clock, crypto, residents, log: () => {} };
+    return [
+      createVisitors({ ...parts, file: join(folder, "visitors") }),
+      createResidentUptimes({ ...parts, file: join(folder, "uptimes") }),
+    ];
+  };
+  let files: ReturnType<typeof openFiles> = [];
+  let residents: readonly Nara[] = [];
+  const pages: Nara[] = [];
+  const earlierUptimesS = new Map<string, number>();
+  let startedNs = 0n;
+  /** A run begins with the first hey_there, which comes some seconds after the start. */
+  const trueUptimeS = ({ name, runtime }: Nara): number => {
+    const first = runtime.ledger.targeting("hey-there", name).find(({ tsNs }) => tsNs >= startedNs);
+    return (earlierUptimesS.get(name) ?? 0) + (first ? nowS() - secondsOf(first.tsNs) : 0);
+  };
+  const addressOf = (page: number): string => `100.64.1.${page + 1}`;
+
+  const write = async (): Promise<void> => {
+    for (const file of files) await file.write(residents);
+  };
+  const stopResidents = async (): Promise<void> => {
+    for (const resident of residents) earlierUptimesS.set(resident.name, trueUptimeS(resident));
+    await Promise.all([...residents.map((nara) => nara.stop()), clock.pass({ seconds: 10 })]);
+  };
+  const disconnectPages = (): void => {
+    broker.down();
+    for (const at of pages.keys()) mesh.unplug(addressOf(at));
+  };
+  return {
+    clock,
+    write,
+    async start(): Promise<readonly Nara[]> {
+      files = openFiles(files.length === 0);
+      residents = names.map((name, at) =>
+        network.join(name, {
+          meshIp: `100.64.0.${at + 1}`,
+          guides,
+          checkpointSchedule: "early",
+          startsLater: true,
+        }),
+      );
+      for (const file of files) {
+        await Promise.all([...residents.map(file.introduceTo), clock.pass({ seconds: 1 })]);
+      }
+      broker.up();
+      for (const at of pages.keys()) mesh.plugIn(addressOf(at));
+      startedNs = clock.nowNs();
+      for (const resident of residents) {
+        resident.start();
+        await clock.pass({ ms: 400 });
+      }
+      return residents;
+    },
+    async stop(): Promise<void> {
+      await stopResidents();
+      await write();
+      disconnectPages();
+    },
+    async crash(): Promise<void> {
+      disconnectPages();
+      await stopResidents();
+    },
+    openPage(name: string): void {
+      const meshIp = addressOf(pages.length);
+      pages.push(network.join(name, { meshIp, guides, checkpointSchedule: "when-asked" }));
+    },
+    /** What residents and pages believe about the uptimes of residents, if it is wrong. */
+    wrongUptimes(toleranceS = 5): readonly string[] {
+      return [...residents, ...pages].flatMap(({ name, runtime }) =>
+        residents.flatMap((subject) => {
+          const errorS =
+            runtime.projections.uptimes.uptimeOf(subject.name, nowS()) - trueUptimeS(subject);
+          return Math.abs(errorS) > toleranceS
+            ? [`${name} about ${subject.name}: ${errorS} s`]
+            : [];
+        }),
+      );
+    },
+    believedRestarts: (): ReadonlySet<number | undefined> =>
+      new Set(
+        [...residents, ...pages].flatMap((nara) =>
+          names.map((name) =>
+            name === nara.name ? nara.me().restarts : nara.neighbour(name)?.life.restarts,
+          ),
+        ),
+      ),
+  };
+}
+
+const checkpointAboutBob = (nara: Nara | undefined) =>
+  nara?.runtime.projections.uptimes.checkpointOf("bob")?.payload;
+
+test.each([{ hasGuides: true }, { hasGuides: false }])(
+  "residents that are alone keep their checkpoints and the uptime after them (guides: $hasGuides)",
+  async (settings) => {
+    const server = createServer(settings);
+    const [before] = await server.start();
+    await server.clock.pass({ minutes: 12 });
+    await server.stop();
+    await server.clock.pass({ hours: 8 });
+    const [after] = await server.start();
+    await server.clock.pass({ minutes: 3 });
+    expect(server.wrongUptimes()).toEqual([]);
+    expect(checkpointAboutBob(after)).toBeDefined();
+    expect(checkpointAboutBob(after)).toEqual(checkpointAboutBob(before));
+    server.openPage("heidi");
+    await server.clock.pass({ minutes: 8 });
+    expect(server.wrongUptimes()).toEqual([]);
+    expect(server.believedRestarts()).toEqual(new Set([1]));
+  },
+);
+
+test("the first checkpoint contains all earlier runs, also very short ones", async () => {
+  const server = createServer();
+  for (const seconds of [200, 12, 35]) {
+    await server.start();
+    await server.clock.pass({ seconds });
+    await server.stop();
+    await server.clock.pass({ minutes: 10 });
+  }
+  const [alice] = await server.start();
+  await server.clock.pass({ minutes: 11 });
+  expect(checkpointAboutBob(alice)?.observation.restarts).toBe(3n);
+  expect(server.wrongUptimes()).toEqual([]);
+});
+
+test("a page that stays open through restarts agrees with the residents", async () => {
+  const server = createServer();
+  await server.start();
+  server.openPage("heidi");
+  for (const minutes of [12, 2]) {
+    await server.clock.pass({ minutes });
+    await server.stop();
+    await server.clock.pass({ seconds: 30 });
+    await server.start();
+  }
+  await server.clock.pass({ minutes: 4 });
+  expect(server.wrongUptimes()).toEqual([]);
+  expect(server.believedRestarts()).toEqual(new Set([2]));
+});
+
+test.each([{ downMinutes: 1 }, { downMinutes: 30 }])(
+  "$downMinutes minutes after a crash are no uptime, also for a page that stays open",
+  async ({ downMinutes }) => {
+    const server = createServer();
+    await server.start();
+    server.openPage("heidi");
+    await server.clock.pass({ minutes: 12 });
+    await server.write();
+    await server.crash();
+    await server.clock.pass({ minutes: downMinutes });
+    await server.start();
+    await server.clock.pass({ minutes: 7 });
+    expect(server.wrongUptimes()).toEqual([]);
+    expect(server.believedRestarts().size).toBe(1);
+  },
+);
+
+test("the time after a crash is no uptime, also if only a page has the checkpoints of the last minute", async () => {
+  const server = createServer();
+  const [alice] = await server.start();
+  server.openPage("heidi");
+  await server.clock.pass({ seconds: 470 });
+  await server.write();
+  await server.clock.pass({ seconds: 59 });
+  expect(checkpointAboutBob(alice)).toBeDefined();
+  await server.crash();
+  await server.clock.pass({ minutes: 30 });
+  await server.start();
+  await server.clock.pass({ minutes: 7 });
+  expect(server.wrongUptimes(65)).toEqual([]);
+});
