@@ -113,7 +113,7 @@ export function createReports(
   /** The time in the last report that somebody came or left. */
   const reportedNs = new Map<string, bigint>();
 
-  /** The time of the last chau for which a missed absence was reported. */
+  /** The time of the last chau whose absence is reported, by this nara or by others. */
   const reportedChauNs = new Map<string, bigint>();
   let checks = 0;
 
@@ -231,16 +231,15 @@ export function createReports(
     if (reportedNs.get(name) !== atNs && state.takeReport(name)) emitChange(name, presence, atNs);
   };
 
-  /** Whether the reports show a nara as online from before its chau until its return. */
-  const isAbsenceUnreported = (name: string, leftNs: bigint, returnedNs: bigint): boolean => {
+  /** The last trusted status change about a nara before its return. */
+  const lastChangeBefore = (name: string, returnedNs: bigint) => {
     const changes = ledger
       .targeting("observation", name)
       .filter(
         ({ id, tsNs, payload }) =>
           tsNs < returnedNs && payload.online_state && ledger.isTrusted(id),
       );
-    const last = oldestFirst(changes).at(-1);
-    return last?.payload.online_state === "ONLINE" && last.tsNs < leftNs;
+    return oldestFirst(changes).at(-1);
   };
 
   /**
@@ -263,13 +262,17 @@ export function createReports(
       const next = events[at + 1];
       if (kind !== "chau" || next?.kind !== "hey-there" || leftNs <= doneUntilNs) continue;
       const isLatest = leftNs === lastChauNs && next.tsNs > startedNs - startTogetherNs;
-      if (!(isLatest || believesAllChaus) || !isAbsenceUnreported(name, leftNs, next.tsNs))
-        continue;
-      // The two reports count as one, so that the limit cannot leave the nara offline.
-      if (!state.takeReport(name)) return;
+      const last = (isLatest || believesAllChaus) && lastChangeBefore(name, next.tsNs);
+      // A report that it was online before its chau may still arrive, so the search is repeated.
+      if (!last) continue;
+      if (last.tsNs < leftNs) {
+        if (last.payload.online_state !== "ONLINE") continue;
+        // The two reports count as one, so that the limit cannot leave the nara offline.
+        if (!state.takeReport(name)) return;
+        emitChange(name, "OFFLINE", leftNs);
+        emitChange(name, "ONLINE", next.tsNs);
+      }
       setNewest(reportedChauNs, name, leftNs, maxNeighbours);
-      emitChange(name, "OFFLINE", leftNs);
-      emitChange(name, "ONLINE", next.tsNs);
     }
   };
 
