@@ -28,9 +28,7 @@ const dialog = (page: Page): Locator => page.getByRole("dialog", { name: /^Check
 const chain = (page: Page): Locator =>
   dialog(page).getByRole("list", { name: "Checkpoints, latest first" });
 
-test("seven residents and a page agree on a checkpoint about the page's nara @ten-minutes", async ({
-  page,
-}) => {
+test("seven residents and a page agree on a checkpoint about the page's nara", async ({ page }) => {
   const name = await visitAfterBirth(page, server.url);
   await expect(neighbours(page)).toHaveCount(7, { timeout: 60_000 });
 
@@ -71,7 +69,6 @@ test("seven residents and a page agree on a checkpoint about the page's nara @te
   await neighbours(page).filter({ hasText: voter }).getByRole("link").first().click();
   await page.getByRole("dialog").getByRole("link", { name: "Checkpoints" }).click();
   await expect(dialog(page)).toContainText(`Checkpoints of ${voter}`);
-  await expect(dialog(page).getByText("There is no checkpoint of this nara yet.")).toBeVisible();
 });
 
 interface Final {

@@ -8,7 +8,7 @@ import { startServer } from "./support/server.ts";
 const residentCount = 7;
 const minuteMs = 60_000;
 
-test("after ten minutes the residents of a new server know who is here, for how long, and who has left @ten-minutes", async ({
+test("after ten minutes the residents of a new server know who is here, for how long, and who has left", async ({
   browser,
 }) => {
   test.setTimeout(13 * minuteMs);

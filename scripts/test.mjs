@@ -2,8 +2,8 @@
  * `npm test`: runs its parts, even after one failed, and ends with one line, `N passed, N failed`.
  *
  *     node scripts/test.mjs             the quick parts
- *     node scripts/test.mjs more        what the quick parts leave out
- *     node scripts/test.mjs all         everything, except for engines, nats and ten-minutes
+ *     node scripts/test.mjs more        all other parts that need no more programs
+ *     node scripts/test.mjs all         everything: both of these, nats and engines
  *     node scripts/test.mjs unit e2e    these parts
  *
  * Types, lint, import rules and the build count as one each, simulations as one per scenario. Parts that
@@ -24,8 +24,8 @@ const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const reports = join(root, "test-results", "reports");
 const require = createRequire(import.meta.url);
 
-/** The longest part, `more-pages`, takes about 13 minutes on two slow cores. */
-const maxDurationMs = 30 * 60_000;
+/** The longest part, `more-pages`, takes about 16 minutes on two slow cores. */
+const maxDurationMs = 40 * 60_000;
 /** After SIGTERM a program may report which tests were running. */
 const graceMs = 5000;
 
@@ -39,8 +39,6 @@ const otherScenarios = ["all", ...quickScenarios.map((name) => `-${name}`)];
 const importantTag = "@important";
 /** Marks the test that also needs Firefox and WebKit. */
 const enginesTag = "@engines";
-/** Marks end-to-end tests that take longer than all others together. They run only by their name. */
-const tenMinutesTag = "@ten-minutes";
 
 /** Each further checker repeats much of the work. With the default of four, it takes twice the CPU time. */
 const typeCheck = ["--noEmit", "--checkers", "1"];
@@ -82,11 +80,9 @@ const parts = {
   pages: () => playwright("pages", ["--grep", importantTag]),
   attacks: () => vitest("attacks"),
   networks: () => vitest("networks"),
-  "more-pages": () =>
-    playwright("more-pages", ["--grep-invert", `${importantTag}|${enginesTag}|${tenMinutesTag}`]),
+  "more-pages": () => playwright("more-pages", ["--grep-invert", `${importantTag}|${enginesTag}`]),
   nats: () => vitest("nats"),
   engines: () => playwright("engines", ["--grep", enginesTag]),
-  "ten-minutes": () => playwright("ten-minutes", ["--grep", tenMinutesTag]),
 };
 
 /**
@@ -97,13 +93,18 @@ const stages = [
   { main: ["imports", "unit", "vectors"], beside: ["types", "lint", "build", "simulations"] },
   { main: ["pages", "attacks"], beside: [] },
   { main: ["more-simulations", "networks"], beside: ["whole-day"] },
-  { main: ["more-pages", "nats", "engines", "ten-minutes"], beside: [] },
+  { main: ["more-pages", "nats", "engines"], beside: [] },
 ];
 
 const quick = ["types", "lint", "build", "unit", "vectors", "simulations", "pages"];
 const more = ["attacks", "networks", "more-simulations", "whole-day", "more-pages"];
 /** @type {{ readonly [name: string]: readonly string[] }} */
-const groups = { quick, more, all: [...quick, ...more], e2e: ["pages", "more-pages"] };
+const groups = {
+  quick,
+  more,
+  all: [...quick, ...more, "nats", "engines"],
+  e2e: ["pages", "more-pages"],
+};
 
 const named = process.argv.slice(2);
 const chosen = (named.length === 0 ? ["quick"] : named).flatMap((name) => groups[name] ?? [name]);
