@@ -7,13 +7,13 @@ const networkReasons: Readonly<Record<string, string>> = {
   ENOTFOUND: "there is no such host:",
   EAI_AGAIN: "the host's name cannot be looked up:",
   ETIMEDOUT: "no answer in time from",
-  EHOSTUNREACH: "there is no way to",
-  ENETUNREACH: "there is no way to",
+  EHOSTUNREACH: "there is no route to",
+  ENETUNREACH: "there is no route to",
   ECONNRESET: "the connection was cut by",
   EPIPE: "the connection was cut by",
 };
 
-/** Messages of two faults, in the words of mqtt.js. */
+/** Messages of two faults, in the words of mqtt.js. It gives no error codes for them. */
 const connackTimeout = "connack timeout";
 const keepaliveTimeout = "Keepalive timeout";
 
@@ -43,6 +43,7 @@ export function reasonOfNodeSocket(fault: unknown, address: string): string {
     }
     if (code === "EPROTO" || code.startsWith("ERR_SSL")) return `${address} does not speak TLS`;
   }
+  // The library `ws` gives no error code for this.
   const refused = /Unexpected server response: (\d+)/.exec(message);
   if (refused !== null) return `${address} answers, but not with a plaza (HTTP ${refused[1]})`;
   return reasonOf(fault, address);

@@ -15,7 +15,7 @@ export const maxUntrustedAboutName = (capacity: number): number => Math.max(1000
 export const eventsPerCheck = 200;
 /** More than the number of names that can be above their limit together. */
 const maxCountedNames = 100;
-/** How many events of a reporter are kept before any event of a name that was just invented. */
+/** The newest events of a reporter, up to this number, are forgotten only after those of newcomers. */
 const keptFirst = { ofTheNameItself: 500, ofNaraThatStayed: 20 };
 
 /**
@@ -38,6 +38,7 @@ export function createNameLimit(
         const [reporter = ""] = reportersOf(event, trust);
         const keptOfOther = hasStayed(reporter) ? keptFirst.ofNaraThatStayed : 0;
         const kept = reporter === name ? keptFirst.ofTheNameItself : keptOfOther;
+        // Low ranks are kept. The events of each reporter are counted from 0, or from below 0 if some are kept first.
         const rank = counts.get(reporter) ?? -kept;
         counts.set(reporter, rank + 1);
         return { slot, rank };

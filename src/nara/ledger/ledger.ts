@@ -11,7 +11,7 @@
  * | `retention.ts`, `eviction-queue.ts` | decide which event is forgotten |
  * | `large-events.ts` | limits events with unusually long texts |
  * | `checkpoints-of-strangers.ts` | limits the checkpoints about naras without standing |
- * | `crowded-names.ts` | limits the events that naras without standing tell about one name |
+ * | `crowded-names.ts` | limits the events that naras without standing report about one name |
  * | `queries.ts` | computes restarts, uptime and round trips from the events about a nara |
  */
 

@@ -192,7 +192,7 @@ export function createIntake(parts: IntakeParts): Intake {
   return {
     whyNotWanted,
     begin(event, source, whyRefused) {
-      // An earlier event that still waits may contain the key.
+      // An earlier event that still waits may contain the key. Checkpoints have no author.
       const lacksKey =
         event.kind !== "checkpoint" &&
         !bringsKey(event) &&

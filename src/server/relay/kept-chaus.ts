@@ -31,7 +31,7 @@ export interface KeptChaus {
   stop(): void;
 }
 
-interface KeptChau {
+interface KeptChauEntry {
   /** Not checked yet. */
   readonly text: string;
   stopWaiting: Cancel;
@@ -39,7 +39,7 @@ interface KeptChau {
 
 export function createKeptChaus(parts: KeptChausParts): KeptChaus {
   const { clock, crypto, announced, keyOf, publish } = parts;
-  const kept = new Map<string, KeptChau>();
+  const kept = new Map<string, KeptChauEntry>();
 
   const forget = (name: string): void => {
     kept.get(name)?.stopWaiting();

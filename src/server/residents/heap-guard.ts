@@ -43,7 +43,8 @@ export function createHeapGuard(parts: HeapGuardParts): (usedShare: number) => v
   };
 
   return (usedShare) => {
-    if (clock.monotonicMs() - changedAtMs < pauseAfterChangeMs) return;
+    const isTooSoon = clock.monotonicMs() - changedAtMs < pauseAfterChangeMs;
+    if (isTooSoon || parts.residents().length === 0) return;
     const wanted = wantedEvents(usedShare);
     if (wanted === maxEvents) return;
     if (wanted < maxEvents) {

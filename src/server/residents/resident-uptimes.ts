@@ -71,11 +71,18 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
   });
   const [signer] = residents.map(({ name, soul }) => ({ name, keys: crypto.keyPair(soul.seed) }));
 
+  /** All residents get the same events, so each is signed only once. */
+  const signedById = new Map<string, SyncEvent>();
+  /** When the present run of each resident began, by id. */
+  const runStartsNs = new Map<string, bigint>();
+
   const statusChange = (subject: string, online_state: string, atNs: bigint): SyncEvent[] => {
     if (signer === undefined) return [];
     const fields = { observer: signer.name, subject, type: "status-change", importance: 2n };
     const event = newSyncEvent("observation", atNs, { ...fields, online_state });
-    return [signSyncEvent(event, signer.name, signer.keys)];
+    const signed = signedById.get(event.id) ?? signSyncEvent(event, signer.name, signer.keys);
+    signedById.set(event.id, signed);
+    return [signed];
   };
 
   const changesOf = (
@@ -85,7 +92,7 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
     // After a checkpoint, uptime counts only from the next change.
     const afterCheckpointNs = nsOfS((checkpoint?.payload.as_of_time ?? 0n) + 1n);
     // The resident may be unable to prove the checkpoint, because it does not know the voters yet.
-    const countedNs = projections.uptimes.checkpointOf(name) ? afterCheckpointNs : 0n;
+    const countsFromNs = projections.uptimes.checkpointOf(name) ? afterCheckpointNs : 0n;
     const changes = runs.flatMap(({ fromNs, toNs }) => [
       { state: "ONLINE", atNs: fromNs },
       ...(fromNs < afterCheckpointNs && afterCheckpointNs < toNs
@@ -100,7 +107,7 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
       changes.push({ state: "OFFLINE", atNs: downNs < startedNs ? downNs : startedNs });
     }
     return changes
-      .filter(({ atNs }) => atNs >= countedNs)
+      .filter(({ atNs }) => atNs >= countsFromNs)
       .flatMap(({ state, atNs }) => statusChange(name, state, atNs));
   };
 
@@ -110,9 +117,9 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
     const earlier = stored.get(me.id)?.runs ?? [];
     const known = histories.get(me.id);
     // The ledger may have forgotten the first hey_there since the last call.
-    const noted = known === stored.get(me.id) ? undefined : known?.runs.at(-1);
-    const fromNs = noted?.fromNs ?? sinceStart("hey-there")[0]?.tsNs;
+    const fromNs = runStartsNs.get(me.id) ?? sinceStart("hey-there")[0]?.tsNs;
     if (fromNs === undefined) return;
+    runStartsNs.set(me.id, fromNs);
     const toNs = sinceStart("chau").at(-1)?.tsNs ?? clock.nowNs();
     const latest = projections.uptimes.checkpointOf(me.name);
     const isNewer =
@@ -128,7 +135,8 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
       // A checkpoint names its subject and its voters by their ids.
       for (const { name, id, publicKey } of returning) runtime.keyring.pin(name, id, publicKey);
       await remember(returning.flatMap(({ checkpoint }) => checkpoint ?? []));
-      await remember(returning.flatMap((resident) => changesOf(resident, runtime)));
+      // One list for each resident, because a nara reads only a limited number of events from one list.
+      for (const resident of returning) await remember(changesOf(resident, runtime));
     },
     async write(joined) {
       for (const { runtime } of joined) noteRun(runtime);

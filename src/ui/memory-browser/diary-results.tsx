@@ -5,20 +5,20 @@ import { useTexts } from "../page-context.ts";
 import { memoryBrowserTexts } from "../texts/en/memory-browser.ts";
 import { EntryContent } from "../timeline/entry-content.tsx";
 import { Link } from "../views/navigation.tsx";
-import type { PageResult } from "./page-search.ts";
+import type { DiaryResult } from "./diary-search.ts";
 
-interface PageResultsProps {
-  readonly results: readonly PageResult[];
+interface DiaryResultsProps {
+  readonly results: readonly DiaryResult[];
   /** The naras with a profile. */
   readonly names: ReadonlySet<string>;
 }
 
-export const PageResults = (props: PageResultsProps) => {
+export const DiaryResults = (props: DiaryResultsProps) => {
   const texts = useTexts(memoryBrowserTexts);
   return (
-    <section class="page-results" aria-labelledby="page-results-title" tabindex="0">
-      <h3 id="page-results-title" class="diary-day">
-        {texts.onPage}
+    <section class="diary-results" aria-labelledby="diary-results-title" tabindex="0">
+      <h3 id="diary-results-title" class="diary-day">
+        {texts.inDiary}
       </h3>
       <ul class="diary">
         <Index each={props.results}>
@@ -26,7 +26,7 @@ export const PageResults = (props: PageResultsProps) => {
             <li class="entry">
               <EntryContent
                 entry={result().entry}
-                id={`page-result-${index}`}
+                id={`diary-result-${index}`}
                 hasProfile={props.names.has(result().entry.about) && !result().link}
               >
                 <Show when={result().link}>

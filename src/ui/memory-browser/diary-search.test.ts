@@ -3,7 +3,7 @@ import type { TimelineEntry } from "../../nara/view/view.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { jokes as spanishJokes } from "../texts/es/jokes.ts";
 import { loadTranslation } from "../texts/languages.ts";
-import { type PageContents, searchPage } from "./page-search.ts";
+import { type DiaryAndPostcards, searchDiaryAndPostcards } from "./diary-search.ts";
 
 const english = await loadTranslation("en");
 const nowMs = new Date(2026, 5, 10, 12).getTime();
@@ -17,7 +17,7 @@ const returned = (id: string, message: string, homeAtMs: number) => ({
   hops: [{ nara: "heron", stamp: "🌸", atMs: 0, signature: "" }],
 });
 const home = returned("home", "Greetings from the hill", nowMs - 2000);
-const contents: PageContents = {
+const contents: DiaryAndPostcards = {
   myName: "ann",
   nowMs,
   timeline: [
@@ -49,7 +49,7 @@ const contents: PageContents = {
 };
 
 const search = (words: string, kinds: readonly string[] = [], translation = english) =>
-  searchPage(translation, contents, { kinds, name: "", words });
+  searchDiaryAndPostcards(translation, contents, { kinds, name: "", words });
 const idsOf = (...query: Parameters<typeof search>) =>
   search(...query).map(({ entry }) => entry.id);
 
@@ -79,7 +79,7 @@ test("a story about several naras is found by its words", () => {
 });
 
 test("a name finds the postcards that this nara has stamped", () => {
-  const found = searchPage(english, contents, { kinds: [], name: "heron", words: "" });
+  const found = searchDiaryAndPostcards(english, contents, { kinds: [], name: "heron", words: "" });
   expect(found.map(({ entry }) => entry.id)).toEqual(["home", "album"]);
 });
 

@@ -15,13 +15,13 @@ import { entryOf } from "../timeline/stories.ts";
 import { withJoke } from "../with-joke.ts";
 import type { MemoryFilter } from "./memory-search.ts";
 
-export interface PageContents extends Pick<NaraView, "timeline" | "postcards"> {
+export interface DiaryAndPostcards extends Pick<NaraView, "timeline" | "postcards"> {
   readonly myName: string;
   readonly albumCards: readonly PostcardHome[];
   readonly nowMs: number;
 }
 
-export interface PageResult {
+export interface DiaryResult {
   readonly entry: TimelineEntry;
   /** Only postcards have it: where the card can be read. */
   readonly link?:
@@ -29,17 +29,17 @@ export interface PageResult {
     | { readonly view: "postcard"; readonly subject: string };
 }
 
-interface Searchable extends PageResult {
+interface Searchable extends DiaryResult {
   /** Texts that find it, besides the words of its entry. */
   readonly otherTexts: readonly string[];
 }
 
 /** Finds nothing without a name or words. @returns the latest first */
-export const searchPage = (
+export const searchDiaryAndPostcards = (
   translation: Translation,
-  contents: PageContents,
+  contents: DiaryAndPostcards,
   { kinds, name, words }: MemoryFilter,
-): readonly PageResult[] => {
+): readonly DiaryResult[] => {
   const wanted = (name || words).toLowerCase();
   if (wanted === "") return [];
   const jokes = translation.of(jokeTexts);
@@ -56,7 +56,7 @@ export const searchPage = (
 /** All stories, also those for which a day of the diary has no room. Without postcards. */
 const storiesIn = (
   translation: Translation,
-  { timeline, postcards, myName, nowMs }: PageContents,
+  { timeline, postcards, myName, nowMs }: DiaryAndPostcards,
 ): readonly Searchable[] => {
   const texts = translation.of(diaryTexts);
   const cards = postcardEntries(postcards, myName);
@@ -72,7 +72,7 @@ const storiesIn = (
 
 const postcardsIn = (
   translation: Translation,
-  { postcards: { home, underWay, carriedCards }, albumCards, myName }: PageContents,
+  { postcards: { home, underWay, carriedCards }, albumCards, myName }: DiaryAndPostcards,
 ): readonly Searchable[] => {
   const { aboutYou, toYou } = translation.of(diaryTexts);
   const { postcardUnderWay } = translation.of(memoryBrowserTexts);
@@ -106,8 +106,16 @@ const postcard = (
   atMs: number,
 ): Searchable => ({
   entry: {
-    ...{ id, kind: "social", icon: "💌", text, detail: message, atMs, about: writer },
-    ...{ signed: true, isEvent: false, isMine: true },
+    id,
+    kind: "social",
+    icon: "💌",
+    text,
+    detail: message,
+    atMs,
+    about: writer,
+    signed: true,
+    isEvent: false,
+    isMine: true,
   },
   otherTexts: [writer, ...hops.flatMap(({ nara, stamp }) => [nara, stamp])],
 });

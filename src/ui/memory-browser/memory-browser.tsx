@@ -23,10 +23,10 @@ import { EntryContent } from "../timeline/entry-content.tsx";
 import { keptInHistory } from "../views/kept-in-history.ts";
 import "./memory-browser.css";
 import { askWithJokes } from "./ask-with-jokes.ts";
+import { DiaryResults } from "./diary-results.tsx";
+import { searchDiaryAndPostcards } from "./diary-search.ts";
 import { KindFilter } from "./kind-filter.tsx";
 import { createMemorySearch, type MemorySearch } from "./memory-search.ts";
-import { PageResults } from "./page-results.tsx";
-import { searchPage } from "./page-search.ts";
 import { VirtualList } from "./virtual-list.tsx";
 
 interface MemoryBrowserProps {
@@ -74,10 +74,10 @@ export const MemoryBrowser = (props: MemoryBrowserProps) => {
     const { me, postcards } = client.view;
     const albumCards = album.latest.flatMap((souvenir) => postcardOf(souvenir) ?? []);
     const contents = { timeline, postcards, albumCards, myName: me.name, nowMs: Date.now() };
-    return searchPage(translation, contents, filter);
+    return searchDiaryAndPostcards(translation, contents, filter);
   });
   /** Without the events that the nara has found too, so it is empty until the nara has answered. */
-  const onlyOnPage = createMemo(() =>
+  const onlyInDiary = createMemo(() =>
     results().total() === undefined
       ? []
       : matchesOnPage().filter(({ entry }) => !(entry.isEvent && results().has(entry.id))),
@@ -103,7 +103,7 @@ export const MemoryBrowser = (props: MemoryBrowserProps) => {
     if (total === undefined) return texts.loading;
     if (!isFiltered()) return texts.total(total);
     const matching = texts.matching(total, client.view.memory.held);
-    return onlyOnPage().length === 0 ? matching : texts.withOthers(matching, onlyOnPage().length);
+    return onlyInDiary().length === 0 ? matching : texts.withOthers(matching, onlyInDiary().length);
   };
 
   return (
@@ -136,8 +136,8 @@ export const MemoryBrowser = (props: MemoryBrowserProps) => {
           </datalist>
         </label>
       </div>
-      <Show when={onlyOnPage().length > 0}>
-        <PageResults results={onlyOnPage()} names={neighbourNames()} />
+      <Show when={onlyInDiary().length > 0}>
+        <DiaryResults results={onlyInDiary()} names={neighbourNames()} />
         <Show when={results().total() !== 0}>
           <h3 class="diary-day">{texts.inMemory}</h3>
         </Show>
@@ -145,7 +145,7 @@ export const MemoryBrowser = (props: MemoryBrowserProps) => {
       <Show
         when={results().total() !== 0}
         fallback={
-          <Show when={onlyOnPage().length === 0}>
+          <Show when={onlyInDiary().length === 0}>
             <p class="empty">
               <span aria-hidden="true">🕸️</span>
               {texts.nothingFound}

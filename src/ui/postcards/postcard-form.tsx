@@ -36,11 +36,11 @@ export const PostcardForm = (props: { readonly onSent: () => void }) => {
       if (["", before].includes(message())) setMessage(latest);
     }),
   );
-  const [wasSent, setWasSent] = createSignal(false);
+  const [hasTriedToSend, setWasSent] = createSignal(false);
   const answer = createAnswer();
   const isTooLong = (): boolean => lengthOf(message()) > longestPostcard;
   const trouble = (): string | undefined =>
-    wasSent() || isTooLong() ? messageError(texts, message()) : undefined;
+    hasTriedToSend() || isTooLong() ? messageError(texts, message()) : undefined;
 
   const hint = (): string => {
     const { view } = client;

@@ -1,5 +1,7 @@
 /** How all languages round and group numbers and times. */
 
+import { clamp } from "../clamp.ts";
+
 export type TimeUnit = "s" | "min" | "h" | "days" | "years";
 
 /** A duration in its largest whole unit. There are always at least two days or years. */
@@ -27,7 +29,7 @@ export const withThinSpaces = (count: number): string =>
 
 /** One of five words for a trait from 0 to 100. */
 export const fifthOf = (trait: number, words: readonly string[]): string =>
-  words[Math.min(4, Math.max(0, Math.floor(trait / 20)))] ?? "";
+  words[clamp(Math.floor(trait / 20), 0, 4)] ?? "";
 
 /** "+2.1", "0", "−0.3". */
 export const withSign = (points: number): string => {

@@ -1,5 +1,7 @@
 /** Colour arithmetic: `#RRGGBB` ↔ OKLCH (Ottosson's OKLab matrices, CSS Color 4 §10) and WCAG contrast. */
 
+import { clamp } from "../clamp.ts";
+
 /** `l` 0–1, `c` 0–~0.37, `h` degrees 0–360. */
 export interface Oklch {
   readonly l: number;
@@ -74,7 +76,7 @@ const inGamut = (rgb: Rgb): boolean => rgb.every((part) => part >= -0.001 && par
 
 /** A number from 0 to 1 as two hexadecimal digits. */
 export const toByte = (part: number): string =>
-  Math.round(Math.min(1, Math.max(0, part)) * 255)
+  Math.round(clamp(part, 0, 1) * 255)
     .toString(16)
     .padStart(2, "0");
 

@@ -2,7 +2,9 @@
  * Derives the colours of the page from a nara's aura, for light and dark mode. All text has the
  * contrast of WCAG AA (4.5 : 1) for every aura (tokens.test.ts).
  */
+
 import type { Aura } from "../../nara/view/view.ts";
+import { clamp } from "../clamp.ts";
 import { contrast, hexToOklch, type Oklch, oklchToHex } from "./oklch.ts";
 
 export const tokenNames = [
@@ -86,7 +88,7 @@ const lightTokens = (primary: Oklch, secondary: Oklch): Tokens => {
     "hill-mid": oklchToHex({ l: 0.9, c: 0.062 * tint, h: primary.h }),
     "hill-near": hillNear,
     wall: oklchToHex({ l: 0.975, c: 0.018, h: 80 }),
-    roof: oklchToHex({ l: 0.66, c: Math.min(0.12, Math.max(0.05, secondary.c)), h: secondary.h }),
+    roof: oklchToHex({ l: 0.66, c: clamp(secondary.c, 0.05, 0.12), h: secondary.h }),
     lamp: oklchToHex({ l: 0.985, c: 0.028, h: 98 }),
     lit,
     unlit,
@@ -163,7 +165,7 @@ const readableColour = (
   let l = wanted.l;
   let hex = oklchToHex(wanted);
   while (grounds.some((ground) => contrast(hex, ground) < least) && l > 0 && l < 1) {
-    l = Math.min(1, Math.max(0, l + direction * 0.01));
+    l = clamp(l + direction * 0.01, 0, 1);
     hex = oklchToHex({ ...wanted, l });
   }
   return hex;

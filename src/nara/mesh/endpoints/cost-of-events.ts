@@ -1,6 +1,6 @@
 /**
  * Estimates how long it takes to read and add events. A sender pays this in advance, and the
- * difference later if the measured time is longer (router.ts). Reading, verifying and adding an event of 500
+ * difference later if reading (router.ts) or adding a zine (gossip-zine.ts) takes longer. Reading, verifying and adding an event of 500
  * bytes takes 0.1 ms. Signing the answer takes about 1 ms (`npm run bench -- answers`).
  */
 export const costOfEvents = (bodyBytes: number): number => 1 + bodyBytes / 5_000;

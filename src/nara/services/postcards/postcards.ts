@@ -101,7 +101,7 @@ export interface Postcards {
  * Postcards that are accepted from one nara in a minute. For each of them, this nara may send
  * requests to three others.
  */
-const perMinute = 30;
+const maxPostcardsPerMinute = 30;
 /** Senders whose rate is limited at the same time. */
 const maxSenders = 1000;
 
@@ -159,9 +159,9 @@ export function createPostcards(parts: PostcardsParts): Postcards {
     onChange();
     const next = nextCarriers(nara, card);
     if (next.length === 0) return refuse(stuckText);
-    const handed = await sendToFirstTaker(next, sendTo(nara, card));
-    if (handed.ok) return accept(undefined);
-    return refuse(forwardText(handed.refusal.name, handed.refusal.why));
+    const result = await sendToFirstTaker(next, sendTo(nara, card));
+    if (result.ok) return accept(undefined);
+    return refuse(forwardText(result.refusal.name, result.refusal.why));
   };
 
   const receive = (nara: ServiceContext, card: Postcard, sender: string) =>
@@ -190,7 +190,7 @@ export function createPostcards(parts: PostcardsParts): Postcards {
     const isWithinRate = createRateLimit(clock, maxSenders);
 
     const carry: Postcards["carry"] = async (card, sender, payer) => {
-      if (!isWithinRate(payer, perMinute)) return refuse("too many postcards at once");
+      if (!isWithinRate(payer, maxPostcardsPerMinute)) return refuse("too many postcards at once");
       const arrived: Outcome<ReceivedPostcard> = await receive(nara, card, sender);
       if (!arrived.ok) return arrived;
       const signed = arrived.value.card;
@@ -210,17 +210,17 @@ export function createPostcards(parts: PostcardsParts): Postcards {
       history.sent(card.id, nowMs(nara));
       onChange();
       let mayTravel = false;
-      const hand = sendTo(nara, card);
-      const handed = await sendToFirstTaker(next, async (name) => {
-        const sent = await hand(name);
+      const sendCardTo = sendTo(nara, card);
+      const result = await sendToFirstTaker(next, async (name) => {
+        const sent = await sendCardTo(name);
         if (!sent.ok) mayTravel ||= sent.refusal.mayTravel;
         return sent;
       });
-      if (handed.ok) history.taken(card.id, handed.value);
+      if (result.ok) history.taken(card.id, result.value);
       else if (!mayTravel) journeys.forget(card.id);
       onChange();
-      if (handed.ok || mayTravel || history.isHome(card.id)) return accept(card);
-      return refuse(texts.refusals.notTaken(handed.refusal.name, handed.refusal.why));
+      if (result.ok || mayTravel || history.isHome(card.id)) return accept(card);
+      return refuse(texts.refusals.notTaken(result.refusal.name, result.refusal.why));
     };
 
     const answer: Postcards["answer"] = async (id, stamp) => {

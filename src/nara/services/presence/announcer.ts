@@ -14,9 +14,9 @@ import { newspaperIntervalS } from "../../neighbours/chattiness.ts";
 import { evidenceDelayMs, missingAfterS } from "../../neighbours/evidence.ts";
 import { lifeFactsOf } from "./adopt-opinions.ts";
 import { afterMyChau, chauPayload } from "./chau.ts";
-import { createChauAtRelay } from "./chau-at-relay.ts";
 import { buzzOfMyHeyThere, heyTherePayload, maySendHeyThere } from "./hey-there.ts";
 import type { HowdySender } from "./howdy-sender.ts";
+import { createKeptChau } from "./kept-chau.ts";
 import { markOnline } from "./mark-online.ts";
 import { newspaper } from "./messages.ts";
 import { newspaperStatusText } from "./newspaper.ts";
@@ -88,7 +88,7 @@ export function createAnnouncer(
   let announcedAddress = "";
   let cancelAddressChange: Cancel = () => {};
   let omitsChau = false;
-  const chauAtRelay = createChauAtRelay(nara);
+  const keptChau = createKeptChau(nara);
   const mayPublishKey = createRateLimit(clock, 100);
 
   const canSend = (): boolean => nara.plazaIsOpen() || state.gossipsOnly;
@@ -154,7 +154,7 @@ export function createAnnouncer(
     nara.emit(heyThere, heyTherePayload({ ...me, meshIp: announcedAddress }));
     howdySender.heyThereSent();
     noteEvidence(isFirst ? secondEvidenceMs : undefined);
-    chauAtRelay.renew();
+    keptChau.renew();
   };
 
   const publishNewspaper = (): void => {
@@ -193,7 +193,7 @@ export function createAnnouncer(
       cancelAddressChange();
       if (lastHeyThereMs === undefined) return;
       // The relay has no chau of a nara with a new tunnel.
-      chauAtRelay.renew();
+      keptChau.renew();
       if (nara.mesh.address() === announcedAddress) return;
       cancelAddressChange = nara.after(addressSettledMs, () => {
         if (nara.plazaIsOpen() && nara.mesh.address() !== announcedAddress) sendHeyThere();
@@ -209,7 +209,7 @@ export function createAnnouncer(
     },
     omitChau() {
       omitsChau = true;
-      chauAtRelay.withdraw();
+      keptChau.withdraw();
     },
     sayChau({ forNow } = { forNow: false }) {
       if (omitsChau) return;
@@ -218,7 +218,7 @@ export function createAnnouncer(
       // for minutes.
       if (lastHeyThereMs === undefined) return;
       nara.emit(chau, chauPayload(me));
-      chauAtRelay.withdraw();
+      keptChau.withdraw();
     },
     whyChauIsFalse(saidAtNs) {
       // After later evidence, nobody believes the chau. It may be from before this nara's start.

@@ -8,7 +8,7 @@ import { encodeSyncEvent } from "../../events/sync-event.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { chauPayload } from "./chau.ts";
 
-export interface ChauAtRelay {
+export interface KeptChau {
   /** Leaves a new chau with the relay now, and then regularly until `withdraw`. */
   renew(): void;
   /** The relay must not publish it any more. */
@@ -23,7 +23,7 @@ const renewEveryMs = 15_000;
  */
 const aheadNs = 25_000_000_000n;
 
-export function createChauAtRelay(nara: ServiceContext): ChauAtRelay {
+export function createKeptChau(nara: ServiceContext): KeptChau {
   const { leaveChau } = nara.mesh;
   if (leaveChau === undefined) return { renew: () => {}, withdraw: () => {} };
   let cancelNext: Cancel = () => {};

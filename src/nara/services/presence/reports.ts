@@ -262,16 +262,18 @@ export function createReports(
       const next = events[at + 1];
       if (kind !== "chau" || next?.kind !== "hey-there" || leftNs <= doneUntilNs) continue;
       const isLatest = leftNs === lastChauNs && next.tsNs > startedNs - startTogetherNs;
-      const last = (isLatest || believesAllChaus) && lastChangeBefore(name, next.tsNs);
-      // A report that it was online before its chau may still arrive, so the search is repeated.
-      if (!last) continue;
-      if (last.tsNs < leftNs) {
-        if (last.payload.online_state !== "ONLINE") continue;
+      if (!isLatest && !believesAllChaus) continue;
+      const lastChange = lastChangeBefore(name, next.tsNs);
+      const isReported = lastChange !== undefined && lastChange.tsNs >= leftNs;
+      if (!isReported) {
+        // A report that it was online before its chau may still arrive, so the search is repeated later.
+        if (lastChange?.payload.online_state !== "ONLINE") continue;
         // The two reports count as one, so that the limit cannot leave the nara offline.
         if (!state.takeReport(name)) return;
         emitChange(name, "OFFLINE", leftNs);
         emitChange(name, "ONLINE", next.tsNs);
       }
+      // The absence is now reported, by this nara or by another one.
       setNewest(reportedChauNs, name, leftNs, maxNeighbours);
     }
   };
