@@ -204,6 +204,30 @@ test("a nara that sends too many postcards is refused, and others are not", asyn
   expect(byCarol.text).toMatch(/^failed to forward/);
 });
 
+test("free keys share one limit of postcards, also if a trusted nara passes them on", async () => {
+  const scene = await startNaras("alice", "bob");
+  const { network } = scene;
+  await network.clock.pass({ minutes: 11 });
+  const strangers = ["eve", "mallory", "trudy"];
+  for (const name of strangers) network.join(name);
+  await network.clock.pass({ seconds: 5 });
+  network.mesh.cut(scene.addressOf("alice"));
+  const isCarried = async (sender: string, card: Postcard): Promise<boolean> => {
+    const { text } = await deliverPostcard(scene, sender, "bob", card, { waitMs: 1 });
+    return !text.startsWith("too many postcards");
+  };
+  let carried = 0;
+  for (let n = 1n; n <= 20n; n++) {
+    for (const name of strangers) if (await isCarried(name, newPostcard(name, "hi", n))) carried++;
+  }
+  expect(carried).toBe(30);
+  const passedOn = (card: Postcard) => withHop(card, "alice", keyPairOf("alice"), 1n);
+  expect(await isCarried("alice", passedOn(newPostcard("eve", "hi", 21n)))).toBe(false);
+  const inOthersName = withHop(newPostcard("alice", "hi", 1n), "eve", keyPairOf("eve"), 1n);
+  expect(await isCarried("alice", passedOn(inOthersName))).toBe(false);
+  expect(await isCarried("alice", newPostcard("alice", "hi", 2n))).toBe(true);
+});
+
 test("postcards with copied headers do not use up the budget of the headers' owner", async () => {
   const scene = await startNaras("alice", "bob");
   const { network } = scene;

@@ -19,7 +19,12 @@ import {
   textOf,
 } from "../testing/mesh-nara.ts";
 import { createVirtualClock, type VirtualClock } from "../testing/virtual-clock.ts";
-import { costOfAdding, costOfEvents, costOfReading } from "./endpoints/cost-of-events.ts";
+import {
+  costOfAdding,
+  costOfEvents,
+  costOfReading,
+  costOfReadingAndSending,
+} from "./endpoints/cost-of-events.ts";
 import type { WorkBudget } from "./endpoints/work-budget.ts";
 import { signRequest, verifyResponse } from "./wire/auth.ts";
 
@@ -323,10 +328,10 @@ async function chargeFor(path: string, body: string) {
 test("work for an answer is counted once, by an estimate or by the measured time", async () => {
   const zine = zineOf(alice, [teaseBy(alice)]);
   const readingMs = costOfReading(zine.length);
-  // The last measured parts are adding the event, and the signature of the answer.
+  // The last measured parts are adding the event, the sign of life, making the answer, and signing it.
   expect(await chargeFor("/gossip/zine", zine)).toEqual({
     estimateMs: readingMs + costOfAdding(1, 0),
-    creditsMs: [readingMs, readingMs, costOfAdding(1, 0), 0],
+    creditsMs: [readingMs, readingMs, costOfAdding(1, 0), readingMs, readingMs, 0],
   });
   expect(await chargeFor("/events/sync", '{"from":"alice","mode":"sample"}')).toEqual({
     estimateMs: 0,
@@ -335,8 +340,9 @@ test("work for an answer is counted once, by an estimate or by the measured time
 });
 
 test("a sender pays for the real time if its body is slower to read than estimated", async () => {
-  for (const path of ["/dm", "/world/relay", "/mesh/message"]) {
-    expect((await chargeFor(path, "{}")).creditsMs).toEqual([costOfEvents(2), 0]);
+  expect((await chargeFor("/dm", "{}")).creditsMs).toEqual([costOfEvents(2), 0]);
+  for (const path of ["/world/relay", "/mesh/message"]) {
+    expect((await chargeFor(path, "{}")).creditsMs).toEqual([costOfReadingAndSending(2), 0]);
   }
   // The first part, four steps of reading, and the signature.
   const zine = `{"events":[${Array(1000).fill("{}")}]}`;

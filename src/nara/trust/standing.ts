@@ -239,3 +239,16 @@ const longer = (one: Acquaintance = stranger, other: Acquaintance = stranger): A
 /** It has been known for a day, and was online for at least half of that time. */
 const isSteady = ({ knownMinutes, onlineMinutes }: Acquaintance): boolean =>
   knownMinutes >= minutesPerDay && 2 * onlineMinutes >= knownMinutes;
+
+/** Free keys can use up a shared limit. So each of these groups has its own. */
+export type StandingGroup = "standing" | "stayed" | "new";
+export const standingGroupCount = 3;
+
+/** The group of the least trusted of these naras. */
+export function standingGroupOf(
+  standing: Pick<Standing, "has" | "hasStayed">,
+  names: readonly string[],
+): StandingGroup {
+  if (names.every((name) => standing.has(name))) return "standing";
+  return names.every((name) => standing.hasStayed(name)) ? "stayed" : "new";
+}

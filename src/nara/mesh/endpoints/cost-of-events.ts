@@ -4,6 +4,8 @@
  * bytes takes 0.1 ms. Signing the answer takes about 1 ms (`npm run bench -- answers`).
  */
 export const costOfEvents = (bodyBytes: number): number => 1 + bodyBytes / 5_000;
+/** The same for a message that makes this nara sign and send a request of its own. */
+export const costOfReadingAndSending = (bodyBytes: number): number => 5 + costOfEvents(bodyBytes);
 /** The time for reading. 4 MB take about 200 ms. */
 export const costOfReading = (bodyBytes: number): number => 1 + bodyBytes / 20_000;
 /**

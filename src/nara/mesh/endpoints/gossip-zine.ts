@@ -87,11 +87,13 @@ export function gossipZineEndpoint(parts: GossipZineParts): Endpoint {
         take: (events, source) =>
           intake.take(events, source, (work) => workBudget.measure(payer, work, credit)),
         countDrop: parts.countDrop,
-        signOfLife: parts.onSignOfLife,
+        signOfLife: (name, atS) => measure(() => parts.onSignOfLife(name, atS)),
       });
-      const contents = parts.zineContents();
-      parts.onZine?.({ received: zine.ids.length, sent: contents.length });
-      return jsonText(writeZine(contents, { name: me.name, keyPair }, clock.nowNs()));
+      return measure(() => {
+        const contents = parts.zineContents();
+        parts.onZine?.({ received: zine.ids.length, sent: contents.length });
+        return jsonText(writeZine(contents, { name: me.name, keyPair }, clock.nowNs()));
+      });
     },
   };
 }

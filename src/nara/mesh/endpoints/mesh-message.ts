@@ -5,7 +5,7 @@
 import { maxFrameBytes } from "../../base/limits.ts";
 import { emptyAnswer, methodNotAllowed, textAnswer } from "../wire/answers.ts";
 import { senderIdOf } from "../wire/message.ts";
-import { costOfEvents } from "./cost-of-events.ts";
+import { costOfReadingAndSending } from "./cost-of-events.ts";
 import type { Endpoint, EndpointParts } from "./endpoint.ts";
 
 type MeshMessageParts = Pick<EndpointParts, "keyring" | "receiveMessage" | "countDrop">;
@@ -15,7 +15,7 @@ export const meshMessageEndpoint = (parts: MeshMessageParts): Endpoint => ({
   isAuthenticated: true,
   onlyReads: false,
   maxBodyBytes: maxFrameBytes,
-  cost: costOfEvents,
+  cost: costOfReadingAndSending,
   async answer({ method, body, sender }) {
     if (method !== "POST") return methodNotAllowed();
     if (parts.receiveMessage === undefined) return textAnswer(503, "Runtime not ready");

@@ -7,7 +7,7 @@ import { maxFrameBytes } from "../../base/limits.ts";
 import { decodeGoStream } from "../../codec/go-types.ts";
 import { methodNotAllowed, successAnswer, textAnswer } from "../wire/answers.ts";
 import { postcard } from "../wire/postcard.ts";
-import { costOfAdding, costOfEvents } from "./cost-of-events.ts";
+import { costOfAdding, costOfReadingAndSending } from "./cost-of-events.ts";
 import type { Endpoint, EndpointParts } from "./endpoint.ts";
 import { lookUpKeys } from "./missing-keys.ts";
 
@@ -18,7 +18,7 @@ export const worldRelayEndpoint = (
   isAuthenticated: true,
   onlyReads: false,
   maxBodyBytes: maxFrameBytes,
-  cost: costOfEvents,
+  cost: costOfReadingAndSending,
   async answer({ method, body, sender, payer }) {
     if (method !== "POST") return methodNotAllowed();
     const read = decodeGoStream(postcard, body);

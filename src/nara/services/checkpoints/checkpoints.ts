@@ -36,6 +36,7 @@ import { forward, type Service, service } from "../../runtime/service.ts";
 import type { TimelineNote } from "../../runtime/timeline-note.ts";
 import type { Texts } from "../../texts/texts.ts";
 import type { IntakeSource } from "../../trust/judgement.ts";
+import { standingGroupCount, standingGroupOf } from "../../trust/standing.ts";
 import { findAgreement, trimmedMeans, votesNeeded } from "./agreement.ts";
 import { createBallotHistory } from "./ballot-history.ts";
 import type { CheckpointsView } from "./checkpoints-view.ts";
@@ -109,7 +110,6 @@ const minIntervalS = 600n;
  * and all others. Each proposal makes every nara sign and publish, so free keys must share a limit.
  */
 export const votesPerMinuteOfGroup = 60;
-const groupCount = 3;
 
 export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
   const history = createBallotHistory(parts.onChange);
@@ -305,11 +305,7 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
     const isIdDisputed = ({ subject, subject_id }: Proposal): boolean =>
       !nara.standing.has(subject) && nara.keyring.ownersOfId(subject_id).length > 1;
 
-    const isWithinRate = createRateLimit(clock, groupCount);
-    const groupOf = (name: string): string => {
-      if (nara.standing.has(name)) return "standing";
-      return nara.standing.hasStayed(name) ? "stayed" : "new";
-    };
+    const isWithinRate = createRateLimit(clock, standingGroupCount);
 
     const answerProposal = (request: Proposal): void => {
       if (parts.booting() || isPaused()) return;
@@ -319,7 +315,10 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
       }
       const latest = provenCheckpointOf(ledger, request.subject);
       const isTooSoon = latest && request.as_of_time - latest.payload.as_of_time < minIntervalS;
-      if (isTooSoon || !isWithinRate(groupOf(request.subject), votesPerMinuteOfGroup)) {
+      if (
+        isTooSoon ||
+        !isWithinRate(standingGroupOf(nara.standing, [request.subject]), votesPerMinuteOfGroup)
+      ) {
         nara.countDrop("rate_limited");
         return;
       }

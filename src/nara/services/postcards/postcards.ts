@@ -28,8 +28,9 @@ import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import { canCall } from "../../neighbours/reachable.ts";
 import { forward, type Service, type ServiceContext, service } from "../../runtime/service.ts";
 import { english, type Texts } from "../../texts/texts.ts";
+import { standingGroupCount, standingGroupOf } from "../../trust/standing.ts";
 import type { Delivery } from "../gossip/direct.ts";
-import { newPostcard } from "./chain.ts";
+import { hopsOf, newPostcard } from "./chain.ts";
 import {
   buzzOfHomecoming,
   buzzOfPassing,
@@ -102,6 +103,11 @@ export interface Postcards {
  * requests to three others.
  */
 const maxPostcardsPerMinute = 30;
+/**
+ * Postcards in a minute of all naras of a group together. Each one goes on to all residents of a server,
+ * which can take a tenth of a second.
+ */
+const maxPostcardsOfGroup = { standing: 120, stayed: 30, new: 30 };
 /** Senders whose rate is limited at the same time. */
 const maxSenders = 1000;
 
@@ -188,9 +194,19 @@ export function createPostcards(parts: PostcardsParts): Postcards {
       if (history.addSighting(actor, msOf(event.tsNs), nowMs(nara))) onChange();
     });
     const isWithinRate = createRateLimit(clock, maxSenders);
+    const isWithinGroupRate = createRateLimit(clock, standingGroupCount);
+
+    const hasRoomFor = (card: Postcard, sender: string, payer: string): boolean => {
+      // The originator signs nothing, so the first carrier may have invented the postcard.
+      const firstSigner = hopsOf(card)[0]?.nara ?? sender;
+      const group = standingGroupOf(nara.standing, [card.originator, firstSigner, sender]);
+      // Otherwise the postcards of free keys would use up the limit of a nara that passes them on.
+      if (!isWithinRate(`${group} ${payer}`, maxPostcardsPerMinute)) return false;
+      return card.originator === me || isWithinGroupRate(group, maxPostcardsOfGroup[group]);
+    };
 
     const carry: Postcards["carry"] = async (card, sender, payer) => {
-      if (!isWithinRate(payer, maxPostcardsPerMinute)) return refuse("too many postcards at once");
+      if (!hasRoomFor(card, sender, payer)) return refuse("too many postcards at once");
       const arrived: Outcome<ReceivedPostcard> = await receive(nara, card, sender);
       if (!arrived.ok) return arrived;
       const signed = arrived.value.card;

@@ -6,7 +6,7 @@ import { compareUtf8 } from "../../codec/utf8.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
 import type { Postcard } from "../../mesh/wire/postcard.ts";
 import { nearClout } from "../../projections/proximity.ts";
-import { hasVisited, hopsOf } from "./chain.ts";
+import { hopsOf } from "./chain.ts";
 
 /** A neighbour that is online and can be called. */
 export interface CarrierCandidate {
@@ -34,9 +34,10 @@ export function rankNextCarriers(
   online: readonly CarrierCandidate[],
 ): readonly string[] {
   const isFull = hopsOf(card).length >= maxPostcardHops - 1;
+  const visited = new Set(hopsOf(card).map(({ nara }) => nara));
   const fresh = online
     .filter(({ name }) => !isFull && name !== me.name && name !== card.originator)
-    .filter(({ name }) => !hasVisited(card, name))
+    .filter(({ name }) => !visited.has(name))
     .map(({ name, clout, place }) => ({ name, clout: nearClout(clout, me.place, place) }))
     .sort((a, b) => b.clout - a.clout || compareUtf8(a.name, b.name))
     .map(({ name }) => name);
