@@ -23,7 +23,7 @@ export interface RouteStart {
 }
 
 /**
- * The names of the next carriers, in the order in which they are tried. Empty if the postcard
+ * The names of the best next carriers, in the order in which they are tried. Empty if the postcard
  * cannot go on. The first one is the reference's choice. Equal clout is sorted by name. The
  * originator comes last: the postcard goes home if nobody else is left, if all others refuse it, or
  * if it is full.
@@ -35,16 +35,25 @@ export function rankNextCarriers(
 ): readonly string[] {
   const isFull = hopsOf(card).length >= maxPostcardHops - 1;
   const visited = new Set(hopsOf(card).map(({ nara }) => nara));
-  const fresh = online
-    .filter(({ name }) => !isFull && name !== me.name && name !== card.originator)
-    .filter(({ name }) => !visited.has(name))
-    .map(({ name, clout, place }) => ({ name, clout: nearClout(clout, me.place, place) }))
-    .sort((a, b) => b.clout - a.clout || compareUtf8(a.name, b.name))
-    .map(({ name }) => name);
+  // Sorting thousands of neighbours would take much longer than keeping the best ones.
+  let best: readonly RankedCarrier[] = [];
+  for (const { name, clout, place } of isFull ? [] : online) {
+    if (name === me.name || name === card.originator || visited.has(name)) continue;
+    const carrier = { name, clout: nearClout(clout, me.place, place) };
+    const worst = best[maxTries - 1];
+    if (worst === undefined || bestFirst(carrier, worst) < 0)
+      best = [...best, carrier].sort(bestFirst).slice(0, maxTries);
+  }
+  const fresh = best.map(({ name }) => name);
   const canGoHome =
     me.name !== card.originator && online.some(({ name }) => name === card.originator);
   return canGoHome ? [...fresh, card.originator] : fresh;
 }
+
+type RankedCarrier = Pick<CarrierCandidate, "name" | "clout">;
+
+const bestFirst = (one: RankedCarrier, other: RankedCarrier): number =>
+  other.clout - one.clout || compareUtf8(one.name, other.name);
 
 /** The reason why a peer has not accepted a postcard. */
 export interface NotTaken {
