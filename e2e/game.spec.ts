@@ -28,7 +28,9 @@ test("a page plays rock-paper-scissors with a resident, by keyboard alone", asyn
     await expect(game.getByRole("status")).toHaveText(told, { timeout: 9000 });
   }).toPass({ timeout: 60_000 });
   await expect(
-    game.getByText(/^Since your nara started: (1 won|0 won, 1 lost|.* 1 drawn)/),
+    game.getByText(
+      /^Against all neighbours, since your nara started: (1 won|0 won, 1 lost|.* 1 drawn)/,
+    ),
   ).toBeVisible();
   await expect(game.getByRole("button", { name: "Paper" })).toBeFocused();
 

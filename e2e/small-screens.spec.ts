@@ -57,6 +57,25 @@ test("with text of twice the size, a phone shows the name, the pages and whole t
   expect(await kinds.evaluate((row) => row.scrollWidth - row.clientWidth)).toBe(0);
 });
 
+test("the emoji of a trend is in front of my nara, and does not hide a neighbour", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await doubleTextSize(page);
+  await visitAfterBirth(page, server.url);
+  const shareOfFigure = await page
+    .locator(".hill .figure")
+    .first()
+    .evaluate((figure) => {
+      const { fontSize } = getComputedStyle(figure.querySelector(".worn") ?? figure);
+      return Number.parseFloat(fontSize) / figure.clientWidth;
+    });
+  expect(shareOfFigure).toBeLessThan(1 / 3);
+  const layerOf = (selector: string) =>
+    page.locator(selector).evaluate((part) => Number(getComputedStyle(part).zIndex));
+  expect(await layerOf(".pat .worn")).toBeGreaterThan(await layerOf(".pat .avatar"));
+});
+
 test("with text of twice the size, a phone shows the joke of a tease on the first screen", async ({
   page,
 }) => {

@@ -9,11 +9,11 @@ const meaningsIn = (flair: string, trend = "", trendEmoji = "") =>
   );
 
 test("each emoji of a flair is explained once, in order", () => {
-  expect(meaningsIn("🐚🪟🎷🍕🍕🐦🆒📡", "bob-style", "🎷")).toEqual([
+  expect(meaningsIn("🐚🪟🎷🍕🍕🍔🐦🆒📡", "bob-style", "🎷")).toEqual([
     "🐚 its soul was made for its name",
     "🪟 lives in a browser",
     "🎷 copies bob's style",
-    "🍕 what it likes",
+    "🍕🍔 what it likes",
     "🐦 the youngest of its neighbourhood",
     "🆒 its machine is idle",
     "📡 woke up less than two minutes ago",
@@ -37,6 +37,6 @@ test("an empty flair has no explanations, and a very long one has a limited numb
       flair: "🍕🍔🍦".repeat(500),
       trend: "",
       trendEmoji: "",
-    }),
-  ).toHaveLength(3);
+    }).map(({ mark }) => mark),
+  ).toEqual(["🍕", "🍔🍦"]);
 });

@@ -11,7 +11,7 @@ export interface FlairMark {
 /** The most emojis that are explained. The reference makes flairs of about twenty. */
 const maxMarks = 32;
 
-/** The emojis in order, each once. */
+/** The emojis in order, each once. All that the nara likes share one line. */
 export function legendOf(
   texts: typeof flairTexts,
   common: typeof commonTexts,
@@ -25,7 +25,12 @@ export function legendOf(
   const meanings = new Map(Object.entries(texts.marks));
   const marks = firstMarks(nara.flair, maxMarks);
   const legend = marks.map((mark, at) => ({ mark, meaning: meaningOf(mark, at) }));
-  return legend.filter(({ mark }, at) => marks.indexOf(mark) === at);
+  const distinct = legend.filter(({ mark }, at) => marks.indexOf(mark) === at);
+  const likings = distinct.filter(({ meaning }) => meaning === texts.liking);
+  const allLikings = { mark: likings.map(({ mark }) => mark).join(""), meaning: texts.liking };
+  return distinct
+    .filter((line) => likings.indexOf(line) < 1)
+    .map((line) => (line === likings[0] ? allLikings : line));
 
   function meaningOf(mark: string, at: number): string {
     const known = meanings.get(mark);

@@ -67,3 +67,18 @@ test("neighbours judge my nara, but not themselves", () => {
   expect(steps.find(({ name }) => name === "bob")?.byNeighbours).toBe(0);
   expect(steps.find(({ name }) => name === "ann")?.byNeighbours).toBe(opinionsOfMe[0]?.points);
 });
+
+test("several witnesses of one postcard are counted as reports, and teases are not", () => {
+  const social = (tsNs: bigint, type: string, actor: string, target: string, reason: string) =>
+    newSyncEvent("social", tsNs, { type, actor, target, reason });
+  const { steps } = ladderAfter(
+    (nowNs) => [
+      ...["c", "d", "e"].map((by) => social(nowNs, "observation", by, "bob", "journey-complete")),
+      social(nowNs, "tease", "ann", "bob", "random"),
+    ],
+    [],
+  );
+  const changesOf = (wanted: string) => steps.find(({ name }) => name === wanted)?.changes;
+  expect(changesOf("bob")).toMatchObject([{ times: 3, isReport: true }]);
+  expect(changesOf("ann")).toMatchObject([{ times: 1, isReport: false }]);
+});

@@ -9,6 +9,7 @@ import { expectedClout } from "../projections/expected-clout.ts";
 import type { Projections } from "../projections/projections.ts";
 import { dependsOnResonance } from "../projections/social-weight.ts";
 import type { Texts } from "../texts/texts.ts";
+import { isReport } from "./event-entries.ts";
 import type { CloutChange, CloutView } from "./view.ts";
 
 export interface CloutOrderParts {
@@ -109,6 +110,7 @@ function changesByName(
       atMs: msOf(event.tsNs),
       text,
       times: 0,
+      isReport: isReport(event),
       points: 0,
       isMatterOfTaste: event.kind === "social" && dependsOnResonance(event.payload.type),
     };

@@ -55,6 +55,20 @@ test("the timeline keeps the newest hundred entries", () => {
   expect(deltas.reduce(withDelta, start).timeline).toEqual(newest);
 });
 
+test("the timeline also keeps the newest fifty older entries that matter to the person", () => {
+  const personal: readonly TimelineEntry[] = [
+    ...Array.from({ length: 60 }, (_, at) => ({ ...entry(`tease ${at}`), action: "tease" })),
+    { ...entry("game"), kind: "game", isChallenger: true },
+    { ...entry("checkpoint"), kind: "checkpoint", isEvent: true },
+  ];
+  const ofOthers = { ...entry("tease of others"), action: "tease", isMine: false };
+  const routine = Array.from({ length: 100 }, (_, at) => entry(String(at)));
+  const deltas = [...personal, ofOthers, ...routine].map((one) => ({ timeline: [one] }));
+  const kept = [...personal.slice(-50), ...routine];
+  expect(mergeDeltas(deltas).timeline).toEqual(kept);
+  expect(deltas.reduce(withDelta, start).timeline).toEqual(kept);
+});
+
 function delta(): fc.Arbitrary<NaraViewDelta> {
   const name = fc.constantFrom("fox", "owl", "elk");
   return fc.record(

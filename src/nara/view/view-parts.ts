@@ -18,14 +18,16 @@ import type {
 } from "./view.ts";
 
 /** Lines of the timeline that are kept (docs/protocol/ui-and-api.md §a, Timeline). */
-export const timelineLength = 100;
+const timelineLength = 100;
+/** So many personal lines are kept, even if they are older. Routine fills the timeline in minutes. */
+const personalLength = 50;
 
 export const viewParts = {
   me: whole<MeView>(),
   /** One for each name, in any order. */
   neighbours: listBy<NeighbourView>("name"),
   /** Oldest first. */
-  timeline: newestOf<TimelineEntry>(timelineLength),
+  timeline: newestLines(),
   plaza: whole<PlazaView>(),
   mesh: whole<MeshView>(),
   postcards: whole<PostcardsView>(),
@@ -92,20 +94,24 @@ function listBy<Item extends object>(
 }
 
 /**
- * A list in order of time that keeps its newest items. Only new items are sent. They may be older
- * than others, for example if they were fetched after a sleep.
+ * The newest lines in order of time. Only new lines are sent. They may be older than others, for
+ * example if they were fetched after a sleep.
  */
-function newestOf<Item extends { readonly id: string; readonly atMs: number }>(
-  length: number,
-): ViewPart<readonly Item[], readonly Item[]> {
-  const newest = (lists: readonly (readonly Item[])[]) =>
+function newestLines(): ViewPart<readonly TimelineEntry[], readonly TimelineEntry[]> {
+  const newest = (lists: readonly (readonly TimelineEntry[])[]) => {
     // `flat` is many times slower, and this runs for each line of the timeline.
-    ([] as Item[])
+    const all = ([] as TimelineEntry[])
       .concat(...lists)
-      .sort((one, other) => one.atMs - other.atMs)
-      .slice(-length);
+      .sort((one, other) => one.atMs - other.atMs);
+    const personal = all.filter(isPersonal).slice(-personalLength);
+    return all.filter((line, at) => at >= all.length - timelineLength || personal.includes(line));
+  };
   return { key: "id", merge: newest, apply: (items, added) => newest([items, added]) };
 }
+
+/** Games that the person played, and the checkpoints, teases, waves and stamps of its nara. */
+const isPersonal = ({ isMine, isChallenger, kind, action = "" }: TimelineEntry): boolean =>
+  isMine && (isChallenger || kind === "checkpoint" || ["tease", "wave", "stamp"].includes(action));
 
 const partNames = Object.keys(viewParts) as readonly ViewPartName[];
 /** The same table with types that can be used in a loop. */

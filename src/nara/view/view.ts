@@ -348,7 +348,10 @@ export interface CloutChange {
   readonly id: string;
   readonly atMs: number;
   readonly text: string;
+  /** Number of events. */
   readonly times: number;
+  /** Each witness makes its own event, so `times` does not say how often it happened. */
+  readonly isReport: boolean;
   readonly points: number;
   /** The points depend on whether this nara likes it. */
   readonly isMatterOfTaste: boolean;

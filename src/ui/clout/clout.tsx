@@ -12,6 +12,7 @@ import { withSign } from "../texts/amounts.ts";
 import { cloutTexts } from "../texts/en/clout.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { Link } from "../views/navigation.tsx";
+import { WholeNames } from "../whole-names.tsx";
 import "./clout.css";
 import {
   hasClout,
@@ -22,6 +23,7 @@ import {
   placesFor,
   pointsFor,
   tasteText,
+  whenText,
 } from "./ladder.ts";
 
 export const Clout = () => {
@@ -82,6 +84,7 @@ const Ladder = (props: LadderProps) => {
         {(step) => (
           <Step
             step={step}
+            judge={props.judge}
             place={places().get(step.name) ?? 0}
             moved={props.judge === "mine" ? (moves().get(step.name) ?? 0) : 0}
             points={pointsOf(step)}
@@ -95,6 +98,7 @@ const Ladder = (props: LadderProps) => {
 
 interface StepProps {
   readonly step: CloutStep;
+  readonly judge: Judge;
   readonly place: number;
   /** Places up in the last hour; negative if it went down. */
   readonly moved: number;
@@ -103,9 +107,8 @@ interface StepProps {
 }
 
 const Step = (props: StepProps) => {
-  const { client, now } = usePage();
+  const { client } = usePage();
   const texts = useTexts(cloutTexts);
-  const { timeAgo } = useTexts(commonTexts);
   const isMine = (): boolean => props.step.name === client.view.me.name;
   return (
     <li class="step" data-mine={isMine() ? "" : undefined}>
@@ -119,7 +122,7 @@ const Step = (props: StepProps) => {
             </span>
           </span>
           <span class="step-name">
-            <bdi>{props.step.name}</bdi>
+            <WholeNames text={props.step.name} />
             <Show when={isMine()}> {texts.you}</Show>
             <Show when={props.moved !== 0}>
               <span class="step-moved" title={texts.moved(props.moved)}>
@@ -133,26 +136,8 @@ const Step = (props: StepProps) => {
           </span>
           <strong>{withSign(props.points)}</strong>
         </summary>
-        <Show when={props.step.changes.length > 0} fallback={<p class="soft">{texts.noChanges}</p>}>
-          <ul class="changes" aria-label={texts.changes}>
-            <For each={props.step.changes}>
-              {(change) => (
-                <li>
-                  <strong>{withSign(change.points)}</strong>
-                  <span>
-                    <Link view="event" subject={change.id}>
-                      <bdi>{change.text}</bdi>
-                    </Link>
-                    <span class="soft">
-                      {" "}
-                      {texts.changedWhen(change.times, timeAgo(now(), change.atMs))}{" "}
-                      {tasteText(texts, change, isMine())}
-                    </span>
-                  </span>
-                </li>
-              )}
-            </For>
-          </ul>
+        <Show when={props.judge === "mine"} fallback={<p class="soft">{texts.estimated}</p>}>
+          <Changes changes={props.step.changes} isMine={isMine()} />
         </Show>
         <Show when={!isMine()}>
           <Link view="nara" subject={props.step.name}>
@@ -161,6 +146,37 @@ const Step = (props: StepProps) => {
         </Show>
       </details>
     </li>
+  );
+};
+
+/** The reasons of my nara. Those of its neighbours are unknown. */
+const Changes = (props: { readonly changes: CloutStep["changes"]; readonly isMine: boolean }) => {
+  const { now } = usePage();
+  const texts = useTexts(cloutTexts);
+  const { timeAgo } = useTexts(commonTexts);
+  return (
+    <Show when={props.changes.length > 0} fallback={<p class="soft">{texts.noChanges}</p>}>
+      <p class="soft">{texts.changes}</p>
+      <ul class="changes">
+        <For each={props.changes}>
+          {(change) => (
+            <li>
+              <strong>{withSign(change.points)}</strong>
+              <span>
+                <Link view="event" subject={change.id}>
+                  <WholeNames text={change.text} />
+                </Link>
+                <span class="soft">
+                  {" "}
+                  {whenText(texts, change, timeAgo(now(), change.atMs))}{" "}
+                  {tasteText(texts, change, props.isMine)}
+                </span>
+              </span>
+            </li>
+          )}
+        </For>
+      </ul>
+    </Show>
   );
 };
 
@@ -199,7 +215,7 @@ const Fan = (props: FanProps) => (
     <Face name={props.name} size={44} />
     <span>
       <Link view="nara" subject={props.name}>
-        <bdi>{props.name}</bdi>
+        <WholeNames text={props.name} />
       </Link>{" "}
       {props.label} ({withSign(props.points)})
     </span>

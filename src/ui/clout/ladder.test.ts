@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { withSign } from "../texts/amounts.ts";
 import { cloutTexts, ordinal } from "../texts/en/clout.ts";
-import { medalFor, movesOf, ownPlaceText, placesFor, pointsFor } from "./ladder.ts";
+import { medalFor, movesOf, ownPlaceText, placesFor, pointsFor, whenText } from "./ladder.ts";
 
 const step = (name: string, points: number, byNeighbours: number) => ({
   ...{ name, points, byNeighbours, pointsBefore: 0, changes: [] },
@@ -63,4 +63,12 @@ test("a nara only moves if it had clout, and its own points have changed", () =>
 test("only the first three wear medals, and only if they have won clout", () => {
   expect([1, 2, 3, 4].map((place) => medalFor(place, 2))).toEqual(["🥇", "🥈", "🥉", ""]);
   expect([0.01, -1].map((points) => medalFor(1, points))).toEqual(["", ""]);
+});
+
+test("reports of witnesses are not told as the number of times that something happened", () => {
+  const told = (times: number, isReport: boolean) =>
+    whenText(cloutTexts, { times, isReport }, "just now");
+  expect(told(4, true)).toBe("4 reports by witnesses, the last one just now.");
+  expect(told(4, false)).toBe("4 times, last just now.");
+  expect(told(1, true)).toBe("just now.");
 });

@@ -45,6 +45,13 @@ export const hasClout = (points: readonly number[]): boolean =>
 export const medalFor = (place: number, points: number): string =>
   withSign(points).startsWith("+") ? (["🥇", "🥈", "🥉"][place - 1] ?? "") : "";
 
+/** How often and when. Reports are counted as such, because one postcard has many witnesses. */
+export const whenText = (
+  texts: typeof cloutTexts,
+  { times, isReport }: Pick<CloutChange, "times" | "isReport">,
+  ago: string,
+): string => (isReport && times > 1 ? texts.reportedWhen : texts.changedWhen)(times, ago);
+
 /** Whether my nara liked it. "" if it does not matter. @param isOwn my nara did it itself. */
 export const tasteText = (
   { taste }: typeof cloutTexts,

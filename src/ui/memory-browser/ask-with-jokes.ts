@@ -1,6 +1,7 @@
 /** The nara only knows the key of a joke. The joke that people read is a text of the page. */
 import type { Outcome } from "../../nara/base/outcome.ts";
 import type { MemoryPage, MemoryQuery } from "../../nara/view/view.ts";
+import { hasWords } from "../has-words.ts";
 import type { jokeTexts } from "../texts/en/jokes.ts";
 import { keyedJokes } from "../with-joke.ts";
 
@@ -11,9 +12,8 @@ export const askWithJokes =
   (jokes: typeof jokeTexts, ask: AskForPage): AskForPage =>
   (query) => {
     if (query.words === "") return ask(query);
-    const wanted = query.words.toLowerCase();
     const jokeKeys = keyedJokes(jokes)
-      .filter(([, joke]) => joke.toLowerCase().includes(wanted))
+      .filter(([, joke]) => hasWords(joke, query.words))
       .map(([key]) => key);
     return ask({ ...query, jokeKeys });
   };

@@ -4,6 +4,7 @@
  */
 import type { PostcardHome, PostcardHop, TimelineEntry } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
+import { hasWords } from "../has-words.ts";
 import { answerLink } from "../postcards/answer-link.ts";
 import { diaryTexts } from "../texts/en/diary.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
@@ -40,15 +41,13 @@ export const searchDiaryAndPostcards = (
   contents: DiaryAndPostcards,
   { kinds, name, words }: MemoryFilter,
 ): readonly DiaryResult[] => {
-  const wanted = (name || words).toLowerCase();
+  const wanted = name || words;
   if (wanted === "") return [];
   const jokes = translation.of(jokeTexts);
   return [...postcardsIn(translation, contents), ...storiesIn(translation, contents)]
     .filter(({ entry }) => kinds.length === 0 || kinds.includes(entry.kind))
     .filter(({ entry, otherTexts }) =>
-      [`${entry.text} ${withJoke(jokes, entry)}`, ...otherTexts].some((text) =>
-        text.toLowerCase().includes(wanted),
-      ),
+      hasWords([entry.text, withJoke(jokes, entry), ...otherTexts].join(" "), wanted),
     )
     .sort((one, other) => other.entry.atMs - one.entry.atMs);
 };
@@ -61,13 +60,17 @@ const storiesIn = (
   const texts = translation.of(diaryTexts);
   const cards = postcardEntries(postcards, myName);
   const entries = withPostcards(timeline, cards).filter((entry) => !cards.includes(entry));
-  return diaryOf(texts, entries, myName, nowMs, Number.POSITIVE_INFINITY)
+  // The diary joins games, and then does not tell their hands.
+  const games = entries.filter(({ kind }) => kind === "game");
+  const others = entries.filter(({ kind }) => kind !== "game");
+  const stories = diaryOf(texts, others, myName, nowMs, Number.POSITIVE_INFINITY)
     .flatMap(({ stories }) => [...stories.values()])
     .map((story) => ({
       entry: entryOf(texts, story, myName),
       // The diary says "you", and the event names my nara.
       otherTexts: story.naras.length === 1 ? [story.latest.text] : [],
     }));
+  return [...stories, ...games.map((entry) => ({ entry, otherTexts: [] }))];
 };
 
 const postcardsIn = (

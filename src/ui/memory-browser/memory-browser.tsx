@@ -103,7 +103,9 @@ export const MemoryBrowser = (props: MemoryBrowserProps) => {
     if (total === undefined) return texts.loading;
     if (!isFiltered()) return texts.total(total);
     const matching = texts.matching(total, client.view.memory.held);
-    return onlyInDiary().length === 0 ? matching : texts.withOthers(matching, onlyInDiary().length);
+    const others = onlyInDiary().length;
+    if (others === 0) return matching;
+    return total === 0 ? texts.onlyOthers(others) : texts.withOthers(matching, others);
   };
 
   return (

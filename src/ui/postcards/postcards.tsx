@@ -16,9 +16,11 @@ import { TravellingPostcard } from "./travelling-postcard.tsx";
 
 /** After a longer journey, the person may already be writing the next postcard. */
 const watchedForMs = 10_000;
+/** Home plays a journey until a minute after the return (`outdatedAfterMs`), and may play other news first. */
+const offersJourneyForMs = 30_000;
 
 export const Postcards = () => {
-  const { client } = usePage();
+  const { client, now } = usePage();
   const texts = useTexts(postcardTexts);
   const cards = client.view;
   /** Postcards stop waiting when they are under way. */
@@ -113,6 +115,11 @@ export const Postcards = () => {
             </p>
           }
         >
+          <Show when={now() - (cards.postcards.home[0]?.homeAtMs ?? 0) < offersJourneyForMs}>
+            <p>
+              <Link view="home">{texts.watchJourney}</Link>
+            </p>
+          </Show>
           <ul class="gallery" aria-label={texts.returnedList} ref={returned}>
             <For each={cards.postcards.home}>
               {(card, at) => <ReturnedPostcard card={card} id={`card-${at()}`} />}

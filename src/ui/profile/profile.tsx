@@ -26,7 +26,7 @@ import { ItsLife } from "./its-life.tsx";
 import { isCharacterKnown } from "./known-character.ts";
 import "./profile.css";
 import { openAlbum } from "../souvenirs/album.ts";
-import { scoreAgainst, sharedMemories } from "./shared-memories.ts";
+import { postcardsWith, scoreAgainst, sharedMemories } from "./shared-memories.ts";
 import { UnknownNara } from "./unknown-nara.tsx";
 
 /** @param props.name any text, because it comes from the address. */
@@ -165,10 +165,12 @@ const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean
     everyMs: 15_000,
   });
   const [souvenirs] = createResource(openAlbum().read);
+  const ownSouvenirs = () =>
+    souvenirs.latest?.filter(({ nara }) => nara.id === client.view.me.id) ?? [];
   const games = () =>
     scoreAgainst(
       props.name,
-      souvenirs.latest?.filter(({ nara }) => nara.id === client.view.me.id) ?? [],
+      ownSouvenirs(),
       client.view.games.opponents.find(({ name }) => name === props.name),
     );
   return (
@@ -182,6 +184,7 @@ const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean
                 texts,
                 props.knowsCharacter ? found() : { ...found(), opinionOfMe: 0 },
                 games(),
+                postcardsWith(props.name, ownSouvenirs(), client.view.postcards),
                 now(),
               )}
               fallback={<li class="soft">{texts.nothingShared}</li>}

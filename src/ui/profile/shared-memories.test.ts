@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import type { AcquaintanceView } from "../../nara/view/view.ts";
 import { handIcons } from "../../worker/protocol.ts";
-import { gameSouvenir } from "../souvenirs/souvenir.ts";
+import { gameSouvenir, postcardSouvenir } from "../souvenirs/souvenir.ts";
 import { sampleView } from "../testing/sample-view.ts";
 import { profileTexts } from "../texts/en/profile.ts";
 import { profile } from "../texts/es/profile.ts";
-import { scoreAgainst, sharedMemories } from "./shared-memories.ts";
+import { postcardsWith, scoreAgainst, sharedMemories } from "./shared-memories.ts";
 
 const stranger: AcquaintanceView = {
   sinceMs: 0,
@@ -13,6 +13,8 @@ const stranger: AcquaintanceView = {
   postcardsPassedOn: 0,
   opinionOfMe: 0,
 };
+
+const noCards = { mine: 0, its: 0, answered: 0 };
 
 const textsOf = (...parts: Parameters<typeof sharedMemories>): readonly string[] =>
   sharedMemories(...parts).map(({ text }) => text);
@@ -27,7 +29,7 @@ test("the character of a nara is one sentence", () => {
 });
 
 test("two naras remember only what they did together", () => {
-  expect(textsOf(profileTexts, stranger, undefined, 1e12)).toEqual([]);
+  expect(textsOf(profileTexts, stranger, undefined, noCards, 1e12)).toEqual([]);
   const friend: AcquaintanceView = {
     ...stranger,
     sinceMs: 1e12 - 3 * 86_400_000,
@@ -35,7 +37,7 @@ test("two naras remember only what they did together", () => {
     postcardsPassedOn: 1,
     opinionOfMe: 2.5,
   };
-  expect(textsOf(profileTexts, friend, { won: 2, lost: 0, drawn: 1 }, 1e12)).toEqual([
+  expect(textsOf(profileTexts, friend, { won: 2, lost: 0, drawn: 1 }, noCards, 1e12)).toEqual([
     "Your nara's oldest memory of you two is 3 days old.",
     "You have teased it once, and it has teased you 3 times.",
     "Games: you won 2, it won 0, 1 drawn.",
@@ -61,7 +63,28 @@ test("games in the album count, although the nara has forgotten them", () => {
 });
 
 test("a memory of this moment is not said to be 0 s old", () => {
-  expect(textsOf(profileTexts, { ...stranger, sinceMs: 1e12 }, undefined, 1e12)).toEqual([
+  expect(textsOf(profileTexts, { ...stranger, sinceMs: 1e12 }, undefined, noCards, 1e12)).toEqual([
     "Your nara's oldest memory of you two is under 1 min old.",
   ]);
+});
+
+test("postcards count by their signatures, although the nara remembers no event about them", () => {
+  const card = (id: string, carrier: string) => ({
+    ...{ id, message: "", sentAtMs: 0, homeAtMs: 0, atMs: 0 },
+    hops: [{ nara: carrier, stamp: "🌟", atMs: 0, signature: "" }],
+  });
+  const home = [card("1", "ann"), card("2", "bob")];
+  const album = [card("0", "ann"), ...home].map((one) => postcardSouvenir(one, sampleView(1, 0)));
+  const carriedCards = [
+    { ...card("3", "me"), from: "ann", answer: "🌟" },
+    { ...card("4", "me"), from: "ann", answer: "" },
+    { ...card("5", "me"), from: "bob", answer: "" },
+  ];
+  const cards = postcardsWith("ann", album, { home, carriedCards });
+  expect(textsOf(profileTexts, { ...stranger, postcardsPassedOn: 1 }, undefined, cards, 0)).toEqual(
+    [
+      "It has passed on 2 of your postcards.",
+      "You have passed on 2 of its postcards, and answered one with a stamp.",
+    ],
+  );
 });

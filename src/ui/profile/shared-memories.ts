@@ -1,6 +1,6 @@
 /** What my nara and a neighbour have done together. */
-import type { AcquaintanceView, Score } from "../../nara/view/view.ts";
-import { playedGameOf, type Souvenir } from "../souvenirs/souvenir.ts";
+import type { AcquaintanceView, PostcardsView, Score } from "../../nara/view/view.ts";
+import { playedGameOf, postcardOf, type Souvenir } from "../souvenirs/souvenir.ts";
 import type { profileTexts } from "../texts/en/profile.ts";
 
 export interface SharedMemory {
@@ -8,19 +8,33 @@ export interface SharedMemory {
   readonly text: string;
 }
 
+/** Numbers of postcards. */
+export interface SharedPostcards {
+  /** Those of my nara that the neighbour has signed. */
+  readonly mine: number;
+  /** Those of the neighbour that my nara has carried. */
+  readonly its: number;
+  /** Those of the neighbour that the person has answered with a stamp. */
+  readonly answered: number;
+}
+
 /** What the two have in common, one line each. */
 export const sharedMemories = (
   texts: typeof profileTexts,
   { sinceMs, teases, postcardsPassedOn, opinionOfMe }: AcquaintanceView,
   games: Score | undefined,
+  cards: SharedPostcards,
   nowMs: number,
 ): readonly SharedMemory[] => {
   const lines: SharedMemory[] = [];
   if (sinceMs > 0) lines.push({ icon: "🤝", text: texts.knownFor(nowMs - sinceMs) });
   if (teases.byMe + teases.ofMe > 0) lines.push({ icon: "😈", text: teasesText(texts, teases) });
   if (games !== undefined) lines.push({ icon: "✂️", text: texts.games(games) });
-  if (postcardsPassedOn > 0) {
-    lines.push({ icon: "✉️", text: texts.postcardsPassedOn(postcardsPassedOn) });
+  // Events also tell of postcards that got lost, but they arrive late or never.
+  const passedOn = Math.max(postcardsPassedOn, cards.mine);
+  if (passedOn > 0) lines.push({ icon: "✉️", text: texts.postcardsPassedOn(passedOn) });
+  if (cards.its > 0) {
+    lines.push({ icon: "💌", text: texts.postcardsCarried(cards.its, cards.answered) });
   }
   const liking = likingText(texts, opinionOfMe);
   if (liking !== "") lines.push({ icon: "💭", text: liking });
@@ -46,6 +60,23 @@ export const scoreAgainst = (
   const count = (wanted: string): number =>
     games.filter(({ outcome }) => outcome === wanted).length;
   return { won: count("won") + count("forfeited"), lost: count("lost"), drawn: count("drawn") };
+};
+
+/** @param souvenirs those of my nara. */
+export const postcardsWith = (
+  name: string,
+  souvenirs: readonly Souvenir[],
+  { home, carriedCards }: Pick<PostcardsView, "home" | "carriedCards">,
+): SharedPostcards => {
+  const signed = [...home, ...souvenirs.flatMap((one) => postcardOf(one) ?? [])].filter(
+    ({ hops }) => hops.some(({ nara }) => nara === name),
+  );
+  const carried = carriedCards.filter(({ from }) => from === name);
+  return {
+    mine: new Set(signed.map(({ id }) => id)).size,
+    its: carried.length,
+    answered: carried.filter(({ answer }) => answer !== "").length,
+  };
 };
 
 const teasesText = (

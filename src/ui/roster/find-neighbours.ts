@@ -1,5 +1,6 @@
 /** Finds and sorts neighbours. Pure functions. */
 import type { NeighbourView } from "../../nara/view/view.ts";
+import { hasWords } from "../has-words.ts";
 import { sortNeighbours } from "./sort-neighbours.ts";
 
 export const orders = ["online", "name", "oldest", "newest", "buzz"] as const;
@@ -7,7 +8,7 @@ export const orders = ["online", "name", "oldest", "newest", "buzz"] as const;
 export type Order = (typeof orders)[number];
 
 export interface NeighbourFilter {
-  /** A part of the name or nickname, in any case; "" for all. */
+  /** Parts of the name or nickname (`hasWords`); "" for all. */
   readonly text: string;
   /** Name of a barrio; "" for all. */
   readonly barrio: string;
@@ -18,10 +19,9 @@ export const findNeighbours = (
   neighbours: readonly NeighbourView[],
   { text, barrio, order }: NeighbourFilter,
 ): readonly NeighbourView[] => {
-  const wanted = text.trim().toLowerCase();
   const found = neighbours.filter(
     (one) =>
-      `${one.name} ${one.nickname}`.toLowerCase().includes(wanted) &&
+      hasWords(`${one.name} ${one.nickname}`, text) &&
       (barrio === "" || one.barrio.name === barrio),
   );
   // Those with equal values stay in this order.

@@ -323,6 +323,7 @@ export const sampleClout = (
         .slice(at % 3)
         .map((change, which) => ({
           ...change,
+          isReport: false,
           isMatterOfTaste: change.text.includes("teases"),
           id: `c${at}-${which}`,
           times: 1 + which * 2,

@@ -6,12 +6,12 @@ const { character, duration, timeAgo } = commonTexts;
 test("a character has three words, also at the ends of the scale", () => {
   expect(character({ agreeableness: 0, sociability: 0, chill: 0 })).toEqual([
     "contrary",
-    "a hermit",
-    "a live wire",
+    "solitary",
+    "excitable",
   ]);
   expect(character({ agreeableness: 100, sociability: 100, chill: 100 })).toEqual([
     "sweet-tempered",
-    "the life of the plaza",
+    "very outgoing",
     "unbothered",
   ]);
   expect(character({ agreeableness: 61, sociability: 62, chill: 63 })).toEqual([

@@ -5,7 +5,7 @@ import { sampleEntry } from "../testing/sample-view.ts";
 import { diaryTexts } from "../texts/en/diary.ts";
 import { diaryOf } from "./diary.ts";
 import { postcardEntries, withPostcards } from "./postcard-entries.ts";
-import { entryOf } from "./stories.ts";
+import { entryOf, timesOf } from "./stories.ts";
 
 const noon = new Date(2026, 5, 10, 12).getTime();
 const hour = 3_600_000;
@@ -118,4 +118,44 @@ test("the diary does not name my nara as the one that noticed something", () => 
 test("later stories do not displace a postcard of my nara", () => {
   const waves = Array.from({ length: 9 }, (_, at) => entry(2, "social", "fox", `wave ${at}`, true));
   expect(told(...withPostcards(waves, cards))[0]).toContain("your postcard has returned");
+});
+
+const game = (hoursAgo: number, name: string, isChallenger: boolean) => ({
+  ...entry(hoursAgo, "game", name, `you win against ${name}`, true),
+  isChallenger,
+});
+
+test("later routine does not displace what the person did, or rare things", () => {
+  const tease = (actor: string, target: string) => ({
+    ...entry(3, "social", actor, "", true),
+    ...{ action: "tease", actor, target },
+  });
+  const checkpoint = { ...entry(3, "checkpoint", "me", "agreed", true), target: "me" };
+  const routine = Array.from({ length: 9 }, (_, at) => entry(1, "trend", "", `trend ${at}`, true));
+  expect(
+    told(tease("me", "owl"), tease("fox", "me"), game(3, "elk", true), checkpoint, ...routine)[0],
+  ).toEqual(
+    expect.arrayContaining([
+      "you tease owl",
+      "fox teases you",
+      "you win against elk",
+      "your neighbours agreed how long you have been awake",
+    ]),
+  );
+});
+
+test("the postcards that my nara carried are one story, and so are the games that others began", () => {
+  const carriedCards = ["owl", "fox", "owl"].map((from, at) => ({
+    ...card,
+    ...{ id: `card ${at}`, from, atMs: noon - hour },
+  }));
+  const games = [game(4, "elk", true), game(3, "elk", false), game(2, "elk", false)];
+  const all = withPostcards(games, postcardEntries({ home: [], carriedCards }, "me"));
+  const stories = [...(diaryOf(diaryTexts, all, "me", noon)[0]?.stories.values() ?? [])];
+  expect(stories.map((story) => entryOf(diaryTexts, story, "me"))).toMatchObject([
+    { text: "you pass on three postcards", detail: "owl, fox" },
+    { text: "your nara accepts two games", detail: "elk" },
+    { text: "you win against elk" },
+  ]);
+  expect(stories.map(timesOf)).toEqual([1, 1, 1]);
 });

@@ -34,7 +34,7 @@ export const diaryOf = (
     const chosen = [...storiesOf(ofDay, myName, dayMs)]
       // The return of somebody else's postcard is not worth a story.
       .filter(([{ action, target }]) => action !== "journey-complete" || target === myName)
-      .sort(([one], [other]) => rank(one) - rank(other))
+      .sort(([one], [other]) => rank(one, myName) - rank(other, myName))
       .slice(0, storiesPerDay);
     // Some events arrive late, so the order of arrival is not the order of time.
     chosen.sort(([, one], [, other]) => other.latest.atMs - one.latest.atMs);
@@ -43,13 +43,23 @@ export const diaryOf = (
 };
 
 /**
- * The postcards of my nara are most important, then what it and others did with each other, then what
- * others did among themselves. Last come the many entries that only tell who is online, also about my nara.
+ * | rank | stories |
+ * |---|---|
+ * | 0 | postcards and checkpoints of my nara |
+ * | 1 | games that the person played, and teases, waves and stamps by my nara |
+ * | 2 | teases, waves and stamps for my nara |
+ * | 3 | the routine of my nara |
+ * | 4 | what others did among themselves |
+ * | 5 | the many entries that only tell who is online, also about my nara |
  */
-const rank = ({ kind, action, isEvent, isMine }: TimelineEntry): number => {
-  if (kind === "plaza" || (isEvent && !hasStoryScene(kind))) return 3;
-  if (!isMine) return 2;
-  return action === "journey-complete" ? 0 : 1;
+const rank = (entry: TimelineEntry, myName: string): number => {
+  const { kind, action = "", actor, isEvent, isMine, isChallenger } = entry;
+  if (kind === "plaza" || (isEvent && !hasStoryScene(kind))) return 5;
+  if (!isMine) return 4;
+  if (action === "journey-complete" || kind === "checkpoint") return 0;
+  if (isChallenger) return 1;
+  if (!["tease", "wave", "stamp"].includes(action)) return 3;
+  return actor === myName ? 1 : 2;
 };
 
 const titleOf = (texts: typeof diaryTexts, atMs: number, nowMs: number): string => {

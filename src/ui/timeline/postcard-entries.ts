@@ -5,9 +5,6 @@
 import type { TimelineEntry } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
 
-/** More stamped postcards would leave no room for other stories. */
-const maxStamped = 2;
-
 /** The entries have no text, because the diary has its own words for what my nara does (stories.ts). */
 export const postcardEntries = (
   { home, carriedCards }: Pick<NaraView["postcards"], "home" | "carriedCards">,
@@ -22,7 +19,7 @@ export const postcardEntries = (
       ...mine,
       ...{ id, detail: message, atMs: homeAtMs, action: "journey-complete", target: myName },
     })),
-    ...carriedCards.slice(0, maxStamped).map(({ id, message, atMs, from }) => ({
+    ...carriedCards.map(({ id, message, atMs, from }) => ({
       ...mine,
       ...{ id, detail: message, atMs, action: "journey-pass", target: from },
     })),

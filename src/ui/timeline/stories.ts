@@ -10,6 +10,8 @@ export interface Story {
   readonly naras: readonly string[];
   /** How many entries were joined. */
   readonly times: number;
+  /** Only the routine of my nara has it. */
+  readonly routine?: keyof typeof diaryTexts.routine | undefined;
 }
 
 /** By default, entries are joined if they follow the first one within this time. */
@@ -31,6 +33,15 @@ type GroupTextKey = keyof typeof diaryTexts.together;
 /** Undefined if such entries are not joined. */
 const groupTextKeyOf = (entry: TimelineEntry): GroupTextKey | undefined =>
   groupTextKeys.get(whatHappened(entry));
+
+/** What my nara does by itself many times a day. Undefined for other entries. */
+const routineOf = (
+  { kind, action, actor, isChallenger }: TimelineEntry,
+  myName: string,
+): keyof typeof diaryTexts.routine | undefined => {
+  if (kind === "game" && !isChallenger) return "games";
+  return action === "journey-pass" && actor === myName ? "postcards" : undefined;
+};
 
 const whatHappened = ({ kind, action = "" }: TimelineEntry): string =>
   action === "" ? kind : `${kind} ${action}`;
@@ -71,7 +82,8 @@ export const storiesOf = (
     const textKey = about === myName ? undefined : groupTextKeyOf(entry);
     // Postcards of different senders are different stories.
     const groupKey = textKey === "passedOn" ? `${textKey} ${target}` : textKey;
-    const storyKey = groupKey ?? JSON.stringify([text, detail, signed, target]);
+    const routine = routineOf(entry, myName);
+    const storyKey = routine ?? groupKey ?? JSON.stringify([text, detail, signed, target]);
     const earlier = firstOf.get(storyKey);
     const first = earlier && entry.atMs - earlier.atMs < joinedForMs ? earlier : entry;
     firstOf.set(storyKey, first);
@@ -79,22 +91,27 @@ export const storiesOf = (
     joined.delete(first);
     joined.set(first, {
       latest: entry,
-      naras: [...new Set([...naras, about])],
+      naras: [...new Set([...naras, routine === "postcards" ? (target ?? "") : about])],
       times: times + 1,
+      routine,
     });
   }
   return new Map([...joined].reverse());
 };
 
-/** How often the same happened. A story about several naras counts them in its text. */
-export const timesOf = ({ naras, times }: Story): number => (naras.length === 1 ? times : 1);
+/** How often the same happened. Routine, and a story about several naras, have a count in their text. */
+export const timesOf = ({ naras, times, routine }: Story): number =>
+  naras.length === 1 && routine === undefined ? times : 1;
 
 /** The entry that tells the story: "six neighbours say howdy". */
 export const entryOf = (
   texts: typeof diaryTexts,
-  { latest, naras }: Story,
+  { latest, naras, times, routine }: Story,
   myName: string,
 ): TimelineEntry => {
+  // A story of several entries is not one event.
+  const joined = { ...latest, detail: naras.join(", "), about: "", isEvent: false };
+  if (routine !== undefined && times > 1) return { ...joined, text: texts.routine[routine](times) };
   if (naras.length === 1) {
     // An event that is about another nara than its actor is something that the actor has noticed.
     const { kind, actor, about } = latest;
@@ -110,8 +127,7 @@ export const entryOf = (
         target,
       )
     : withYou(texts, latest, myName);
-  // A story about several naras is not one event.
-  return { ...latest, text, detail: naras.join(", "), about: "", isEvent: false };
+  return { ...joined, text };
 };
 
 /** Events call my nara by its name. The diary says "you", as in all its other lines. */

@@ -32,9 +32,12 @@ export const cloutTexts = {
     return `${places > 0 ? "up" : "down"} ${count} in the last hour`;
   },
   noChanges: "Nothing has changed its clout yet.",
-  changes: "What changed the opinion of your nara",
+  changes: "What changed the opinion of your nara most:",
+  estimated: "Your nara guesses this from its own memories and the characters of its neighbours.",
   changedWhen: (times: number, ago: string) =>
     times > 1 ? `${times} times, last ${ago}.` : `${ago}.`,
+  reportedWhen: (reports: number, ago: string) =>
+    `${reports} reports by witnesses, the last one ${ago}.`,
   taste: {
     proud: "Your nara is proud of it.",
     sorry: "Your nara is sorry for it.",

@@ -30,8 +30,8 @@ export const commonTexts = {
   /** One word for each of the three traits. */
   character: ({ agreeableness, sociability, chill }: Personality): readonly string[] => [
     fifthOf(agreeableness, ["contrary", "stubborn", "fair-minded", "easy-going", "sweet-tempered"]),
-    fifthOf(sociability, ["a hermit", "shy", "good company", "outgoing", "the life of the plaza"]),
-    fifthOf(chill, ["a live wire", "restless", "steady", "calm", "unbothered"]),
+    fifthOf(sociability, ["solitary", "shy", "sociable", "outgoing", "very outgoing"]),
+    fifthOf(chill, ["excitable", "restless", "steady", "calm", "unbothered"]),
   ],
   buzz: { quiet: "quiet", humming: "humming", buzzing: "buzzing", allAbuzz: "all abuzz" },
   /** "copies bob's style" for the trend `bob-style`, unless bob wears it. */

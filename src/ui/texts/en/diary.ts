@@ -23,6 +23,11 @@ export const diaryTexts = {
       `${neighbours(count)} passed on a postcard of ${sender}`,
     passedOnYours: (count: number) => `${neighbours(count)} passed on your postcard`,
   },
+  /** What my nara did by itself, twice or more. */
+  routine: {
+    postcards: (count: number) => `you pass on ${commonTexts.countInWords(count)} postcards`,
+    games: (count: number) => `your nara accepts ${commonTexts.countInWords(count)} games`,
+  },
   /** Events about my nara, by their kind and action. */
   aboutYou: {
     "hey-there": () => "you say hey there",

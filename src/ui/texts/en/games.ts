@@ -23,5 +23,5 @@ export const gameTexts = {
   score: ({ won, lost, drawn }: Score) =>
     won + lost + drawn === 0
       ? "No games yet."
-      : `Since your nara started: ${won} won, ${lost} lost, ${drawn} drawn.`,
+      : `Against all neighbours, since your nara started: ${won} won, ${lost} lost, ${drawn} drawn.`,
 };

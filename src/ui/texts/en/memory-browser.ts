@@ -18,6 +18,7 @@ export const memoryBrowserTexts = {
   nothingFound: "No memories found.",
   withOthers: (matching: string, count: number) =>
     `${matching}. ${count === 1 ? "1 other result" : `${count} other results`}.`,
+  onlyOthers: (count: number) => (count === 1 ? "1 result" : `${count} results`),
   inDiary: "In the diary and on postcards",
   inMemory: "In your nara's memory",
   postcardUnderWay: "your postcard is under way",

@@ -59,6 +59,7 @@ export const postcardTexts = {
     albumLink("album"),
     ".",
   ],
+  watchJourney: "Watch the journey of your latest postcard",
   returnedList: "Returned postcards, latest first",
   /** "4 stops in 12 s". @param tookMs undefined if it is unknown */
   journey: (hops: number, tookMs: number | undefined) => {

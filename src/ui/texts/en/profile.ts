@@ -5,6 +5,8 @@ import { commonTexts } from "./common.ts";
 const times = (count: number): string =>
   count === 1 ? "once" : count === 2 ? "twice" : `${count} times`;
 
+const oneOrNumber = (count: number): string => (count === 1 ? "one" : String(count));
+
 export const profileTexts = {
   topic: "profile" as const,
   whatIsThis: <Part>(homeLink: (words: string) => Part) => [
@@ -28,15 +30,18 @@ export const profileTexts = {
   play: "Play a game",
   writePostcard: "Write a postcard",
   youTwo: "You two",
-  nothingShared: "Your nara remembers no tease or game with it.",
+  nothingShared: "Your nara remembers no tease, game or postcard with it.",
   knownFor: (ms: number) => `Your nara's oldest memory of you two is ${commonTexts.age(ms)} old.`,
   teasedMe: (count: number) => `It has teased you ${times(count)}.`,
   teasedByMe: (count: number) => `You have teased it ${times(count)}.`,
   teasedEachOther: (byMe: number, ofMe: number) =>
     `You have teased it ${times(byMe)}, and it has teased you ${times(ofMe)}.`,
   games: ({ won, lost, drawn }: Score) => `Games: you won ${won}, it won ${lost}, ${drawn} drawn.`,
-  postcardsPassedOn: (count: number) =>
-    `It has passed on ${count === 1 ? "one" : count} of your postcards.`,
+  postcardsPassedOn: (count: number) => `It has passed on ${oneOrNumber(count)} of your postcards.`,
+  postcardsCarried: (count: number, answered: number) => {
+    const stamps = answered === 0 ? "" : `, and answered ${oneOrNumber(answered)} with a stamp`;
+    return `You have passed on ${oneOrNumber(count)} of its postcards${stamps}.`;
+  },
   dislikesMe: "It probably does not like you much yet.",
   likesMe: "It probably likes you.",
   likesMeMuch: "It probably likes you a lot.",

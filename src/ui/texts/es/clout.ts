@@ -26,8 +26,10 @@ export const clout: typeof cloutTexts = {
     return `${places > 0 ? "subió" : "bajó"} ${count} en la última hora`;
   },
   noChanges: "Nada ha cambiado su fama todavía.",
-  changes: "Qué cambió la opinión de tu nara",
+  changes: "Lo que más cambió la opinión de tu nara:",
+  estimated: "Tu nara lo calcula con sus propios recuerdos y el carácter de sus vecinos.",
   changedWhen: (times, ago) => (times > 1 ? `${times} veces, la última ${ago}.` : `${ago}.`),
+  reportedWhen: (reports, ago) => `${reports} informes de testigos, el último ${ago}.`,
   taste: {
     proud: "Tu nara está orgulloso.",
     sorry: "Tu nara lo siente.",

@@ -21,6 +21,10 @@ export const diary: typeof diaryTexts = {
     passedOn: (count, sender) => `${neighbours(count)} pasaron una postal de ${sender}`,
     passedOnYours: (count) => `${neighbours(count)} pasaron tu postal`,
   },
+  routine: {
+    postcards: (count) => `pasas ${common.countInWords(count)} postales`,
+    games: (count) => `tu nara acepta ${common.countInWords(count)} partidas`,
+  },
   aboutYou: {
     "hey-there": () => "anuncias tu llegada",
     chau: () => "dices chau",

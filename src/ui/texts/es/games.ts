@@ -22,5 +22,5 @@ export const games: typeof gameTexts = {
   score: ({ won, lost, drawn }) =>
     won + lost + drawn === 0
       ? "Todavía no hay partidas."
-      : `Desde que tu nara despertó: ganó ${won}, perdió ${lost}, empató ${drawn}.`,
+      : `Contra todos los vecinos, desde que tu nara despertó: ganó ${won}, perdió ${lost}, empató ${drawn}.`,
 };

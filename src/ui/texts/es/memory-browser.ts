@@ -15,6 +15,7 @@ export const memoryBrowser: typeof memoryBrowserTexts = {
   nothingFound: "No se encontraron recuerdos.",
   withOthers: (matching, count) =>
     `${matching}. ${count === 1 ? "1 resultado más" : `${count} resultados más`}.`,
+  onlyOthers: (count) => (count === 1 ? "1 resultado" : `${count} resultados`),
   inDiary: "En el diario y en las postales",
   inMemory: "En la memoria de tu nara",
   postcardUnderWay: "tu postal está en camino",

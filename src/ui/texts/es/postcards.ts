@@ -51,6 +51,7 @@ export const postcards: typeof postcardTexts = {
   ],
   noneReturned: "Todavía no ha vuelto ninguna postal tuya.",
   onlyInAlbum: (albumLink) => ["Tus postales anteriores están en tu ", albumLink("álbum"), "."],
+  watchJourney: "Mira el viaje de tu última postal",
   returnedList: "Postales que volvieron, la más reciente primero",
   journey: (hops, tookMs) => {
     const count = hops === 1 ? "1 parada" : `${hops} paradas`;

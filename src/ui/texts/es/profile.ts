@@ -3,6 +3,8 @@ import { common } from "./common.ts";
 
 const teases = (count: number): string => (count === 1 ? "una broma" : `${count} bromas`);
 
+const oneOrNumber = (count: number): string => (count === 1 ? "una" : String(count));
+
 export const profile: typeof profileTexts = {
   topic: "profile",
   whatIsThis: (homeLink) => [
@@ -23,7 +25,7 @@ export const profile: typeof profileTexts = {
   play: "Jugar",
   writePostcard: "Escribir una postal",
   youTwo: "Entre los dos",
-  nothingShared: "Tu nara no recuerda bromas ni partidas entre los dos.",
+  nothingShared: "Tu nara no recuerda bromas, partidas ni postales entre los dos.",
   knownFor: (ms) => `El primer recuerdo que tu nara tiene de él es de hace ${common.age(ms)}.`,
   teasedMe: (count) => `Te ha hecho ${teases(count)}.`,
   teasedByMe: (count) => `Le has hecho ${teases(count)}.`,
@@ -31,7 +33,12 @@ export const profile: typeof profileTexts = {
     `Le has hecho ${teases(byMe)}, y él te ha hecho ${teases(ofMe)}.`,
   games: ({ won, lost, drawn }) =>
     `Partidas: tú ganaste ${won}, él ganó ${lost}, ${drawn} en empate.`,
-  postcardsPassedOn: (count) => `Ha pasado ${count === 1 ? "una" : count} de tus postales.`,
+  postcardsPassedOn: (count) => `Ha pasado ${oneOrNumber(count)} de tus postales.`,
+  postcardsCarried: (count, answered) => {
+    const stamps =
+      answered === 0 ? "" : ` y has respondido a ${oneOrNumber(answered)} con un sello`;
+    return `Has pasado ${oneOrNumber(count)} de sus postales${stamps}.`;
+  },
   dislikesMe: "Probablemente aún no le caes muy bien.",
   likesMe: "Probablemente le caes bien.",
   likesMeMuch: "Probablemente le caes muy bien.",
