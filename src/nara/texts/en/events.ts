@@ -54,7 +54,7 @@ export const eventTexts = {
     offline: (_: string, target: string) => `${target} has left`,
     "journey-pass": (actor: string, target: string) => `${actor} passed on a postcard of ${target}`,
     "journey-complete": (_: string, target: string) => `a postcard of ${target} has returned`,
-    "journey-timeout": (_: string, target: string) => `a postcard of ${target} got lost on the way`,
+    "journey-timeout": (_: string, target: string) => `a postcard of ${target} was not seen again`,
     "stash-stored": (actor: string, target: string) => `${actor} keeps a note of ${target}`,
     other: (actor: string, target: string) => `${actor} talks about ${target}`,
   },

@@ -51,7 +51,7 @@ export const events: typeof eventTexts = {
     offline: (_, target) => `${target} se fue`,
     "journey-pass": (actor, target) => `${actor} pasó una postal de ${target}`,
     "journey-complete": (_, target) => `volvió una postal de ${target}`,
-    "journey-timeout": (_, target) => `una postal de ${target} se perdió por el camino`,
+    "journey-timeout": (_, target) => `no se volvió a ver una postal de ${target}`,
     "stash-stored": (actor, target) => `${actor} guarda una nota de ${target}`,
     other: (actor, target) => `${actor} habla de ${target}`,
   },
