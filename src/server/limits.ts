@@ -401,3 +401,5 @@ export const candidatesPerResident = 12;
 export const maxBrokerRestartsPerMinute = 5;
 /** After this time without data, the kernel checks whether a TCP connection is still alive. */
 export const tcpProbeAfterMs = 30_000;
+/** How often the server checks whether its machine has slept. Each sleep costs up to this much uptime. */
+export const sleepCheckedEveryMs = 2000;

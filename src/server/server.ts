@@ -29,6 +29,7 @@ import {
   type PlazaClientLimits,
   plazaClientLimits,
   readAheadOfPausedBytes,
+  sleepCheckedEveryMs,
   stateFilesFirstWrittenMs,
   stateFilesWrittenEveryMs,
 } from "./limits.ts";
@@ -261,14 +262,16 @@ async function startWith(
   }
 
   storeNewSouls();
-  const fileParts = { clock, crypto, log: parts.log, residents: identities };
+  const hasOwnPlaza = options.plaza === undefined;
+  const fileParts = { clock, crypto, log: parts.log, residents: identities, hasOwnPlaza };
+  const uptimes = createResidentUptimes({
+    ...fileParts,
+    file: soulsFile === undefined ? undefined : `${soulsFile}.uptimes`,
+  });
   const historyFiles =
     soulsFile === undefined
-      ? []
-      : [
-          createVisitors({ ...fileParts, file: `${soulsFile}.visitors` }),
-          createResidentUptimes({ ...fileParts, file: `${soulsFile}.uptimes` }),
-        ];
+      ? [uptimes]
+      : [createVisitors({ ...fileParts, file: `${soulsFile}.visitors` }), uptimes];
   const welcome = createWelcome({ clock, random });
   const residents = startResidents({
     identities,
@@ -278,7 +281,7 @@ async function startWith(
     plaza: plaza.plaza,
     log: parts.log,
     // A plaza elsewhere is older than the residents, so they must learn from the naras there.
-    guides: options.plaza === undefined ? guides : [],
+    guides: hasOwnPlaza ? guides : [],
     create: parts.createResident,
     meshOf: ({ name, soul }) =>
       mesh?.connectResident({ name, publicKey: crypto.keyPair(soul.seed).publicKey }) ?? noMesh,
@@ -288,13 +291,13 @@ async function startWith(
     onJoined: (name, resident) => {
       embeddedNaras.add(resident);
       // On a plaza elsewhere, other servers would welcome the same naras.
-      if (options.plaza === undefined) welcome.add(resident);
+      if (hasOwnPlaza) welcome.add(resident);
       webApis.value?.connectApi(name, resident.webApi);
       void memories.bringBack(name, resident);
     },
   });
   const stopDailyLife =
-    options.plaza === undefined && !options.calmResidents
+    hasOwnPlaza && !options.calmResidents
       ? startDailyLife({
           clock,
           random,
@@ -311,7 +314,10 @@ async function startWith(
       residents: residents.joined,
     }),
   );
+  const reportSleep = (): Promise<void> => uptimes.reportSleep(residents.joined());
+  const sleepTimer = setInterval(reportSleep, sleepCheckedEveryMs);
   const writeStateFiles = async (): Promise<void> => {
+    await reportSleep();
     await Promise.all(
       [...historyFiles, embeddedNaras].map((file) => file.write(residents.joined())),
     );
@@ -330,8 +336,10 @@ async function startWith(
       [plaza, villages].map(({ restart }) => restart(String(error))).includes(true),
     dump: () => memories.write(residents.joined()),
     stop: async () => {
+      clearInterval(sleepTimer);
       clearTimeout(firstWriteTimer);
       clearInterval(stateFilesTimer);
+      await reportSleep();
       stopHeapGuard();
       welcome.stop();
       stopDailyLife?.();

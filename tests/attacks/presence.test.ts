@@ -234,6 +234,7 @@ test("after a restart of all residents, nobody can take a visitor's name, or mak
   await Promise.all([alice.stop(), before.network.clock.pass({ minutes: 1 })]);
   const visitorsAt = ({ network: { clock } }: typeof before) =>
     createVisitors({
+      hasOwnPlaza: false,
       file: join(folder, "visitors"),
       clock,
       log: () => {},
@@ -263,6 +264,7 @@ test("after a restart of all residents, copies of a visitor's messages do not ma
   const before = await startResidents(1);
   const visitorsAt = ({ clock }: Network) =>
     createVisitors({
+      hasOwnPlaza: false,
       file: join(folder, "visitors"),
       clock,
       log: () => {},
@@ -298,6 +300,7 @@ test("after a restart of all residents, invented naras cannot push out the keys 
   const before = await startResidents(1);
   const visitorsAt = ({ clock }: Network) =>
     createVisitors({
+      hasOwnPlaza: false,
       file: join(folder, "visitors"),
       clock,
       log: () => {},

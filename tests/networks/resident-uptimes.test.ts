@@ -31,13 +31,13 @@ function createServer({ hasGuides = true } = {}) {
   const nowS = (): number => secondsOf(clock.nowNs());
   const openFiles = (isNewborn: boolean) => {
     const residents = identities.map((identity) => ({ ...identity, isNewborn }));
-    const parts = { clock, crypto, residents, log: () => {} };
+    const parts = { clock, crypto, residents, hasOwnPlaza: hasGuides, log: () => {} };
     return [
       createVisitors({ ...parts, file: join(folder, "visitors") }),
       createResidentUptimes({ ...parts, file: join(folder, "uptimes") }),
-    ];
+    ] as const;
   };
-  let files: ReturnType<typeof openFiles> = [];
+  let files: ReturnType<typeof openFiles> | readonly [] = [];
   let residents: readonly Nara[] = [];
   const pages: Nara[] = [];
   const earlierUptimesS = new Map<string, number>();
@@ -94,9 +94,22 @@ function createServer({ hasGuides = true } = {}) {
       disconnectPages();
       await stopResidents();
     },
-    openPage(name: string): void {
+    /** The machine sleeps, with the server and all pages on it. */
+    async sleep(hours: number): Promise<void> {
+      const [, uptimes] = files;
+      await uptimes?.reportSleep(residents);
+      await clock.sleep({ hours });
+      for (const { name } of residents)
+        earlierUptimesS.set(name, (earlierUptimesS.get(name) ?? 0) - hours * 3600);
+      await Promise.all([uptimes?.reportSleep(residents), clock.pass({ seconds: 1 })]);
+      broker.down();
+      broker.up();
+    },
+    openPage(name: string): Nara {
       const meshIp = addressOf(pages.length);
-      pages.push(network.join(name, { meshIp, guides, checkpointSchedule: "when-asked" }));
+      const page = network.join(name, { meshIp, guides, checkpointSchedule: "when-asked" });
+      pages.push(page);
+      return page;
     },
     /** What residents and pages believe about the uptimes of residents, if it is wrong. */
     wrongUptimes(toleranceS = 5): readonly string[] {
@@ -204,3 +217,48 @@ test("the time after a crash is no uptime, also if only a page has the checkpoin
   await server.clock.pass({ minutes: 7 });
   expect(server.wrongUptimes(65)).toEqual([]);
 });
+
+test("the time in which the machine sleeps is no uptime and no restart, also after a restart", async () => {
+  const server = createServer();
+  const residents = await server.start();
+  server.openPage("heidi");
+  await server.clock.pass({ minutes: 12 });
+  await server.sleep(8);
+  await server.clock.pass({ minutes: 12 });
+  expect(server.wrongUptimes()).toEqual([]);
+  expect(server.believedRestarts()).toEqual(new Set([0]));
+  const nowS = secondsOf(server.clock.nowNs());
+  for (const { runtime, neighbour } of residents) {
+    expect(runtime.projections.uptimes.uptimeOf("heidi", nowS)).toBeGreaterThan(20 * 60);
+    expect(runtime.projections.uptimes.uptimeOf("heidi", nowS)).toBeLessThanOrEqual(25 * 60);
+    expect(neighbour("heidi")?.life).toMatchObject({ online: "ONLINE", restarts: 0 });
+  }
+  await server.stop();
+  await server.start();
+  await server.clock.pass({ minutes: 7 });
+  expect(server.wrongUptimes()).toEqual([]);
+});
+
+test.each([{ downHours: 0 }, { downHours: 8 }])(
+  "a server with its own plaza keeps the start times of short visits for $downHours hours",
+  async ({ downHours }) => {
+    const server = createServer();
+    await server.start();
+    await server.clock.pass({ minutes: 3 });
+    const bornS = secondsOf(server.clock.nowNs());
+    const page = server.openPage("heidi");
+    await server.clock.pass({ seconds: 100 });
+    await Promise.all([page.stop(), server.clock.pass({ seconds: 5 })]);
+    await server.stop();
+    await server.clock.pass({ hours: downHours });
+    const residents = await server.start();
+    await server.clock.pass({ minutes: 3 });
+    const returned = server.openPage("heidi");
+    await server.clock.pass({ minutes: 8 });
+    expect(returned.me().restarts).toBe(1);
+    for (const life of residents.map(({ neighbour }) => neighbour("heidi")?.life)) {
+      expect(Math.abs((life?.startTimeS ?? 0) - bornS)).toBeLessThan(10);
+      expect(life?.restarts).toBe(1);
+    }
+  },
+);

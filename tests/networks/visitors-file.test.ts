@@ -29,6 +29,7 @@ function createServer({ hasNewSouls = true } = {}) {
       file,
       clock,
       log: () => {},
+      hasOwnPlaza: false,
       residents: residentNames.map((name) => ({ name, isNewborn: hasNewSouls && starts === 1 })),
     });
   let visitors = openFile();

@@ -2,7 +2,7 @@
  * Remembers when the residents were online, in a file beside their souls. Each line contains the runs of
  * one resident and its latest checkpoint. After a restart, all residents get the checkpoints back, and the
  * runs as signed status changes. Other naras fetch these like all reports, so everybody counts the same
- * uptimes (docs/decisions/reports.md).
+ * uptimes (docs/decisions/reports.md). The time in which the machine sleeps is reported in the same way.
  */
 import type { MemoryOwner } from "../../nara/backup/restore.ts";
 import { nsOfMs, nsOfS } from "../../nara/base/nanoseconds.ts";
@@ -17,22 +17,31 @@ import {
   signSyncEvent,
 } from "../../nara/events/sync-event.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
+import { missingAfterNs } from "../../nara/projections/online-status.ts";
 import { oldestFirst } from "../../nara/sync/time-order.ts";
 import { stateFilesWrittenEveryMs } from "../limits.ts";
 import type { AskedResident } from "./embedded-naras.ts";
 import { createLineFile } from "./line-file.ts";
 
 type WithRuntime = Pick<AskedResident, "runtime">;
+type RememberingResident = Pick<MemoryOwner, "remember"> & WithRuntime;
 
 export interface ResidentUptimes {
   /** Tells a resident about the earlier runs of all. To be called before it joins. Never rejects. */
-  introduceTo(resident: Pick<MemoryOwner, "remember"> & WithRuntime): Promise<void>;
+  introduceTo(resident: RememberingResident): Promise<void>;
+  /**
+   * Tells the residents if their machine has slept since the last call. To be called every few seconds.
+   * Never rejects.
+   */
+  reportSleep(residents: readonly RememberingResident[]): Promise<void>;
   /** Writes the runs of these residents until now, or until their chau. Never rejects. */
   write(residents: readonly WithRuntime[]): Promise<void>;
 }
 
 export interface ResidentUptimesParts {
-  readonly file: string;
+  /** Undefined if the souls are not stored. */
+  readonly file: string | undefined;
+  readonly hasOwnPlaza: boolean;
   readonly clock: Pick<Clock, "nowNs">;
   readonly crypto: Pick<Crypto, "keyPair">;
   readonly log: Log;
@@ -40,15 +49,17 @@ export interface ResidentUptimesParts {
   readonly residents: readonly Identity[];
 }
 
-/** From the first hey_there of a resident to its chau, or to the last time when the file was written. */
-interface Run {
+interface Period {
   readonly fromNs: bigint;
   readonly toNs: bigint;
 }
 
 interface History {
-  /** The oldest first. */
-  readonly runs: readonly Run[];
+  /**
+   * The oldest first. A run begins with the first hey_there of the resident, or when its machine wakes. It
+   * ends with its chau, when the machine goes to sleep, or when the file was last written.
+   */
+  readonly runs: readonly Period[];
   readonly checkpoint: SyncEventOf<"checkpoint"> | undefined;
 }
 
@@ -60,9 +71,9 @@ const crashedWithinNs = nsOfMs(stateFilesWrittenEveryMs + 5_000);
 export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUptimes {
   const { clock, crypto, residents } = parts;
   const startedNs = clock.nowNs();
-  const lineFile = createLineFile(parts.file, parts.log);
+  const lineFile = parts.file === undefined ? undefined : createLineFile(parts.file, parts.log);
   /** By id, because a name can get another soul. */
-  const stored: ReadonlyMap<string, History> = new Map(lineFile.read(readHistory));
+  const stored: ReadonlyMap<string, History> = new Map(lineFile?.read(readHistory));
   const histories = new Map(stored);
   const returning = residents.flatMap(({ name, id, soul }) => {
     const history = stored.get(id);
@@ -75,6 +86,10 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
   const signedById = new Map<string, SyncEvent>();
   /** When the present run of each resident began, by id. */
   const runStartsNs = new Map<string, bigint>();
+  /** When the machine was last known to be awake. */
+  let awakeNs = startedNs;
+  /** Those since the start of the server, the oldest first. */
+  let sleeps: readonly Period[] = [];
 
   const statusChange = (subject: string, online_state: string, atNs: bigint): SyncEvent[] => {
     if (signer === undefined) return [];
@@ -111,6 +126,19 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
       .flatMap(({ state, atNs }) => statusChange(name, state, atNs));
   };
 
+  const changesIn = ({ fromNs, toNs }: Period, { projections }: WithRuntime["runtime"]) => {
+    const names = residents.map(({ name }) => name);
+    // Without the plaza, nobody was in the network. The residents report each visitor that comes back.
+    const visitors = (parts.hasOwnPlaza ? projections.online.names() : []).filter(
+      (name) => projections.uptimes.isUp(name) && !names.includes(name),
+    );
+    return [
+      ...names.flatMap((name) => statusChange(name, "OFFLINE", fromNs)),
+      ...names.flatMap((name) => statusChange(name, "ONLINE", toNs)),
+      ...visitors.flatMap((name) => statusChange(name, "MISSING", fromNs)),
+    ];
+  };
+
   const noteRun = ({ me, ledger, projections }: WithRuntime["runtime"]): void => {
     const sinceStart = (kind: "hey-there" | "chau") =>
       oldestFirst(ledger.targeting(kind, me.name)).filter(({ tsNs }) => tsNs >= startedNs);
@@ -125,7 +153,7 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
     const isNewer =
       (latest?.payload.as_of_time ?? 0n) > (known?.checkpoint?.payload.as_of_time ?? 0n);
     histories.set(me.id, {
-      runs: [...earlier, { fromNs, toNs }].slice(-maxRuns),
+      runs: [...earlier, ...withoutSleeps({ fromNs, toNs }, sleeps)].slice(-maxRuns),
       checkpoint: isNewer ? latest : known?.checkpoint,
     });
   };
@@ -138,11 +166,26 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
       // One list for each resident, because a nara reads only a limited number of events from one list.
       for (const resident of returning) await remember(changesOf(resident, runtime));
     },
+    async reportSleep(joined) {
+      const sleep = { fromNs: awakeNs, toNs: clock.nowNs() };
+      awakeNs = sleep.toNs;
+      // Naras do not report shorter silences of others either.
+      if (sleep.toNs - sleep.fromNs <= missingAfterNs) return;
+      sleeps = [...sleeps, sleep].slice(-maxRuns);
+      await Promise.all(joined.map(({ remember, runtime }) => remember(changesIn(sleep, runtime))));
+    },
     async write(joined) {
       for (const { runtime } of joined) noteRun(runtime);
-      await lineFile.write([...histories].map(lineOf));
+      await lineFile?.write([...histories].map(lineOf));
     },
   };
+}
+
+/** Divides a run at each sleep in it. */
+function withoutSleeps(run: Period, sleeps: readonly Period[]): readonly Period[] {
+  const within = sleeps.filter(({ fromNs, toNs }) => fromNs >= run.fromNs && toNs <= run.toNs);
+  const startsNs = [run.fromNs, ...within.map(({ toNs }) => toNs)];
+  return startsNs.map((fromNs, at) => ({ fromNs, toNs: within[at]?.fromNs ?? run.toNs }));
 }
 
 /** `ID FROM-TO,FROM-TO,… [CHECKPOINT]`, with times in Unix nanoseconds. */

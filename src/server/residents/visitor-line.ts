@@ -11,8 +11,7 @@ export interface Visitor {
 }
 
 /**
- * Nobody counts restarts while the server is down. So after this time, the stored lives of visitors are not
- * used. Residents do not run without their server, so their lives stay true.
+ * Nobody counts restarts while the server is down. So after this time, a stored life may be outdated.
  */
 const maxDowntimeS = 3600;
 
@@ -27,12 +26,13 @@ export function lineOf({ onlineMinutes, life, event }: Visitor, nowS: number): s
 /**
  * Older files may lack the minutes and the life.
  *
+ * @param staysTrue whether the life of this nara is used after any downtime
  * @returns undefined if the line is damaged
  */
 export function readVisitor(
   line: string,
   nowS: number,
-  residentNames: readonly string[],
+  staysTrue: (name: string) => boolean,
 ): [string, Visitor] | undefined {
   const [, minutes = "0", figures, text = ""] =
     /^(?:(\d+) )?(?:(\d{1,10}(?:,\d{1,10}){3}) )?(.*)$/.exec(line) ?? [];
@@ -41,8 +41,7 @@ export function readVisitor(
   const [savedAtS = 0, startTimeS = 0, restarts = 0, lastRestartS = 0] = (figures ?? "")
     .split(",")
     .map(Number);
-  const isStillTrue =
-    nowS - savedAtS <= maxDowntimeS || residentNames.includes(event.value.emitter);
+  const isStillTrue = nowS - savedAtS <= maxDowntimeS || staysTrue(event.value.emitter);
   const life =
     figures !== undefined && isStillTrue ? { startTimeS, restarts, lastRestartS } : undefined;
   return [event.value.emitter, { onlineMinutes: Number(minutes), event: event.value, life }];

@@ -10,9 +10,12 @@ import { secondsOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock, Log } from "../../nara/base/ports.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import type { LifeFacts } from "../../nara/projections/opinion.ts";
+import { oldestFirst } from "../../nara/sync/time-order.ts";
 import type { AskedResident } from "./embedded-naras.ts";
 import { createLineFile } from "./line-file.ts";
 import { lineOf, readVisitor, type Visitor } from "./visitor-line.ts";
+
+type WatchingResident = Pick<AskedResident, "runtime" | "neighbour">;
 
 export interface Visitors {
   /** Tells a resident about the visitors. To be called before it joins. Never rejects. */
@@ -20,13 +23,18 @@ export interface Visitors {
     resident: Pick<MemoryOwner, "remember"> & Pick<AskedResident, "runtime">,
   ): Promise<void>;
   /** Writes what the residents know about their visitors into the file. Never rejects. */
-  write(residents: readonly Pick<AskedResident, "runtime" | "neighbour">[]): Promise<void>;
+  write(residents: readonly WatchingResident[]): Promise<void>;
 }
 
 export interface VisitorsParts {
   readonly file: string;
   readonly clock: Pick<Clock, "nowNs">;
   readonly log: Log;
+  /**
+   * Then the residents are the oldest naras of the network, and nobody can tell them more about the life
+   * of a visitor. So lives are stored at once, and stay true after any downtime.
+   */
+  readonly hasOwnPlaza: boolean;
   /** `write` does nothing until all of them have joined, so that nobody is left out. */
   readonly residents: readonly { readonly name: string; readonly isNewborn?: boolean }[];
 }
@@ -36,13 +44,15 @@ const weekNs = 7n * 86_400_000_000_000n;
 const maxVisitors = 2000;
 
 export function createVisitors(parts: VisitorsParts): Visitors {
-  const { file, clock, log } = parts;
+  const { file, clock, log, hasOwnPlaza } = parts;
   const nowS = (): number => secondsOf(clock.nowNs());
   const startedS = nowS();
   const residentNames = parts.residents.map(({ name }) => name);
   const lineFile = createLineFile(file, log);
+  // Residents do not run without their server, so their lives always stay true.
+  const staysTrue = (name: string): boolean => hasOwnPlaza || residentNames.includes(name);
   const stored: ReadonlyMap<string, Visitor> = new Map(
-    lineFile.read((line) => readVisitor(line, startedS, residentNames)),
+    lineFile.read((line) => readVisitor(line, startedS, staysTrue)),
   );
   const visitors = new Map(stored);
 
@@ -69,6 +79,27 @@ export function createVisitors(parts: VisitorsParts): Visitors {
     parts.residents.some((resident) => resident.name === name && resident.isNewborn)
       ? { startTimeS: startedS, restarts: 0, lastRestartS: startedS }
       : undefined;
+
+  /** Undefined if the resident does not know the life, or has not watched it for long enough. */
+  const lifeWatchedBy = (
+    { runtime, neighbour }: WatchingResident,
+    { event: { emitter: name }, life: earlier }: Visitor,
+  ): LifeFacts | undefined => {
+    const life = neighbour(name)?.life;
+    if (life === undefined) return undefined;
+    if (life.startTimeS === 0) {
+      // After some minutes, residents report the first hey_there as the start. The server may stop earlier.
+      const [first] = oldestFirst(runtime.ledger.targeting("hey-there", name));
+      const isNew = hasOwnPlaza && first !== undefined && !stored.has(name);
+      return isNew
+        ? { ...life, startTimeS: earlier?.startTimeS ?? secondsOf(first.tsNs) }
+        : undefined;
+    }
+    // `knownMinutes` includes earlier runs, so this run must have lasted ten minutes, too.
+    const { knownMinutes } = runtime.standing.acquaintanceWith(name);
+    const watchedMs = Math.min(knownMinutes * 60_000, (nowS() - startedS) * 1000);
+    return hasOwnPlaza || earlier !== undefined || watchedMs >= newForMs ? life : undefined;
+  };
 
   /**
    * Keeps the visitors that were online for longest. If they are equal, keeps those that came first.
@@ -101,13 +132,11 @@ export function createVisitors(parts: VisitorsParts): Visitors {
         }
       }
       for (const { runtime } of residents) countOwnRestart(runtime.me.name);
-      // Store a new life only after this run has lasted ten minutes. `knownMinutes` includes earlier runs.
-      const hasWatchedLongEnough = (nowS() - startedS) * 1000 >= newForMs;
       const oldestNs = clock.nowNs() - weekNs;
       for (const [name, visitor] of visitors) {
         const { event } = visitor;
-        if (visitor.life !== undefined || hasWatchedLongEnough)
-          visitors.set(name, { ...visitor, life: watchedLife(visitor, residents) ?? visitor.life });
+        const lives = residents.flatMap((resident) => lifeWatchedBy(resident, visitor) ?? []);
+        visitors.set(name, { ...visitor, life: newerLife(visitor, lives) ?? visitor.life });
         const isHere = residents.some((resident) => resident.neighbour(name) !== undefined);
         if (event.tsNs < oldestNs && !isHere) visitors.delete(name);
       }
@@ -120,19 +149,12 @@ export function createVisitors(parts: VisitorsParts): Visitors {
   };
 }
 
-/** The life with most restarts that a resident has watched for long enough. */
-function watchedLife(
+/** The life with most restarts; undefined if it has fewer than the stored one. */
+function newerLife(
   { event, life: earlier }: Visitor,
-  residents: readonly Pick<AskedResident, "runtime" | "neighbour">[],
+  lives: readonly LifeFacts[],
 ): LifeFacts | undefined {
-  const [life] = residents
-    .filter(({ runtime }) => {
-      const { knownMinutes } = runtime.standing.acquaintanceWith(event.emitter);
-      return earlier !== undefined || knownMinutes * 60_000 >= newForMs;
-    })
-    .flatMap((resident) => resident.neighbour(event.emitter)?.life ?? [])
-    .filter(({ startTimeS }) => startTimeS > 0)
-    .sort((one, other) => other.restarts - one.restarts);
+  const [life] = lives.toSorted((one, other) => other.restarts - one.restarts);
   if (life === undefined || life.restarts < (earlier?.restarts ?? 0)) return undefined;
   // `lastRestartS` moves to the latest hey_there, so that older chaus are not counted again.
   const countedS = event.kind === "hey-there" ? secondsOf(event.tsNs) : 0;
