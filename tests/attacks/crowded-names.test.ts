@@ -90,5 +90,6 @@ async function pausesBefore(texts: readonly string[]): Promise<readonly number[]
 test("other tasks run while a nara reads a flood of messages that need no verification", async () => {
   expect((await pausesBefore(repeat(2000, String))).at(-1)).toBeGreaterThan(30);
   expect(await pausesBefore(["a".repeat(250_000)])).toEqual([1]);
+  expect(await pausesBefore(repeat(4, () => "a".repeat(70_000)))).toEqual([1, 2, 3, 4]);
   expect(await pausesBefore(["a", "b"])).toEqual([0, 0]);
 });

@@ -54,8 +54,11 @@ export interface InboxParts {
 
 /** Texts that are decoded and verified together. */
 const batchSize = 64;
-/** Reading more characters takes several milliseconds, so other tasks get their turn first. */
-const charactersAtOnce = 32_000;
+/**
+ * A batch ends after this many characters. Reading them takes several milliseconds, and what was read can
+ * need twenty times their memory until it is handled.
+ */
+const batchCharacters = 32_000;
 
 interface Waiting {
   readonly behaviour: AnyBehaviour;
@@ -133,9 +136,11 @@ export function createInbox(parts: InboxParts): Inbox {
 
   const processAll = async (): Promise<void> => {
     while (waiting.length > 0) {
-      const isMuch = waiting.length > batchSize || waitingCharacters > charactersAtOnce;
+      const isMuch = waiting.length > batchSize || waitingCharacters > batchCharacters;
       if (isMuch) await clock.yieldToEventLoop();
-      const batch = waiting.splice(0, batchSize).map((entry) => ({ entry, opened: open(entry) }));
+      const batch = waiting
+        .splice(0, batchLength(waiting))
+        .map((entry) => ({ entry, opened: open(entry) }));
       waitingCharacters = charactersOf(waiting);
       for (const { entry, opened } of batch) {
         const verdict = opened.type === "opened" ? await opened.finish() : opened;
@@ -189,6 +194,15 @@ export function createInbox(parts: InboxParts): Inbox {
       while (processing !== undefined) await processing;
     },
   };
+}
+
+function batchLength(waiting: readonly Waiting[]): number {
+  let characters = 0;
+  const last = waiting.findIndex(({ text }, at) => {
+    characters += text.length;
+    return at + 1 === batchSize || characters > batchCharacters;
+  });
+  return last < 0 ? waiting.length : last + 1;
 }
 
 const charactersOf = (waiting: readonly Waiting[]): number =>

@@ -57,6 +57,18 @@ test("connections of one address cannot together publish more than a page can re
   for (const { forwarded: heard } of flooders) expect(numbersOf(heard)).toEqual(numbersOf(said));
 });
 
+test("messages with thousands of tiny values use up the budget of their source sooner, but not that of others", async () => {
+  const { clock, connect } = createTestThrottle();
+  const [flooder, honest] = [connect("203.0.113.9"), connect("198.51.100.7")];
+  const dense = Buffer.from(`{"Events":[${Array(5000).fill("{}")}]}`);
+  const usual = Buffer.alloc(dense.length, `{"Name":"${"a".repeat(120)}"},`);
+  for (let count = 0; count < 30; count++) flooder.publish(dense);
+  for (let count = 0; count < 30; count++) honest.publish(usual);
+  await clock.pass({ seconds: 1 });
+  expect(honest.forwarded).toHaveLength(30);
+  expect(flooder.forwarded).toHaveLength(3);
+});
+
 test("dropped messages use up the budget of their source, and reading from it stops", async () => {
   const { clock, connect: join } = createTestThrottle();
   const flooder = join("203.0.113.9");

@@ -14,6 +14,8 @@
  * that fit into a share. Rounds begin with a timer. Node runs it only after it has delivered the
  * copies of the round before, so a server that is slow makes fewer copies.
  *
+ * A message with many tiny values counts as a longer one, but only for its source (reading-cost.ts).
+ *
  * The plaza and all villages share one throttle. Each of them only has its own readers, and so its own
  * budget for what they can read.
  */
@@ -22,6 +24,7 @@ import type { NetworkSource } from "../entry/sources.ts";
 import { createTokenBucket, type Rate, type TokenBucketWithDebt } from "../entry/token-bucket.ts";
 import type { PublishLimits } from "../limits.ts";
 import { createSourceBudgets } from "../relay/budgets.ts";
+import { readingCostBytes } from "./reading-cost.ts";
 
 export interface PublishThrottle {
   /**
@@ -70,6 +73,8 @@ interface WaitingPacket {
   readonly packet: Buffer;
   /** The length that counts. */
   readonly length: number;
+  /** What its source pays in addition, because it is slow to read. */
+  readonly extraCost: number;
 }
 
 interface ThrottledPlaza {
@@ -123,17 +128,27 @@ export function createPublishThrottle(
   /** A trusted proxy has no share of its own, because many people use it. */
   const takeFromShare = (source: NetworkSource, cost: number): boolean =>
     source.keys.length > 0 && shares.take(source, cost);
-  const takeFromBudgets = ({ source, plaza }: WaitingClient, cost: number): boolean => {
+  const takeFromBudgets = (
+    { source, plaza }: WaitingClient,
+    cost: number,
+    extraCost: number,
+  ): boolean => {
     if (!plaza.budget.hasSome() || !sources.hasSome(source)) return false;
     plaza.budget.spend(cost);
-    sources.spend(source, cost);
+    sources.spend(source, cost + extraCost);
     return true;
   };
-  const take = (client: WaitingClient, cost: number, mayUseBudgets: boolean): boolean => {
+  const take = (
+    client: WaitingClient,
+    { length, extraCost }: WaitingPacket,
+    mayUseBudgets: boolean,
+  ): boolean => {
     if (copiesLeft <= 0) return false;
-    if (!takeFromShare(client.source, cost) && !(mayUseBudgets && takeFromBudgets(client, cost))) {
-      return false;
-    }
+    const cost = costOf(length, client.plaza);
+    const isPaid =
+      takeFromShare(client.source, cost + extraCost) ||
+      (mayUseBudgets && takeFromBudgets(client, cost, extraCost));
+    if (!isPaid) return false;
     copiesLeft -= client.plaza.countReaders();
     scheduleNextRound();
     return true;
@@ -165,12 +180,11 @@ export function createPublishThrottle(
   const forwardNext = (client: WaitingClient): boolean => {
     const [next] = client.packets;
     if (next === undefined) return false;
-    const cost = costOf(next.length, client.plaza);
-    if (!take(client, cost, true)) return false;
+    if (!take(client, next, true)) return false;
     client.packets.shift();
     addWaitingBytes(client, -memoryOf(next.length));
     lastPosition = Math.max(lastPosition, client.waitingSource.position);
-    client.waitingSource.position += cost;
+    client.waitingSource.position += costOf(next.length, client.plaza);
     if (client.packets.length === 0) stopWaiting(client);
     client.forward(next.packet);
     return true;
@@ -208,24 +222,27 @@ export function createPublishThrottle(
       disconnect,
     };
     /** Whether the packet passes now. If not, it waits. */
-    const passes = ({ packet, length }: WaitingPacket): boolean => {
+    const passes = (message: WaitingPacket): boolean => {
       if (client.packets.length === 0) {
         // New messages must not overtake those that wait for the budgets.
-        if (take(client, costOf(length, plaza), waiting.size === 0)) return true;
+        if (take(client, message, waiting.size === 0)) return true;
         client.waitingSource = waitingSourceOf(source);
         client.waitingSource.position = Math.max(client.waitingSource.position, lastPosition);
       }
       // Copies the packet, because it may be a small part of a large buffer.
-      client.packets.push({ packet: Buffer.from(packet), length });
-      addWaitingBytes(client, memoryOf(length));
+      client.packets.push({ ...message, packet: Buffer.from(message.packet) });
+      addWaitingBytes(client, memoryOf(message.length));
       waiting.add(client);
       while (waitingBytesOfAll > limits.maxWaitingBytesOfAll) disconnectLargest();
       scheduleNextRound();
       return false;
     };
     return {
-      mayForward: (packet) => passes({ packet, length: packet.length }),
-      countDropped: ({ length }) => void passes({ packet: Buffer.alloc(0), length }),
+      mayForward: (packet) => {
+        const { length } = packet;
+        return passes({ packet, length, extraCost: readingCostBytes(packet) - length });
+      },
+      countDropped: ({ length }) => void passes({ packet: Buffer.alloc(0), length, extraCost: 0 }),
       isWaiting: () => client.packets.length > 0,
       hasTooMuchWaiting: () =>
         client.waitingBytes >

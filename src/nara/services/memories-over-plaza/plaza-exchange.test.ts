@@ -91,15 +91,15 @@ test("an unsigned copy is refused, and the signed original is still accepted", a
 test("answers without a request, repeated answers and late answers are refused", async () => {
   const { exchange, runtime, bob, said, answer, clock } = await stage();
   await answer("bob", [said(bob, "carol")]);
-  expect(runtime.drops.of("stale")).toBe(1);
-  exchange.ask(["bob"], ["carol"]);
+  expect(runtime.drops.of("needless")).toBe(1);
+  exchange.ask(["bob", "dave"], ["carol", "erin", "frank", "grace"]);
   await answer("bob", []);
   await answer("bob", [said(bob, "carol")]);
-  expect(runtime.drops.of("stale")).toBe(2);
+  expect(runtime.drops.of("stale")).toBe(1);
   exchange.ask(["bob"], ["carol"]);
   await clock.pass({ seconds: 61 });
   await answer("bob", [said(bob, "carol")]);
-  expect(runtime.drops.of("stale")).toBe(3);
+  expect(runtime.drops.of("needless")).toBe(2);
   expect(runtime.ledger.count()).toBe(0);
 });
 

@@ -32,6 +32,7 @@ export function createPlazaExchange(me: string): PlazaExchange {
   const { request, response } = exchangeMessages(me);
   /** Monotonic time of the last request to each neighbour. */
   const asked = new Map<string, number>();
+  let lastAskedMs = Number.NEGATIVE_INFINITY;
 
   const exchange = service("memories-over-plaza", [request, response], (nara) => {
     const { ledger, clock } = nara;
@@ -47,12 +48,18 @@ export function createPlazaExchange(me: string): PlazaExchange {
         const peer = peers[index];
         if (peer === undefined || share.length === 0) continue;
         asked.set(peer, nowMs);
+        lastAskedMs = nowMs;
         nara.emit(request, { from: me, subjects: share }, { to: { name: peer, id: "" } });
         count++;
       }
       return count;
     };
 
+    // Anybody can send answers, and reading one takes long.
+    nara.preview(response, {
+      onArrival: () => {},
+      isNeedless: () => clock.monotonicMs() - lastAskedMs > answerMs,
+    });
     nara.on(request, ({ payload }) => {
       const text = answerLedgerRequest(payload, provenOnly(ledger).ofKind("social"), me);
       nara.emit(response, { text }, { to: { name: payload.from, id: "" } });
