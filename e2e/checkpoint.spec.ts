@@ -33,10 +33,12 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
   await expect(neighbours(page)).toHaveCount(7, { timeout: 60_000 });
 
   await openView(page, `/nara/${name}/checkpoints`);
-  await expect(dialog(page).getByText("There is no checkpoint of this nara yet.")).toBeVisible();
+  await expect(
+    dialog(page).getByText("Your nara knows no checkpoint of this nara yet."),
+  ).toBeVisible();
   const ask = dialog(page).getByRole("button", { name: "Ask for a checkpoint" });
   await ask.click();
-  await expect(dialog(page).getByText("Try again in two minutes.")).toBeVisible();
+  await expect(dialog(page).getByText("Try again in some minutes.")).toBeVisible();
   await expect(async () => {
     if (await ask.isEnabled()) await ask.click();
     await expect(chain(page)).toBeVisible({ timeout: 6000 });
@@ -51,7 +53,7 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
   const names = await others.locator("bdi").allTextContents();
   expect(names).not.toContain(name);
   expect(new Set(names).size).toBe(await others.count());
-  await expect(dialog(page).getByText(/naras agreed\.$/)).toBeVisible();
+  await expect(dialog(page).getByText(/^\d+ naras agreed/)).toBeVisible();
   await expect(dialog(page).getByRole("list", { name: "Votes about your nara" })).toBeVisible();
 
   // The checkpoint on the plaza has the same voters, and all signatures are valid.

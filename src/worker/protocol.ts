@@ -37,7 +37,7 @@ export { transportChoices } from "../nara/mesh/transport-mode.ts";
 export { maxMessageCharacters as longestPostcard } from "../nara/services/postcards/postcard-text.ts";
 /** UTF-8 bytes of a note. */
 export { maxNoteBytes as longestNoteBytes } from "../nara/services/stash/note-size.ts";
-export { remembersPostcards } from "../nara/trust/personality-filter.ts";
+export { keepsSocial, remembersPostcards } from "../nara/trust/personality-filter.ts";
 export { viewParts, withDelta } from "../nara/view/view-parts.ts";
 export type * from "./commands.ts";
 export type { MemoryChoice } from "./memory-choice.ts";

@@ -222,7 +222,7 @@ test("a proposal needs six online neighbours and two minutes of listening", asyn
   await network.clock.pass({ minutes: 1 });
   expect(alice.checkpoints.ask()).toEqual({
     ok: false,
-    refusal: "Your nara has just started. Try again in two minutes.",
+    refusal: "Your nara has just started. Try again in some minutes.",
   });
   await network.clock.pass({ minutes: 5 });
   expect(alice.checkpoints.ask()).toEqual({
@@ -300,4 +300,21 @@ test("a visitor that asks again and again has a checkpoint with its true start t
   expect(Math.abs((checkpoint?.figures.uptimeS ?? 0) - ageS)).toBeLessThan(10);
   const errorMs = Math.abs((checkpoint?.figures.firstSeenAtMs ?? 0) - startedAtMs);
   expect(errorMs).toBeLessThan(10_000);
+});
+
+test("a newcomer cannot ask for a checkpoint before its neighbours have reported its start", async () => {
+  const { network } = await joinEight();
+  const ivan = network.join("ivan");
+  for (const seconds of [140, 130]) {
+    await network.clock.pass({ seconds });
+    expect(ivan.checkpoints.ask()).toEqual({
+      ok: false,
+      refusal:
+        "Your nara does not know yet when its neighbours first saw it. Try again in some minutes.",
+    });
+  }
+  await network.clock.pass({ seconds: 210 });
+  expect(ivan.checkpoints.ask().ok).toBe(true);
+  await network.clock.pass({ minutes: 2 });
+  expect(ivan.view().checkpoints.ballot?.outcome?.is).toBe("agreed");
 });

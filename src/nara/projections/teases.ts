@@ -21,7 +21,8 @@ export interface Teases {
   received(name: string): number;
   /** Number of given teases by name of the nara. */
   givenByName(): ReadonlyMap<string, number>;
-  friendsOf(name: string): Friends;
+  /** @param needsLead a single tease or a tie makes no friend. In the reference it does */
+  friendsOf(name: string, needsLead?: boolean): Friends;
 }
 
 interface GivenTeases {
@@ -50,14 +51,14 @@ export function createTeases(): Teases {
     remove: (event) => count(event, -1),
     received: (name) => received.get(name) ?? 0,
     givenByName: () => new Map([...teasers].map(([name, { total }]) => [name, total])),
-    friendsOf(name) {
+    friendsOf(name, needsLead = false) {
       const teasing = [...teasers].map(([actor, { targets }]): Friend => {
         return { name: actor, count: targets.get(name) ?? 0 };
       });
       const teased = [...(teasers.get(name)?.targets ?? [])].map(
         ([target, count]): Friend => ({ name: target, count }),
       );
-      return { from: best(teasing, name), to: best(teased, name) };
+      return { from: best(teasing, name, needsLead), to: best(teased, name, needsLead) };
     },
   };
 }
@@ -72,12 +73,9 @@ function change(counts: Map<string, number>, name: string, by: 1 | -1): void {
 /**
  * The friend with the most teases; of equal ones the first by name. A nara is not its own friend.
  */
-function best(friends: readonly Friend[], self: string): Friend | undefined {
-  let most: Friend | undefined;
-  for (const friend of friends) {
-    if (friend.name === self || friend.count === 0) continue;
-    const isMore = most === undefined || friend.count > most.count;
-    if (isMore || (friend.count === most?.count && friend.name < most.name)) most = friend;
-  }
-  return most;
+function best(friends: readonly Friend[], self: string, needsLead: boolean): Friend | undefined {
+  const [most, next] = friends
+    .filter(({ name, count }) => name !== self && count > 0)
+    .sort((one, other) => other.count - one.count || (one.name < other.name ? -1 : 1));
+  return needsLead && most?.count === (next?.count ?? 1) ? undefined : most;
 }

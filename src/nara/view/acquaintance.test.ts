@@ -152,3 +152,17 @@ test("if a nara slept before its checkpoint, the events say when", () => {
     [10, undefined],
   ]);
 });
+
+test("a single tease or a tie makes no best friend", () => {
+  const bestAfter = (...actors: readonly string[]) =>
+    meetingOf(
+      actors.map((actor, at) => [
+        "social",
+        BigInt(at + 1),
+        { type: "tease", actor, target: "bob" },
+      ]),
+    ).life.bestFriends.from?.name;
+  expect(bestAfter("ann")).toBeUndefined();
+  expect(bestAfter("ann", "ann", "carol", "carol")).toBeUndefined();
+  expect(bestAfter("ann", "carol", "carol")).toBe("carol");
+});

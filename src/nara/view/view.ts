@@ -308,7 +308,7 @@ export interface AcquaintanceView {
 
 /** How a nara lives, my own or another one. */
 export interface LifeView {
-  /** The nara that teases it most, and the one that it teases most. */
+  /** The nara that teases it most, and the one that it teases most. Not for a tie or a single tease. */
   readonly bestFriends: Friends;
   /** Its place on the ladder of clout; 0 if it has no clout. */
   readonly place: number;

@@ -5,7 +5,7 @@ import type { BallotView } from "../../nara/view/view.ts";
 import { Answer, createAnswer } from "../answer.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { checkpointTexts } from "../texts/en/checkpoints.ts";
-import { ballotStatus, timeLeft, voteText } from "./describe-votes.ts";
+import { ballotStatus, isInFavour, timeLeft, voteText } from "./describe-votes.ts";
 
 export const Ballot = () => {
   const { client, now } = usePage();
@@ -38,9 +38,9 @@ export const Ballot = () => {
             <ul class="voters" aria-label={texts.voteList}>
               <For each={open().votes}>
                 {(vote) => (
-                  <li data-verdict={vote.agrees ? "same" : "other"}>
+                  <li data-verdict={isInFavour(vote) ? "same" : "other"}>
                     <span class="mark" aria-hidden="true">
-                      {vote.agrees ? "✓" : "≠"}
+                      {isInFavour(vote) ? "✓" : "≠"}
                     </span>
                     <bdi>{vote.name}</bdi>
                     <span class="soft">{voteText(texts, vote)}</span>

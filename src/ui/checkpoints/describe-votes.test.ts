@@ -2,7 +2,14 @@ import { expect, test } from "vitest";
 import type { BallotView, CheckpointView } from "../../nara/view/view.ts";
 import { checkpointTexts as texts } from "../texts/en/checkpoints.ts";
 import { dateTexts } from "../texts/en/dates.ts";
-import { ballotStatus, ownVoteText, previousText, timeLeft, voteText } from "./describe-votes.ts";
+import {
+  ballotStatus,
+  isInFavour,
+  ownVoteText,
+  previousText,
+  timeLeft,
+  voteText,
+} from "./describe-votes.ts";
 
 const nowMs = Date.UTC(2026, 2, 4, 12);
 const figures = { restarts: 7, uptimeS: 1_893_600, firstSeenAtMs: nowMs };
@@ -63,4 +70,17 @@ test("a checkpoint shows who signed it and which one came before", () => {
     `The checkpoint before it is of ${dateTexts.dateAndTime(nowMs)}`,
   );
   expect(previousText(texts, first, [checkpoint, first])).toBe("This is the first checkpoint");
+});
+
+test("a vote without a first day is not shown as agreement, because it does not count", () => {
+  const empty = { ...vote("bob"), signed: { ...figures, firstSeenAtMs: 0 } };
+  expect([empty, vote("bob")].map(isInFavour)).toEqual([false, true]);
+  expect(voteText(texts, empty)).toBe("does not know the first day, so its vote does not count");
+});
+
+test("the result says so if the voters agreed on figures that were not proposed", () => {
+  const votes = [vote("bob", 9), vote("carol", 9)];
+  expect(ballotStatus(texts, { ...ballot, votes, outcome: { is: "agreed", id: "b" } })).toBe(
+    "2 naras agreed with each other, on other figures than those of your nara.",
+  );
 });

@@ -12,7 +12,10 @@ type CheckpointTexts = typeof checkpointTexts;
 /** The progress or the result of a vote. */
 export const ballotStatus = (texts: CheckpointTexts, ballot: BallotView): string => {
   const { votes, expected, outcome, round } = ballot;
-  if (outcome?.is === "agreed") return texts.agreed(largestGroup(ballot).length);
+  if (outcome?.is === "agreed") {
+    const group = largestGroup(ballot);
+    return (group.every(isInFavour) ? texts.agreed : texts.agreedOtherwise)(group.length);
+  }
   if (outcome !== null) return texts.failed(outcome.why);
   return (round === 1 ? texts.firstRound : texts.secondRound)(votes.length, expected);
 };
@@ -25,9 +28,15 @@ export const timeLeft = (
 ): string =>
   outcome === null ? texts.secondsLeft(Math.max(0, Math.ceil((endsAtMs - nowMs) / 1000))) : "";
 
+/** A vote without a first day does not count, even if the proposal has none either. */
+export const isInFavour = ({ agrees, signed }: BallotVoteView): boolean =>
+  agrees && signed.firstSeenAtMs > 0;
+
 /** How a neighbour voted. */
-export const voteText = (texts: CheckpointTexts, { agrees, signed }: BallotVoteView): string =>
-  agrees ? texts.agrees : texts.disagrees(texts.figures(signed));
+export const voteText = (texts: CheckpointTexts, { agrees, signed }: BallotVoteView): string => {
+  if (signed.firstSeenAtMs === 0) return texts.doesNotCount;
+  return agrees ? texts.agrees : texts.disagrees(texts.figures(signed));
+};
 
 /** How my nara voted about another one. */
 export const ownVoteText = (
@@ -50,7 +59,7 @@ export const previousText = (
 /** The votes for the result that got the most votes. */
 const largestGroup = ({ votes }: BallotView): readonly BallotVoteView[] => {
   const groups = new Map<string, BallotVoteView[]>();
-  for (const vote of votes) {
+  for (const vote of votes.filter(({ signed }) => signed.firstSeenAtMs > 0)) {
     const key = JSON.stringify(vote.signed);
     groups.set(key, [...(groups.get(key) ?? []), vote]);
   }

@@ -1,5 +1,5 @@
 /** A sheet with a ladder: the naras in the order of their clout, and what changed it. */
-import { createMemo, createSignal, For, Show } from "solid-js";
+import { createMemo, createSignal, For, Index, Show } from "solid-js";
 import type { CloutStep, CloutView } from "../../nara/view/view.ts";
 import { remembersPostcards } from "../../worker/protocol.ts";
 import { askNara } from "../ask-nara.ts";
@@ -15,7 +15,9 @@ import { Link } from "../views/navigation.tsx";
 import { WholeNames } from "../whole-names.tsx";
 import "./clout.css";
 import {
+  fansOf,
   hasClout,
+  ignoredTeasesText,
   type Judge,
   medalFor,
   movesOf,
@@ -41,6 +43,9 @@ export const Clout = () => {
   return (
     <Dialog id="clout" class="clout" title={texts.title}>
       <p class="story-line">{texts.introduction}</p>
+      <Show when={ignoredTeasesText(texts, client.view.me.personality)}>
+        {(text) => <p class="help">{text()}</p>}
+      </Show>
       <Show when={!remembersPostcards(client.view.me.personality)}>
         <p class="help">{texts.ignoresPostcards}</p>
       </Show>
@@ -53,9 +58,7 @@ export const Clout = () => {
             <Show when={hasClout(found().steps.map(pointsFor(judge())))}>
               <Ladder steps={found().steps} judge={judge()} />
             </Show>
-            <Show when={hasClout(found().opinionsOfMe.map(({ points }) => points))}>
-              <Fans opinions={found().opinionsOfMe} />
-            </Show>
+            <Fans opinions={found().opinionsOfMe} />
           </>
         )}
       </Show>
@@ -183,23 +186,17 @@ const Changes = (props: { readonly changes: CloutStep["changes"]; readonly isMin
 /** The neighbours that probably like my nara most and least. */
 const Fans = (props: { readonly opinions: CloutView["opinionsOfMe"] }) => {
   const texts = useTexts(cloutTexts);
-  const fan = () => props.opinions[0];
-  const critic = () => (props.opinions.length > 1 ? props.opinions.at(-1) : undefined);
+  const fans = createMemo(() => fansOf(props.opinions));
   return (
-    <Show when={fan()}>
-      {(most) => (
-        <section aria-labelledby="fans-title">
-          <h3 id="fans-title">{texts.fans}</h3>
-          <ul class="fans">
-            <Fan name={most().name} points={most().points} label={texts.likesMost} />
-            <Show when={critic()}>
-              {(least) => (
-                <Fan name={least().name} points={least().points} label={texts.likesLeast} />
-              )}
-            </Show>
-          </ul>
-        </section>
-      )}
+    <Show when={fans().length > 0}>
+      <section aria-labelledby="fans-title">
+        <h3 id="fans-title">{texts.fans}</h3>
+        <ul class="fans">
+          <Index each={fans()}>
+            {(fan) => <Fan name={fan().name} points={fan().points} label={texts[fan().label]} />}
+          </Index>
+        </ul>
+      </section>
     </Show>
   );
 };

@@ -1,7 +1,16 @@
 import { expect, test } from "vitest";
 import { withSign } from "../texts/amounts.ts";
 import { cloutTexts, ordinal } from "../texts/en/clout.ts";
-import { medalFor, movesOf, ownPlaceText, placesFor, pointsFor, whenText } from "./ladder.ts";
+import {
+  fansOf,
+  ignoredTeasesText,
+  medalFor,
+  movesOf,
+  ownPlaceText,
+  placesFor,
+  pointsFor,
+  whenText,
+} from "./ladder.ts";
 
 const step = (name: string, points: number, byNeighbours: number) => ({
   ...{ name, points, byNeighbours, pointsBefore: 0, changes: [] },
@@ -19,7 +28,9 @@ test("without clout there are no places", () => {
   const opinionsOfMe = [{ name: "bob", points: 0 }];
   const clout = { steps: [step("ann", 0, 0), step("bob", 0.01, 2)], opinionsOfMe };
   expect(ownPlaceText(cloutTexts, clout, "ann", "mine")).toBe("Nobody has clout yet.");
-  expect(ownPlaceText(cloutTexts, clout, "ann", "neighbours")).toMatch(/2nd of 2/);
+  expect(ownPlaceText(cloutTexts, clout, "ann", "neighbours")).toBe(
+    cloutTexts.noOpinion.neighbours,
+  );
 });
 
 test("a nara without clout is not first because another one has lost some", () => {
@@ -68,7 +79,35 @@ test("only the first three wear medals, and only if they have won clout", () => 
 test("reports of witnesses are not told as the number of times that something happened", () => {
   const told = (times: number, isReport: boolean) =>
     whenText(cloutTexts, { times, isReport }, "just now");
-  expect(told(4, true)).toBe("4 reports by witnesses, the last one just now.");
+  expect(told(4, true)).toBe("– witnesses told of this 4 times, last just now.");
   expect(told(4, false)).toBe("4 times, last just now.");
   expect(told(1, true)).toBe("just now.");
+});
+
+test("a shared place is said to be shared", () => {
+  const clout = { steps: [step("ann", 2, 0), step("bob", 2.01, 0)], opinionsOfMe: [] };
+  expect(ownPlaceText(cloutTexts, clout, "ann", "mine")).toBe(
+    "Your nara puts itself 1st of 2. It shares this place.",
+  );
+});
+
+test("nobody likes my nara most or least if another one likes it as much", () => {
+  const namesFor = (...all: readonly number[]) =>
+    fansOf(all.map((points, at) => ({ name: `${at}`, points }))).map(
+      ({ name, label }) => `${name} ${label}`,
+    );
+  expect(namesFor(3, 2, 1)).toEqual(["0 likesMost", "2 likesLeast"]);
+  expect(namesFor(3, 0.01, 0)).toEqual(["0 likesMost"]);
+  expect(namesFor(1, 1)).toEqual([]);
+  expect(namesFor(1)).toEqual([]);
+});
+
+test("the page says which teases a calm nara ignores", () => {
+  const textFor = (chill: number) =>
+    ignoredTeasesText(cloutTexts, { agreeableness: 50, sociability: 50, chill });
+  expect([70, 71, 86].map(textFor)).toEqual([
+    "",
+    cloutTexts.ignoresSomeTeases,
+    cloutTexts.ignoresMostTeases,
+  ]);
 });

@@ -1,5 +1,6 @@
 /** The order of the ladder, and which sentences describe it. */
-import type { CloutChange, CloutStep, CloutView } from "../../nara/view/view.ts";
+import type { CloutChange, CloutStep, CloutView, Personality } from "../../nara/view/view.ts";
+import { keepsSocial } from "../../worker/protocol.ts";
 import { withSign } from "../texts/amounts.ts";
 import type { cloutTexts } from "../texts/en/clout.ts";
 
@@ -72,9 +73,31 @@ export const ownPlaceText = (
 ): string => {
   if (judge === "neighbours" && opinionsOfMe.length === 0) return texts.nobodyToAsk;
   if (!hasClout(steps.map(pointsFor(judge)))) return texts.nobodyHasClout;
-  const place = placesFor(steps, pointsFor(judge)).get(myName) ?? steps.length;
   const own = steps.filter(({ name }) => name === myName).map(pointsFor(judge));
-  // A first place without clout only means that nobody has won any.
-  if (place === 1 && !hasClout(own)) return texts.noOpinion[judge];
-  return texts.ownPlace[judge](place, steps.length);
+  // A place without clout only tells how many others have won some.
+  if (!hasClout(own)) return texts.noOpinion[judge];
+  const places = placesFor(steps, pointsFor(judge));
+  const place = places.get(myName) ?? steps.length;
+  const text = texts.ownPlace[judge](place, steps.length);
+  const isShared = [...places.values()].filter((one) => one === place).length > 1;
+  return isShared ? `${text} ${texts.sharesPlace}` : text;
 };
+
+/** Which teases bring no clout, because my nara ignores them; "" if it ignores none. */
+export const ignoredTeasesText = (texts: typeof cloutTexts, personality: Personality): string => {
+  const keeps = (reason: string): boolean => keepsSocial(personality, "tease", reason);
+  if (!keeps("nice-number")) return texts.ignoresMostTeases;
+  return keeps("random") && keeps("trend-abandon") ? "" : texts.ignoresSomeTeases;
+};
+
+/**
+ * The neighbours that like my nara most and least, unless another one has points that look the same.
+ *
+ * @param opinions the highest first
+ */
+export const fansOf = (opinions: CloutView["opinionsOfMe"]) =>
+  (["likesMost", "likesLeast"] as const).flatMap((label) => {
+    const [first, next] = label === "likesMost" ? opinions : opinions.toReversed();
+    const leads = first && next && withSign(first.points) !== withSign(next.points);
+    return leads ? [{ ...first, label }] : [];
+  });

@@ -1,5 +1,8 @@
 import { expect, test } from "vitest";
 import type { TimelineEntry } from "../../nara/view/view.ts";
+import { handIcons } from "../../worker/protocol.ts";
+import { gameSouvenir, postcardSouvenir } from "../souvenirs/souvenir.ts";
+import { sampleView } from "../testing/sample-view.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { jokes as spanishJokes } from "../texts/es/jokes.ts";
 import { loadTranslation } from "../texts/languages.ts";
@@ -17,6 +20,8 @@ const returned = (id: string, message: string, homeAtMs: number) => ({
   hops: [{ nara: "heron", stamp: "🌸", atMs: 0, signature: "" }],
 });
 const home = returned("home", "Greetings from the hill", nowMs - 2000);
+const seen = sampleView(1, 0);
+const game = line("game", { kind: "game", icon: handIcons.rock, action: "won", about: "lynx" });
 const contents: DiaryAndPostcards = {
   myName: "ann",
   nowMs,
@@ -45,7 +50,10 @@ const contents: DiaryAndPostcards = {
       ...{ id: message, message, from: "crow", atMs: nowMs - 1000, answer: "", hops: [] },
     })),
   },
-  albumCards: [home, returned("album", "old greetings", 1000)],
+  album: [
+    ...[home, returned("album", "old greetings", 1000)].map((card) => postcardSouvenir(card, seen)),
+    gameSouvenir(game, seen),
+  ],
 };
 
 const search = (words: string, kinds: readonly string[] = [], translation = english) =>
@@ -90,4 +98,17 @@ test("postcards count as social events for the filter of kinds", () => {
 
 test("nothing is found without a name or words", () => {
   expect(idsOf("")).toEqual([]);
+});
+
+const searchIn = (timeline: readonly TimelineEntry[], words: string) =>
+  searchDiaryAndPostcards(english, { ...contents, timeline }, { kinds: [], name: "", words });
+
+test("a game of the album is found, and only once if the nara remembers it too", () => {
+  expect(searchIn([], "scissors")).toMatchObject([{ entry: { kind: "game", about: "lynx" } }]);
+  expect(searchIn([{ ...game, text: "scissors" }], "scissors")).toHaveLength(1);
+});
+
+test("an answer to a postcard is found by the word stamp", () => {
+  const answer = line("answer", { action: "stamp", about: "ann", actor: "ann", target: "owl" });
+  expect(searchIn([answer], "stamp")).toHaveLength(1);
 });

@@ -6,10 +6,12 @@ import type { PostcardHome, PostcardHop, TimelineEntry } from "../../nara/view/v
 import type { NaraView } from "../../nara/view/view-parts.ts";
 import { hasWords } from "../has-words.ts";
 import { answerLink } from "../postcards/answer-link.ts";
+import type { Souvenir } from "../souvenirs/souvenir.ts";
 import { diaryTexts } from "../texts/en/diary.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { memoryBrowserTexts } from "../texts/en/memory-browser.ts";
 import type { Translation } from "../texts/languages.ts";
+import { forgottenGames, returnedCards } from "../timeline/album-entries.ts";
 import { diaryOf } from "../timeline/diary.ts";
 import { postcardEntries, withPostcards } from "../timeline/postcard-entries.ts";
 import { entryOf } from "../timeline/stories.ts";
@@ -18,7 +20,7 @@ import type { MemoryFilter } from "./memory-search.ts";
 
 export interface DiaryAndPostcards extends Pick<NaraView, "timeline" | "postcards"> {
   readonly myName: string;
-  readonly albumCards: readonly PostcardHome[];
+  readonly album: readonly Souvenir[];
   readonly nowMs: number;
 }
 
@@ -55,13 +57,16 @@ export const searchDiaryAndPostcards = (
 /** All stories, also those for which a day of the diary has no room. Without postcards. */
 const storiesIn = (
   translation: Translation,
-  { timeline, postcards, myName, nowMs }: DiaryAndPostcards,
+  { timeline, postcards, album, myName, nowMs }: DiaryAndPostcards,
 ): readonly Searchable[] => {
   const texts = translation.of(diaryTexts);
   const cards = postcardEntries(postcards, myName);
   const entries = withPostcards(timeline, cards).filter((entry) => !cards.includes(entry));
   // The diary joins games, and then does not tell their hands.
-  const games = entries.filter(({ kind }) => kind === "game");
+  const games = [
+    ...entries.filter(({ kind }) => kind === "game"),
+    ...forgottenGames(translation, album, timeline),
+  ];
   const others = entries.filter(({ kind }) => kind !== "game");
   const stories = diaryOf(texts, others, myName, nowMs, Number.POSITIVE_INFINITY)
     .flatMap(({ stories }) => [...stories.values()])
@@ -75,17 +80,16 @@ const storiesIn = (
 
 const postcardsIn = (
   translation: Translation,
-  { postcards: { home, underWay, carriedCards }, albumCards, myName }: DiaryAndPostcards,
+  { postcards: { home, underWay, carriedCards }, album, myName }: DiaryAndPostcards,
 ): readonly Searchable[] => {
   const { aboutYou, toYou } = translation.of(diaryTexts);
   const { postcardUnderWay } = translation.of(memoryBrowserTexts);
-  const returned = new Map([...albumCards, ...home].map((card) => [card.id, card]));
   const own = (card: SearchedCard, text: string, atMs: number): Searchable => ({
     ...postcard(card, myName, text, atMs),
     link: { view: "postcard", subject: card.id },
   });
   return [
-    ...[...returned.values()].map((card) =>
+    ...returnedCards(album, home).map((card) =>
       own(card, toYou["social journey-complete"](), card.homeAtMs),
     ),
     ...underWay.map((card) =>

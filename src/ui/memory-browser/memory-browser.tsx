@@ -16,7 +16,6 @@ import {
 import { Dialog } from "../dialog.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { openAlbum } from "../souvenirs/album.ts";
-import { postcardOf } from "../souvenirs/souvenir.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { memoryBrowserTexts } from "../texts/en/memory-browser.ts";
 import { EntryContent } from "../timeline/entry-content.tsx";
@@ -72,8 +71,13 @@ export const MemoryBrowser = (props: MemoryBrowserProps) => {
   const matchesOnPage = createMemo(() => {
     const { filter, timeline } = search();
     const { me, postcards } = client.view;
-    const albumCards = album.latest.flatMap((souvenir) => postcardOf(souvenir) ?? []);
-    const contents = { timeline, postcards, albumCards, myName: me.name, nowMs: Date.now() };
+    const contents = {
+      timeline,
+      postcards,
+      album: album.latest,
+      myName: me.name,
+      nowMs: Date.now(),
+    };
     return searchDiaryAndPostcards(translation, contents, filter);
   });
   /** Without the events that the nara has found too, so it is empty until the nara has answered. */

@@ -167,6 +167,7 @@ const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean
   const [souvenirs] = createResource(openAlbum().read);
   const ownSouvenirs = () =>
     souvenirs.latest?.filter(({ nara }) => nara.id === client.view.me.id) ?? [];
+  const ownDeeds = () => client.view.timeline.filter(({ actor }) => actor === client.view.me.name);
   const games = () =>
     scoreAgainst(
       props.name,
@@ -184,7 +185,7 @@ const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean
                 texts,
                 props.knowsCharacter ? found() : { ...found(), opinionOfMe: 0 },
                 games(),
-                postcardsWith(props.name, ownSouvenirs(), client.view.postcards),
+                postcardsWith(props.name, ownSouvenirs(), client.view.postcards, ownDeeds()),
                 now(),
               )}
               fallback={<li class="soft">{texts.nothingShared}</li>}

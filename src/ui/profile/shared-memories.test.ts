@@ -80,11 +80,17 @@ test("postcards count by their signatures, although the nara remembers no event 
     { ...card("4", "me"), from: "ann", answer: "" },
     { ...card("5", "me"), from: "bob", answer: "" },
   ];
-  const cards = postcardsWith("ann", album, { home, carriedCards });
+  const cards = postcardsWith("ann", album, { home, carriedCards }, []);
   expect(textsOf(profileTexts, { ...stranger, postcardsPassedOn: 1 }, undefined, cards, 0)).toEqual(
     [
       "It has passed on 2 of your postcards.",
       "You have passed on 2 of its postcards, and answered one with a stamp.",
     ],
   );
+});
+
+test("an answer in the diary counts, although the nara has forgotten the postcard", () => {
+  const answers = ["ann", "bob"].map((target) => ({ action: "stamp", target }));
+  const cards = postcardsWith("ann", [], { home: [], carriedCards: [] }, answers);
+  expect(cards).toEqual({ mine: 0, its: 1, answered: 1 });
 });

@@ -1,5 +1,10 @@
 /** What my nara and a neighbour have done together. */
-import type { AcquaintanceView, PostcardsView, Score } from "../../nara/view/view.ts";
+import type {
+  AcquaintanceView,
+  PostcardsView,
+  Score,
+  TimelineEntry,
+} from "../../nara/view/view.ts";
 import { playedGameOf, postcardOf, type Souvenir } from "../souvenirs/souvenir.ts";
 import type { profileTexts } from "../texts/en/profile.ts";
 
@@ -62,20 +67,28 @@ export const scoreAgainst = (
   return { won: count("won") + count("forfeited"), lost: count("lost"), drawn: count("drawn") };
 };
 
-/** @param souvenirs those of my nara. */
+/**
+ * @param souvenirs those of my nara.
+ * @param deeds what my nara did. The diary still has its answers when it has forgotten the postcards.
+ */
 export const postcardsWith = (
   name: string,
   souvenirs: readonly Souvenir[],
   { home, carriedCards }: Pick<PostcardsView, "home" | "carriedCards">,
+  deeds: readonly Pick<TimelineEntry, "action" | "target">[],
 ): SharedPostcards => {
   const signed = [...home, ...souvenirs.flatMap((one) => postcardOf(one) ?? [])].filter(
     ({ hops }) => hops.some(({ nara }) => nara === name),
   );
   const carried = carriedCards.filter(({ from }) => from === name);
+  const answered = Math.max(
+    carried.filter(({ answer }) => answer !== "").length,
+    deeds.filter(({ action, target }) => action === "stamp" && target === name).length,
+  );
   return {
     mine: new Set(signed.map(({ id }) => id)).size,
-    its: carried.length,
-    answered: carried.filter(({ answer }) => answer !== "").length,
+    its: Math.max(carried.length, answered),
+    answered,
   };
 };
 

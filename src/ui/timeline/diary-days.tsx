@@ -1,9 +1,11 @@
 /** A few stories for each day, and a link to all memories. */
 
-import { createMemo, For, Show } from "solid-js";
+import { createMemo, createResource, For, Show } from "solid-js";
 import { usePage, useTexts } from "../page-context.ts";
+import { openAlbum } from "../souvenirs/album.ts";
 import { diaryTexts } from "../texts/en/diary.ts";
 import { Link } from "../views/navigation.tsx";
+import { forgottenGames, returnedCards } from "./album-entries.ts";
 import { type DiaryDay, diaryOf } from "./diary.ts";
 import { EntryContent } from "./entry-content.tsx";
 import { postcardEntries, withPostcards } from "./postcard-entries.ts";
@@ -11,15 +13,30 @@ import { entryOf, type Story, timesOf } from "./stories.ts";
 
 /** After midnight, "Today" becomes "Yesterday". */
 const checkDateMs = 60_000;
+/** Older souvenirs are only in the album, so that the diary stays short. */
+const souvenirsForMs = 7 * 86_400_000;
 
 export const DiaryDays = () => {
-  const { client, now } = usePage();
+  const { client, now, translation } = usePage();
   const texts = useTexts(diaryTexts);
   const minute = createMemo(() => Math.floor(now() / checkDateMs) * checkDateMs);
   const { view } = client;
-  const cards = createMemo(() => postcardEntries(view.postcards, view.me.name));
+  const [album] = createResource(openAlbum().read, { initialValue: [] });
+  const souvenirs = createMemo(() =>
+    album.latest.filter(
+      ({ nara, atMs }) => nara.id === view.me.id && minute() - atMs < souvenirsForMs,
+    ),
+  );
+  const cards = createMemo(() => {
+    const { home, carriedCards } = view.postcards;
+    return postcardEntries({ home: returnedCards(souvenirs(), home), carriedCards }, view.me.name);
+  });
+  const entries = () => [
+    ...view.timeline,
+    ...forgottenGames(translation, souvenirs(), view.timeline),
+  ];
   const days = createMemo(() =>
-    diaryOf(texts, withPostcards(view.timeline, cards()), view.me.name, minute()),
+    diaryOf(texts, withPostcards(entries(), cards()), view.me.name, minute()),
   );
   const titles = createMemo(() => days().map(({ title }) => title), [], { equals: isSameList });
   const names = createMemo(() => new Set(view.neighbours.map(({ name }) => name)));

@@ -67,13 +67,15 @@ const EventContent = (props: { readonly event: EventView }) => {
           </p>
         </div>
       </article>
-      <Show when={props.event.about !== ""}>
-        <p>
-          <Link view="nara" subject={props.event.about} class="button">
-            {texts.visit(<bdi>{props.event.about}</bdi>)}
-          </Link>
-        </p>
-      </Show>
+      <For each={narasToVisit(props.event)}>
+        {(name) => (
+          <p>
+            <Link view="nara" subject={name} class="button">
+              {texts.visit(<bdi>{name}</bdi>)}
+            </Link>
+          </p>
+        )}
+      </For>
       <section aria-labelledby="event-proof-title">
         <h3 id="event-proof-title">{texts.originTitle}</h3>
         <p>
@@ -109,6 +111,10 @@ const EventContent = (props: { readonly event: EventView }) => {
     </>
   );
 };
+
+/** The nara that the event is about, and the one to which that nara did something. */
+const narasToVisit = ({ kind, about, target = "" }: EventView): readonly string[] =>
+  [...new Set([about, kind === "social" ? target : ""])].filter((name) => name !== "");
 
 const Effect = (props: { readonly effect: EventEffect }) => {
   const { now } = usePage();

@@ -175,6 +175,14 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
       return nowS() - (fromS > endedAtS ? fromS : endedAtS) >= intervalS;
     };
 
+    /**
+     * Neighbours report the start of a newcomer after five minutes. Before that they sign zeros, or
+     * do not vote. Some naras receive no reports, so the wait has an end.
+     */
+    const awaitsFirstReport = (): boolean =>
+      figuresAbout(me.name).startTimeS === 0n &&
+      Number(nowS() - (ownFigures().startTimeS || startedAtS)) * 1000 < earlyProposalMs.least;
+
     const whyNoProposal = (): string | undefined => {
       const texts = nara.texts().refusals;
       if (round !== undefined) return texts.stillVoting;
@@ -183,8 +191,8 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
       if (isPaused()) return texts.wasDisconnected;
       if (nowS() - lastCheckpointS() < minIntervalS) return texts.hasCheckpoint;
       const onlineCount = onlineNeighbours().length;
-      if (onlineCount >= neighboursNeeded) return undefined;
-      return texts.tooFewOnline(neighboursNeeded, onlineCount);
+      if (onlineCount < neighboursNeeded) return texts.tooFewOnline(neighboursNeeded, onlineCount);
+      return awaitsFirstReport() ? texts.notReportedYet : undefined;
     };
 
     const figuresAbout = (name: string): Figures => figuresOf(nara, name, nowS());

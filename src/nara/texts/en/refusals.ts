@@ -32,7 +32,9 @@ export const refusalTexts = {
   stopped: "Your nara has stopped. Load the page again.",
 
   stillVoting: "There is a vote about your nara already. Wait for its result.",
-  justStarted: "Your nara has just started. Try again in two minutes.",
+  justStarted: "Your nara has just started. Try again in some minutes.",
+  notReportedYet:
+    "Your nara does not know yet when its neighbours first saw it. Try again in some minutes.",
   wasDisconnected: "Your nara was disconnected. Try again in some minutes.",
   hasCheckpoint: "Your nara has a new checkpoint already. Try again in ten minutes.",
   tooFewOnline: (needed: number, online: number) =>
@@ -40,10 +42,11 @@ export const refusalTexts = {
   // These follow "There is no new checkpoint:".
   voteCutOff: "the connection to the plaza was lost during the vote",
   notProposedAgain: "the second proposal was not sent",
-  noVotes: "nobody voted",
+  noVotes: "nobody voted. Perhaps the neighbours do not know your nara yet",
   tooFewVotes: (votes: number, needed: number) =>
     `only ${votes} neighbours voted, but ${needed} are needed`,
-  noAgreement: (votes: number, needed: number) => `fewer than ${needed} of ${votes} agreed, twice`,
+  noAgreement: (votes: number, needed: number) =>
+    `fewer than ${needed} of ${votes} votes were valid and the same, twice`,
   votersRememberOtherwise:
     "the neighbours disagree with your nara about its age, restarts or uptime",
   invalidResult: "the agreed result is not valid",

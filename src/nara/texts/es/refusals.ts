@@ -31,16 +31,19 @@ export const refusals: typeof refusalTexts = {
   stopped: "Tu nara se ha detenido. Recarga la página.",
 
   stillVoting: "Ya hay una votación sobre tu nara. Espera el resultado.",
-  justStarted: "Tu nara acaba de empezar. Inténtalo de nuevo en dos minutos.",
+  justStarted: "Tu nara acaba de empezar. Inténtalo de nuevo en unos minutos.",
+  notReportedYet:
+    "Tu nara aún no sabe cuándo lo vieron sus vecinos por primera vez. Inténtalo de nuevo en unos minutos.",
   wasDisconnected: "Tu nara estuvo desconectado. Inténtalo de nuevo en unos minutos.",
   hasCheckpoint: "Tu nara ya tiene un acta nueva. Inténtalo de nuevo en diez minutos.",
   tooFewOnline: (needed, online) =>
     `Una votación necesita ${needed} vecinos, pero hay ${online} en línea. Inténtalo más tarde.`,
   voteCutOff: "se perdió la conexión con la plaza durante la votación",
   notProposedAgain: "no se envió la segunda propuesta",
-  noVotes: "nadie votó",
+  noVotes: "nadie votó. Quizá los vecinos aún no conocen a tu nara",
   tooFewVotes: (votes, needed) => `solo hubo ${votes} de los ${needed} votos necesarios`,
-  noAgreement: (votes, needed) => `dos veces estuvieron de acuerdo menos de ${needed} de ${votes}`,
+  noAgreement: (votes, needed) =>
+    `dos veces, menos de ${needed} de ${votes} votos fueron válidos e iguales`,
   votersRememberOtherwise:
     "los vecinos no coinciden con tu nara en su edad, sus reinicios o su tiempo en línea",
   invalidResult: "el resultado acordado no es válido",

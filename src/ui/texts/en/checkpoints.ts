@@ -22,19 +22,22 @@ export const checkpointTexts = {
     ].join(", "),
   ballotTitle: "Vote about your nara",
   noBallot:
-    "There was no vote yet. It needs six neighbours, and a nara that started at least two minutes ago.",
+    "There was no vote since your nara started. A vote needs six neighbours that know when they first saw your nara. For a new nara, that takes five minutes or more.",
   ask: "Ask for a checkpoint",
   asked: "You asked your neighbours to vote.",
   proposed: (figures: string) => `Your nara proposed: ${figures}.`,
   firstRound: (votes: number, expected: number) => `${votes} of ${expected} have voted.`,
   secondRound: (votes: number, expected: number) =>
-    `Second round, about the median of the first votes: ${votes} of ${expected} have voted.`,
+    `Second round, about the average of the first votes: ${votes} of ${expected} have voted.`,
   secondsLeft: (seconds: number) => `${seconds} s left`,
   agreed: (count: number) => `${naras(count)} agreed.`,
+  agreedOtherwise: (count: number) =>
+    `${naras(count)} agreed with each other, on other figures than those of your nara.`,
   failed: (why: string) => `There is no new checkpoint: ${why}.`,
   progress: "Votes",
   voteList: "Votes about your nara",
   agrees: "agrees",
+  doesNotCount: "does not know the first day, so its vote does not count",
   disagrees: (figures: string) => `disagrees: ${figures}`,
   ownVotesTitle: "Votes of your nara",
   ownVoteFor: (ago: string, round: number, figures: string) =>
@@ -42,7 +45,7 @@ export const checkpointTexts = {
   ownVoteAgainst: (ago: string, round: number, figures: string) =>
     `${ago}, round ${round}: your nara disagreed: ${figures}`,
   chainTitle: "Checkpoints",
-  noCheckpoints: "There is no checkpoint of this nara yet.",
+  noCheckpoints: "Your nara knows no checkpoint of this nara yet.",
   chainList: "Checkpoints, latest first",
   signedBy: (count: number) => `Signed by ${naras(count)}, all signatures verified`,
   isFirst: "This is the first checkpoint",

@@ -12,6 +12,10 @@ export const cloutTexts = {
   introduction: "Good teases and postcards that return bring clout. Every nara has its own taste.",
   ignoresPostcards:
     "Your nara is too reserved to give clout for postcards, so they do not count here. More sociable naras count them, yours too.",
+  ignoresMostTeases:
+    "Your nara is too calm to care about most teases. Only those about a comeback or many restarts count here. Less calm naras count more of them.",
+  ignoresSomeTeases:
+    "Because of its character, your nara does not care about some kinds of teases, so they do not count here.",
   whoseOpinion: "Whose opinion",
   judges: { mine: "Your nara", neighbours: "Its neighbours" },
   nobodyToAsk: "No neighbour is online to ask.",
@@ -25,6 +29,7 @@ export const cloutTexts = {
     neighbours: (place: number, all: number) =>
       `Its neighbours probably put it ${ordinal(place)} of ${all}.`,
   },
+  sharesPlace: "It shares this place.",
   you: "(you)",
   /** @param places negative if the nara went down */
   moved: (places: number) => {
@@ -37,7 +42,7 @@ export const cloutTexts = {
   changedWhen: (times: number, ago: string) =>
     times > 1 ? `${times} times, last ${ago}.` : `${ago}.`,
   reportedWhen: (reports: number, ago: string) =>
-    `${reports} reports by witnesses, the last one ${ago}.`,
+    `– witnesses told of this ${reports} times, last ${ago}.`,
   taste: {
     proud: "Your nara is proud of it.",
     sorry: "Your nara is sorry for it.",

@@ -22,19 +22,22 @@ export const checkpoints: typeof checkpointTexts = {
     ].join(", "),
   ballotTitle: "Votación sobre tu nara",
   noBallot:
-    "Todavía no hubo ninguna votación. Hacen falta seis vecinos y un nara que lleve al menos dos minutos despierto.",
+    "No hubo ninguna votación desde que tu nara empezó. Hacen falta seis vecinos que sepan cuándo lo vieron por primera vez. Con un nara nuevo, eso tarda cinco minutos o más.",
   ask: "Pedir un acta",
   asked: "Pediste a tus vecinos que voten.",
   proposed: (figures) => `Tu nara propuso: ${figures}.`,
   firstRound: (votes, expected) => `Votos: ${votes} de ${expected}.`,
   secondRound: (votes, expected) =>
-    `Segunda ronda, sobre la mediana de la primera. Votos: ${votes} de ${expected}.`,
+    `Segunda ronda, sobre el promedio de la primera. Votos: ${votes} de ${expected}.`,
   secondsLeft: (seconds) => `${seconds === 1 ? "queda" : "quedan"} ${seconds} s`,
   agreed: (count) => `${naras(count)} ${count === 1 ? "estuvo" : "estuvieron"} de acuerdo.`,
+  agreedOtherwise: (count) =>
+    `${naras(count)} coincidieron entre sí, en cifras distintas de las de tu nara.`,
   failed: (why) => `No hay acta nueva: ${why}.`,
   progress: "Votos",
   voteList: "Votos sobre tu nara",
   agrees: "está de acuerdo",
+  doesNotCount: "no conoce el primer día, así que su voto no cuenta",
   disagrees: (figures) => `no está de acuerdo: ${figures}`,
   ownVotesTitle: "Votos de tu nara",
   ownVoteFor: (ago, round, figures) =>
@@ -42,7 +45,7 @@ export const checkpoints: typeof checkpointTexts = {
   ownVoteAgainst: (ago, round, figures) =>
     `${ago}, ronda ${round}: tu nara no estuvo de acuerdo: ${figures}`,
   chainTitle: "Actas",
-  noCheckpoints: "Todavía no hay actas de este nara.",
+  noCheckpoints: "Tu nara aún no conoce actas de este nara.",
   chainList: "Actas, la más reciente primero",
   signedBy: (count) => `Firmada por ${naras(count)}, todas las firmas verificadas`,
   isFirst: "Esta es la primera acta",

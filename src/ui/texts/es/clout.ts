@@ -7,6 +7,10 @@ export const clout: typeof cloutTexts = {
     "Las buenas bromas y las postales que vuelven dan fama. Cada nara tiene su propio gusto.",
   ignoresPostcards:
     "Tu nara es demasiado reservado para dar fama por postales, así que aquí no cuentan. Los naras más sociables sí las cuentan, también las tuyas.",
+  ignoresMostTeases:
+    "Tu nara es tan tranquilo que casi ninguna broma le importa. Aquí solo cuentan las bromas sobre un regreso o sobre muchos reinicios. Los naras menos tranquilos cuentan más.",
+  ignoresSomeTeases:
+    "Por su carácter, a tu nara no le importan algunos tipos de bromas, así que aquí no cuentan.",
   whoseOpinion: "Según quién",
   judges: { mine: "Tu nara", neighbours: "Sus vecinos" },
   nobodyToAsk: "No hay ningún vecino en línea a quien preguntar.",
@@ -20,6 +24,7 @@ export const clout: typeof cloutTexts = {
     neighbours: (place, all) =>
       `Sus vecinos probablemente lo ponen en el puesto ${place} de ${all}.`,
   },
+  sharesPlace: "Comparte este puesto.",
   you: "(tú)",
   moved: (places) => {
     const count = Math.abs(places) === 1 ? "1 puesto" : `${Math.abs(places)} puestos`;
@@ -29,7 +34,7 @@ export const clout: typeof cloutTexts = {
   changes: "Lo que más cambió la opinión de tu nara:",
   estimated: "Tu nara lo calcula con sus propios recuerdos y el carácter de sus vecinos.",
   changedWhen: (times, ago) => (times > 1 ? `${times} veces, la última ${ago}.` : `${ago}.`),
-  reportedWhen: (reports, ago) => `${reports} informes de testigos, el último ${ago}.`,
+  reportedWhen: (reports, ago) => `– los testigos lo contaron ${reports} veces, la última ${ago}.`,
   taste: {
     proud: "Tu nara está orgulloso.",
     sorry: "Tu nara lo siente.",

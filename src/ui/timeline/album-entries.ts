@@ -1,0 +1,38 @@
+/** The nara forgets its games and postcards when it stops. The diary then takes them from the album. */
+import type { PostcardHome, TimelineEntry } from "../../nara/view/view.ts";
+import { handIcons } from "../../worker/protocol.ts";
+import { gameResult } from "../games/game-result.ts";
+import { playedGameOf, postcardOf, type Souvenir } from "../souvenirs/souvenir.ts";
+import { diaryTexts } from "../texts/en/diary.ts";
+import { gameTexts } from "../texts/en/games.ts";
+import type { Translation } from "../texts/languages.ts";
+
+/** The postcards of the album and those that the nara remembers, each once. */
+export const returnedCards = (
+  album: readonly Souvenir[],
+  home: readonly PostcardHome[],
+): readonly PostcardHome[] => {
+  const cards = [...album.flatMap((souvenir) => postcardOf(souvenir) ?? []), ...home];
+  return [...new Map(cards.map((card) => [card.id, card])).values()];
+};
+
+/** Entries for the games of the album that are not in the timeline. */
+export const forgottenGames = (
+  translation: Translation,
+  album: readonly Souvenir[],
+  timeline: readonly TimelineEntry[],
+): readonly TimelineEntry[] => {
+  const remembered = timeline.filter(({ kind }) => kind === "game");
+  return album.flatMap((souvenir) => {
+    const { id, atMs } = souvenir;
+    const game = playedGameOf(souvenir);
+    if (!game || remembered.some((one) => one.atMs === atMs && one.about === game.name)) return [];
+    return {
+      ...{ id, atMs, kind: "game" as const, action: game.outcome, about: game.name },
+      icon: handIcons[game.mine],
+      text: translation.of(diaryTexts).playedWith(game.name),
+      detail: gameResult(translation.of(gameTexts), game),
+      ...{ signed: true, isEvent: false, isMine: true, isChallenger: true },
+    };
+  });
+};
