@@ -128,6 +128,8 @@ export const toLegacy = ({
 export function fromLegacy(
   oldEvent: LegacyEvent,
 ): Outcome<SyncEventOf<"social">, "invalid" | "id_mismatch"> {
+  // Otherwise a list of thousands of empty events would cost a hash for each.
+  if (oldEvent.Actor === "") return refuse("invalid");
   const event = newSyncEvent("social", oldEvent.Timestamp, {
     type: oldEvent.Type,
     actor: oldEvent.Actor,

@@ -1,3 +1,4 @@
+import mqttPacket from "mqtt-packet";
 import { expect, test } from "vitest";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { sourceOfAddress } from "../entry/sources.ts";
@@ -60,8 +61,17 @@ test("connections of one address cannot together publish more than a page can re
 test("messages with thousands of tiny values use up the budget of their source sooner, but not that of others", async () => {
   const { clock, connect } = createTestThrottle();
   const [flooder, honest] = [connect("203.0.113.9"), connect("198.51.100.7")];
-  const dense = Buffer.from(`{"Events":[${Array(5000).fill("{}")}]}`);
-  const usual = Buffer.alloc(dense.length, `{"Name":"${"a".repeat(120)}"},`);
+  const publishList = (values: readonly string[]): Buffer =>
+    mqttPacket.generate({
+      cmd: "publish",
+      topic: "nara/plaza/howdy",
+      payload: `[${values}]`,
+      qos: 0,
+      dup: false,
+      retain: false,
+    });
+  const dense = publishList(Array(5000).fill("{}"));
+  const usual = publishList(Array(115).fill(`{"Name":"${"a".repeat(120)}"}`));
   for (let count = 0; count < 30; count++) flooder.publish(dense);
   for (let count = 0; count < 30; count++) honest.publish(usual);
   await clock.pass({ seconds: 1 });
