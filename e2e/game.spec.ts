@@ -19,7 +19,7 @@ test("a page plays rock-paper-scissors with a resident, by keyboard alone", asyn
   await neighbours(page).getByRole("link").press("Enter");
   await page.getByRole("link", { name: "Play a game" }).press("Enter");
   const game = page.getByRole("dialog", { name: /^Game with/ });
-  await expect(game.getByText("No games yet.")).toBeVisible();
+  await expect(game.getByText("No games since your nara started.")).toBeVisible();
 
   const told = /your paper wraps the rock|the scissors .* cut your paper|you two think alike/;
   // Both naras have just started, and cannot call each other yet.

@@ -79,7 +79,8 @@ test("a postcard travels through residents and another page, and returns with al
   await openView(bob.page, `/post?answer=${alice.name}`);
   const toAnswer = postcards(bob.page).getByRole("listitem").first();
   await expect(toAnswer).toContainText("greetings from the hill");
-  await expect(toAnswer.getByRole("button", { name: "🌸" })).toBeVisible();
+  await toAnswer.getByRole("button", { name: "🌸" }).click();
+  await expect(wall.getByText("Answers after this postcard:")).toContainText(`${bob.name} 🌸`);
 
   const later = await alice.page.context().newPage();
   await alice.page.close({ runBeforeUnload: true });

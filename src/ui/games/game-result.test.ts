@@ -19,8 +19,8 @@ test("a neighbour that does not show its hand loses", () => {
 });
 
 test("the score counts games since the start", () => {
-  expect(gameTexts.score({ won: 0, lost: 0, drawn: 0 })).toBe("No games yet.");
+  expect(gameTexts.score({ won: 0, lost: 0, drawn: 0 })).toBe("No games since your nara started.");
   expect(gameTexts.score({ won: 2, lost: 1, drawn: 0 })).toBe(
-    "Since your nara started: 2 won, 1 lost, 0 drawn.",
+    "Against all neighbours, since your nara started: 2 won, 1 lost, 0 drawn.",
   );
 });

@@ -6,6 +6,7 @@ import { usePage, useTexts } from "../page-context.ts";
 import { openAlbum } from "../souvenirs/album.ts";
 import { postcardOf } from "../souvenirs/souvenir.ts";
 import { postcardTexts } from "../texts/en/postcards.ts";
+import { returnedCards } from "../timeline/album-entries.ts";
 import { ReturnedPostcard } from "./returned-postcard.tsx";
 import { TravellingPostcard } from "./travelling-postcard.tsx";
 import "./postcards.css";
@@ -19,16 +20,28 @@ export const Postcard = (props: { readonly id: string }) => {
   /** The nara has forgotten it, or another one sent it. */
   const kept = () =>
     returned() ? undefined : album()?.find((one) => postcardOf(one)?.id === props.id);
+  const ownCards = () =>
+    returnedCards(
+      album.latest?.filter(({ nara }) => nara.id === client.view.me.id) ?? [],
+      client.view.postcards.home,
+    );
   const travelling = () => client.view.postcards.underWay.find(({ id }) => id === props.id);
   return (
     <Dialog id="postcard" class="postcards" title={texts.sheetTitle}>
       <ul>
-        <Show when={returned()}>{(card) => <ReturnedPostcard card={card()} id="card" />}</Show>
+        <Show when={returned()}>
+          {(card) => <ReturnedPostcard card={card()} ownCards={ownCards()} id="card" />}
+        </Show>
         <Show when={kept()}>
           {(one) => (
             <Show when={postcardOf(one())}>
               {(card) => (
-                <ReturnedPostcard card={card()} id="card" sender={{ ...one().nara, buzz: 0 }} />
+                <ReturnedPostcard
+                  card={card()}
+                  ownCards={ownCards()}
+                  id="card"
+                  sender={{ ...one().nara, buzz: 0 }}
+                />
               )}
             </Show>
           )}

@@ -122,7 +122,9 @@ export const Postcards = () => {
           </Show>
           <ul class="gallery" aria-label={texts.returnedList} ref={returned}>
             <For each={cards.postcards.home}>
-              {(card, at) => <ReturnedPostcard card={card} id={`card-${at()}`} />}
+              {(card, at) => (
+                <ReturnedPostcard card={card} ownCards={cards.postcards.home} id={`card-${at()}`} />
+              )}
             </For>
           </ul>
         </Show>

@@ -1,6 +1,6 @@
 /** A postcard that returned: its front in my nara's colours, with a postmark of each hop. */
 
-import { For, Show } from "solid-js";
+import { createMemo, For, Show } from "solid-js";
 import type { Aura, PostcardHome } from "../../nara/view/view.ts";
 import { Avatar } from "../avatar/Avatar.tsx";
 import type { AvatarLooks } from "../avatar/portrait.ts";
@@ -10,12 +10,15 @@ import { commonTexts } from "../texts/en/common.ts";
 import { dateTexts } from "../texts/en/dates.ts";
 import { postcardTexts } from "../texts/en/postcards.ts";
 import { Time } from "../time.tsx";
+import { answersAfter } from "./answers.ts";
 import { journeySummary, sinceLastHop } from "./journey.ts";
 import { Postmark } from "./postmark.tsx";
 
 interface ReturnedPostcardProps {
   readonly card: PostcardHome;
   readonly id: string;
+  /** All known postcards of the present nara. Only these get its answers. */
+  readonly ownCards: readonly PostcardHome[];
   /** The present nara by default. */
   readonly sender?: AvatarLooks | undefined;
 }
@@ -31,6 +34,9 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
   const auraOf = (name: string): Aura | undefined =>
     [client.view.me, ...client.view.neighbours].find((nara) => nara.name === name)?.aura;
   const hidden = (): number => props.card.hops.length - maxPostmarks;
+  const answers = createMemo(() =>
+    answersAfter(props.card.id, props.ownCards, client.view.timeline, client.view.me.name),
+  );
   return (
     <li class="card-home">
       <article class="postcard" aria-labelledby={`${props.id}-message`}>
@@ -53,6 +59,19 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
           </Show>
         </div>
       </article>
+      <Show when={answers().length > 0}>
+        <p class="help">
+          {texts.answersAfter}
+          <For each={answers()}>
+            {({ actor, icon }, at) => (
+              <>
+                {at() === 0 ? " " : ", "}
+                <bdi>{actor}</bdi> {icon}
+              </>
+            )}
+          </For>
+        </p>
+      </Show>
       <details class="way">
         <summary>
           {texts.returned(

@@ -167,7 +167,6 @@ const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean
   const [souvenirs] = createResource(openAlbum().read);
   const ownSouvenirs = () =>
     souvenirs.latest?.filter(({ nara }) => nara.id === client.view.me.id) ?? [];
-  const ownDeeds = () => client.view.timeline.filter(({ actor }) => actor === client.view.me.name);
   const games = () =>
     scoreAgainst(
       props.name,
@@ -185,7 +184,13 @@ const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean
                 texts,
                 props.knowsCharacter ? found() : { ...found(), opinionOfMe: 0 },
                 games(),
-                postcardsWith(props.name, ownSouvenirs(), client.view.postcards, ownDeeds()),
+                postcardsWith(
+                  props.name,
+                  ownSouvenirs(),
+                  client.view.postcards,
+                  client.view.timeline,
+                  client.view.me.name,
+                ),
                 now(),
               )}
               fallback={<li class="soft">{texts.nothingShared}</li>}

@@ -14,7 +14,7 @@ const stranger: AcquaintanceView = {
   opinionOfMe: 0,
 };
 
-const noCards = { mine: 0, its: 0, answered: 0 };
+const noCards = { mine: 0, its: 0, answered: 0, answersToMe: 0 };
 
 const textsOf = (...parts: Parameters<typeof sharedMemories>): readonly string[] =>
   sharedMemories(...parts).map(({ text }) => text);
@@ -80,7 +80,7 @@ test("postcards count by their signatures, although the nara remembers no event 
     { ...card("4", "me"), from: "ann", answer: "" },
     { ...card("5", "me"), from: "bob", answer: "" },
   ];
-  const cards = postcardsWith("ann", album, { home, carriedCards }, []);
+  const cards = postcardsWith("ann", album, { home, carriedCards }, [], "me");
   expect(textsOf(profileTexts, { ...stranger, postcardsPassedOn: 1 }, undefined, cards, 0)).toEqual(
     [
       "It has passed on 2 of your postcards.",
@@ -90,7 +90,20 @@ test("postcards count by their signatures, although the nara remembers no event 
 });
 
 test("an answer in the diary counts, although the nara has forgotten the postcard", () => {
-  const answers = ["ann", "bob"].map((target) => ({ action: "stamp", target }));
-  const cards = postcardsWith("ann", [], { home: [], carriedCards: [] }, answers);
-  expect(cards).toEqual({ mine: 0, its: 1, answered: 1 });
+  const answers = ["ann", "bob"].map((target) => ({ action: "stamp", actor: "me", target }));
+  const cards = postcardsWith("ann", [], { home: [], carriedCards: [] }, answers, "me");
+  expect(cards).toEqual({ mine: 0, its: 1, answered: 1, answersToMe: 0 });
+});
+
+test("the stamps with which a neighbour has answered my postcards count", () => {
+  const answers = [
+    { action: "stamp", actor: "ann", target: "me" },
+    { action: "stamp", actor: "ann", target: "bob" },
+    { action: "stamp", actor: "bob", target: "ann" },
+    { action: "wave", actor: "ann", target: "me" },
+  ];
+  const cards = postcardsWith("ann", [], { home: [], carriedCards: [] }, answers, "me");
+  expect(textsOf(profileTexts, stranger, undefined, cards, 0)).toEqual([
+    "It has sent you one stamp as an answer to a postcard.",
+  ]);
 });

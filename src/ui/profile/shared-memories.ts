@@ -21,6 +21,8 @@ export interface SharedPostcards {
   readonly its: number;
   /** Those of the neighbour that the person has answered with a stamp. */
   readonly answered: number;
+  /** The stamps with which the neighbour has answered those of my nara. */
+  readonly answersToMe: number;
 }
 
 /** What the two have in common, one line each. */
@@ -38,6 +40,7 @@ export const sharedMemories = (
   // Events also tell of postcards that got lost, but they arrive late or never.
   const passedOn = Math.max(postcardsPassedOn, cards.mine);
   if (passedOn > 0) lines.push({ icon: "✉️", text: texts.postcardsPassedOn(passedOn) });
+  if (cards.answersToMe > 0) lines.push({ icon: "📬", text: texts.answersToMe(cards.answersToMe) });
   if (cards.its > 0) {
     lines.push({ icon: "💌", text: texts.postcardsCarried(cards.its, cards.answered) });
   }
@@ -69,26 +72,32 @@ export const scoreAgainst = (
 
 /**
  * @param souvenirs those of my nara.
- * @param deeds what my nara did. The diary still has its answers when it has forgotten the postcards.
+ * @param timeline it still has the answers when my nara has forgotten the postcards.
  */
 export const postcardsWith = (
   name: string,
   souvenirs: readonly Souvenir[],
   { home, carriedCards }: Pick<PostcardsView, "home" | "carriedCards">,
-  deeds: readonly Pick<TimelineEntry, "action" | "target">[],
+  timeline: readonly Pick<TimelineEntry, "action" | "actor" | "target">[],
+  myName: string,
 ): SharedPostcards => {
+  const countAnswers = (from: string, to: string): number =>
+    timeline.filter(
+      ({ action, actor, target }) => action === "stamp" && actor === from && target === to,
+    ).length;
   const signed = [...home, ...souvenirs.flatMap((one) => postcardOf(one) ?? [])].filter(
     ({ hops }) => hops.some(({ nara }) => nara === name),
   );
   const carried = carriedCards.filter(({ from }) => from === name);
   const answered = Math.max(
     carried.filter(({ answer }) => answer !== "").length,
-    deeds.filter(({ action, target }) => action === "stamp" && target === name).length,
+    countAnswers(myName, name),
   );
   return {
     mine: new Set(signed.map(({ id }) => id)).size,
     its: Math.max(carried.length, answered),
     answered,
+    answersToMe: countAnswers(name, myName),
   };
 };
 

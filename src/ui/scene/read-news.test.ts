@@ -24,3 +24,16 @@ test("a restart has no scene if its nara has just come online", () => {
   expect(afterArrival(48_000)).toEqual([]);
   expect(afterArrival(600_000)).toEqual(["observation restart"]);
 });
+
+test("only my own checkpoint from while another page was open is news, for one minute", () => {
+  const sample = sampleView(8, nowMs);
+  const view = { ...sample, me: { ...sample.me, lastStartAtMs: 0 }, timeline: [] };
+  const own = withDelta(view, sampleNews("checkpoint", view, nowMs)).timeline[0]!;
+  const namesAfter = (ms: number, about: string) =>
+    createNewsReader(jokeTexts)({ ...view, timeline: [{ ...own, about }] }, nowMs + ms).map(
+      ({ name }) => name,
+    );
+  expect(namesAfter(59_000, view.me.name)).toEqual(["checkpoint"]);
+  expect(namesAfter(60_000, view.me.name)).toEqual([]);
+  expect(namesAfter(0, "fox")).toEqual([]);
+});

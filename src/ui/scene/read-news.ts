@@ -30,7 +30,8 @@ export const newsOf = (entry: TimelineEntry, myName: string): News | undefined =
 /**
  * The returned function gives the news since its last call. The first call gives only:
  * - the timeline of a nara that has just started, because others greet it while its birth is shown
- * - postcards that returned a moment ago, because their sender was on another page until then
+ * - postcards that returned and checkpoints that my nara got a moment ago, because the person asks for
+ *   them on other pages
  */
 export const createNewsReader = (jokes: typeof jokeTexts) => {
   let seenIds: ReadonlySet<string> | undefined;
@@ -43,8 +44,12 @@ export const createNewsReader = (jokes: typeof jokeTexts) => {
     const { me, neighbours, timeline, postcards, mesh } = view;
     const seenIdsBefore = seenIds;
     const hasJustStarted = nowMs - me.lastStartAtMs < newbornMs;
+    const isMyNewCheckpoint = ({ kind, about, atMs }: TimelineEntry): boolean =>
+      kind === "checkpoint" && about === me.name && nowMs - atMs < outdatedAfterMs;
     const fromTimeline = timeline
-      .filter(({ id }) => (seenIdsBefore ? !seenIdsBefore.has(id) : hasJustStarted))
+      .filter((entry) =>
+        seenIdsBefore ? !seenIdsBefore.has(entry.id) : hasJustStarted || isMyNewCheckpoint(entry),
+      )
       // Neighbours also tell what happened before my nara started.
       .filter(({ atMs }) => atMs >= me.lastStartAtMs)
       .filter((entry) => !isStepOfCarriedCard(entry, postcards) && !repeatsArrival(entry, timeline))

@@ -117,3 +117,12 @@ test("news about others is skipped after half a minute, but not news about my na
   expect(actors(queue.next(startMs + 30_000))).toEqual(["bear"]);
   expect(queue.nextAtMs()).toBeUndefined();
 });
+
+test("a goodbye comes before other news about neighbours, and after news about my nara", () => {
+  const queue = createSceneQueue("me", () => 6);
+  queue.add(news("social tease", "fox", "owl"));
+  queue.add(news("chau", "bear"));
+  queue.add(news("game won", "cat"));
+  expect(actors(queue.next(startMs))).toEqual(["cat"]);
+  expect(actors(queue.next(queue.nextAtMs() ?? 0))).toEqual(["bear"]);
+});

@@ -60,6 +60,8 @@ export const createSceneQueue = (
     waiting.find(mayBeFromPerson) ??
     waiting.find((news) => isUrgent(news, myName)) ??
     waiting.find(({ isMine }) => isMine) ??
+    // A nara that has left stays on the hill until its goodbye is played.
+    waiting.find(({ name }) => name === "chau") ??
     waiting[0];
 
   return {

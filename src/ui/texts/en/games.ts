@@ -22,6 +22,6 @@ export const gameTexts = {
     `the ${theirs} of ${name} ${beats[theirs]} your ${mine}. it is so proud, let it have this one.`,
   score: ({ won, lost, drawn }: Score) =>
     won + lost + drawn === 0
-      ? "No games yet."
+      ? "No games since your nara started."
       : `Against all neighbours, since your nara started: ${won} won, ${lost} lost, ${drawn} drawn.`,
 };

@@ -68,6 +68,7 @@ export const postcardTexts = {
     return `${count} in ${tookMs < 1000 ? "less than 1 s" : commonTexts.duration(tookMs)}`;
   },
   returned: (journey: string, ago: string) => `${journey}, returned ${ago}`,
+  answersAfter: "Answers after this postcard:",
   stamp: "Stamp",
   signed: "signed",
   signaturesChecked: (count: number) =>

@@ -42,6 +42,10 @@ export const profileTexts = {
     const stamps = answered === 0 ? "" : `, and answered ${oneOrNumber(answered)} with a stamp`;
     return `You have passed on ${oneOrNumber(count)} of its postcards${stamps}.`;
   },
+  answersToMe: (count: number): string =>
+    count === 1
+      ? "It has sent you one stamp as an answer to a postcard."
+      : `It has sent you ${count} stamps as answers to postcards.`,
   dislikesMe: "It probably does not like you much yet.",
   likesMe: "It probably likes you.",
   likesMeMuch: "It probably likes you a lot.",

@@ -21,6 +21,6 @@ export const games: typeof gameTexts = {
     `${theHand[theirs]} de ${name} ${beats[theirs]} tu ${hand[mine]}. está tan orgulloso, déjale esta.`,
   score: ({ won, lost, drawn }) =>
     won + lost + drawn === 0
-      ? "Todavía no hay partidas."
+      ? "No hay partidas desde que tu nara despertó."
       : `Contra todos los vecinos, desde que tu nara despertó: ganó ${won}, perdió ${lost}, empató ${drawn}.`,
 };

@@ -59,6 +59,7 @@ export const postcards: typeof postcardTexts = {
     return `${count} en ${tookMs < 1000 ? "menos de 1 s" : common.duration(tookMs)}`;
   },
   returned: (journey, ago) => `${journey}, volvió ${ago}`,
+  answersAfter: "Respuestas después de esta postal:",
   stamp: "Sello",
   signed: "firmada",
   signaturesChecked: (count) =>

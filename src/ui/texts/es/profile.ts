@@ -39,6 +39,10 @@ export const profile: typeof profileTexts = {
       answered === 0 ? "" : ` y has respondido a ${oneOrNumber(answered)} con un sello`;
     return `Has pasado ${oneOrNumber(count)} de sus postales${stamps}.`;
   },
+  answersToMe: (count) =>
+    count === 1
+      ? "Te ha enviado un sello como respuesta a una postal."
+      : `Te ha enviado ${count} sellos como respuesta a postales.`,
   dislikesMe: "Probablemente aún no le caes muy bien.",
   likesMe: "Probablemente le caes bien.",
   likesMeMuch: "Probablemente le caes muy bien.",
