@@ -40,9 +40,13 @@ const workerFilesForPages = [
   "src/worker/worker-names.ts",
 ];
 
+/** Rules that the nara and the page must apply in the same way. They import nothing but types. */
+const naraFilesForPages = ["src/nara/base/has-words.ts", "src/nara/view/personal-entries.ts"];
+
 const mayPageImport = (target: string, typeOnly: boolean): boolean =>
   startsWithAny(target, "src/ui/") ||
   workerFilesForPages.includes(target) ||
+  naraFilesForPages.includes(target) ||
   (typeOnly && target.startsWith("src/nara/")) ||
   isOneOf(target, "solid-js", "@solidjs/router", "qr", "src/addresses.ts");
 

@@ -11,7 +11,7 @@ import { createSystemRandom } from "../adapters/random.ts";
 import type { Guide } from "../nara/base/mesh-transport.ts";
 import { maxGuides } from "../nara/base/mesh-transport.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
-import type { Clock, Log, Plaza, Ports, Random } from "../nara/base/ports.ts";
+import type { Cancel, Clock, Log, Plaza, Ports, Random } from "../nara/base/ports.ts";
 import { encodeBase64 } from "../nara/codec/base64.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import { minMemoryEvents } from "../nara/identity/memory-bounds.ts";
@@ -44,6 +44,7 @@ import type { MeshLimits } from "./relay/limits.ts";
 import { egressLimits, meshLimits } from "./relay/limits.ts";
 import { createMetrics } from "./relay/metrics.ts";
 import { createRelayMesh } from "./relay/relay-mesh.ts";
+import { askAfterSleepMs, askOthersAfterSleep } from "./residents/after-sleep.ts";
 import { startDailyLife } from "./residents/daily-life.ts";
 import { createEmbeddedNaras } from "./residents/embedded-naras.ts";
 import { createHeapGuard, watchHeap } from "./residents/heap-guard.ts";
@@ -314,7 +315,16 @@ async function startWith(
       residents: residents.joined,
     }),
   );
-  const reportSleep = (): Promise<void> => uptimes.reportSleep(residents.joined());
+  let cancelAsking: Cancel | undefined;
+  const reportSleep = async (): Promise<void> => {
+    const sinceNs = await uptimes.reportSleep(residents.joined());
+    if (sinceNs === undefined || hasOwnPlaza) return;
+    cancelAsking?.();
+    cancelAsking = clock.after(
+      askAfterSleepMs,
+      () => void askOthersAfterSleep(residents.joined(), sinceNs),
+    );
+  };
   const sleepTimer = setInterval(reportSleep, sleepCheckedEveryMs);
   const writeStateFiles = async (): Promise<void> => {
     await reportSleep();
@@ -340,6 +350,7 @@ async function startWith(
       clearTimeout(firstWriteTimer);
       clearInterval(stateFilesTimer);
       await reportSleep();
+      cancelAsking?.();
       stopHeapGuard();
       welcome.stop();
       stopDailyLife?.();

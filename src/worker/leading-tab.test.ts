@@ -1,5 +1,5 @@
 /** Tabs of a browser without SharedWorker: how the nara moves from one to the next. */
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { newSyncEvent } from "../nara/events/sync-event.ts";
 import { createHostLink, type HostLink } from "./host-link.ts";
 import type { HostState } from "./protocol.ts";
@@ -25,6 +25,12 @@ test("when the leading tab closes, the next one continues the nara without a cha
 test("the next tab continues with the memories of the latest copy", async () => {
   const { openTab, host } = setUp();
   const first = await openTab();
+  const passUntilRestored = async (): Promise<void> => {
+    await host.pass(100);
+    // The code that restores memories is loaded in real time.
+    await vi.dynamicImportSettled();
+    await host.pass(100);
+  };
   const remember = (at: number) => host.naras.first().hosted.remember([tease(at)]);
   await remember(1);
   const second = await openTab();
@@ -32,11 +38,11 @@ test("the next tab continues with the memories of the latest copy", async () => 
   await host.pass(60_000);
   await remember(3);
   first.link.leave();
-  await host.pass(100);
+  await passUntilRestored();
   expect(host.naras.all.at(-1)?.memories).toEqual([tease(1), tease(2)]);
   const third = await openTab();
   second.link.leave();
-  await host.pass(100);
+  await passUntilRestored();
   expect(third.state()).toMatchObject({ status: "running" });
   expect(host.naras.all.at(-1)?.memories).toEqual([tease(1), tease(2)]);
 });

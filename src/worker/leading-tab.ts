@@ -29,7 +29,7 @@ export function openLeadingTabWorker(parts: LeadingTabParts): WorkerPort {
   const unsent: ToHost[] = [];
   /** Gives up the lead, or stops waiting for it. */
   let resign: Cancel;
-  let hear: (message: ToLink) => void = () => {};
+  let onMessage: (message: ToLink) => void = () => {};
   let reportError = (): void => {};
 
   const use = (next: WorkerPort): void => {
@@ -42,7 +42,7 @@ export function openLeadingTabWorker(parts: LeadingTabParts): WorkerPort {
         isConnected = true;
         for (const waiting of unsent.splice(0)) next.post(waiting);
       }
-      hear(message);
+      onMessage(message);
     });
     next.onError(() => {
       if (next === worker) reportError();
@@ -70,7 +70,7 @@ export function openLeadingTabWorker(parts: LeadingTabParts): WorkerPort {
       unsent.length = 0;
     },
     onMessage: (listener) => {
-      hear = listener;
+      onMessage = listener;
     },
     onError: (listener) => {
       reportError = listener;

@@ -77,5 +77,6 @@ function best(friends: readonly Friend[], self: string, needsLead: boolean): Fri
   const [most, next] = friends
     .filter(({ name, count }) => name !== self && count > 0)
     .sort((one, other) => other.count - one.count || (one.name < other.name ? -1 : 1));
-  return needsLead && most?.count === (next?.count ?? 1) ? undefined : most;
+  const isTieOrSingleTease = most?.count === (next?.count ?? 1);
+  return needsLead && isTieOrSingleTease ? undefined : most;
 }

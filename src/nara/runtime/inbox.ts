@@ -136,8 +136,8 @@ export function createInbox(parts: InboxParts): Inbox {
 
   const processAll = async (): Promise<void> => {
     while (waiting.length > 0) {
-      const isMuch = waiting.length > batchSize || waitingCharacters > batchCharacters;
-      if (isMuch) await clock.yieldToEventLoop();
+      const needsSeveralBatches = waiting.length > batchSize || waitingCharacters > batchCharacters;
+      if (needsSeveralBatches) await clock.yieldToEventLoop();
       const batch = waiting
         .splice(0, batchLength(waiting))
         .map((entry) => ({ entry, opened: open(entry) }));

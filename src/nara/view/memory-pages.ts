@@ -1,4 +1,5 @@
 /** All events that a nara remembers, page by page, with filters and a search. */
+import { hasWords } from "../base/has-words.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import type { Texts } from "../texts/texts.ts";
@@ -53,7 +54,6 @@ function idsWith(
   ledger: SearchedLedger,
   texts: Texts,
 ): ReadonlySet<string> {
-  const wanted = words.toLowerCase();
   return new Set(
     ledger
       .newest(maxSearched)
@@ -61,8 +61,7 @@ function idsWith(
         const { text, detail } = descriptionOf(event, texts);
         const searchedText = jokeKeyOfEvent(event) ? text : `${text} ${detail}`;
         return (
-          (event.kind === "social" && jokeKeys.includes(detail)) ||
-          searchedText.toLowerCase().includes(wanted)
+          (event.kind === "social" && jokeKeys.includes(detail)) || hasWords(searchedText, words)
         );
       })
       .map(({ id }) => id),

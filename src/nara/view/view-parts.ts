@@ -3,6 +3,7 @@
  * and the way in which changes are sent. The view, its deltas and the page's store are derived from
  * this table.
  */
+import { isPersonal } from "./personal-entries.ts";
 import type {
   CheckpointsView,
   DropCount,
@@ -108,10 +109,6 @@ function newestLines(): ViewPart<readonly TimelineEntry[], readonly TimelineEntr
   };
   return { key: "id", merge: newest, apply: (items, added) => newest([items, added]) };
 }
-
-/** Games that the person played, and the checkpoints, teases, waves and stamps of its nara. */
-const isPersonal = ({ isMine, isChallenger, kind, action = "" }: TimelineEntry): boolean =>
-  isMine && (isChallenger || kind === "checkpoint" || ["tease", "wave", "stamp"].includes(action));
 
 const partNames = Object.keys(viewParts) as readonly ViewPartName[];
 /** The same table with types that can be used in a loop. */

@@ -32,8 +32,10 @@ export interface ResidentUptimes {
   /**
    * Tells the residents if their machine has slept since the last call. To be called every few seconds.
    * Never rejects.
+   *
+   * @returns when the sleep began, Unix nanoseconds; undefined if there was none
    */
-  reportSleep(residents: readonly RememberingResident[]): Promise<void>;
+  reportSleep(residents: readonly RememberingResident[]): Promise<bigint | undefined>;
   /** Writes the runs of these residents until now, or until their chau. Never rejects. */
   write(residents: readonly WithRuntime[]): Promise<void>;
 }
@@ -41,6 +43,7 @@ export interface ResidentUptimes {
 export interface ResidentUptimesParts {
   /** Undefined if the souls are not stored. */
   readonly file: string | undefined;
+  /** Otherwise other naras stay awake while the server sleeps, and report about its residents. */
   readonly hasOwnPlaza: boolean;
   readonly clock: Pick<Clock, "nowNs">;
   readonly crypto: Pick<Crypto, "keyPair">;
@@ -100,7 +103,7 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
     return [signed];
   };
 
-  const changesOf = (
+  const changesOfEarlierRuns = (
     { name, runs, checkpoint }: History & { readonly name: string },
     { ledger, projections }: WithRuntime["runtime"],
   ): SyncEvent[] => {
@@ -126,7 +129,7 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
       .flatMap(({ state, atNs }) => statusChange(name, state, atNs));
   };
 
-  const changesIn = ({ fromNs, toNs }: Period, { projections }: WithRuntime["runtime"]) => {
+  const changesForSleep = ({ fromNs, toNs }: Period, { projections }: WithRuntime["runtime"]) => {
     const names = residents.map(({ name }) => name);
     // Without the plaza, nobody was in the network. The residents report each visitor that comes back.
     const visitors = (parts.hasOwnPlaza ? projections.online.names() : []).filter(
@@ -164,15 +167,20 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
       for (const { name, id, publicKey } of returning) runtime.keyring.pin(name, id, publicKey);
       await remember(returning.flatMap(({ checkpoint }) => checkpoint ?? []));
       // One list for each resident, because a nara reads only a limited number of events from one list.
-      for (const resident of returning) await remember(changesOf(resident, runtime));
+      for (const resident of returning) await remember(changesOfEarlierRuns(resident, runtime));
     },
     async reportSleep(joined) {
-      const sleep = { fromNs: awakeNs, toNs: clock.nowNs() };
-      awakeNs = sleep.toNs;
+      const [sinceNs, toNs] = [awakeNs, clock.nowNs()];
+      awakeNs = toNs;
       // Naras do not report shorter silences of others either.
-      if (sleep.toNs - sleep.fromNs <= missingAfterNs) return;
+      if (toNs - sinceNs <= missingAfterNs) return undefined;
+      // Go naras count the time until they report a nara as missing, and voters must agree with them.
+      const sleep = { fromNs: parts.hasOwnPlaza ? sinceNs : sinceNs + missingAfterNs, toNs };
       sleeps = [...sleeps, sleep].slice(-maxRuns);
-      await Promise.all(joined.map(({ remember, runtime }) => remember(changesIn(sleep, runtime))));
+      await Promise.all(
+        joined.map(({ remember, runtime }) => remember(changesForSleep(sleep, runtime))),
+      );
+      return sinceNs;
     },
     async write(joined) {
       for (const { runtime } of joined) noteRun(runtime);

@@ -136,7 +136,10 @@ export function createVisitors(parts: VisitorsParts): Visitors {
       for (const [name, visitor] of visitors) {
         const { event } = visitor;
         const lives = residents.flatMap((resident) => lifeWatchedBy(resident, visitor) ?? []);
-        visitors.set(name, { ...visitor, life: newerLife(visitor, lives) ?? visitor.life });
+        visitors.set(name, {
+          ...visitor,
+          life: lifeWithMostRestarts(visitor, lives) ?? visitor.life,
+        });
         const isHere = residents.some((resident) => resident.neighbour(name) !== undefined);
         if (event.tsNs < oldestNs && !isHere) visitors.delete(name);
       }
@@ -150,7 +153,7 @@ export function createVisitors(parts: VisitorsParts): Visitors {
 }
 
 /** The life with most restarts; undefined if it has fewer than the stored one. */
-function newerLife(
+function lifeWithMostRestarts(
   { event, life: earlier }: Visitor,
   lives: readonly LifeFacts[],
 ): LifeFacts | undefined {

@@ -1,7 +1,8 @@
 /** The nara only knows the key of a joke. The joke that people read is a text of the page. */
+
+import { hasWords } from "../../nara/base/has-words.ts";
 import type { Outcome } from "../../nara/base/outcome.ts";
 import type { MemoryPage, MemoryQuery } from "../../nara/view/view.ts";
-import { hasWords } from "../has-words.ts";
 import type { jokeTexts } from "../texts/en/jokes.ts";
 import { keyedJokes } from "../with-joke.ts";
 

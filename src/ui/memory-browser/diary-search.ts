@@ -2,9 +2,10 @@
  * Searches what a person can read on the page, although the nara does not remember it in these words:
  * postcards, teases that the nara ignored, and the other lines of the diary.
  */
+
+import { hasWords } from "../../nara/base/has-words.ts";
 import type { PostcardHome, PostcardHop, TimelineEntry } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
-import { hasWords } from "../has-words.ts";
 import { answerLink } from "../postcards/answer-link.ts";
 import type { Souvenir } from "../souvenirs/souvenir.ts";
 import { diaryTexts } from "../texts/en/diary.ts";

@@ -68,7 +68,7 @@ export const MemoryBrowser = (props: MemoryBrowserProps) => {
   });
   const results = (): MemorySearch => search().results;
   const [album] = createResource(openAlbum().read, { initialValue: [] });
-  const matchesOnPage = createMemo(() => {
+  const matchesInDiary = createMemo(() => {
     const { filter, timeline } = search();
     const { me, postcards } = client.view;
     const contents = {
@@ -84,7 +84,7 @@ export const MemoryBrowser = (props: MemoryBrowserProps) => {
   const onlyInDiary = createMemo(() =>
     results().total() === undefined
       ? []
-      : matchesOnPage().filter(({ entry }) => !(entry.isEvent && results().has(entry.id))),
+      : matchesInDiary().filter(({ entry }) => !(entry.isEvent && results().has(entry.id))),
   );
   const isFiltered = (): boolean => chosen().length > 0 || text() !== "";
   createEffect(

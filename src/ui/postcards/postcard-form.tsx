@@ -36,7 +36,7 @@ export const PostcardForm = (props: { readonly onSent: () => void }) => {
       if (["", before].includes(message())) setMessage(latest);
     }),
   );
-  const [hasTriedToSend, setWasSent] = createSignal(false);
+  const [hasTriedToSend, setHasTriedToSend] = createSignal(false);
   const answer = createAnswer();
   const isTooLong = (): boolean => lengthOf(message()) > longestPostcard;
   const trouble = (): string | undefined =>
@@ -54,13 +54,13 @@ export const PostcardForm = (props: { readonly onSent: () => void }) => {
 
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
-    setWasSent(true);
+    setHasTriedToSend(true);
     if (messageError(texts, message()) !== undefined || answer.busy()) return;
     const written = message();
     const result = await answer.waitFor(client.ask("send-postcard", { message: written }));
     if (!result.ok) return;
     if (message() === written) setMessage("");
-    setWasSent(false);
+    setHasTriedToSend(false);
     props.onSent();
     // Else the shared text would be there again when the page is loaded again.
     if (address.search !== "") replace("post");

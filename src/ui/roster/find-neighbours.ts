@@ -1,6 +1,7 @@
 /** Finds and sorts neighbours. Pure functions. */
+
+import { hasWords } from "../../nara/base/has-words.ts";
 import type { NeighbourView } from "../../nara/view/view.ts";
-import { hasWords } from "../has-words.ts";
 import { sortNeighbours } from "./sort-neighbours.ts";
 
 export const orders = ["online", "name", "oldest", "newest", "buzz"] as const;

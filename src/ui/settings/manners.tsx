@@ -29,7 +29,7 @@ export const Manners = () => {
   const [hasQuietHours, setHasQuietHours] = createSignal(hoursBefore !== null);
   const [from, setFrom] = createSignal(formatMinute((hoursBefore ?? night).fromMinute));
   const [to, setTo] = createSignal(formatMinute((hoursBefore ?? night).toMinute));
-  const [wasSent, setWasSent] = createSignal(false);
+  const [hasTriedToSend, setHasTriedToSend] = createSignal(false);
   const answer = createAnswer();
 
   /** Undefined if the two times are equal or invalid. */
@@ -41,11 +41,11 @@ export const Manners = () => {
     }
     return { fromMinute, toMinute };
   };
-  const trouble = (): boolean => wasSent() && quietHours() === undefined;
+  const trouble = (): boolean => hasTriedToSend() && quietHours() === undefined;
 
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
-    setWasSent(true);
+    setHasTriedToSend(true);
     const hours = quietHours();
     if (hours === undefined) return;
     const value = { ...manners, quietHours: hours };

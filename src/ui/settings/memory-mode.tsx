@@ -14,11 +14,11 @@ export const MemoryMode = () => {
   const texts = useTexts(memoryTexts);
   const [mode, setMode] = createSignal<MemoryChoice["mode"]>(client.settings().memory.mode);
   const [number, setNumber] = createSignal(String(client.settings().memory.maxEvents));
-  const [wasSent, setWasSent] = createSignal(false);
+  const [hasTriedToSend, setHasTriedToSend] = createSignal(false);
   const answer = createAnswer();
   const maxEvents = (): number => Number(number().replace(/\s/g, ""));
   const trouble = (): string | undefined => {
-    if (!wasSent() || mode() !== "custom") return undefined;
+    if (!hasTriedToSend() || mode() !== "custom") return undefined;
     const isGood = Number.isInteger(maxEvents()) && maxEvents() >= minMemoryEvents;
     if (isGood && maxEvents() <= maxMemoryEvents) return undefined;
     return texts.size.badNumber(minMemoryEvents, maxMemoryEvents);
@@ -26,7 +26,7 @@ export const MemoryMode = () => {
 
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
-    setWasSent(true);
+    setHasTriedToSend(true);
     if (trouble() !== undefined) return;
     const choice: MemoryChoice = {
       mode: mode(),

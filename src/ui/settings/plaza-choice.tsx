@@ -19,11 +19,11 @@ export const PlazaChoice = () => {
   const notices = useTexts(noticesTexts);
   const [isDefault, setIsDefault] = createSignal(client.settings().plazaUrl === "");
   const [url, setUrl] = createSignal(client.settings().plazaUrl);
-  const [wasSent, setWasSent] = createSignal(false);
+  const [hasTriedToSend, setHasTriedToSend] = createSignal(false);
   const answer = createAnswer();
   const chosen = (): string => (isDefault() ? "" : url().trim());
   const trouble = (): string | undefined => {
-    if (!wasSent() || isDefault()) return undefined;
+    if (!hasTriedToSend() || isDefault()) return undefined;
     return chosen() === "" ? texts.badUrl.empty : plazaUrlError(texts, chosen());
   };
   const state = (): string => {
@@ -36,7 +36,7 @@ export const PlazaChoice = () => {
 
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
-    setWasSent(true);
+    setHasTriedToSend(true);
     if (trouble() !== undefined) return;
     const result = await answer.waitFor(
       client.ask("change-setting", { setting: "plazaUrl", value: chosen() }),

@@ -14,10 +14,11 @@ export const StartOver = () => {
   const { open } = useViews();
   const texts = useTexts(nameTexts);
   const [name, setName] = createSignal("");
-  const [wasSent, setWasSent] = createSignal(false);
+  const [hasTriedToSend, setHasTriedToSend] = createSignal(false);
   const [next, setNext] = createSignal<CommandResults["preview-rename"]>();
   const answer = createAnswer();
-  const trouble = (): string | undefined => (wasSent() ? nameError(texts, name()) : undefined);
+  const trouble = (): string | undefined =>
+    hasTriedToSend() ? nameError(texts, name()) : undefined;
 
   const edit = (typed: string): void => {
     setName(typed);
@@ -25,7 +26,7 @@ export const StartOver = () => {
   };
   const preview = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
-    setWasSent(true);
+    setHasTriedToSend(true);
     if (nameError(texts, name()) !== undefined) return;
     const result = await answer.waitFor(client.ask("preview-rename", { name: name() }));
     if (result.ok) setNext(result.value);

@@ -1,5 +1,6 @@
 /** Makes a diary of the timeline: the most important stories of each day, the latest first. */
 
+import { isPersonal } from "../../nara/view/personal-entries.ts";
 import type { TimelineEntry } from "../../nara/view/view.ts";
 import { hasStoryScene } from "../scene/scenes.ts";
 import type { diaryTexts } from "../texts/en/diary.ts";
@@ -57,9 +58,8 @@ const rank = (entry: TimelineEntry, myName: string): number => {
   if (kind === "plaza" || (isEvent && !hasStoryScene(kind))) return 5;
   if (!isMine) return 4;
   if (action === "journey-complete" || kind === "checkpoint") return 0;
-  if (isChallenger) return 1;
-  if (!["tease", "wave", "stamp"].includes(action)) return 3;
-  return actor === myName ? 1 : 2;
+  if (!isPersonal(entry)) return 3;
+  return isChallenger || actor === myName ? 1 : 2;
 };
 
 const titleOf = (texts: typeof diaryTexts, atMs: number, nowMs: number): string => {

@@ -91,11 +91,12 @@ const intervalS = 86_400n;
 /** Time between two checks whether a new checkpoint is due (§5). */
 const checkPeriodMs = 900_000;
 /**
- * Time until an early first proposal. After nearly eight minutes, naras that started together know
- * from each other's reports when each of them started, so they can vote. They do not all ask at the
- * same time.
+ * After nearly eight minutes, naras that started together know from each other's reports when each of them
+ * started, so they can vote. A nara that knows no such report does not ask earlier.
  */
-const earlyProposalMs = { least: 470_000, spread: 60_000 };
+const maxWaitForFirstReportMs = 470_000;
+/** Time until an early first proposal. Not all naras ask at the same time. */
+const earlyProposalMs = { least: maxWaitForFirstReportMs, spread: 60_000 };
 /** Longest wait before a vote, so that not all naras vote at the same time (§5). */
 const voteJitterMs = 3000;
 /** Number of online neighbours that a proposal needs (§5). */
@@ -181,7 +182,7 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
      */
     const awaitsFirstReport = (): boolean =>
       figuresAbout(me.name).startTimeS === 0n &&
-      Number(nowS() - (ownFigures().startTimeS || startedAtS)) * 1000 < earlyProposalMs.least;
+      Number(nowS() - (ownFigures().startTimeS || startedAtS)) * 1000 < maxWaitForFirstReportMs;
 
     const whyNoProposal = (): string | undefined => {
       const texts = nara.texts().refusals;

@@ -102,7 +102,7 @@ export interface Postcards {
  * Postcards that are accepted from one nara in a minute. For each of them, this nara may send
  * requests to three others.
  */
-const maxPostcardsPerMinute = 30;
+const maxPostcardsOfSender = 30;
 /**
  * Postcards in a minute of all naras of a group together. Each one goes on to all residents of a server,
  * which can take a tenth of a second.
@@ -200,8 +200,8 @@ export function createPostcards(parts: PostcardsParts): Postcards {
       // The originator signs nothing, so the first carrier may have invented the postcard.
       const firstSigner = hopsOf(card)[0]?.nara ?? sender;
       const group = standingGroupOf(nara.standing, [card.originator, firstSigner, sender]);
-      // Otherwise the postcards of free keys would use up the limit of a nara that passes them on.
-      if (!isWithinRate(`${group} ${payer}`, maxPostcardsPerMinute)) return false;
+      // A sender has a limit for each group, so that free keys cannot use up that of an honest carrier.
+      if (!isWithinRate(`${group} ${payer}`, maxPostcardsOfSender)) return false;
       return card.originator === me || isWithinGroupRate(group, maxPostcardsOfGroup[group]);
     };
 

@@ -51,7 +51,7 @@ export const diaryTexts = {
     "social stamp": (name: string) => `${name} answers your postcard with a stamp`,
     "social journey-pass": (name: string) => `${name} passed on your postcard`,
     "social journey-complete": () => "your postcard has returned",
-    "social journey-timeout": () => "your postcard got lost on the way",
+    "social journey-timeout": () => "your postcard was not seen again",
     "social stash-stored": (name: string) => `${name} keeps your note`,
     seen: (name: string) => `${name} came across you`,
   },

@@ -46,7 +46,7 @@ export const diary: typeof diaryTexts = {
     "social stamp": (name) => `${name} responde a tu postal con un sello`,
     "social journey-pass": (name) => `${name} pasó tu postal`,
     "social journey-complete": () => "volvió tu postal",
-    "social journey-timeout": () => "tu postal se perdió por el camino",
+    "social journey-timeout": () => "no se volvió a ver tu postal",
     "social stash-stored": (name) => `${name} guarda tu nota`,
     seen: (name) => `${name} se cruzó contigo`,
   },

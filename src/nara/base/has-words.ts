@@ -1,4 +1,4 @@
-/** How the page searches its own texts. */
+/** How the nara and the page search texts. */
 
 /** Whether the text contains all of the words: in any order and case, with or without accents. */
 export const hasWords = (text: string, words: string): boolean => {
