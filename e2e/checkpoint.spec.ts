@@ -38,7 +38,7 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
   ).toBeVisible();
   const ask = dialog(page).getByRole("button", { name: "Ask for a checkpoint" });
   await ask.click();
-  await expect(dialog(page).getByText("Try again in some minutes.")).toBeVisible();
+  await expect(dialog(page).getByText("Try again in a few minutes.")).toBeVisible();
   await expect(async () => {
     if (await ask.isEnabled()) await ask.click();
     await expect(chain(page)).toBeVisible({ timeout: 6000 });

@@ -32,7 +32,7 @@ export interface Options {
   readonly embedOn: readonly string[];
   /** Networks of proxies whose `X-Forwarded-For` is believed. */
   readonly trustedProxies: readonly IpRange[];
-  /** A plaza elsewhere. Undefined: the server has its own. */
+  /** A remote plaza. Undefined: the server has its own. */
   readonly plaza: PlazaUrl | undefined;
   readonly plazaUser: string | undefined;
   readonly plazaPassword: string | undefined;

@@ -280,7 +280,7 @@ test("residents are the guides of each other and of pages, but learn from others
   expect(guidesOf.get(newcomers.residents[0] ?? "")).toEqual([]);
 });
 
-test("residents at a plaza elsewhere use the operator's credentials", async () => {
+test("residents at a remote plaza use the operator's credentials", async () => {
   const upstream = await startTestBroker({ user: "operator", password: "secret" });
   cleanUps.push(upstream.stop);
   const greeting = firstGreetingAt(upstream);

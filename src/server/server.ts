@@ -11,7 +11,7 @@ import { createSystemRandom } from "../adapters/random.ts";
 import type { Guide } from "../nara/base/mesh-transport.ts";
 import { maxGuides } from "../nara/base/mesh-transport.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
-import type { Cancel, Clock, Log, Plaza, Ports, Random } from "../nara/base/ports.ts";
+import type { Clock, Log, Plaza, Ports, Random } from "../nara/base/ports.ts";
 import { encodeBase64 } from "../nara/codec/base64.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import { minMemoryEvents } from "../nara/identity/memory-bounds.ts";
@@ -29,7 +29,6 @@ import {
   type PlazaClientLimits,
   plazaClientLimits,
   readAheadOfPausedBytes,
-  sleepCheckedEveryMs,
   stateFilesFirstWrittenMs,
   stateFilesWrittenEveryMs,
 } from "./limits.ts";
@@ -44,7 +43,7 @@ import type { MeshLimits } from "./relay/limits.ts";
 import { egressLimits, meshLimits } from "./relay/limits.ts";
 import { createMetrics } from "./relay/metrics.ts";
 import { createRelayMesh } from "./relay/relay-mesh.ts";
-import { askAfterSleepMs, askOthersAfterSleep } from "./residents/after-sleep.ts";
+import { watchForSleep } from "./residents/after-sleep.ts";
 import { startDailyLife } from "./residents/daily-life.ts";
 import { createEmbeddedNaras } from "./residents/embedded-naras.ts";
 import { createHeapGuard, watchHeap } from "./residents/heap-guard.ts";
@@ -101,7 +100,7 @@ export interface RunningServer {
   stop(): Promise<void>;
 }
 
-/** The server's own plaza, or a proxy to one elsewhere. */
+/** The server's own plaza, or a proxy to a remote one. */
 interface ServerPlaza {
   /** The plaza for residents. */
   readonly plaza: Plaza;
@@ -281,7 +280,7 @@ async function startWith(
     crypto,
     plaza: plaza.plaza,
     log: parts.log,
-    // A plaza elsewhere is older than the residents, so they must learn from the naras there.
+    // A remote plaza is older than the residents, so they must learn from the naras there.
     guides: hasOwnPlaza ? guides : [],
     create: parts.createResident,
     meshOf: ({ name, soul }) =>
@@ -291,7 +290,7 @@ async function startWith(
     },
     onJoined: (name, resident) => {
       embeddedNaras.add(resident);
-      // On a plaza elsewhere, other servers would welcome the same naras.
+      // On a remote plaza, other servers would welcome the same naras.
       if (hasOwnPlaza) welcome.add(resident);
       webApis.value?.connectApi(name, resident.webApi);
       void memories.bringBack(name, resident);
@@ -315,19 +314,14 @@ async function startWith(
       residents: residents.joined,
     }),
   );
-  let cancelAsking: Cancel | undefined;
-  const reportSleep = async (): Promise<void> => {
-    const sinceNs = await uptimes.reportSleep(residents.joined());
-    if (sinceNs === undefined || hasOwnPlaza) return;
-    cancelAsking?.();
-    cancelAsking = clock.after(
-      askAfterSleepMs,
-      () => void askOthersAfterSleep(residents.joined(), sinceNs),
-    );
-  };
-  const sleepTimer = setInterval(reportSleep, sleepCheckedEveryMs);
+  const sleepWatch = watchForSleep({
+    clock,
+    hasOwnPlaza,
+    residents: residents.joined,
+    reportSleep: () => uptimes.reportSleep(residents.joined()),
+  });
   const writeStateFiles = async (): Promise<void> => {
-    await reportSleep();
+    await sleepWatch.check();
     await Promise.all(
       [...historyFiles, embeddedNaras].map((file) => file.write(residents.joined())),
     );
@@ -346,11 +340,10 @@ async function startWith(
       [plaza, villages].map(({ restart }) => restart(String(error))).includes(true),
     dump: () => memories.write(residents.joined()),
     stop: async () => {
-      clearInterval(sleepTimer);
+      sleepWatch.stop();
       clearTimeout(firstWriteTimer);
       clearInterval(stateFilesTimer);
-      await reportSleep();
-      cancelAsking?.();
+      await sleepWatch.check();
       stopHeapGuard();
       welcome.stop();
       stopDailyLife?.();

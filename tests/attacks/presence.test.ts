@@ -1,9 +1,11 @@
 /** Attacks on what naras believe about who is here, with copies of old messages and with free keys. */
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { utf8 } from "../../src/nara/codec/utf8.ts";
+import { nsOfS, secondsOf } from "../../src/nara/base/nanoseconds.ts";
+import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
+import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { pingAnswer } from "../../src/nara/mesh/endpoints/ping.ts";
 import { jsonAnswer } from "../../src/nara/mesh/wire/answers.ts";
 import { noLife } from "../../src/nara/neighbours/life-record.ts";
@@ -11,6 +13,7 @@ import { createNeighbourhood } from "../../src/nara/neighbours/neighbourhood.ts"
 import { createKeptKeys, maxKeptKeys } from "../../src/nara/services/presence/kept-keys.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { villageLimits } from "../../src/server/limits.ts";
+import { readVisitor } from "../../src/server/residents/visitor-line.ts";
 import { createVisitors } from "../../src/server/residents/visitors.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, type Network, onlineStates } from "../support/network.ts";
@@ -225,108 +228,122 @@ test("nobody can take the name or the id of a visitor that left a day ago", asyn
   }
 });
 
-test("after a restart of all residents, nobody can take a visitor's name, or make it look online when it has left", async () => {
-  const folder = mkdtempSync(join(tmpdir(), "nara-visitors-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const before = await startResidents(1);
-  const alice = before.network.join("alice", { meshIp: "100.64.0.99" });
-  await before.network.clock.pass({ minutes: 8 });
-  await Promise.all([alice.stop(), before.network.clock.pass({ minutes: 1 })]);
-  const visitorsAt = ({ network: { clock } }: typeof before) =>
-    createVisitors({
-      hasOwnPlaza: false,
-      file: join(folder, "visitors"),
-      clock,
-      log: () => {},
-      residents: before.residents,
-    });
-  await visitorsAt(before).write(before.residents);
+const plazas = [
+  { plaza: "own plaza", hasOwnPlaza: true },
+  { plaza: "remote plaza", hasOwnPlaza: false },
+];
 
-  const after = await startResidents(1, before.network);
-  const { broker, clock } = after.network;
-  for (const resident of after.residents) await visitorsAt(after).introduceTo(resident);
-  const thief = inventedNara("alice", after.crypto, "thief");
-  broker.inject("nara/plaza/hey_there", thief.heyThere(clock.nowNs()));
-  await clock.pass({ seconds: 1 });
-  for (const { topic, payload } of before.network.broker.traffic) {
-    if (topic === "nara/newspaper/alice") broker.inject(topic, payload);
-  }
-  await clock.pass({ seconds: 1 });
-  for (const resident of after.residents) {
-    expect(resident.runtime.keyring.keyOf("alice")).toBe(alice.runtime.me.publicKey);
-    expect(onlineStates(resident).alice).not.toBe("ONLINE");
-  }
-});
+test.for(plazas)(
+  "after a restart of all residents, nobody can take a visitor's name, or make it look online when it has left ($plaza)",
+  async ({ hasOwnPlaza }) => {
+    const folder = mkdtempSync(join(tmpdir(), "nara-visitors-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const before = await startResidents(1);
+    const alice = before.network.join("alice", { meshIp: "100.64.0.99" });
+    await before.network.clock.pass({ minutes: 8 });
+    await Promise.all([alice.stop(), before.network.clock.pass({ minutes: 1 })]);
+    const visitorsAt = ({ network: { clock } }: typeof before) =>
+      createVisitors({
+        hasOwnPlaza,
+        file: join(folder, "visitors"),
+        clock,
+        log: () => {},
+        residents: before.residents,
+      });
+    await visitorsAt(before).write(before.residents);
 
-test("after a restart of all residents, copies of a visitor's messages do not make them forget its key", async () => {
-  const folder = mkdtempSync(join(tmpdir(), "nara-visitors-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const before = await startResidents(1);
-  const visitorsAt = ({ clock }: Network) =>
-    createVisitors({
-      hasOwnPlaza: false,
-      file: join(folder, "visitors"),
-      clock,
-      log: () => {},
-      residents: before.residents,
-    });
-  const alice = before.network.join("alice", { meshIp: "100.64.0.99" });
-  await before.network.clock.pass({ minutes: 8 });
-  before.network.join("guest");
-  await before.network.clock.pass({ minutes: 1 });
-  await visitorsAt(before.network).write(before.residents);
-  await Promise.all([alice.stop(), before.network.clock.pass({ minutes: 1 })]);
+    const after = await startResidents(1, before.network);
+    const { broker, clock } = after.network;
+    for (const resident of after.residents) await visitorsAt(after).introduceTo(resident);
+    const thief = inventedNara("alice", after.crypto, "thief");
+    broker.inject("nara/plaza/hey_there", thief.heyThere(clock.nowNs()));
+    await clock.pass({ seconds: 1 });
+    for (const { topic, payload } of before.network.broker.traffic) {
+      if (topic === "nara/newspaper/alice") broker.inject(topic, payload);
+    }
+    await clock.pass({ seconds: 1 });
+    for (const resident of after.residents) {
+      expect(resident.runtime.keyring.keyOf("alice")).toBe(alice.runtime.me.publicKey);
+      expect(onlineStates(resident).alice).not.toBe("ONLINE");
+    }
+  },
+);
 
-  const { crypto } = before;
-  const network = createNetwork({ crypto, startNs: before.network.clock.nowNs() });
-  const resident = network.join("resident-0", { startsLater: true });
-  await visitorsAt(network).introduceTo(resident);
-  resident.start();
-  await network.clock.pass({ minutes: 11 });
-  for (const kind of ["howdy", "chau", "hey_there"]) {
-    const copies = before.network.broker.traffic.filter(
-      ({ topic, from }) => topic === `nara/plaza/${kind}` && from === "alice",
+test.for(plazas)(
+  "after a restart of all residents, copies of a visitor's messages do not make them forget its key ($plaza)",
+  async ({ hasOwnPlaza }) => {
+    const folder = mkdtempSync(join(tmpdir(), "nara-visitors-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const before = await startResidents(1);
+    const visitorsAt = ({ clock }: Network) =>
+      createVisitors({
+        hasOwnPlaza,
+        file: join(folder, "visitors"),
+        clock,
+        log: () => {},
+        residents: before.residents,
+      });
+    const alice = before.network.join("alice", { meshIp: "100.64.0.99" });
+    await before.network.clock.pass({ minutes: 8 });
+    before.network.join("guest");
+    await before.network.clock.pass({ minutes: 1 });
+    await visitorsAt(before.network).write(before.residents);
+    await Promise.all([alice.stop(), before.network.clock.pass({ minutes: 1 })]);
+
+    const { crypto } = before;
+    const network = createNetwork({ crypto, startNs: before.network.clock.nowNs() });
+    const resident = network.join("resident-0", { startsLater: true });
+    await visitorsAt(network).introduceTo(resident);
+    resident.start();
+    await network.clock.pass({ minutes: 11 });
+    for (const kind of ["howdy", "chau", "hey_there"]) {
+      const copies = before.network.broker.traffic.filter(
+        ({ topic, from }) => topic === `nara/plaza/${kind}` && from === "alice",
+      );
+      expect(copies.length).toBeGreaterThan(0);
+      for (const { topic, payload } of copies) network.broker.inject(topic, payload);
+      await network.clock.pass({ seconds: 1 });
+      expect(resident.runtime.keyring.keyOf("alice"), kind).toBe(alice.runtime.me.publicKey);
+    }
+  },
+);
+
+test.for(plazas)(
+  "after a restart of all residents, invented naras cannot push out the keys of earlier visitors ($plaza)",
+  async ({ hasOwnPlaza }) => {
+    const folder = mkdtempSync(join(tmpdir(), "nara-visitors-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const before = await startResidents(1);
+    const visitorsAt = ({ clock }: Network) =>
+      createVisitors({
+        hasOwnPlaza,
+        file: join(folder, "visitors"),
+        clock,
+        log: () => {},
+        residents: before.residents,
+      });
+    const alice = before.network.join("alice");
+    await before.network.clock.pass({ minutes: 8 });
+    await visitorsAt(before.network).write(before.residents);
+
+    const network = createNetwork({ crypto: before.crypto, startNs: before.network.clock.nowNs() });
+    const { clock } = network;
+    const resident = network.join("resident-0", { startsLater: true });
+    await visitorsAt(network).introduceTo(resident);
+    const { keyring, standing } = resident.runtime;
+    const neighbourhood = createNeighbourhood({ standing });
+    const keptKeys = createKeptKeys(
+      { nara: { clock, keyring, standing }, neighbourhood },
+      () => false,
     );
-    expect(copies.length).toBeGreaterThan(0);
-    for (const { topic, payload } of copies) network.broker.inject(topic, payload);
-    await network.clock.pass({ seconds: 1 });
-    expect(resident.runtime.keyring.keyOf("alice"), kind).toBe(alice.runtime.me.publicKey);
-  }
-});
-
-test("after a restart of all residents, invented naras cannot push out the keys of earlier visitors", async () => {
-  const folder = mkdtempSync(join(tmpdir(), "nara-visitors-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const before = await startResidents(1);
-  const visitorsAt = ({ clock }: Network) =>
-    createVisitors({
-      hasOwnPlaza: false,
-      file: join(folder, "visitors"),
-      clock,
-      log: () => {},
-      residents: before.residents,
-    });
-  const alice = before.network.join("alice");
-  await before.network.clock.pass({ minutes: 8 });
-  await visitorsAt(before.network).write(before.residents);
-
-  const network = createNetwork({ crypto: before.crypto, startNs: before.network.clock.nowNs() });
-  const { clock } = network;
-  const resident = network.join("resident-0", { startsLater: true });
-  await visitorsAt(network).introduceTo(resident);
-  const { keyring, standing } = resident.runtime;
-  const neighbourhood = createNeighbourhood({ standing });
-  const keptKeys = createKeptKeys(
-    { nara: { clock, keyring, standing }, neighbourhood },
-    () => false,
-  );
-  keptKeys.keep("alice");
-  for (let count = 0; count < maxKeptKeys; count++) {
-    keyring.pin(`invented-${count}`, "", `key ${count}`);
-    keptKeys.keep(`invented-${count}`);
-  }
-  expect(keyring.keyOf("alice")).toBe(alice.runtime.me.publicKey);
-});
+    keptKeys.keep("alice");
+    for (let count = 0; count < maxKeptKeys; count++) {
+      keyring.pin(`invented-${count}`, "", `key ${count}`);
+      keptKeys.keep(`invented-${count}`);
+    }
+    expect(keyring.keyOf("alice")).toBe(alice.runtime.me.publicKey);
+  },
+);
 
 test("an answer to a ping at an invented address does not keep a nara online that has crashed", async () => {
   const { crypto, network, residents } = await startResidents(3);
@@ -496,3 +513,47 @@ test("a sign of life from the future does not keep a reader online until its nam
   await clock.pass({ seconds: villageLimits.namesPerAddress.countedMs / 1_000 - 1 });
   expect(onlineStates(reader)).toEqual({ invented: "MISSING" });
 });
+
+test.for(["before", "after"])(
+  "a backdated hey_there does not make a visitor older (%s its real one)",
+  async (order) => {
+    const folder = mkdtempSync(join(tmpdir(), "nara-visitors-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const { crypto, network, residents } = await startResidents(2);
+    const { clock, broker } = network;
+    const file = join(folder, "visitors");
+    const visitors = createVisitors({ hasOwnPlaza: true, file, clock, log: () => {}, residents });
+    const liar = inventedNara("liar", crypto);
+    const arrivedS = secondsOf(clock.nowNs());
+    const backdated = decodeSyncEvent(
+      fromUtf8(liar.heyThere(nsOfS(BigInt(arrivedS - 30 * 86_400)))),
+    );
+    if (!backdated.ok) throw new Error(backdated.refusal);
+    const arrive = async (): Promise<void> => {
+      broker.inject("nara/plaza/hey_there", liar.heyThere(clock.nowNs()));
+      await clock.pass({ ms: 100 });
+    };
+    const storedStartS = async (): Promise<number | undefined> => {
+      await visitors.write(residents);
+      const lines = readFileSync(file, "utf8").split("\n");
+      const stored = lines.map((line) => readVisitor(line, arrivedS, () => true));
+      return stored.find((visitor) => visitor?.[0] === "liar")?.[1].life?.startTimeS;
+    };
+
+    if (order === "after") await arrive();
+    for (const { runtime } of residents) {
+      const taken = runtime.intake.take([backdated.value], { path: "zine", from: "liar" });
+      await Promise.all([taken, clock.pass({ ms: 100 })]);
+      expect(runtime.ledger.has(backdated.value.id)).toBe(true);
+    }
+    if (order === "before") await arrive();
+    expect(await storedStartS()).toBe(arrivedS);
+    for (let minute = 0; minute < 12; minute++) {
+      broker.inject("nara/plaza/social", liar.signOfLife(clock.nowNs()));
+      await clock.pass({ minutes: 1 });
+    }
+    expect(await storedStartS()).toBe(arrivedS);
+    for (const { neighbour } of residents)
+      expect(neighbour("liar")?.life.startTimeS).toBe(arrivedS);
+  },
+);

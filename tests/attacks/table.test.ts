@@ -31,8 +31,9 @@ const rows = rowsOf(eventsText);
 const meshRows = rowsOf(meshText);
 const sources = textIn(folder, isTest) + textIn(`${root}tests/networks`, isTest);
 
-/** Most tests have their name in the source. */
-const isInSource = (name: string): boolean => sources.includes(`test("${name}"`);
+/** Most tests have their name in the source. Those with several cases add the case in brackets. */
+const isInSource = (name: string): boolean =>
+  sources.includes(`test("${name}"`) || sources.includes(`"${name} (`);
 /** The names in `every-path.test.ts` are composed. */
 const isComposed = (name: string): boolean => {
   const [event = "", result = ""] = name.split(": ");

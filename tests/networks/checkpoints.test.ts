@@ -187,7 +187,7 @@ test("if the plaza is lost during a vote there is no checkpoint, and a later vot
   const asked = alice.checkpoints.ask();
   expect(asked).toEqual({
     ok: false,
-    refusal: "Your nara was disconnected. Try again in some minutes.",
+    refusal: "Your nara was disconnected. Try again in a few minutes.",
   });
   await network.clock.pass({ minutes: 10 });
   expect(alice.checkpoints.ask().ok).toBe(true);
@@ -222,7 +222,7 @@ test("a proposal needs six online neighbours and two minutes of listening", asyn
   await network.clock.pass({ minutes: 1 });
   expect(alice.checkpoints.ask()).toEqual({
     ok: false,
-    refusal: "Your nara has just started. Try again in some minutes.",
+    refusal: "Your nara has just started. Try again in a few minutes.",
   });
   await network.clock.pass({ minutes: 5 });
   expect(alice.checkpoints.ask()).toEqual({
@@ -310,7 +310,7 @@ test("a newcomer cannot ask for a checkpoint before its neighbours have reported
     expect(ivan.checkpoints.ask()).toEqual({
       ok: false,
       refusal:
-        "Your nara does not know yet when its neighbours first saw it. Try again in some minutes.",
+        "Your nara does not know yet when its neighbours first saw it. Try again in a few minutes.",
     });
   }
   await network.clock.pass({ seconds: 210 });

@@ -12,7 +12,7 @@ import { createNetwork } from "../support/network.ts";
 
 const residentNames = ["alice", "bob", "carol"];
 
-/** A server whose residents have no guides, like one that joins a plaza elsewhere. */
+/** A server whose residents have no guides, like one that joins a remote plaza. */
 function createServer({ hasNewSouls = true } = {}) {
   const network = createNetwork({
     crypto: createSimulatedCrypto(),

@@ -2,7 +2,9 @@
  * Any key can ask for checkpoints about itself, and a checkpoint needs the memory of up to eight usual
  * events. So a ledger keeps only the latest checkpoints about naras without standing.
  */
+
 import type { SyncEvent } from "../events/sync-event.ts";
+import { oldestFirst } from "../events/time-order.ts";
 
 /** They need up to 4 MB. */
 export const maxCheckpointsOfStrangers = 1000;
@@ -18,7 +20,7 @@ export function createCheckpointLimit(
   let kept: SyncEvent[] = [];
   return (added) => {
     if (kept.length >= maxCheckpointsOfStrangers) {
-      kept = kept.filter(counts).sort((one, other) => Number(one.tsNs - other.tsNs));
+      kept = oldestFirst(kept.filter(counts));
     }
     return kept.push(added) > maxCheckpointsOfStrangers ? kept.shift() : undefined;
   };

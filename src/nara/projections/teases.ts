@@ -21,8 +21,10 @@ export interface Teases {
   received(name: string): number;
   /** Number of given teases by name of the nara. */
   givenByName(): ReadonlyMap<string, number>;
-  /** @param needsLead a single tease or a tie makes no friend. In the reference it does */
-  friendsOf(name: string, needsLead?: boolean): Friends;
+  /** As in the reference: one tease is enough, and of equal naras the first by name counts. */
+  friendsOf(name: string): Friends;
+  /** Only friends with at least two teases, and more than any other nara. */
+  clearFriendsOf(name: string): Friends;
 }
 
 interface GivenTeases {
@@ -46,20 +48,26 @@ export function createTeases(): Teases {
     if (teaser.targets.size === 0) teasers.delete(actor);
   };
 
+  const friendsBy = (
+    choose: (ranked: readonly Friend[]) => Friend | undefined,
+    name: string,
+  ): Friends => {
+    const teasing = [...teasers].map(([actor, { targets }]): Friend => {
+      return { name: actor, count: targets.get(name) ?? 0 };
+    });
+    const teased = [...(teasers.get(name)?.targets ?? [])].map(
+      ([target, count]): Friend => ({ name: target, count }),
+    );
+    return { from: choose(rank(teasing, name)), to: choose(rank(teased, name)) };
+  };
+
   return {
     add: (event) => count(event, 1),
     remove: (event) => count(event, -1),
     received: (name) => received.get(name) ?? 0,
     givenByName: () => new Map([...teasers].map(([name, { total }]) => [name, total])),
-    friendsOf(name, needsLead = false) {
-      const teasing = [...teasers].map(([actor, { targets }]): Friend => {
-        return { name: actor, count: targets.get(name) ?? 0 };
-      });
-      const teased = [...(teasers.get(name)?.targets ?? [])].map(
-        ([target, count]): Friend => ({ name: target, count }),
-      );
-      return { from: best(teasing, name, needsLead), to: best(teased, name, needsLead) };
-    },
+    friendsOf: (name) => friendsBy(([first]) => first, name),
+    clearFriendsOf: (name) => friendsBy(clearLeader, name),
   };
 }
 
@@ -70,13 +78,14 @@ function change(counts: Map<string, number>, name: string, by: 1 | -1): void {
   else counts.set(name, count);
 }
 
-/**
- * The friend with the most teases; of equal ones the first by name. A nara is not its own friend.
- */
-function best(friends: readonly Friend[], self: string, needsLead: boolean): Friend | undefined {
-  const [most, next] = friends
+/** The most teases first; equal ones by name. A nara is not its own friend. */
+function rank(friends: readonly Friend[], self: string): readonly Friend[] {
+  return friends
     .filter(({ name, count }) => name !== self && count > 0)
     .sort((one, other) => other.count - one.count || (one.name < other.name ? -1 : 1));
-  const isTieOrSingleTease = most?.count === (next?.count ?? 1);
-  return needsLead && isTieOrSingleTease ? undefined : most;
+}
+
+function clearLeader([first, second]: readonly Friend[]): Friend | undefined {
+  const isTieOrSingleTease = first?.count === (second?.count ?? 1);
+  return isTieOrSingleTease ? undefined : first;
 }

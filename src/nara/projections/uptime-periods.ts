@@ -1,6 +1,8 @@
 /** The periods in which a nara was online and offline, from the events in the ledger. */
+
 import { nsPerS } from "../base/nanoseconds.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
+import { oldestFirst } from "../events/time-order.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { backfillOf } from "../ledger/queries.ts";
 import type { Uptimes } from "./uptime.ts";
@@ -40,12 +42,13 @@ export function uptimePeriods(
   const checkpoint = projections.uptimes.checkpointOf(subject)?.payload;
   const backfill = checkpoint === undefined ? backfillOf(ledger, subject) : undefined;
   const sinceS = checkpoint?.as_of_time ?? backfill?.start_time ?? 0n;
-  const changes = ledger
-    .about(subject)
-    .filter(counts)
-    .flatMap((event) => changeIn(event, subject))
-    .filter(({ atS }) => checkpoint === undefined || atS > sinceS)
-    .sort((one, other) => Number(one.tsNs - other.tsNs));
+  const changes = oldestFirst(
+    ledger
+      .about(subject)
+      .filter(counts)
+      .flatMap((event) => changeIn(event, subject))
+      .filter(({ atS }) => checkpoint === undefined || atS > sinceS),
+  );
 
   const periods: UptimePeriod[] = [];
   if (checkpoint !== undefined && checkpoint.observation.total_uptime > 0n) {

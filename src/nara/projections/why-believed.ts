@@ -1,6 +1,7 @@
 /** Finds the events behind a belief about a nara. Only explanations for people need this. */
 
 import { secondsOf } from "../base/nanoseconds.ts";
+import { newestFirst } from "../events/time-order.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import type { Projections } from "./projections.ts";
 import type { Belief, Reason } from "./reasons.ts";
@@ -32,10 +33,8 @@ export function whyBelieved(name: string, belief: Belief, source: BeliefSource):
 }
 
 const whyClout = (name: string, { projections, ledger, atNs }: BeliefSource): readonly Reason[] =>
-  ledger
-    .about(name)
+  newestFirst(ledger.about(name))
     .filter(({ id, tsNs }) => tsNs <= atNs && ledger.trustOf(id)?.tier === "proven")
-    .sort((left, right) => Number(right.tsNs - left.tsNs))
     .flatMap((event): Reason[] => {
       const contribution = projections.clout.contributionOf(event, secondsOf(atNs));
       if (contribution?.name !== name) return [];

@@ -5,8 +5,8 @@
 
 import { maxSyncEvents } from "../base/limits.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
+import { oldestFirst } from "../events/time-order.ts";
 import { type EventFilter, matcherOf, noFilter } from "./event-filter.ts";
-import { oldestFirst } from "./time-order.ts";
 
 export interface EventPage {
   /** The oldest first. */

@@ -1,7 +1,7 @@
 /** Returns the latest events, the newest first (docs/protocol/events-and-ledger.md §6). */
 import type { SyncEvent } from "../events/sync-event.ts";
+import { newestFirst } from "../events/time-order.ts";
 import { type EventFilter, matcherOf, noFilter } from "./event-filter.ts";
-import { newestFirst } from "./time-order.ts";
 
 export function recentEvents(
   events: Iterable<SyncEvent>,

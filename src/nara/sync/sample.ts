@@ -9,10 +9,10 @@
 
 import type { Random } from "../base/ports.ts";
 import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
+import { oldestFirst } from "../events/time-order.ts";
 import { createSamplePool, isSamplePool } from "../ledger/sample-pool.ts";
 import { createBestOf } from "./best-of.ts";
 import { type EventFilter, matcherOf, noFilter } from "./event-filter.ts";
-import { oldestFirst } from "./time-order.ts";
 
 export interface Sampler {
   /** Name of the nara that answers. */

@@ -3,8 +3,8 @@
  * (docs/protocol/events-and-ledger.md §6, legacy mode).
  */
 import type { SyncEvent } from "../events/sync-event.ts";
+import { oldestFirst } from "../events/time-order.ts";
 import { type EventFilter, matcherOf, noFilter } from "./event-filter.ts";
-import { oldestFirst } from "./time-order.ts";
 
 export interface EventSlice {
   /** Only later events are included; 0 or less means all. */

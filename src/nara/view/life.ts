@@ -18,7 +18,7 @@ export interface LifeParts extends CloutOrderParts {
 const maxPeriods = 200;
 
 export const lifeOf = (name: string, parts: LifeParts): LifeView => ({
-  bestFriends: parts.projections.teases.friendsOf(name, true),
+  bestFriends: parts.projections.teases.clearFriendsOf(name),
   place: placeOf(name, parts),
   online: onlinePeriods(name, parts),
 });

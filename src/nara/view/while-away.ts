@@ -1,8 +1,10 @@
 /** Sums up what happened while a person was away: at most seven lines, the most personal first. */
+
 import { nsOfMs } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
 import { socialAction } from "../events/social.ts";
 import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
+import { newestFirst } from "../events/time-order.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import type { Projections } from "../projections/projections.ts";
 import type { CurrentTexts, Texts } from "../texts/texts.ts";
@@ -50,7 +52,7 @@ export function whileAwayFromLedger(
     { upToNs },
   );
   const ignored = ignoredTeases.all().filter(({ tsNs }) => tsNs > fromNs && tsNs <= upToNs);
-  const events = [...remembered, ...ignored].sort((one, other) => Number(other.tsNs - one.tsNs));
+  const events = newestFirst([...remembered, ...ignored]);
   const isOnline = (name: string): boolean =>
     projections.online.statusOf(name, clock.nowNs()) === "ONLINE";
   return whileAway({ ...query, events, isOnline }, texts());

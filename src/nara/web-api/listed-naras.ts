@@ -1,10 +1,10 @@
 /** Finds the naras that the web API shows, and what each of them knows about the others. */
 import { secondsOf } from "../base/nanoseconds.ts";
 import type { SyncEventOf } from "../events/sync-event.ts";
+import { oldestFirst } from "../events/time-order.ts";
 import { type LifeRecord, noLife, onlineState } from "../neighbours/life-record.ts";
 import type { Neighbour } from "../neighbours/neighbourhood.ts";
 import { type NaraStatus, zeroStatus } from "../neighbours/status.ts";
-import { oldestFirst } from "../sync/time-order.ts";
 import type { Barrio } from "../view/view.ts";
 import { nowS, type WebApiParts } from "./parts.ts";
 

@@ -1,6 +1,6 @@
 /**
  * Checks every packet of a plaza client before a broker gets it. The rules are the same for the
- * plaza inside the server and for a plaza elsewhere:
+ * plaza inside the server and for a remote plaza:
  *
  * | packet | rule |
  * |---|---|

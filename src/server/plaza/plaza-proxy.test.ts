@@ -181,7 +181,7 @@ test("when the connection to the plaza is lost, a page is told so", async () => 
   expect(await reason).toBe("the connection to the plaza was lost");
 });
 
-test("clients of a plaza elsewhere must follow the same rules as at the server's own plaza", async () => {
+test("clients of a remote plaza must follow the same rules as at the server's own plaza", async () => {
   const upstream = await broker(secret);
   const { port, lines } = await openPipe(upstream.tcpUrl);
   const alice = await openJoinedClient(port, "alice");

@@ -27,7 +27,7 @@ export function startVillageResidents(
         mintVillageResident(parts.random.bytes(32)),
       ),
       guides: [],
-      plaza: withListener(plaza, (bytes) => {
+      plaza: plazaForResidents(plaza, (bytes) => {
         heardBytes += bytes + bytesPerMessage;
         if (heardBytes < maxBytes || present !== residents) return;
         present = start();
@@ -58,7 +58,7 @@ export function withoutRecommendations(frame: PlazaFrame): PlazaFrame {
 }
 
 /** The plaza as the residents hear it. It also reports the length of each message that arrives. */
-const withListener = (plaza: Plaza, onMessage: (bytes: number) => void): Plaza => ({
+const plazaForResidents = (plaza: Plaza, onMessage: (bytes: number) => void): Plaza => ({
   address: plaza.address,
   connect: (attempt) =>
     plaza.connect({

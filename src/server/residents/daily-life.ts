@@ -11,6 +11,7 @@ import type { Cancel, Clock, Random } from "../../nara/base/ports.ts";
 import { shuffled } from "../../nara/base/shuffled.ts";
 import { stamps } from "../../nara/events/stamps.ts";
 import type { TeaseTopic } from "../../nara/events/tease-topics.ts";
+import { newestFirst } from "../../nara/events/time-order.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline } from "../../nara/neighbours/neighbourhood.ts";
 import { postcardMessages } from "./postcard-messages.ts";
@@ -215,12 +216,12 @@ async function tellLatestDeed(
   { actor: { name, runtime }, target }: ActorAndTarget,
   witnesses: readonly string[],
 ): Promise<boolean> {
-  const [latest] = [...runtime.ledger.about(target), ...runtime.ignoredTeases.all()]
-    .filter(
-      ({ kind, payload }) =>
-        kind === "social" && payload.actor === name && payload.target === target,
-    )
-    .sort((one, other) => Number(other.tsNs - one.tsNs));
+  const [latest] = newestFirst([
+    ...runtime.ledger.about(target),
+    ...runtime.ignoredTeases.all(),
+  ]).filter(
+    ({ kind, payload }) => kind === "social" && payload.actor === name && payload.target === target,
+  );
   if (latest === undefined) return false;
   const others = witnesses.filter((witness) => witness !== target);
   await Promise.all(others.map((witness) => runtime.mesh.client.sendEvent(witness, latest)));

@@ -16,9 +16,9 @@ import {
   type SyncEventOf,
   signSyncEvent,
 } from "../../nara/events/sync-event.ts";
+import { oldestFirst } from "../../nara/events/time-order.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { missingAfterNs } from "../../nara/projections/online-status.ts";
-import { oldestFirst } from "../../nara/sync/time-order.ts";
 import { stateFilesWrittenEveryMs } from "../limits.ts";
 import type { AskedResident } from "./embedded-naras.ts";
 import { createLineFile } from "./line-file.ts";
@@ -43,7 +43,10 @@ export interface ResidentUptimes {
 export interface ResidentUptimesParts {
   /** Undefined if the souls are not stored. */
   readonly file: string | undefined;
-  /** Otherwise other naras stay awake while the server sleeps, and report about its residents. */
+  /**
+   * True unless `--plaza` is given. With `--plaza`, other naras stay awake while this server sleeps, and
+   * report its residents as missing.
+   */
   readonly hasOwnPlaza: boolean;
   readonly clock: Pick<Clock, "nowNs">;
   readonly crypto: Pick<Crypto, "keyPair">;
@@ -91,7 +94,7 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
   const runStartsNs = new Map<string, bigint>();
   /** When the machine was last known to be awake. */
   let awakeNs = startedNs;
-  /** Those since the start of the server, the oldest first. */
+  /** The sleeps of the machine since the server started, the oldest first. */
   let sleeps: readonly Period[] = [];
 
   const statusChange = (subject: string, online_state: string, atNs: bigint): SyncEvent[] => {

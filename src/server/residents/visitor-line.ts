@@ -26,13 +26,13 @@ export function lineOf({ onlineMinutes, life, event }: Visitor, nowS: number): s
 /**
  * Older files may lack the minutes and the life.
  *
- * @param staysTrue whether the life of this nara is used after any downtime
+ * @param isValidAfterAnyDowntime whether the life of this nara is used after any downtime
  * @returns undefined if the line is damaged
  */
 export function readVisitor(
   line: string,
   nowS: number,
-  staysTrue: (name: string) => boolean,
+  isValidAfterAnyDowntime: (name: string) => boolean,
 ): [string, Visitor] | undefined {
   const [, minutes = "0", figures, text = ""] =
     /^(?:(\d+) )?(?:(\d{1,10}(?:,\d{1,10}){3}) )?(.*)$/.exec(line) ?? [];
@@ -41,7 +41,8 @@ export function readVisitor(
   const [savedAtS = 0, startTimeS = 0, restarts = 0, lastRestartS = 0] = (figures ?? "")
     .split(",")
     .map(Number);
-  const isStillTrue = nowS - savedAtS <= maxDowntimeS || staysTrue(event.value.emitter);
+  const isStillTrue =
+    nowS - savedAtS <= maxDowntimeS || isValidAfterAnyDowntime(event.value.emitter);
   const life =
     figures !== undefined && isStillTrue ? { startTimeS, restarts, lastRestartS } : undefined;
   return [event.value.emitter, { onlineMinutes: Number(minutes), event: event.value, life }];

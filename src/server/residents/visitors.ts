@@ -9,8 +9,9 @@ import { newForMs } from "../../nara/base/limits.ts";
 import { secondsOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock, Log } from "../../nara/base/ports.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
+import { oldestFirst } from "../../nara/events/time-order.ts";
 import type { LifeFacts } from "../../nara/projections/opinion.ts";
-import { oldestFirst } from "../../nara/sync/time-order.ts";
+import { isOlderThanKey } from "../../nara/services/presence/backdated.ts";
 import type { AskedResident } from "./embedded-naras.ts";
 import { createLineFile } from "./line-file.ts";
 import { lineOf, readVisitor, type Visitor } from "./visitor-line.ts";
@@ -28,11 +29,11 @@ export interface Visitors {
 
 export interface VisitorsParts {
   readonly file: string;
-  readonly clock: Pick<Clock, "nowNs">;
+  readonly clock: Clock;
   readonly log: Log;
   /**
-   * Then the residents are the oldest naras of the network, and nobody can tell them more about the life
-   * of a visitor. So lives are stored at once, and stay true after any downtime.
+   * True unless `--plaza` is given. If true, the residents are the oldest naras of the network, and nobody
+   * can tell them more about a visitor. So lives are stored at once, and are valid after any downtime.
    */
   readonly hasOwnPlaza: boolean;
   /** `write` does nothing until all of them have joined, so that nobody is left out. */
@@ -49,10 +50,11 @@ export function createVisitors(parts: VisitorsParts): Visitors {
   const startedS = nowS();
   const residentNames = parts.residents.map(({ name }) => name);
   const lineFile = createLineFile(file, log);
-  // Residents do not run without their server, so their lives always stay true.
-  const staysTrue = (name: string): boolean => hasOwnPlaza || residentNames.includes(name);
+  // Residents do not run without their server, and neither do the visitors of its own plaza.
+  const isValidAfterAnyDowntime = (name: string): boolean =>
+    hasOwnPlaza || residentNames.includes(name);
   const stored: ReadonlyMap<string, Visitor> = new Map(
-    lineFile.read((line) => readVisitor(line, startedS, staysTrue)),
+    lineFile.read((line) => readVisitor(line, startedS, isValidAfterAnyDowntime)),
   );
   const visitors = new Map(stored);
 
@@ -88,8 +90,11 @@ export function createVisitors(parts: VisitorsParts): Visitors {
     const life = neighbour(name)?.life;
     if (life === undefined) return undefined;
     if (life.startTimeS === 0) {
-      // After some minutes, residents report the first hey_there as the start. The server may stop earlier.
-      const [first] = oldestFirst(runtime.ledger.targeting("hey-there", name));
+      // No resident has reported a start time yet, and the server may stop before one does.
+      // So use the time of the first hey_there.
+      const first = oldestFirst(runtime.ledger.targeting("hey-there", name)).find(
+        (event) => !isOlderThanKey({ clock, keyring: runtime.keyring }, event),
+      );
       const isNew = hasOwnPlaza && first !== undefined && !stored.has(name);
       return isNew
         ? { ...life, startTimeS: earlier?.startTimeS ?? secondsOf(first.tsNs) }

@@ -28,14 +28,15 @@ export const timeLeft = (
 ): string =>
   outcome === null ? texts.secondsLeft(Math.max(0, Math.ceil((endsAtMs - nowMs) / 1000))) : "";
 
-/** A vote without a first day does not count, even if the proposal has none either. */
-export const isInFavour = ({ agrees, signed }: BallotVoteView): boolean =>
-  agrees && signed.firstSeenAtMs > 0;
+/** A vote without a start time does not count, even if the proposal has none either. */
+const hasStartTime = ({ signed }: BallotVoteView): boolean => signed.firstSeenAtMs > 0;
+
+export const isInFavour = (vote: BallotVoteView): boolean => vote.agrees && hasStartTime(vote);
 
 /** How a neighbour voted. */
-export const voteText = (texts: CheckpointTexts, { agrees, signed }: BallotVoteView): string => {
-  if (signed.firstSeenAtMs === 0) return texts.doesNotCount;
-  return agrees ? texts.agrees : texts.disagrees(texts.figures(signed));
+export const voteText = (texts: CheckpointTexts, vote: BallotVoteView): string => {
+  if (!hasStartTime(vote)) return texts.doesNotCount;
+  return vote.agrees ? texts.agrees : texts.disagrees(texts.figures(vote.signed));
 };
 
 /** How my nara voted about another one. */
@@ -59,7 +60,7 @@ export const previousText = (
 /** The votes for the result that got the most votes. */
 const largestGroup = ({ votes }: BallotView): readonly BallotVoteView[] => {
   const groups = new Map<string, BallotVoteView[]>();
-  for (const vote of votes.filter(({ signed }) => signed.firstSeenAtMs > 0)) {
+  for (const vote of votes.filter(hasStartTime)) {
     const key = JSON.stringify(vote.signed);
     groups.set(key, [...(groups.get(key) ?? []), vote]);
   }

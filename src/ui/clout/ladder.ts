@@ -86,12 +86,14 @@ export const ownPlaceText = (
 /** Which teases bring no clout, because my nara ignores them; "" if it ignores none. */
 export const ignoredTeasesText = (texts: typeof cloutTexts, personality: Personality): string => {
   const keeps = (reason: string): boolean => keepsSocial(personality, "tease", reason);
+  // Only very chill naras ignore this reason, and they ignore nearly all others too.
   if (!keeps("nice-number")) return texts.ignoresMostTeases;
   return keeps("random") && keeps("trend-abandon") ? "" : texts.ignoresSomeTeases;
 };
 
 /**
- * The neighbours that like my nara most and least, unless another one has points that look the same.
+ * The neighbours that like my nara most and least. A neighbour is left out if the next one has the same
+ * rounded points.
  *
  * @param opinions the highest first
  */

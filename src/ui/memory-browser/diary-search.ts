@@ -21,6 +21,7 @@ import type { MemoryFilter } from "./memory-search.ts";
 
 export interface DiaryAndPostcards extends Pick<NaraView, "timeline" | "postcards"> {
   readonly myName: string;
+  /** Only the souvenirs of my nara. */
   readonly album: readonly Souvenir[];
   readonly nowMs: number;
 }

@@ -2,6 +2,7 @@
  * A dialog that lists all remembered events. They can be filtered by kind and searched.
  * A search also looks in the diary and on postcards.
  */
+
 import {
   createEffect,
   createMemo,
@@ -16,6 +17,7 @@ import {
 import { Dialog } from "../dialog.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { openAlbum } from "../souvenirs/album.ts";
+import { souvenirsOf } from "../souvenirs/souvenir.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
 import { memoryBrowserTexts } from "../texts/en/memory-browser.ts";
 import { EntryContent } from "../timeline/entry-content.tsx";
@@ -74,7 +76,7 @@ export const MemoryBrowser = (props: MemoryBrowserProps) => {
     const contents = {
       timeline,
       postcards,
-      album: album.latest,
+      album: souvenirsOf(album.latest, me.id),
       myName: me.name,
       nowMs: Date.now(),
     };

@@ -14,6 +14,7 @@ import { ShareNara } from "../share-nara.tsx";
 import { shownFlair } from "../shown-flair.ts";
 import { ShownNickname } from "../shown-nickname.tsx";
 import { shownOnline } from "../shown-online.ts";
+import { souvenirsOf } from "../souvenirs/souvenir.ts";
 import { buzzLevel } from "../texts/amounts.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { lifeTexts } from "../texts/en/life.ts";
@@ -165,8 +166,7 @@ const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean
     everyMs: 15_000,
   });
   const [souvenirs] = createResource(openAlbum().read);
-  const ownSouvenirs = () =>
-    souvenirs.latest?.filter(({ nara }) => nara.id === client.view.me.id) ?? [];
+  const ownSouvenirs = () => souvenirsOf(souvenirs.latest ?? [], client.view.me.id);
   const games = () =>
     scoreAgainst(
       props.name,

@@ -10,6 +10,7 @@ import {
   gamesOfPerson,
   postcardOf,
   postcardSouvenir,
+  souvenirsOf,
 } from "./souvenir.ts";
 import { titleOf, wordsOf } from "./souvenir-words.ts";
 
@@ -27,6 +28,11 @@ const game = (atMs: number) => gameSouvenir({ ...gameLine, atMs }, view);
 
 test("a game that my nara has played by itself is no souvenir", () => {
   expect(gamesOfPerson([{ ...gameLine, isChallenger: false }, gameLine])).toEqual([gameLine]);
+});
+
+test("the souvenirs of a nara that lived here before are not those of my nara", () => {
+  const earlier = { ...game(1), nara: { ...game(1).nara, id: "earlier" } };
+  expect(souvenirsOf([earlier, postcard], view.me.id)).toEqual([postcard]);
 });
 
 test("souvenirs of several pages are stored once, the latest first", async () => {

@@ -59,6 +59,10 @@ export const souvenir = v.object({
 export type Souvenir = v.InferOutput<typeof souvenir>;
 type Mark = Souvenir["marks"][number];
 
+/** The album also keeps the souvenirs of naras that lived in this browser before. */
+export const souvenirsOf = (album: readonly Souvenir[], naraId: string): readonly Souvenir[] =>
+  album.filter(({ nara }) => nara.id === naraId);
+
 type Seen = Pick<NaraView, "me" | "neighbours">;
 
 export const postcardSouvenir = (card: PostcardHome, view: Seen): Souvenir => ({

@@ -28,11 +28,18 @@ export const forgottenGames = (
     const game = playedGameOf(souvenir);
     if (!game || remembered.some((one) => one.atMs === atMs && one.about === game.name)) return [];
     return {
-      ...{ id, atMs, kind: "game" as const, action: game.outcome, about: game.name },
+      id,
+      atMs,
+      kind: "game" as const,
+      action: game.outcome,
+      about: game.name,
       icon: handIcons[game.mine],
       text: translation.of(diaryTexts).playedWith(game.name),
       detail: gameResult(translation.of(gameTexts), game),
-      ...{ signed: true, isEvent: false, isMine: true, isChallenger: true },
+      signed: true,
+      isEvent: false,
+      isMine: true,
+      isChallenger: true,
     };
   });
 };

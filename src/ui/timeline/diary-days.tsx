@@ -3,6 +3,7 @@
 import { createMemo, createResource, For, Show } from "solid-js";
 import { usePage, useTexts } from "../page-context.ts";
 import { openAlbum } from "../souvenirs/album.ts";
+import { souvenirsOf } from "../souvenirs/souvenir.ts";
 import { diaryTexts } from "../texts/en/diary.ts";
 import { Link } from "../views/navigation.tsx";
 import { forgottenGames, returnedCards } from "./album-entries.ts";
@@ -23,9 +24,7 @@ export const DiaryDays = () => {
   const { view } = client;
   const [album] = createResource(openAlbum().read, { initialValue: [] });
   const souvenirs = createMemo(() =>
-    album.latest.filter(
-      ({ nara, atMs }) => nara.id === view.me.id && minute() - atMs < souvenirsForMs,
-    ),
+    souvenirsOf(album.latest, view.me.id).filter(({ atMs }) => minute() - atMs < souvenirsForMs),
   );
   const cards = createMemo(() => {
     const { home, carriedCards } = view.postcards;

@@ -3,11 +3,13 @@
  * memories. Everything is compressed and encrypted. The first line is a header, and each other line
  * is an event.
  */
+
 import * as v from "valibot";
 import { maxParcelBytes } from "../../nara/base/limits.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Clock, Random } from "../../nara/base/ports.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
+import { oldestFirst } from "../../nara/events/time-order.ts";
 import { nonceLength, seal, unseal } from "../../nara/identity/seal.ts";
 import type { EarlierLife } from "../../nara/services/presence/own-state.ts";
 import type { Texts } from "../../nara/texts/texts.ts";
@@ -47,9 +49,9 @@ export async function packNara(
   { clock, random }: { readonly clock: Clock; readonly random: Random },
 ): Promise<Blob> {
   const firstLine = `${JSON.stringify({ version: 1, ...nara })}\n`;
-  const oldestFirst = events.toSorted((a, b) => Number(a.tsNs - b.tsNs));
+  const sorted = oldestFirst(events);
   for (let leftOut = 0; ; leftOut = Math.ceil((leftOut + events.length) / 2)) {
-    const memories = await exportEvents(oldestFirst.slice(leftOut), clock);
+    const memories = await exportEvents(sorted.slice(leftOut), clock);
     const zipped = new Blob([firstLine, memories])
       .stream()
       .pipeThrough(new CompressionStream("gzip"));

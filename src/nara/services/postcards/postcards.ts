@@ -99,15 +99,15 @@ export interface Postcards {
 }
 
 /**
- * Postcards that are accepted from one nara in a minute. For each of them, this nara may send
- * requests to three others.
+ * Postcards that one nara may send in a minute, counted separately for each standing group. For each
+ * of them, this nara may send requests to three others.
  */
-const maxPostcardsOfSender = 30;
+const maxPostcardsOfSenderPerMinute = 30;
 /**
  * Postcards in a minute of all naras of a group together. Each one goes on to all residents of a server,
  * which can take a tenth of a second.
  */
-const maxPostcardsOfGroup = { standing: 120, stayed: 30, new: 30 };
+const maxPostcardsOfGroupPerMinute = { standing: 120, stayed: 30, new: 30 };
 /** Senders whose rate is limited at the same time. */
 const maxSenders = 1000;
 
@@ -201,8 +201,10 @@ export function createPostcards(parts: PostcardsParts): Postcards {
       const firstSigner = hopsOf(card)[0]?.nara ?? sender;
       const group = standingGroupOf(nara.standing, [card.originator, firstSigner, sender]);
       // A sender has a limit for each group, so that free keys cannot use up that of an honest carrier.
-      if (!isWithinRate(`${group} ${payer}`, maxPostcardsOfSender)) return false;
-      return card.originator === me || isWithinGroupRate(group, maxPostcardsOfGroup[group]);
+      if (!isWithinRate(`${group} ${payer}`, maxPostcardsOfSenderPerMinute)) return false;
+      return (
+        card.originator === me || isWithinGroupRate(group, maxPostcardsOfGroupPerMinute[group])
+      );
     };
 
     const carry: Postcards["carry"] = async (card, sender, payer) => {

@@ -143,11 +143,11 @@ export function worthReporting(
  * is not unknown: it is the number that this nara counted.
  */
 function fillFromOpinion(before: LifeRecord, opinion: LifeFacts, isMe: boolean): LifeRecord {
-  const isCounted = before.lastSeenS > 0 && !isMe;
+  const hasCountedRestarts = before.lastSeenS > 0 && !isMe;
   return {
     ...before,
     startTimeS: before.startTimeS || Math.max(0, opinion.startTimeS),
-    restarts: before.restarts || (isCounted ? 0 : Math.max(0, opinion.restarts)),
+    restarts: before.restarts || (hasCountedRestarts ? 0 : Math.max(0, opinion.restarts)),
     lastRestartS: before.lastRestartS || (isMe ? 0 : Math.max(0, opinion.lastRestartS)),
   };
 }

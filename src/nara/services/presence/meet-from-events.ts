@@ -5,7 +5,7 @@
  */
 import { secondsOf } from "../../base/nanoseconds.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
-import { oldestFirst } from "../../sync/time-order.ts";
+import { oldestFirst } from "../../events/time-order.ts";
 import type { MessageHandlers } from "./message-handlers.ts";
 import { stranger } from "./presence-change.ts";
 import { changeNeighbour, nowS, type PresenceState } from "./state.ts";

@@ -4,8 +4,8 @@
  */
 import { secondsOf } from "../../base/nanoseconds.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
+import { oldestFirst } from "../../events/time-order.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
-import { oldestFirst } from "../../sync/time-order.ts";
 import type { Reports } from "./reports.ts";
 import { changeNeighbour, latestEventNs, type PresenceState } from "./state.ts";
 

@@ -10,12 +10,13 @@ import { eventKinds } from "../../events/event-kinds.ts";
 import type { ObservationPayload } from "../../events/observation.ts";
 import { observation } from "../../events/observation.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
+import { oldestFirst } from "../../events/time-order.ts";
 import type { OnlineState } from "../../identity/looks.ts";
 import type { LifeRecord } from "../../neighbours/life-record.ts";
 import { maxNeighbours, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import { missingAfterNs } from "../../projections/online-status.ts";
 import type { EmitEventOptions } from "../../runtime/service.ts";
-import { oldestFirst } from "../../sync/time-order.ts";
+import { isOlderThanKey } from "./backdated.ts";
 import {
   type HeardRestart,
   type PresenceReport,
@@ -110,6 +111,8 @@ export function createReports(
   const mayAsk = createRateLimit(clock, 1);
   const scheduledNewcomers = new Set<string>();
   const startedNs = clock.nowNs();
+  /** By this monotonic time, this nara has heard of the naras that were here before it. */
+  const settledAtMs = clock.monotonicMs() + zinesArrivedMs;
   /** The time in the last report that somebody came or left. */
   const reportedNs = new Map<string, bigint>();
 
@@ -176,7 +179,9 @@ export function createReports(
    * know it. Somebody who was here before this nara may be much older than its events.
    */
   const firstEventS = (name: string): number => {
-    const [first] = ownEventsOf(name);
+    // While this nara was listening, it would have heard of the older events when they were new.
+    const wasListening = (nara.keyring.pinnedAtMs(name) ?? 0) > settledAtMs && !hasJustReturned();
+    const first = ownEventsOf(name).find((event) => !wasListening || !isOlderThanKey(nara, event));
     if (first === undefined) return 0;
     const canAskOthers = nara.mesh.address() !== "";
     return canAskOthers || isFirstContact(first) ? secondsOf(first.tsNs) : 0;

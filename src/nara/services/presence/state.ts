@@ -1,10 +1,10 @@
 /** What the files of presence share. Change a known neighbour with {@link changeNeighbour}. */
 
 import { secondsOf } from "../../base/nanoseconds.ts";
+import { oldestFirst } from "../../events/time-order.ts";
 import type { Neighbour, Neighbourhood } from "../../neighbours/neighbourhood.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { TimelineNote } from "../../runtime/timeline-note.ts";
-import { oldestFirst } from "../../sync/time-order.ts";
 import type { HowdyCoordinator } from "./howdy-coordinator.ts";
 import type { OwnState } from "./own-state.ts";
 import type { ReportLimit } from "./report-limit.ts";

@@ -3,7 +3,8 @@
  * Nobody publishes a chau again, and observations are only sent once, in zines with the events of
  * five minutes (docs/protocol/events-and-ledger.md §7). So two neighbours are asked for the missed
  * events, page by page (§6). Few naras know of a tease, so more neighbours are asked for teases.
- * The reference has no such function.
+ * The reference has no such function. Residents that slept together also ask naras outside of their
+ * server (server/residents/after-sleep.ts).
  */
 import type { Cancel } from "../../base/ports.ts";
 import { eventKinds } from "../../events/event-kinds.ts";
@@ -30,11 +31,11 @@ export interface CatchUpParts {
   onAnswer(): void;
 }
 
-const fetchedKinds = Object.values(eventKinds)
+export const kindsFetchedAfterSleep = Object.values(eventKinds)
   .filter(({ isFetchedAfterSleep }) => isFetchedAfterSleep)
   .map(({ kind }) => kind);
 /** Number of neighbours that are asked for pages. */
-const sourceCount = 2;
+export const catchUpSourceCount = 2;
 /** Number of neighbours that are asked for teases and other social events. */
 const socialSourceCount = 5;
 /** Social events about one nara that are accepted from one neighbour. */
@@ -79,14 +80,14 @@ export function createCatchUp({ nara, plan, candidates, onAnswer }: CatchUpParts
     };
     sampling = createSampling({
       nara,
-      plan: { ...plan(), parallel: sourceCount },
+      plan: { ...plan(), parallel: catchUpSourceCount },
       sources: createMemorySources({
         candidates,
-        max: sourceCount,
+        max: catchUpSourceCount,
         replacesFailed: true,
         monotonicMs: nara.clock.monotonicMs,
       }),
-      pages: { kinds: fetchedKinds, sinceNs },
+      pages: { kinds: kindsFetchedAfterSleep, sinceNs },
       onTaken: onAnswer,
       onChange: () => {},
       onEnd() {

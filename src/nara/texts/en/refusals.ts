@@ -32,10 +32,10 @@ export const refusalTexts = {
   stopped: "Your nara has stopped. Load the page again.",
 
   stillVoting: "There is a vote about your nara already. Wait for its result.",
-  justStarted: "Your nara has just started. Try again in some minutes.",
+  justStarted: "Your nara has just started. Try again in a few minutes.",
   notReportedYet:
-    "Your nara does not know yet when its neighbours first saw it. Try again in some minutes.",
-  wasDisconnected: "Your nara was disconnected. Try again in some minutes.",
+    "Your nara does not know yet when its neighbours first saw it. Try again in a few minutes.",
+  wasDisconnected: "Your nara was disconnected. Try again in a few minutes.",
   hasCheckpoint: "Your nara has a new checkpoint already. Try again in ten minutes.",
   tooFewOnline: (needed: number, online: number) =>
     `A vote needs ${needed} neighbours, but ${online} are online. Try again later.`,
