@@ -10,7 +10,7 @@ test("a tease says how it travelled", () => {
     "“hey, fox”, you whisper to fox.",
   );
   expect(teaseResult(texts, jokeTexts, { ...teased, way: "direct", isKept: false }, "fox")).toBe(
-    "“hey, fox”, you whisper to fox. It has heard you, but it does not care about such jokes.",
+    "“hey, fox”, you whisper to fox. It has heard you, but it forgets such jokes quickly.",
   );
   expect(teaseResult(texts, jokeTexts, { ...teased, way: "plaza" }, "fox")).toBe(
     "“hey, fox”, you call to fox.",

@@ -5,8 +5,8 @@ import { mentionsOf, type SyncEvent } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { type FactReader, provenOnly } from "../ledger/queries.ts";
 import type { Neighbour } from "../neighbours/neighbourhood.ts";
-import { expectedClout } from "../projections/expected-clout.ts";
 import type { IgnoredTeases } from "../trust/ignored-teases.ts";
+import { cloutAccordingTo } from "./clout-of-others.ts";
 import type { AcquaintanceView } from "./view.ts";
 
 export interface AcquaintanceParts {
@@ -43,7 +43,7 @@ export function acquaintance(name: string, parts: AcquaintanceParts): Acquaintan
     },
     postcardsPassedOn: shared.filter((event) => isPassedOn(event, name, myName)).length,
     opinionOfMe: personality
-      ? (expectedClout(proven.about(myName), personality, nowS).get(myName) ?? 0)
+      ? (cloutAccordingTo(personality, proven.about(myName), nowS).get(myName) ?? 0)
       : 0,
   };
 }

@@ -15,7 +15,10 @@ const minute = 60_000_000_000n;
 
 const online = (name: string): Neighbour => ({
   name,
-  status: { ...zeroStatus, personality: giver.personality },
+  status: {
+    ...zeroStatus,
+    personality: { ...giver.personality, sociability: name === "reserved" ? 29 : 50 },
+  },
   life: { ...noLife, online: "ONLINE" },
   isMet: true,
   greetedMe: false,
@@ -66,6 +69,14 @@ test("neighbours judge my nara, but not themselves", () => {
   expect(opinionsOfMe[0]?.points).toBeGreaterThan(0);
   expect(steps.find(({ name }) => name === "bob")?.byNeighbours).toBe(0);
   expect(steps.find(({ name }) => name === "ann")?.byNeighbours).toBe(opinionsOfMe[0]?.points);
+});
+
+test("a reserved neighbour gives no clout for postcards", () => {
+  const { opinionsOfMe } = ladderAfter(
+    (nowNs) => [postcard(nowNs, "ann", "complete")],
+    ["reserved"],
+  );
+  expect(opinionsOfMe).toEqual([{ name: "reserved", points: 0 }]);
 });
 
 test("several witnesses of one postcard are counted as reports, and teases are not", () => {

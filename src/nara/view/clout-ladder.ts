@@ -5,10 +5,10 @@ import { describeEvent, type SyncEvent } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { type FactReader, provenOnly } from "../ledger/queries.ts";
 import { isOnline, type Neighbour } from "../neighbours/neighbourhood.ts";
-import { expectedClout } from "../projections/expected-clout.ts";
 import type { Projections } from "../projections/projections.ts";
 import { dependsOnResonance } from "../projections/social-weight.ts";
 import type { Texts } from "../texts/texts.ts";
+import { cloutAccordingTo } from "./clout-of-others.ts";
 import { isReport } from "./event-entries.ts";
 import type { CloutChange, CloutView } from "./view.ts";
 
@@ -43,7 +43,7 @@ export function cloutLadder(parts: CloutLadderParts, texts: Texts): CloutView {
     .slice(0, maxJudges)
     .map(({ name, status }) => ({
       name,
-      scores: expectedClout(events, status.personality, nowS),
+      scores: cloutAccordingTo(status.personality, events, nowS),
     }));
   const byNeighbours = (name: string): number => {
     const points = judges

@@ -13,6 +13,7 @@ import { cloutTexts } from "../texts/en/clout.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { Link } from "../views/navigation.tsx";
 import { WholeNames } from "../whole-names.tsx";
+import { canGuessOpinions } from "./can-guess.ts";
 import "./clout.css";
 import {
   fansOf,
@@ -54,11 +55,13 @@ export const Clout = () => {
       <Show when={clout.value()}>
         {(found) => (
           <>
-            <p role="status">{ownPlaceText(texts, found(), client.view.me.name, judge())}</p>
+            <p role="status">{ownPlaceText(texts, found(), client.view.me, judge())}</p>
             <Show when={hasClout(found().steps.map(pointsFor(judge())))}>
               <Ladder steps={found().steps} judge={judge()} />
             </Show>
-            <Fans opinions={found().opinionsOfMe} />
+            <Show when={canGuessOpinions(client.view.me.personality)}>
+              <Fans opinions={found().opinionsOfMe} />
+            </Show>
           </>
         )}
       </Show>

@@ -16,26 +16,39 @@ const step = (name: string, points: number, byNeighbours: number) => ({
   ...{ name, points, byNeighbours, pointsBefore: 0, changes: [] },
 });
 
+const ann = { name: "ann", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
+
 test("my nara and its neighbours can disagree about its place", () => {
   const steps = [step("ann", 5, 1), step("bob", 3, 4), step("carol", 1, 2)];
   expect([...placesFor(steps, pointsFor("neighbours")).keys()]).toEqual(["bob", "carol", "ann"]);
   const clout = { steps, opinionsOfMe: [{ name: "bob", points: 1 }] };
-  expect(ownPlaceText(cloutTexts, clout, "ann", "mine")).toBe("Your nara puts itself 1st of 3.");
-  expect(ownPlaceText(cloutTexts, clout, "ann", "neighbours")).toMatch(/3rd of 3/);
+  expect(ownPlaceText(cloutTexts, clout, ann, "mine")).toBe("Your nara puts itself 1st of 3.");
+  expect(ownPlaceText(cloutTexts, clout, ann, "neighbours")).toMatch(/3rd of 3/);
 });
+
+test.for([{ sociability: 29 }, { chill: 71 }])(
+  "a nara that ignores postcards or teases does not guess its place among others (%o)",
+  (traits) => {
+    const clout = {
+      steps: [step("ann", 1, 0), step("bob", 0, 2)],
+      opinionsOfMe: [{ name: "bob", points: 0 }],
+    };
+    const me = { ...ann, personality: { ...ann.personality, ...traits } };
+    expect(ownPlaceText(cloutTexts, clout, me, "neighbours")).toBe(cloutTexts.cannotGuess);
+    expect(ownPlaceText(cloutTexts, clout, me, "mine")).toBe("Your nara puts itself 1st of 2.");
+  },
+);
 
 test("without clout there are no places", () => {
   const opinionsOfMe = [{ name: "bob", points: 0 }];
   const clout = { steps: [step("ann", 0, 0), step("bob", 0.01, 2)], opinionsOfMe };
-  expect(ownPlaceText(cloutTexts, clout, "ann", "mine")).toBe("Nobody has clout yet.");
-  expect(ownPlaceText(cloutTexts, clout, "ann", "neighbours")).toBe(
-    cloutTexts.noOpinion.neighbours,
-  );
+  expect(ownPlaceText(cloutTexts, clout, ann, "mine")).toBe("Nobody has clout yet.");
+  expect(ownPlaceText(cloutTexts, clout, ann, "neighbours")).toBe(cloutTexts.noOpinion.neighbours);
 });
 
 test("a nara without clout is not first because another one has lost some", () => {
   const clout = { steps: [step("ann", 0, 0), step("bob", -0.4, 0)], opinionsOfMe: [] };
-  expect(ownPlaceText(cloutTexts, clout, "ann", "mine")).toBe(
+  expect(ownPlaceText(cloutTexts, clout, ann, "mine")).toBe(
     "Your nara has no opinion of itself yet.",
   );
 });
@@ -86,7 +99,7 @@ test("reports of witnesses are not told as the number of times that something ha
 
 test("a shared place is said to be shared", () => {
   const clout = { steps: [step("ann", 2, 0), step("bob", 2.01, 0)], opinionsOfMe: [] };
-  expect(ownPlaceText(cloutTexts, clout, "ann", "mine")).toBe(
+  expect(ownPlaceText(cloutTexts, clout, ann, "mine")).toBe(
     "Your nara puts itself 1st of 2. It shares this place.",
   );
 });

@@ -4,6 +4,8 @@ import { keepsSocial } from "../../worker/protocol.ts";
 import { withSign } from "../texts/amounts.ts";
 import type { cloutTexts } from "../texts/en/clout.ts";
 
+import { canGuessOpinions } from "./can-guess.ts";
+
 /** Whose opinion the ladder shows. */
 export type Judge = "mine" | "neighbours";
 
@@ -68,16 +70,17 @@ export const tasteText = (
 export const ownPlaceText = (
   texts: typeof cloutTexts,
   { steps, opinionsOfMe }: CloutView,
-  myName: string,
+  me: { readonly name: string; readonly personality: Personality },
   judge: Judge,
 ): string => {
   if (judge === "neighbours" && opinionsOfMe.length === 0) return texts.nobodyToAsk;
+  if (judge === "neighbours" && !canGuessOpinions(me.personality)) return texts.cannotGuess;
   if (!hasClout(steps.map(pointsFor(judge)))) return texts.nobodyHasClout;
-  const own = steps.filter(({ name }) => name === myName).map(pointsFor(judge));
+  const own = steps.filter(({ name }) => name === me.name).map(pointsFor(judge));
   // A place without clout only tells how many others have won some.
   if (!hasClout(own)) return texts.noOpinion[judge];
   const places = placesFor(steps, pointsFor(judge));
-  const place = places.get(myName) ?? steps.length;
+  const place = places.get(me.name) ?? steps.length;
   const text = texts.ownPlace[judge](place, steps.length);
   const isShared = [...places.values()].filter((one) => one === place).length > 1;
   return isShared ? `${text} ${texts.sharesPlace}` : text;

@@ -70,7 +70,7 @@ const storiesIn = (
     ...forgottenGames(translation, album, timeline),
   ];
   const others = entries.filter(({ kind }) => kind !== "game");
-  const stories = diaryOf(texts, others, myName, nowMs, Number.POSITIVE_INFINITY)
+  const stories = diaryOf(texts, others, myName, nowMs, { storiesPerDay: Number.POSITIVE_INFINITY })
     .flatMap(({ stories }) => [...stories.values()])
     .map((story) => ({
       entry: entryOf(texts, story, myName),

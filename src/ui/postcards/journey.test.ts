@@ -35,9 +35,21 @@ test("the summary of a journey has its hops, and its duration if it is known", (
   expect(journeySummary(postcardTexts, { ...card, hops: [hop], sentAtMs: 0 })).toBe("1 stop");
 });
 
-test("the receipt says how long each hop took, unless the clocks contradict each other", () => {
-  const hops = [{ atMs: 5000 }, { atMs: 8000 }, { atMs: 7000 }, { atMs: Number.NaN }];
-  expect(hops.map((_, at) => sinceLastHop(commonTexts, hops, at))).toEqual(["", "+3 s", "", ""]);
+test("the receipt says how long each hop took, unless it took no second, or the clocks contradict each other", () => {
+  const hops = [
+    { atMs: 5000 },
+    { atMs: 8000 },
+    { atMs: 8100 },
+    { atMs: 7000 },
+    { atMs: Number.NaN },
+  ];
+  expect(hops.map((_, at) => sinceLastHop(commonTexts, hops, at))).toEqual([
+    "",
+    "+3 s",
+    "",
+    "",
+    "",
+  ]);
 });
 
 test("a long list of names is shortened", () => {

@@ -24,13 +24,13 @@ export const journeySummary = (
   { hops, sentAtMs, homeAtMs }: PostcardHome,
 ): string => texts.journey(hops.length, sentAtMs === 0 ? undefined : homeAtMs - sentAtMs);
 
-/** "+3 s": the time since the hop before. "" if there is none, or if the clocks differ too much. */
+/** "+3 s": the time since the hop before. "" if there is none, if it is below a second, or if the clocks differ too much. */
 export const sinceLastHop = (
   { duration }: typeof commonTexts,
   hops: readonly Pick<PostcardHop, "atMs">[],
   at: number,
 ): string => {
   const [before, hop] = [hops[at - 1], hops[at]];
-  if (before === undefined || hop === undefined || !(hop.atMs >= before.atMs)) return "";
+  if (before === undefined || hop === undefined || !(hop.atMs >= before.atMs + 1000)) return "";
   return `+${duration(hop.atMs - before.atMs)}`;
 };

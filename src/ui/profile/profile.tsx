@@ -26,6 +26,7 @@ import { findElsewhere } from "./find-elsewhere.ts";
 import { ItsLife } from "./its-life.tsx";
 import { isCharacterKnown } from "./known-character.ts";
 import "./profile.css";
+import { canGuessOpinions } from "../clout/can-guess.ts";
 import { openAlbum } from "../souvenirs/album.ts";
 import { postcardsWith, scoreAgainst, sharedMemories } from "./shared-memories.ts";
 import { UnknownNara } from "./unknown-nara.tsx";
@@ -182,7 +183,9 @@ const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean
             <For
               each={sharedMemories(
                 texts,
-                props.knowsCharacter ? found() : { ...found(), opinionOfMe: 0 },
+                props.knowsCharacter && canGuessOpinions(client.view.me.personality)
+                  ? found()
+                  : { ...found(), opinionOfMe: 0 },
                 games(),
                 postcardsWith(
                   props.name,

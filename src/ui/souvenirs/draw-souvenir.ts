@@ -25,9 +25,10 @@ const stripes: Readonly<Record<Souvenir["kind"], readonly TokenName[]>> = {
 const stamp = { x: 452, y: 34, width: 108, height: 128 };
 const textRoom = { width: stamp.x - margin - 24, height: 186 };
 const marksY = 320;
-const maxMarks = 6;
+/** Enough for a postcard that seven residents and its writer have stamped. */
+const maxMarks = 8;
 /** Rotations in degrees, so that the postmarks look hand-made. */
-const tilts = [-14, 9, -5, 17, -19, 4];
+const tilts = [-14, 9, -5, 17, -19, 4, -10, 13];
 
 export interface DrawingStyle {
   readonly isDark: boolean;

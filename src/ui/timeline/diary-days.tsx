@@ -1,6 +1,7 @@
 /** A few stories for each day, and a link to all memories. */
 
 import { createMemo, createResource, For, Show } from "solid-js";
+import { mayBePersonAmong } from "../may-be-person.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { openAlbum } from "../souvenirs/album.ts";
 import { souvenirsOf } from "../souvenirs/souvenir.ts";
@@ -35,7 +36,9 @@ export const DiaryDays = () => {
     ...forgottenGames(translation, souvenirs(), view.timeline),
   ];
   const days = createMemo(() =>
-    diaryOf(texts, withPostcards(entries(), cards()), view.me.name, minute()),
+    diaryOf(texts, withPostcards(entries(), cards()), view.me.name, minute(), {
+      mayBePerson: (name) => mayBePersonAmong(view.neighbours, name),
+    }),
   );
   const titles = createMemo(() => days().map(({ title }) => title), [], { equals: isSameList });
   const names = createMemo(() => new Set(view.neighbours.map(({ name }) => name)));

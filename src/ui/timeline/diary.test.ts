@@ -144,6 +144,23 @@ test("later routine does not displace what the person did, or rare things", () =
   );
 });
 
+test("the deeds of my nara do not displace all that others did to it, least of all other people", () => {
+  const tease = (hoursAgo: number, actor: string, target: string) => ({
+    ...entry(hoursAgo, "social", actor, `${actor} teases ${target}`, true),
+    ...{ action: "tease", actor, target },
+  });
+  const later = ["a", "b", "c", "d", "e", "f", "g", "h", "i"].flatMap((name) => [
+    tease(2, `resident-${name}`, "me"),
+    tease(1, "me", `resident-${name}`),
+  ]);
+  const mayBePerson = (name: string): boolean => name === "visitor";
+  const [day] = diaryOf(diaryTexts, [tease(3, "visitor", "me"), ...later], "me", noon, {
+    mayBePerson,
+  });
+  const actors = [...(day?.stories.keys() ?? [])].map(({ actor }) => actor);
+  expect(actors).toEqual(expect.arrayContaining(["visitor", "me", "resident-i"]));
+});
+
 test("the postcards that my nara carried are one story, and so are the games that others began", () => {
   const carriedCards = ["owl", "fox", "owl"].map((from, at) => ({
     ...card,

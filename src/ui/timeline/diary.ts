@@ -13,7 +13,16 @@ export interface DiaryDay {
   readonly stories: ReadonlyMap<TimelineEntry, Story>;
 }
 
+export interface DiaryOptions {
+  readonly storiesPerDay?: number;
+  /** Whether a person may control this neighbour. */
+  mayBePerson?(name: string): boolean;
+}
+
 const dayMs = 86_400_000;
+/** The latest stories of each personal rank are chosen first, so that no rank fills a whole day. */
+const reservedPerRank = 2;
+const lastPersonalRank = 3;
 
 /** @param entries the oldest first. @returns the latest day first. */
 export const diaryOf = (
@@ -21,7 +30,7 @@ export const diaryOf = (
   entries: readonly TimelineEntry[],
   myName: string,
   nowMs: number,
-  storiesPerDay = 8,
+  { storiesPerDay = 8, mayBePerson = () => false }: DiaryOptions = {},
 ): readonly DiaryDay[] => {
   const days = new Map<string, TimelineEntry[]>();
   for (const entry of entries) {
@@ -31,35 +40,55 @@ export const diaryOf = (
     else ofDay.push(entry);
   }
   return [...days].reverse().map(([title, ofDay]) => {
-    // Sorting keeps the order of stories with the same rank, so the latest of them are chosen.
-    const chosen = [...storiesOf(ofDay, myName, dayMs)]
+    const stories = [...storiesOf(ofDay, myName, dayMs)]
       // The return of somebody else's postcard is not worth a story.
-      .filter(([{ action, target }]) => action !== "journey-complete" || target === myName)
-      .sort(([one], [other]) => rank(one, myName) - rank(other, myName))
-      .slice(0, storiesPerDay);
+      .filter(([{ action, target }]) => action !== "journey-complete" || target === myName);
+    const chosen = byImportance(stories, ([entry]) => rank(entry, myName, mayBePerson)).slice(
+      0,
+      storiesPerDay,
+    );
     // Some events arrive late, so the order of arrival is not the order of time.
     chosen.sort(([, one], [, other]) => other.latest.atMs - one.latest.atMs);
     return { title, stories: new Map(chosen) };
   });
 };
 
+/** @param stories the latest first. Those with the same rank stay in this order */
+const byImportance = <Item>(stories: readonly Item[], rankOf: (story: Item) => number): Item[] => {
+  const ranked = stories
+    .map((story) => ({ story, rank: rankOf(story) }))
+    .sort((one, other) => one.rank - other.rank);
+  const reserved = new Set(
+    ranked.filter(
+      ({ rank }, at) => rank <= lastPersonalRank && ranked[at - reservedPerRank]?.rank !== rank,
+    ),
+  );
+  return [...reserved, ...ranked.filter((one) => !reserved.has(one))].map(({ story }) => story);
+};
+
 /**
  * | rank | stories |
  * |---|---|
  * | 0 | postcards and checkpoints of my nara |
- * | 1 | games that the person played, and teases, waves and stamps by my nara |
- * | 2 | teases, waves and stamps for my nara |
- * | 3 | the routine of my nara |
- * | 4 | what others did among themselves |
- * | 5 | the many entries that only tell who is online, also about my nara |
+ * | 1 | games that the person played, and teases, waves and stamps that other people may have sent |
+ * | 2 | teases, waves and stamps by my nara |
+ * | 3 | teases, waves and stamps of residents for my nara |
+ * | 4 | the routine of my nara |
+ * | 5 | what others did among themselves |
+ * | 6 | the many entries that only tell who is online, also about my nara |
  */
-const rank = (entry: TimelineEntry, myName: string): number => {
-  const { kind, action = "", actor, isEvent, isMine, isChallenger } = entry;
-  if (kind === "plaza" || (isEvent && !hasStoryScene(kind))) return 5;
-  if (!isMine) return 4;
+const rank = (
+  entry: TimelineEntry,
+  myName: string,
+  mayBePerson: (name: string) => boolean,
+): number => {
+  const { kind, action = "", actor = "", isEvent, isMine, isChallenger } = entry;
+  if (kind === "plaza" || (isEvent && !hasStoryScene(kind))) return 6;
+  if (!isMine) return 5;
   if (action === "journey-complete" || kind === "checkpoint") return 0;
-  if (!isPersonal(entry)) return 3;
-  return isChallenger || actor === myName ? 1 : 2;
+  if (!isPersonal(entry)) return 4;
+  if (isChallenger || mayBePerson(actor)) return 1;
+  return actor === myName ? 2 : 3;
 };
 
 const titleOf = (texts: typeof diaryTexts, atMs: number, nowMs: number): string => {

@@ -22,7 +22,7 @@ export const checkpointTexts = {
     ].join(", "),
   ballotTitle: "Vote about your nara",
   noBallot:
-    "There was no vote since your nara started. A vote needs six neighbours that know when they first saw your nara. For a new nara, that takes five minutes or more.",
+    "There was no vote since your nara started. Six neighbours must be online, and five of them must agree. With a new nara, they need a few minutes before they can vote.",
   ask: "Ask for a checkpoint",
   asked: "You asked your neighbours to vote.",
   proposed: (figures: string) => `Your nara proposed: ${figures}.`,

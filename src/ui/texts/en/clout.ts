@@ -19,6 +19,8 @@ export const cloutTexts = {
   whoseOpinion: "Whose opinion",
   judges: { mine: "Your nara", neighbours: "Its neighbours" },
   nobodyToAsk: "No neighbour is online to ask.",
+  cannotGuess:
+    "Your nara cannot tell where its neighbours put it. They also count postcards or teases that your nara does not remember, and those are missing here.",
   nobodyHasClout: "Nobody has clout yet.",
   noOpinion: {
     mine: "Your nara has no opinion of itself yet.",

@@ -4,7 +4,7 @@ export const deedResultsTexts = {
   topic: "deed-results" as const,
   whispered: (words: string, name: string) => `“${words}”, you whisper to ${name}.`,
   notRemembered: (words: string, name: string) =>
-    `“${words}”, you whisper to ${name}. It has heard you, but it does not care about such jokes.`,
+    `“${words}”, you whisper to ${name}. It has heard you, but it forgets such jokes quickly.`,
   called: (words: string, name: string) => `“${words}”, you call to ${name}.`,
   passedOn: (words: string, name: string) =>
     `“${words}”: ${name} will hear it from your neighbours.`,

@@ -22,7 +22,7 @@ export const checkpoints: typeof checkpointTexts = {
     ].join(", "),
   ballotTitle: "Votación sobre tu nara",
   noBallot:
-    "No hubo ninguna votación desde que tu nara empezó. Hacen falta seis vecinos que sepan cuándo lo vieron por primera vez. Con un nara nuevo, eso tarda cinco minutos o más.",
+    "No hubo ninguna votación desde que tu nara empezó. Debe haber seis vecinos en línea, y cinco deben estar de acuerdo. Con un nara nuevo, necesitan unos minutos antes de poder votar.",
   ask: "Pedir un acta",
   asked: "Pediste a tus vecinos que voten.",
   proposed: (figures) => `Tu nara propuso: ${figures}.`,

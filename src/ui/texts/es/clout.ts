@@ -14,6 +14,8 @@ export const clout: typeof cloutTexts = {
   whoseOpinion: "Según quién",
   judges: { mine: "Tu nara", neighbours: "Sus vecinos" },
   nobodyToAsk: "No hay ningún vecino en línea a quien preguntar.",
+  cannotGuess:
+    "Tu nara no puede saber en qué puesto lo ponen sus vecinos. Ellos también cuentan postales o bromas que tu nara no recuerda, y aquí faltan.",
   nobodyHasClout: "Nadie tiene fama todavía.",
   noOpinion: {
     mine: "Tu nara aún no tiene una opinión de sí mismo.",
