@@ -266,6 +266,7 @@ async function startWith(
   const fileParts = { clock, crypto, log: parts.log, residents: identities, hasOwnPlaza };
   const uptimes = createResidentUptimes({
     ...fileParts,
+    tunnelledNames: () => mesh?.visitorNames() ?? [],
     file: soulsFile === undefined ? undefined : `${soulsFile}.uptimes`,
   });
   const historyFiles =

@@ -2,11 +2,11 @@
 import { expect, test } from "vitest";
 import { nsOfS } from "../../src/nara/base/nanoseconds.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
-import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { decodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { watchForSleep } from "../../src/server/residents/after-sleep.ts";
 import { inventedNara } from "../support/invented-nara.ts";
-import { createNetwork } from "../support/network.ts";
+import { createNetwork, seedOf } from "../support/network.ts";
 
 /** Three residents that have missed a chau, which a nara outside of their server knows. */
 async function startAfterSleep() {
@@ -30,7 +30,7 @@ async function startAfterSleep() {
     reportSleep: async () => unreportedSleeps.shift(),
   });
   const informed = () => residents.filter(({ runtime }) => runtime.ledger.has(missed.value.id));
-  return { clock, residents, unreportedSleeps, watch, informed };
+  return { clock, residents, outsider, sleptNs, unreportedSleeps, watch, informed };
 }
 
 test("residents get the events of their sleep from naras outside of their server", async () => {
@@ -45,6 +45,22 @@ test("a second sleep before anybody was asked does not hide the first one", asyn
   unreportedSleeps.push(clock.nowNs());
   await clock.pass({ seconds: 50 });
   expect(informed()).toHaveLength(residents.length);
+});
+
+test("naras outside of the server get the reports that are too old for zines", async () => {
+  const { clock, residents, outsider, sleptNs } = await startAfterSleep();
+  const [alice] = residents;
+  const keys = createSimulatedCrypto().keyPair(seedOf("alice of the seed"));
+  const fields = { observer: "alice", subject: "heidi", type: "status-change", importance: 2n };
+  const unsigned = newSyncEvent("observation", sleptNs + 1n, {
+    ...fields,
+    online_state: "OFFLINE",
+  });
+  const report = signSyncEvent(unsigned, "alice", keys);
+  await Promise.all([alice?.remember([report]), clock.pass({ seconds: 170 })]);
+  expect(outsider.runtime.ledger.has(report.id)).toBe(false);
+  await clock.pass({ seconds: 20 });
+  expect(outsider.runtime.ledger.has(report.id)).toBe(true);
 });
 
 test("nobody is asked after the server has stopped", async () => {

@@ -34,7 +34,11 @@ function createServer({ hasGuides = true } = {}) {
     const parts = { clock, crypto, residents, hasOwnPlaza: hasGuides, log: () => {} };
     return [
       createVisitors({ ...parts, file: join(folder, "visitors") }),
-      createResidentUptimes({ ...parts, file: join(folder, "uptimes") }),
+      createResidentUptimes({
+        ...parts,
+        tunnelledNames: () => pages.map(({ name }) => name),
+        file: join(folder, "uptimes"),
+      }),
     ] as const;
   };
   let files: ReturnType<typeof openFiles> | readonly [] = [];
@@ -237,6 +241,22 @@ test("the time in which the machine sleeps is no uptime and no restart, also aft
   await server.start();
   await server.clock.pass({ minutes: 7 });
   expect(server.wrongUptimes()).toEqual([]);
+});
+
+test("on a remote plaza, a page that is gone after a sleep has no uptime for the sleep", async () => {
+  const server = createServer({ hasGuides: false });
+  const residents = await server.start();
+  const page = server.openPage("heidi");
+  await server.clock.pass({ minutes: 12 });
+  await Promise.all([page.stopWithoutChau(), server.clock.pass({ seconds: 10 })]);
+  await server.sleep(8);
+  await server.clock.pass({ minutes: 12 });
+  const nowS = secondsOf(server.clock.nowNs());
+  for (const { runtime } of residents) {
+    const minutes = runtime.projections.uptimes.uptimeOf("heidi", nowS) / 60;
+    // Go naras count five more minutes, until they report it as missing.
+    expect(Math.round(minutes)).toBe(12 + 5);
+  }
 });
 
 test.each([{ downHours: 0 }, { downHours: 8 }])(

@@ -111,6 +111,8 @@ export interface RelayMesh {
     readonly name: string;
     readonly publicKey: Uint8Array;
   }): ResidentMesh;
+  /** The naras that have a tunnel to this server now, without its residents. */
+  visitorNames(): readonly string[];
   /** Prometheus' text format. */
   metrics(): string;
   /** Waits a moment for running exchanges, then closes all tunnels. */
@@ -125,6 +127,8 @@ export function createRelayMesh(parts: RelayMeshParts): RelayMesh {
   const logInfo = (text: string): void =>
     log({ level: "info", service: "mesh", text: oneLine(text) });
   const tunnels = new Map<string, Tunnel>();
+  const visitorNames = (): readonly string[] =>
+    [...tunnels].filter(([, { isOfResident }]) => !isOfResident).map(([name]) => name);
   const targetNara = (name: string): TargetNara => ({
     name,
     channel: () => tunnels.get(name)?.streams,
@@ -246,8 +250,9 @@ export function createRelayMesh(parts: RelayMeshParts): RelayMesh {
       });
       return residentTunnel.mesh;
     },
+    visitorNames,
     metrics: () => {
-      const residents = [...tunnels.values()].filter(({ isOfResident }) => isOfResident).length;
+      const residents = tunnels.size - visitorNames().length;
       return metrics.text({
         tunnels: tunnels.size - residents,
         residents,

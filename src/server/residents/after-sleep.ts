@@ -1,11 +1,14 @@
 /**
  * Notices that the machine has slept, and tells the residents. Each of them asks two neighbours what it
  * has missed (services/recovery/catch-up.ts). On a remote plaza, these may be other residents, which have
- * slept too. So there each resident also asks naras outside of its server.
+ * slept too. So there each resident also asks naras outside of its server. Later the residents send these
+ * naras what they have reported about the time of the sleep, because usual zines carry no old events.
  */
 
 import { maxSyncEvents } from "../../nara/base/limits.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
+import { encodeSyncEvent } from "../../nara/events/sync-event.ts";
+import { oldestFirst } from "../../nara/events/time-order.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { reachableNeighbours } from "../../nara/neighbours/reachable.ts";
 import {
@@ -34,6 +37,12 @@ export interface SleepWatchParts {
 
 /** By then the connections are back, and the residents have heard who is still online. */
 const askAfterSleepMs = 45_000;
+/** By then the residents have reported who came and left while they slept. */
+const tellAfterSleepMs = 180_000;
+/** All residents make the same reports. The second one is there in case a request fails. */
+const tellingResidents = 2;
+const maxToldNaras = 100;
+const maxToldReports = 1000;
 
 export function watchForSleep({
   clock,
@@ -42,20 +51,23 @@ export function watchForSleep({
   reportSleep,
 }: SleepWatchParts): SleepWatch {
   let isStopped = false;
-  let cancelAsking: Cancel | undefined;
-  /** The start of the first sleep about which nobody was asked yet. */
+  let timers: readonly Cancel[] = [];
+  /** Events from this time on may be missing here or at others. Several sleeps in a row count as one. */
   let missedFromNs: bigint | undefined;
 
   const check = async (): Promise<void> => {
     const sinceNs = await reportSleep();
     if (sinceNs === undefined || hasOwnPlaza || isStopped) return;
-    const fromNs = missedFromNs ?? sinceNs;
-    missedFromNs = fromNs;
-    cancelAsking?.();
-    cancelAsking = clock.after(askAfterSleepMs, () => {
-      missedFromNs = undefined;
-      void askOthers(residents(), fromNs - zineSpanNs);
-    });
+    missedFromNs ??= sinceNs - zineSpanNs;
+    const fromNs = missedFromNs;
+    for (const cancel of timers) cancel();
+    timers = [
+      clock.after(askAfterSleepMs, () => void askOthers(residents(), fromNs)),
+      clock.after(tellAfterSleepMs, () => {
+        missedFromNs = undefined;
+        void tellOthers(residents(), fromNs);
+      }),
+    ];
   };
 
   const checkRegularly = (): void => {
@@ -69,27 +81,56 @@ export function watchForSleep({
     stop() {
       isStopped = true;
       cancelCheck();
-      cancelAsking?.();
+      for (const cancel of timers) cancel();
     },
   };
 }
 
+/** The naras outside of the server that a resident can call, those that it has seen last first. */
+function outsidersOf(
+  resident: SleepingResident,
+  residents: readonly SleepingResident[],
+): readonly string[] {
+  const residentNames = new Set(residents.map(({ name }) => name));
+  return reachableNeighbours(resident.runtime, resident)
+    .filter(({ name }) => !residentNames.has(name))
+    .sort((one, other) => other.life.lastSeenS - one.life.lastSeenS)
+    .map(({ name }) => name);
+}
+
 /** Never rejects. */
 async function askOthers(residents: readonly SleepingResident[], sinceNs: bigint): Promise<void> {
-  const residentNames = new Set(residents.map(({ name }) => name));
   for (const resident of residents) {
     const { mesh, intake } = resident.runtime;
-    const sources = reachableNeighbours(resident.runtime, resident)
-      .filter(({ name }) => !residentNames.has(name))
-      .sort((one, other) => other.life.lastSeenS - one.life.lastSeenS)
-      .slice(0, catchUpSourceCount);
-    for (const { name } of sources) {
+    for (const name of outsidersOf(resident, residents).slice(0, catchUpSourceCount)) {
       const answer = await mesh.client.fetchEvents(name, {
         kinds: kindsFetchedAfterSleep,
         sinceNs,
         maxEvents: maxSyncEvents,
       });
       if (answer.ok) await intake.take(answer.value.events, { path: "sync", from: name });
+    }
+  }
+}
+
+/** Go naras never report that somebody came or left, so their uptimes depend on these reports. Never rejects. */
+async function tellOthers(residents: readonly SleepingResident[], sinceNs: bigint): Promise<void> {
+  const residentNames = new Set(residents.map(({ name }) => name));
+  for (const resident of residents.slice(0, tellingResidents)) {
+    const { mesh, ledger } = resident.runtime;
+    const changes = [...ledger.ofKind("observation")].filter(
+      ({ id, tsNs, emitter, payload }) =>
+        tsNs >= sinceNs &&
+        payload.type === "status-change" &&
+        residentNames.has(emitter) &&
+        ledger.isTrusted(id),
+    );
+    const zine = oldestFirst(changes)
+      .slice(-maxToldReports)
+      .map((event) => ({ event, text: encodeSyncEvent(event) }));
+    if (zine.length === 0) continue;
+    for (const name of outsidersOf(resident, residents).slice(0, maxToldNaras)) {
+      await mesh.client.exchangeZine(name, zine);
     }
   }
 }
