@@ -51,7 +51,7 @@ export interface PlazaClientLimits {
   readonly maxTopicBytes: number;
   /** Bytes that may wait for a slow reader, besides the kernel's buffers: 16 full howdys. */
   readonly maxQueuedBytes: number;
-  /** Bytes that may wait for all slow readers together. Each may have `readAheadBytes` more. */
+  /** Bytes that may wait for all slow readers of the plaza and the villages together. Each may have `readAheadBytes` more. */
   readonly maxQueuedBytesOfAll: number;
   /** Where the broker can wait, it is paused while more bytes than this wait for a reader. */
   readonly readAheadBytes: number;
@@ -306,7 +306,6 @@ export const villageLimits = {
     maxPublishBytes: 64 * 1024,
     // There are no Go naras, and ours answer only a few of these requests.
     eventRequestsPerNara: { perSecond: 10, burst: 1_000 },
-    maxQueuedBytesOfAll: 8 * 1024 * 1024,
     publishing: {
       ...plazaClientLimits.publishing,
       ofAll: { perSecond: 32 * 1024, burst: 256 * 1024 },

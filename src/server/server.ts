@@ -364,7 +364,7 @@ async function startWith(
   });
 }
 
-/** The residents of a village only need to know who is there. */
+/** The residents of a village only need to know who is there. With this memory they also ignore whom a howdy recommends. */
 const villageMemory: MemoryProfile = { ...memoryProfile("custom"), maxEvents: minMemoryEvents };
 
 const openCertificate = ({ certificateFiles }: Options): Outcome<Certificate | undefined> =>

@@ -6,6 +6,8 @@ import { expect, onTestFinished, test } from "vitest";
 import { nsOfS, secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { minMemoryEvents } from "../../src/nara/identity/memory-bounds.ts";
+import { memoryProfile } from "../../src/nara/identity/memory-mode.ts";
 import { pingAnswer } from "../../src/nara/mesh/endpoints/ping.ts";
 import { jsonAnswer } from "../../src/nara/mesh/wire/answers.ts";
 import { noLife } from "../../src/nara/neighbours/life-record.ts";
@@ -380,6 +382,23 @@ test("an answer to a ping at an invented address does not keep a nara online tha
   mesh.cut("100.64.0.99");
   await clock.pass({ minutes: 15 });
   for (const resident of residents) expect(onlineStates(resident).gopher).toBe("MISSING");
+});
+
+test("the residents of a village do not hear of the naras that a howdy recommends", async () => {
+  const { crypto, network } = await startResidents(0);
+  const { broker, clock } = network;
+  const memory = { ...memoryProfile("custom"), maxEvents: minMemoryEvents };
+  const reader = inventedNara("reader", crypto);
+  broker.inject("nara/plaza/hey_there", reader.heyThere(clock.nowNs()));
+  const invented = { name: "invented", publicKey: "", meshIp: "", id: "", life: noLife };
+  await network.onPublished("nara/plaza/hey_there", ({ emitter }) => {
+    broker.inject("nara/plaza/howdy", reader.howdyTo(String(emitter), [invented]));
+  });
+  const [villager, usual] = [network.join("villager", { memory }), network.join("usual")];
+  await clock.pass({ seconds: 30 });
+  expect(usual.neighbour("invented")).toBeDefined();
+  expect(villager.neighbour("reader")?.greetedMe).toBe(true);
+  expect(villager.neighbour("invented")).toBeUndefined();
 });
 
 test("a howdy of a free key does not change the age of a newcomer", async () => {

@@ -9,7 +9,7 @@ import { type ClientConnection, type CloseReason, closeCode } from "./client-con
 import { type Credentials, createPacketFilter, type PacketVerdict } from "./packet-filter.ts";
 import { createPacketSplitter } from "./packet-splitter.ts";
 import type { PlazaThrottle } from "./publish-throttle.ts";
-import type { SlowReaders } from "./slow-readers.ts";
+import type { SlowReaderLimit } from "./slow-readers.ts";
 import { createStuckCheck } from "./stuck-check.ts";
 import type { UnfinishedMessageLimit } from "./unfinished-messages.ts";
 
@@ -36,8 +36,7 @@ export interface ClientSessionParts {
   readonly mayRequestEvents: (name: string) => boolean;
   readonly throttle: PlazaThrottle;
   readonly limitUnfinished: UnfinishedMessageLimit;
-  /** Shared by all clients. */
-  readonly slowReaders: SlowReaders;
+  readonly limitSlowReader: SlowReaderLimit;
   /** Called once, when a CONNECT has passed. The stream accepts bytes immediately. */
   openBroker(clientId: string): UpstreamConnection;
   /** Called when a message of the client was dropped, and the client stays connected. */
@@ -69,7 +68,7 @@ const pingAnswer = Buffer.from([0xd0, 0]);
 const brokerCloseTimeoutMs = 5_000;
 
 export function startClientSession(parts: ClientSessionParts): ClientSession {
-  const { client, limits, slowReaders } = parts;
+  const { client, limits } = parts;
   const filter = createPacketFilter({
     ...parts,
     mayUseAnyName: client.mayUseAnyName ?? false,
@@ -82,9 +81,8 @@ export function startClientSession(parts: ClientSessionParts): ClientSession {
   let isBrokerFull = false;
   const output = createBatchingWriter(client.stream, () => {
     writesRead += 1;
-    if (output.unsentBytes() >= limits.readAheadBytes) return;
-    slowReaders.remove(client);
-    broker?.stream.resume();
+    if (parts.slowReader === "cut" && !hasEnded) countUnsent(output.unsentBytes());
+    if (output.unsentBytes() < limits.readAheadBytes) broker?.stream.resume();
   });
   let packetsReceived = 0;
   let writesRead = 0;
@@ -141,6 +139,7 @@ export function startClientSession(parts: ClientSessionParts): ClientSession {
     client.reset();
     disconnect("too slow a reader");
   };
+  const countUnsent = parts.limitSlowReader(client.source, disconnectSlowReader);
   const countUnfinished = parts.limitUnfinished(client.source, () =>
     disconnect("too many unfinished messages"),
   );
@@ -167,9 +166,8 @@ export function startClientSession(parts: ClientSessionParts): ClientSession {
     if (hasEnded || !client.stream.writable) return;
     output.write(chunk);
     const unsentBytes = output.unsentBytes();
-    if (parts.slowReader === "wait") {
-      if (unsentBytes >= limits.readAheadBytes) broker?.stream.pause();
-    } else if (!slowReaders.mayWait(client, unsentBytes)) disconnectSlowReader();
+    if (parts.slowReader === "cut") countUnsent(unsentBytes);
+    else if (unsentBytes >= limits.readAheadBytes) broker?.stream.pause();
   };
   const openBroker = (name: string): UpstreamConnection => {
     clearTimeout(firstPacketDeadline);
@@ -271,7 +269,7 @@ export function startClientSession(parts: ClientSessionParts): ClientSession {
     onClientGone();
   });
   client.stream.once("close", () => {
-    slowReaders.remove(client);
+    countUnsent(0);
     countUnfinished(0);
     onClientGone();
     // The client still counts while its messages wait. Otherwise it could reconnect immediately and

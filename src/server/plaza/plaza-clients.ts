@@ -18,7 +18,6 @@ import {
 import type { Credentials } from "./packet-filter.ts";
 import { createSenderNameBudgets } from "./sender-names.ts";
 import type { SharedLimits } from "./shared-limits.ts";
-import { createSlowReaders } from "./slow-readers.ts";
 
 export interface PlazaClients {
   admit(client: ClientConnection): void;
@@ -47,12 +46,12 @@ export function createPlazaClients(parts: PlazaClientsParts): PlazaClients {
   const clock = createSystemClock();
   const nowMs = (): number => clock.monotonicMs();
   const sessions = new Set<ClientSession>();
-  const { packetsOfSources, bytesOfSources, limitUnfinished, log } = parts.sharedLimits;
+  const { packetsOfSources, bytesOfSources, limitUnfinished, limitSlowReader, log } =
+    parts.sharedLimits;
   const throttle = parts.sharedLimits.throttle.addPlaza(
     limits.publishing.ofAll,
     parts.countReaders,
   );
-  const slowReaders = createSlowReaders(limits);
   const senderNames = createSenderNameBudgets(limits.senderNames, nowMs);
   const eventRequests = createSharedBudgets(limits.eventRequestsPerNara, nowMs);
   let closedFor: CloseReason | undefined;
@@ -81,7 +80,7 @@ export function createPlazaClients(parts: PlazaClientsParts): PlazaClients {
         slowReader: parts.slowReader,
         nowMs,
         throttle,
-        slowReaders,
+        limitSlowReader,
         limitUnfinished,
         countPacketOfSource: () => packetsOfSources.take(client.source),
         countBytesOfSource: (bytes) => bytesOfSources.take(client.source, bytes),

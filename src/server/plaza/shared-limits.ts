@@ -9,6 +9,7 @@ import { createLimitedLog } from "../limited-log.ts";
 import type { PlazaClientLimits } from "../limits.ts";
 import { createSourceBudgets, type SourceBudgets } from "../relay/budgets.ts";
 import { createPublishThrottle, type PublishThrottle } from "./publish-throttle.ts";
+import { createSlowReaderLimit, type SlowReaderLimit } from "./slow-readers.ts";
 import {
   createUnfinishedMessageLimit,
   type UnfinishedMessageLimit,
@@ -19,6 +20,7 @@ export interface SharedLimits {
   readonly bytesOfSources: SourceBudgets;
   readonly throttle: PublishThrottle;
   readonly limitUnfinished: UnfinishedMessageLimit;
+  readonly limitSlowReader: SlowReaderLimit;
   /** The source of one more connection of a nara in this process. Nobody else has the same one. */
   sourceOfNextResident(): NetworkSource;
   /** Leaves out warnings when there are too many. */
@@ -34,6 +36,7 @@ export function createSharedLimits(limits: PlazaClientLimits, log: Log): SharedL
     bytesOfSources: createSourceBudgets(limits.bytesPerAddress, nowMs),
     throttle: createPublishThrottle(limits.publishing, clock),
     limitUnfinished: createUnfinishedMessageLimit(),
+    limitSlowReader: createSlowReaderLimit(limits),
     sourceOfNextResident: () => {
       residentConnections += 1;
       const address = `resident ${residentConnections}`;

@@ -1,11 +1,9 @@
 /** The residents of one village. New ones replace them before they remember too much. */
 
-import type { Plaza, PlazaFrame } from "../../nara/base/ports.ts";
-import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import type { Plaza } from "../../nara/base/ports.ts";
 import { createIdentity, type Identity, mintIdentity } from "../../nara/identity/identity.ts";
 import { villageResidentName } from "../../nara/identity/names.ts";
 import { bindSoul } from "../../nara/identity/soul.ts";
-import { decodeHowdy, encodeHowdy, howdyTopic } from "../../nara/services/presence/howdy.ts";
 import type { villageLimits } from "../limits.ts";
 import { type Residents, type ResidentsParts, startResidents } from "../residents/residents.ts";
 
@@ -27,7 +25,7 @@ export function startVillageResidents(
         mintVillageResident(parts.random.bytes(32)),
       ),
       guides: [],
-      plaza: plazaForResidents(plaza, (bytes) => {
+      plaza: withListener(plaza, (bytes) => {
         heardBytes += bytes + bytesPerMessage;
         if (heardBytes < maxBytes || present !== residents) return;
         present = start();
@@ -47,24 +45,14 @@ export function startVillageResidents(
   };
 }
 
-/**
- * A howdy can recommend twenty invented naras, and a resident would remember them all. The residents of a
- * village hear of each reader from the reader itself. The signature does not cover the recommendations.
- */
-export function withoutRecommendations(frame: PlazaFrame): PlazaFrame {
-  const howdy = frame.topic === howdyTopic ? decodeHowdy(fromUtf8(frame.payload)) : undefined;
-  if (howdy?.ok !== true || howdy.value.neighbours.length === 0) return frame;
-  return { ...frame, payload: utf8(encodeHowdy({ ...howdy.value, neighbours: [] })) };
-}
-
-/** The plaza as the residents hear it. It also reports the length of each message that arrives. */
-const plazaForResidents = (plaza: Plaza, onMessage: (bytes: number) => void): Plaza => ({
+/** The same plaza, which also reports the length of each message that arrives. */
+const withListener = (plaza: Plaza, onMessage: (bytes: number) => void): Plaza => ({
   address: plaza.address,
   connect: (attempt) =>
     plaza.connect({
       ...attempt,
       onFrame(frame) {
-        attempt.onFrame(withoutRecommendations(frame));
+        attempt.onFrame(frame);
         onMessage(frame.payload.length);
       },
     }),

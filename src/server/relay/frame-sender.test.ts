@@ -1,12 +1,13 @@
 import { PassThrough } from "node:stream";
 import { expect, test } from "vitest";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
-import { createSlowReaders } from "../plaza/slow-readers.ts";
+import { unlimitedSource } from "../entry/sources.ts";
+import { createSlowReaderLimit } from "../plaza/slow-readers.ts";
 import { createFrameSender } from "./frame-sender.ts";
 import { slowTunnels, unsentFrameBytes } from "./limits.ts";
 
 /** Creates a sender with a socket whose other end only reads when the test says so. */
-function createTestSender(slowReaders = createSlowReaders(slowTunnels)) {
+function createTestSender(limit = createSlowReaderLimit(slowTunnels)) {
   const clock = createVirtualClock();
   const waiting: (() => void)[] = [];
   const calls: string[] = [];
@@ -16,9 +17,9 @@ function createTestSender(slowReaders = createSlowReaders(slowTunnels)) {
       if (typeof onSent === "function") waiting.push(() => onSent());
     },
   };
-  const sender = createFrameSender(socket, new PassThrough(), clock, slowReaders, () =>
-    calls.push("too slow"),
-  );
+  const onTooSlow = (): void => void calls.push("too slow");
+  const countUnsent = limit(unlimitedSource, onTooSlow);
+  const sender = createFrameSender(socket, new PassThrough(), clock, countUnsent, onTooSlow);
   const read = (frames: number): void => {
     for (const onSent of waiting.splice(0, frames)) onSent();
   };
@@ -54,18 +55,17 @@ test("a tunnel that reads all within a minute stays, however much it is sent", a
 });
 
 test("the more tunnels read nothing, the fewer bytes wait for each", () => {
-  const slowReaders = createSlowReaders({
-    readAheadBytes: 2 * unsentFrameBytes,
+  const limit = createSlowReaderLimit({
+    readAheadBytes: 0,
     maxQueuedBytes: 100 * unsentFrameBytes,
     maxQueuedBytesOfAll: 100 * unsentFrameBytes,
   });
-  const [first, second] = [createTestSender(slowReaders), createTestSender(slowReaders)];
+  const [first, second] = [createTestSender(limit), createTestSender(limit)];
   for (let count = 0; count < 60; count++) first.sender.send(frame);
-  for (let count = 0; count < 50; count++) second.sender.send(frame);
+  for (let count = 0; count < 40; count++) second.sender.send(frame);
   expect([first.calls, second.calls]).toEqual([[], []]);
   second.sender.send(frame);
-  expect([first.calls, second.calls]).toEqual([[], ["too slow"]]);
-  second.sender.stop();
-  for (let count = 0; count < 40; count++) first.sender.send(frame);
-  expect(first.calls).toEqual([]);
+  expect([first.calls, second.calls]).toEqual([["too slow"], []]);
+  for (let count = 0; count < 59; count++) second.sender.send(frame);
+  expect(second.calls).toEqual([]);
 });

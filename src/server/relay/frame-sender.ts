@@ -2,7 +2,6 @@
 import type { Writable } from "node:stream";
 import type { WebSocket } from "ws";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
-import type { SlowReaders } from "../plaza/slow-readers.ts";
 import { frameReadTimeoutMs, unsentFrameBytes } from "./limits.ts";
 
 export interface FrameSender {
@@ -15,15 +14,14 @@ export interface FrameSender {
 
 /**
  * @param connection the TCP connection under the WebSocket.
- * @param slowReaders shared by all tunnels.
- * @param onSlowReader called when a frame has waited for longer than `frameReadTimeoutMs`, or when too
- *   many bytes wait.
+ * @param countUnsent the result of the `SlowReaderLimit` of all tunnels.
+ * @param onSlowReader called when a frame has waited for longer than `frameReadTimeoutMs`.
  */
 export function createFrameSender(
   socket: Pick<WebSocket, "send" | "bufferedAmount">,
   connection: Pick<Writable, "cork" | "uncork">,
   clock: Clock,
-  slowReaders: SlowReaders,
+  countUnsent: (bytes: number) => void,
   onSlowReader: () => void,
 ): FrameSender {
   let queued = 0;
@@ -51,24 +49,23 @@ export function createFrameSender(
     });
   };
   const unsentBytes = (): number => socket.bufferedAmount + (queued - sent) * unsentFrameBytes;
-  let hasTooMuch = false;
+  let hasStopped = false;
+  const count = (): void => countUnsent(hasStopped ? 0 : unsentBytes());
   return {
     send: (frame) => {
       batchWrites();
       queued += 1;
       socket.send(frame, () => {
         sent += 1;
-        if (sent === queued) slowReaders.remove(socket);
+        count();
       });
-      if (hasTooMuch || slowReaders.mayWait(socket, unsentBytes())) return;
-      // Closing the tunnel sends another frame.
-      hasTooMuch = true;
-      onSlowReader();
+      count();
     },
     unsentBytes,
     stop: () => {
       stopCheck();
-      slowReaders.remove(socket);
+      hasStopped = true;
+      count();
     },
   };
 }

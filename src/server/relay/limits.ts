@@ -52,7 +52,7 @@ export const unsentFrameBytes = 256;
  * 9 KB/s are enough.
  */
 export const frameReadTimeoutMs = 60_000;
-/** If all 2000 tunnels read slowly, 128 KB may wait for each. */
+/** If all 2000 tunnels read slowly, about 190 KB may wait for each. */
 export const slowTunnels: SlowReaderLimits = {
   readAheadBytes: 64 * 1024,
   maxQueuedBytes: streamLimits.maxUnsentBytes,

@@ -16,7 +16,7 @@ import { resetConnection } from "../entry/end-connection.ts";
 import type { EntryRules } from "../entry/entry-rules.ts";
 import { type NetworkSource, unlimitedSource } from "../entry/sources.ts";
 import { closeCode } from "../plaza/client-connection.ts";
-import { createSlowReaders, type SlowReaders } from "../plaza/slow-readers.ts";
+import { createSlowReaderLimit, type SlowReaderLimit } from "../plaza/slow-readers.ts";
 import { oneLine } from "../terminal-log.ts";
 import type { Addresses } from "./addresses.ts";
 import { type Addressing, createAddresses } from "./addressing.ts";
@@ -215,7 +215,7 @@ export function createRelayMesh(parts: RelayMeshParts): RelayMesh {
     targetNara,
     logInfo,
   });
-  const slowReaders = createSlowReaders(slowTunnels);
+  const limitSlowReader = createSlowReaderLimit(slowTunnels);
   const handshakes = createTunnelHandshakes({
     ...parts,
     limits,
@@ -223,7 +223,7 @@ export function createRelayMesh(parts: RelayMeshParts): RelayMesh {
     entries,
     onProven: (nara) =>
       void admission.admitVisitor(nara, () =>
-        openVisitorTunnel(nara, parts, slowReaders, openTunnel),
+        openVisitorTunnel(nara, parts, limitSlowReader, openTunnel),
       ),
   });
 
@@ -319,14 +319,16 @@ type OpenTunnel = (
 function openVisitorTunnel(
   { name, source, socket, connection }: ProvenNara,
   { clock, guides = [], streamLimits }: RelayMeshParts,
-  slowReaders: SlowReaders,
+  limitSlowReader: SlowReaderLimit,
   openTunnel: OpenTunnel,
 ): Tunnel | undefined {
   if (socket.readyState !== socket.OPEN) return undefined;
-  const sender = createFrameSender(socket, connection, clock, slowReaders, () => {
+  const closeSlowTunnel = (): void => {
     streams.close("too slow a reader");
     resetConnection(connection);
-  });
+  };
+  const countUnsent = limitSlowReader(source, closeSlowTunnel);
+  const sender = createFrameSender(socket, connection, clock, countUnsent, closeSlowTunnel);
   const tunnel = openTunnel(name, source, {
     isOfResident: false,
     limits: streamLimits,

@@ -8,6 +8,7 @@ import { chau } from "../../events/chau.ts";
 import { heyThere } from "../../events/hey-there.ts";
 import { isEvidence, social } from "../../events/social.ts";
 import type { SyncEvent, SyncEventOf } from "../../events/sync-event.ts";
+import { minMemoryEvents } from "../../identity/memory-bounds.ts";
 import { isAbsent, noLife, onlineWithoutRestart } from "../../neighbours/life-record.ts";
 import { hasToldStatus, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import { type LatestPresence, missingAfterNs } from "../../projections/online-status.ts";
@@ -256,7 +257,9 @@ export function createMessageHandlers(
     const change = receiveHowdy(checked, receiverFor(from), neighbourhood.get);
     applyChange(from, change);
     nara.mesh.peers.addHint(from, payload.me.meshIp);
-    for (const other of change.hearsay) {
+    // A howdy can recommend twenty invented naras. A nara with the smallest memory, such as a resident of a
+    // village, has no room for them. It hears of each neighbour from the neighbour itself.
+    for (const other of nara.ledger.capacity > minMemoryEvents ? change.hearsay : []) {
       if (remember(other)) nara.mesh.peers.addHint(other.name, other.status.meshIp);
     }
     if (to !== me.name) return;
