@@ -27,14 +27,14 @@ test("my nara and its neighbours can disagree about its place", () => {
 });
 
 test.for([{ sociability: 29 }, { chill: 71 }])(
-  "a nara that ignores postcards or teases does not guess its place among others (%o)",
+  "a nara that ignores postcards or teases calls the opinion of others a rough guess (%o)",
   (traits) => {
     const clout = {
       steps: [step("ann", 1, 0), step("bob", 0, 2)],
       opinionsOfMe: [{ name: "bob", points: 0 }],
     };
     const me = { ...ann, personality: { ...ann.personality, ...traits } };
-    expect(ownPlaceText(cloutTexts, clout, me, "neighbours")).toBe(cloutTexts.cannotGuess);
+    expect(ownPlaceText(cloutTexts, clout, me, "neighbours")).toBe(cloutTexts.roughGuess);
     expect(ownPlaceText(cloutTexts, clout, me, "mine")).toBe("Your nara puts itself 1st of 2.");
   },
 );
@@ -92,7 +92,7 @@ test("only the first three wear medals, and only if they have won clout", () => 
 test("reports of witnesses are not told as the number of times that something happened", () => {
   const told = (times: number, isReport: boolean) =>
     whenText(cloutTexts, { times, isReport }, "just now");
-  expect(told(4, true)).toBe("– witnesses told of this 4 times, last just now.");
+  expect(told(4, true)).toBe("– once or more: witnesses told of this 4 times, last just now.");
   expect(told(4, false)).toBe("4 times, last just now.");
   expect(told(1, true)).toBe("just now.");
 });

@@ -74,7 +74,7 @@ export const ownPlaceText = (
   judge: Judge,
 ): string => {
   if (judge === "neighbours" && opinionsOfMe.length === 0) return texts.nobodyToAsk;
-  if (judge === "neighbours" && !canGuessOpinions(me.personality)) return texts.cannotGuess;
+  if (judge === "neighbours" && !canGuessOpinions(me.personality)) return texts.roughGuess;
   if (!hasClout(steps.map(pointsFor(judge)))) return texts.nobodyHasClout;
   const own = steps.filter(({ name }) => name === me.name).map(pointsFor(judge));
   // A place without clout only tells how many others have won some.

@@ -1,7 +1,7 @@
 /** A sheet about one neighbour: who it is, what I can do with it, and what we share. */
 
 import { createResource, For, Show } from "solid-js";
-import type { NeighbourView } from "../../nara/view/view.ts";
+import type { AcquaintanceView, NeighbourView } from "../../nara/view/view.ts";
 import { askNara } from "../ask-nara.ts";
 import { Avatar } from "../avatar/Avatar.tsx";
 import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
@@ -28,7 +28,12 @@ import { isCharacterKnown } from "./known-character.ts";
 import "./profile.css";
 import { canGuessOpinions } from "../clout/can-guess.ts";
 import { openAlbum } from "../souvenirs/album.ts";
-import { postcardsWith, scoreAgainst, sharedMemories } from "./shared-memories.ts";
+import {
+  earliestMeetingMs,
+  postcardsWith,
+  scoreAgainst,
+  sharedMemories,
+} from "./shared-memories.ts";
 import { UnknownNara } from "./unknown-nara.tsx";
 
 /** @param props.name any text, because it comes from the address. */
@@ -174,6 +179,14 @@ const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean
       ownSouvenirs(),
       client.view.games.opponents.find(({ name }) => name === props.name),
     );
+  const withPageMemories = (found: AcquaintanceView): AcquaintanceView => {
+    const { me, postcards, timeline } = client.view;
+    return {
+      ...found,
+      sinceMs: earliestMeetingMs(props.name, found.sinceMs, ownSouvenirs(), postcards, timeline),
+      opinionOfMe: props.knowsCharacter && canGuessOpinions(me.personality) ? found.opinionOfMe : 0,
+    };
+  };
   return (
     <section class="you-two" aria-labelledby="you-two-title">
       <h3 id="you-two-title">{texts.youTwo}</h3>
@@ -183,9 +196,7 @@ const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean
             <For
               each={sharedMemories(
                 texts,
-                props.knowsCharacter && canGuessOpinions(client.view.me.personality)
-                  ? found()
-                  : { ...found(), opinionOfMe: 0 },
+                withPageMemories(found()),
                 games(),
                 postcardsWith(
                   props.name,
@@ -210,6 +221,7 @@ const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean
           )}
         </Show>
       </ul>
+      <p class="help">{texts.mayHaveForgotten}</p>
     </section>
   );
 };

@@ -5,7 +5,12 @@ import { gameSouvenir, postcardSouvenir } from "../souvenirs/souvenir.ts";
 import { sampleView } from "../testing/sample-view.ts";
 import { profileTexts } from "../texts/en/profile.ts";
 import { profile } from "../texts/es/profile.ts";
-import { postcardsWith, scoreAgainst, sharedMemories } from "./shared-memories.ts";
+import {
+  earliestMeetingMs,
+  postcardsWith,
+  scoreAgainst,
+  sharedMemories,
+} from "./shared-memories.ts";
 
 const stranger: AcquaintanceView = {
   sinceMs: 0,
@@ -38,7 +43,7 @@ test("two naras remember only what they did together", () => {
     opinionOfMe: 2.5,
   };
   expect(textsOf(profileTexts, friend, { won: 2, lost: 0, drawn: 1 }, noCards, 1e12)).toEqual([
-    "Your nara's oldest memory of you two is 3 days old.",
+    "You have known each other for at least 3 days.",
     "You have teased it once, and it has teased you 3 times.",
     "Games: you won 2, it won 0, 1 drawn.",
     "It has passed on one of your postcards.",
@@ -62,10 +67,19 @@ test("games in the album count, although the nara has forgotten them", () => {
   expect(scoreAgainst("ann", album, sinceStart)).toEqual(sinceStart);
 });
 
-test("a memory of this moment is not said to be 0 s old", () => {
-  expect(textsOf(profileTexts, { ...stranger, sinceMs: 1e12 }, undefined, noCards, 1e12)).toEqual([
-    "Your nara's oldest memory of you two is under 1 min old.",
-  ]);
+test("two naras know each other since their first game, howdy or postcard, although these are no events", () => {
+  const line = (about: string, atMs: number) => ({ about, atMs, isEvent: false, isMine: true });
+  const card = { id: "", from: "ann", message: "", atMs: 2000, answer: "", hops: [] };
+  const timeline = [line("bob", 1000), line("ann", 3000)];
+  expect(earliestMeetingMs("ann", 4000, [], { carriedCards: [] }, timeline)).toBe(3000);
+  expect(earliestMeetingMs("ann", 0, [], { carriedCards: [card] }, timeline)).toBe(2000);
+  expect(earliestMeetingMs("cy", 0, [], { carriedCards: [card] }, timeline)).toBe(0);
+});
+
+test("an acquaintance of less than a minute is not mentioned", () => {
+  expect(textsOf(profileTexts, { ...stranger, sinceMs: 1e12 }, undefined, noCards, 1e12)).toEqual(
+    [],
+  );
 });
 
 test("postcards count by their signatures, although the nara remembers no event about them", () => {

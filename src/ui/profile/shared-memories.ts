@@ -34,7 +34,8 @@ export const sharedMemories = (
   nowMs: number,
 ): readonly SharedMemory[] => {
   const lines: SharedMemory[] = [];
-  if (sinceMs > 0) lines.push({ icon: "🤝", text: texts.knownFor(nowMs - sinceMs) });
+  if (sinceMs > 0 && nowMs - sinceMs >= 60_000)
+    lines.push({ icon: "🤝", text: texts.knownFor(nowMs - sinceMs) });
   if (teases.byMe + teases.ofMe > 0) lines.push({ icon: "😈", text: teasesText(texts, teases) });
   if (games !== undefined) lines.push({ icon: "✂️", text: texts.games(games) });
   // Events also tell of postcards that got lost, but they arrive late or never.
@@ -47,6 +48,31 @@ export const sharedMemories = (
   const liking = likingText(texts, opinionOfMe);
   if (liking !== "") lines.push({ icon: "💭", text: liking });
   return lines;
+};
+
+/**
+ * The time of the earliest thing that the two did together; 0 if there is none. Games, howdys and carried
+ * postcards are no events, so the nara's own answer lacks them.
+ *
+ * @param firstEventMs the nara's answer; 0 if it remembers no event
+ * @param souvenirs those of my nara
+ */
+export const earliestMeetingMs = (
+  name: string,
+  firstEventMs: number,
+  souvenirs: readonly Souvenir[],
+  { carriedCards }: Pick<PostcardsView, "carriedCards">,
+  timeline: readonly Pick<TimelineEntry, "about" | "atMs" | "isEvent" | "isMine">[],
+): number => {
+  const timesMs = [
+    ...souvenirs.filter(({ marks }) => marks.some(({ nara }) => nara === name)),
+    ...carriedCards.filter(({ from }) => from === name),
+    ...timeline.filter(({ about, isEvent, isMine }) => about === name && isMine && !isEvent),
+    { atMs: firstEventMs },
+  ]
+    .map(({ atMs }) => atMs)
+    .filter((atMs) => atMs > 0);
+  return timesMs.length === 0 ? 0 : Math.min(...timesMs);
 };
 
 /**

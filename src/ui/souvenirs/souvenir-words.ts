@@ -35,5 +35,7 @@ const textOf = (translation: Translation, souvenir: Souvenir): string => {
   const game = playedGameOf(souvenir);
   if (game) return gameResult(translation.of(gameTexts), game);
   const { figures, text } = souvenir;
-  return figures ? `${translation.of(checkpointTexts).figures(figures)}.` : text;
+  return figures
+    ? translation.of(albumTexts).checkpointText(translation.of(checkpointTexts).figures(figures))
+    : text;
 };

@@ -120,10 +120,14 @@ const Effect = (props: { readonly effect: EventEffect }) => {
   const { now } = usePage();
   const opinions = useTexts(opinionsTexts);
   const common = useTexts(commonTexts);
+  const label = (): string =>
+    props.effect.belief === "clout"
+      ? opinions.cloutOfEvent
+      : opinions.beliefs[props.effect.belief].toLowerCase();
   return (
     <li>
       <span>
-        <bdi>{props.effect.about}</bdi>, {opinions.beliefs[props.effect.belief].toLowerCase()}:{" "}
+        <bdi>{props.effect.about}</bdi>, {label()}:{" "}
         <strong>
           {valueText(opinions, common, props.effect.belief, props.effect.value, now())}
         </strong>

@@ -24,6 +24,7 @@ export const albumTexts = {
   postcardTitle: (journey: string) => `Postcard, ${journey}`,
   gameTitle: (name: string) => `Game with ${name}`,
   checkpointTitle: (signers: number) => `Checkpoint, signed by ${commonTexts.count(signers)} naras`,
+  checkpointText: (figures: string) => `The neighbours agree: ${figures}.`,
   /** For people who cannot see the picture. */
   description: (text: string, names: readonly string[]) =>
     `${text} With marks of ${listNames(names)}.`,

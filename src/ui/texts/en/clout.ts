@@ -19,8 +19,8 @@ export const cloutTexts = {
   whoseOpinion: "Whose opinion",
   judges: { mine: "Your nara", neighbours: "Its neighbours" },
   nobodyToAsk: "No neighbour is online to ask.",
-  cannotGuess:
-    "Your nara cannot tell where its neighbours put it. They also count postcards or teases that your nara does not remember, and those are missing here.",
+  roughGuess:
+    "This is only a rough guess. The neighbours also count postcards or teases that your nara does not remember, so the real points can be much higher.",
   nobodyHasClout: "Nobody has clout yet.",
   noOpinion: {
     mine: "Your nara has no opinion of itself yet.",
@@ -44,7 +44,7 @@ export const cloutTexts = {
   changedWhen: (times: number, ago: string) =>
     times > 1 ? `${times} times, last ${ago}.` : `${ago}.`,
   reportedWhen: (reports: number, ago: string) =>
-    `– witnesses told of this ${reports} times, last ${ago}.`,
+    `– once or more: witnesses told of this ${reports} times, last ${ago}.`,
   taste: {
     proud: "Your nara is proud of it.",
     sorry: "Your nara is sorry for it.",

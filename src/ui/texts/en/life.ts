@@ -5,7 +5,7 @@ export const lifeTexts = {
   topic: "life" as const,
   title: "Its life",
   awake: "When it was awake, as far as your nara knows",
-  teasesMost: <Part>(friend: Part) => ["It teases ", friend, " most."],
+  teasesMost: <Part>(friend: Part) => ["Its favourite target is ", friend, "."],
   teasedMostBy: <Part>(friend: Part) => ["It is teased most by ", friend, "."],
   /** Instead of the name of the friend. */
   yourNara: "your nara",

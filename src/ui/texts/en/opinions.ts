@@ -10,6 +10,8 @@ export const opinionsTexts = {
     uptime: "Time awake",
     clout: "How much your nara likes it",
   },
+  /** One event is only a part of the clout. */
+  cloutOfEvent: "clout from this event",
   status: {
     kept: "believed",
     outlier: "too different",

@@ -31,7 +31,9 @@ export const profileTexts = {
   writePostcard: "Write a postcard",
   youTwo: "You two",
   nothingShared: "Your nara remembers no tease, game or postcard with it.",
-  knownFor: (ms: number) => `Your nara's oldest memory of you two is ${commonTexts.age(ms)} old.`,
+  knownFor: (ms: number) => `You have known each other for at least ${commonTexts.age(ms)}.`,
+  mayHaveForgotten:
+    "There may have been more. Your nara forgets some games and postcards when its page closes or reloads.",
   teasedMe: (count: number) => `It has teased you ${times(count)}.`,
   teasedByMe: (count: number) => `You have teased it ${times(count)}.`,
   teasedEachOther: (byMe: number, ofMe: number) =>

@@ -23,5 +23,6 @@ export const album: typeof albumTexts = {
   postcardTitle: (journey) => `Postal, ${journey}`,
   gameTitle: (name) => `Partida con ${name}`,
   checkpointTitle: (signers) => `Acta, firmada por ${naras(signers)}`,
+  checkpointText: (figures) => `Los vecinos confirman: ${figures}.`,
   description: (text, names) => `${text} Con matasellos de ${listNames(names)}.`,
 };

@@ -14,8 +14,8 @@ export const clout: typeof cloutTexts = {
   whoseOpinion: "Según quién",
   judges: { mine: "Tu nara", neighbours: "Sus vecinos" },
   nobodyToAsk: "No hay ningún vecino en línea a quien preguntar.",
-  cannotGuess:
-    "Tu nara no puede saber en qué puesto lo ponen sus vecinos. Ellos también cuentan postales o bromas que tu nara no recuerda, y aquí faltan.",
+  roughGuess:
+    "Es solo una estimación aproximada. Los vecinos también cuentan postales o bromas que tu nara no recuerda, así que los puntos reales pueden ser mucho más altos.",
   nobodyHasClout: "Nadie tiene fama todavía.",
   noOpinion: {
     mine: "Tu nara aún no tiene una opinión de sí mismo.",
@@ -36,7 +36,8 @@ export const clout: typeof cloutTexts = {
   changes: "Lo que más cambió la opinión de tu nara:",
   estimated: "Tu nara lo calcula con sus propios recuerdos y el carácter de sus vecinos.",
   changedWhen: (times, ago) => (times > 1 ? `${times} veces, la última ${ago}.` : `${ago}.`),
-  reportedWhen: (reports, ago) => `– los testigos lo contaron ${reports} veces, la última ${ago}.`,
+  reportedWhen: (reports, ago) =>
+    `– una o más veces: los testigos lo contaron ${reports} veces, la última ${ago}.`,
   taste: {
     proud: "Tu nara está orgulloso.",
     sorry: "Tu nara lo siente.",

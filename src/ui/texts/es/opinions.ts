@@ -10,6 +10,7 @@ export const opinions: typeof opinionsTexts = {
     uptime: "Tiempo despierto",
     clout: "Cuánto le gusta a tu nara",
   },
+  cloutOfEvent: "fama por este evento",
   status: {
     kept: "se lo cree",
     outlier: "demasiado distinto",

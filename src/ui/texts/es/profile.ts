@@ -26,7 +26,9 @@ export const profile: typeof profileTexts = {
   writePostcard: "Escribir una postal",
   youTwo: "Entre los dos",
   nothingShared: "Tu nara no recuerda bromas, partidas ni postales entre los dos.",
-  knownFor: (ms) => `El primer recuerdo que tu nara tiene de él es de hace ${common.age(ms)}.`,
+  knownFor: (ms) => `Se conocen desde hace al menos ${common.age(ms)}.`,
+  mayHaveForgotten:
+    "Puede que haya habido más. Tu nara olvida algunas partidas y postales cuando su página se cierra o se recarga.",
   teasedMe: (count) => `Te ha hecho ${teases(count)}.`,
   teasedByMe: (count) => `Le has hecho ${teases(count)}.`,
   teasedEachOther: (byMe, ofMe) =>
