@@ -25,6 +25,7 @@ import {
   ownPlaceText,
   placesFor,
   pointsFor,
+  shownSteps,
   tasteText,
   whenText,
 } from "./ladder.ts";
@@ -57,7 +58,7 @@ export const Clout = () => {
           <>
             <p role="status">{ownPlaceText(texts, found(), client.view.me, judge())}</p>
             <Show when={hasClout(found().steps.map(pointsFor(judge())))}>
-              <Ladder steps={found().steps} judge={judge()} />
+              <Ladder steps={shownSteps(found().steps, client.view.me, judge())} judge={judge()} />
             </Show>
             <Show when={canGuessOpinions(client.view.me.personality)}>
               <Fans opinions={found().opinionsOfMe} />

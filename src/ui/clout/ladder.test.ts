@@ -9,6 +9,7 @@ import {
   ownPlaceText,
   placesFor,
   pointsFor,
+  shownSteps,
   whenText,
 } from "./ladder.ts";
 
@@ -35,6 +36,8 @@ test.for([{ sociability: 29 }, { chill: 71 }])(
     };
     const me = { ...ann, personality: { ...ann.personality, ...traits } };
     expect(ownPlaceText(cloutTexts, clout, me, "neighbours")).toBe(cloutTexts.roughGuess);
+    expect(shownSteps(clout.steps, me, "neighbours")).toMatchObject([{ name: "bob" }]);
+    expect(shownSteps(clout.steps, me, "mine")).toEqual(clout.steps);
     expect(ownPlaceText(cloutTexts, clout, me, "mine")).toBe("Your nara puts itself 1st of 2.");
   },
 );
@@ -120,7 +123,7 @@ test("the page says which teases a calm nara ignores", () => {
     ignoredTeasesText(cloutTexts, { agreeableness: 50, sociability: 50, chill });
   expect([70, 71, 86].map(textFor)).toEqual([
     "",
-    cloutTexts.ignoresSomeTeases,
+    cloutTexts.ignoresUsualTeases,
     cloutTexts.ignoresMostTeases,
   ]);
 });

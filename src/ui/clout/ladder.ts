@@ -9,6 +9,11 @@ import { canGuessOpinions } from "./can-guess.ts";
 /** Whose opinion the ladder shows. */
 export type Judge = "mine" | "neighbours";
 
+interface OwnNara {
+  readonly name: string;
+  readonly personality: Personality;
+}
+
 /** The steps with their place, the highest first. Points that look the same share a place. */
 export const placesFor = (
   steps: readonly CloutStep[],
@@ -66,11 +71,21 @@ export const tasteText = (
   return points > 0 ? taste.liked : taste.disliked;
 };
 
+/** Leaves out my nara if it cannot guess what its neighbours think, because it would seem to be last. */
+export const shownSteps = (
+  steps: readonly CloutStep[],
+  me: OwnNara,
+  judge: Judge,
+): readonly CloutStep[] =>
+  judge === "mine" || canGuessOpinions(me.personality)
+    ? steps
+    : steps.filter(({ name }) => name !== me.name);
+
 /** Where my nara is, in one sentence for each opinion. */
 export const ownPlaceText = (
   texts: typeof cloutTexts,
   { steps, opinionsOfMe }: CloutView,
-  me: { readonly name: string; readonly personality: Personality },
+  me: OwnNara,
   judge: Judge,
 ): string => {
   if (judge === "neighbours" && opinionsOfMe.length === 0) return texts.nobodyToAsk;
@@ -91,7 +106,8 @@ export const ignoredTeasesText = (texts: typeof cloutTexts, personality: Persona
   const keeps = (reason: string): boolean => keepsSocial(personality, "tease", reason);
   // Only very chill naras ignore this reason, and they ignore nearly all others too.
   if (!keeps("nice-number")) return texts.ignoresMostTeases;
-  return keeps("random") && keeps("trend-abandon") ? "" : texts.ignoresSomeTeases;
+  if (!keeps("random")) return texts.ignoresUsualTeases;
+  return keeps("trend-abandon") ? "" : texts.ignoresSomeTeases;
 };
 
 /**

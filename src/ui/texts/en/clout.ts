@@ -14,13 +14,15 @@ export const cloutTexts = {
     "Your nara is too reserved to give clout for postcards, so they do not count here. More sociable naras count them, yours too.",
   ignoresMostTeases:
     "Your nara is too calm to care about most teases. Only those about a comeback or many restarts count here. Less calm naras count more of them.",
+  ignoresUsualTeases:
+    "Your nara does not care about everyday teases, so they do not count here, not even yours. Other naras do count them.",
   ignoresSomeTeases:
     "Because of its character, your nara does not care about some kinds of teases, so they do not count here.",
   whoseOpinion: "Whose opinion",
   judges: { mine: "Your nara", neighbours: "Its neighbours" },
   nobodyToAsk: "No neighbour is online to ask.",
   roughGuess:
-    "This is only a rough guess. The neighbours also count postcards or teases that your nara does not remember, so the real points can be much higher.",
+    "The neighbours count your teases and postcards, but your nara does not remember enough of them to guess its own place. For the others, this is a rough guess.",
   nobodyHasClout: "Nobody has clout yet.",
   noOpinion: {
     mine: "Your nara has no opinion of itself yet.",

@@ -9,13 +9,15 @@ export const clout: typeof cloutTexts = {
     "Tu nara es demasiado reservado para dar fama por postales, así que aquí no cuentan. Los naras más sociables sí las cuentan, también las tuyas.",
   ignoresMostTeases:
     "Tu nara es tan tranquilo que casi ninguna broma le importa. Aquí solo cuentan las bromas sobre un regreso o sobre muchos reinicios. Los naras menos tranquilos cuentan más.",
+  ignoresUsualTeases:
+    "A tu nara no le importan las bromas de todos los días, así que aquí no cuentan, ni siquiera las tuyas. Otros naras sí las cuentan.",
   ignoresSomeTeases:
     "Por su carácter, a tu nara no le importan algunos tipos de bromas, así que aquí no cuentan.",
   whoseOpinion: "Según quién",
   judges: { mine: "Tu nara", neighbours: "Sus vecinos" },
   nobodyToAsk: "No hay ningún vecino en línea a quien preguntar.",
   roughGuess:
-    "Es solo una estimación aproximada. Los vecinos también cuentan postales o bromas que tu nara no recuerda, así que los puntos reales pueden ser mucho más altos.",
+    "Los vecinos cuentan tus bromas y postales, pero tu nara no recuerda suficientes para estimar su propio puesto. Para los demás, es una estimación aproximada.",
   nobodyHasClout: "Nadie tiene fama todavía.",
   noOpinion: {
     mine: "Tu nara aún no tiene una opinión de sí mismo.",
