@@ -265,3 +265,14 @@ test("many connections of one address get no more turns than one connection of a
   expect(other.forwarded).toHaveLength(20);
   expect(heardOfFlooders).toBeLessThan(120);
 });
+
+test("the waiting messages of many small networks in one large network disconnect nobody else", () => {
+  const { connect: join } = createTestThrottle();
+  for (let network = 0; network < 1500; network++) {
+    const flooder = join(`2001:db8:1:${network.toString(16)}::1`);
+    for (let count = 0; count < 30; count++) flooder.publish(Buffer.alloc(0));
+  }
+  const alice = join("198.51.100.7");
+  alice.publish(Buffer.alloc(120_000));
+  expect(alice.isConnected()).toBe(true);
+});

@@ -112,8 +112,8 @@ export function createPublishThrottle(
   /** Emptied when nobody waits. */
   const waitingSources = new Map<string, WaitingSource>();
   const waitingSourceOf = (source: NetworkSource): WaitingSource => {
-    // Clients behind a trusted proxy do not count as one source.
-    const [key] = source.keys;
+    // One person may have a whole IPv6 /48. Clients behind a trusted proxy do not count as one source.
+    const key = source.keys.at(-1);
     const waitingSource = (key === undefined ? undefined : waitingSources.get(key)) ?? {
       position: lastPosition,
       waitingBytes: 0,
