@@ -115,6 +115,31 @@ test.each([
   },
 );
 
+test("hearsay does not move a stored start time, also after a restart that is not stored yet", async () => {
+  const { network, start, stop } = createServer();
+  const { clock } = network;
+  const before = await start();
+  await clock.pass({ minutes: 6 });
+  // Like a Go nara, it signs no report about bob, so what it passes on counts as its opinion.
+  const gopher = network.join("gopher", { meshIp: "100.64.0.9" });
+  await clock.pass({ minutes: 12 });
+  const startTimeS = livesOf("bob", before)[0]?.startTimeS ?? 0;
+  await Promise.all([gopher.stop(), stop()]);
+  const after = await start();
+  await clock.pass({ minutes: 4 });
+  const hearsay = ["go-1", "go-2", "go-3"].map((observer, at) =>
+    newSyncEvent("observation", clock.nowNs() + BigInt(at), {
+      ...{ observer, subject: "bob", type: "restart", importance: 3n, restart_num: 1n },
+      start_time: BigInt(startTimeS + 59),
+    }),
+  );
+  const taken = after.map(({ runtime }) =>
+    runtime.intake.take(hearsay, { path: "sync", from: "gopher" }),
+  );
+  await Promise.all([...taken, clock.pass({ minutes: 2 })]);
+  expect(livesOf("bob", after)).toEqual(Array(2).fill({ startTimeS, restarts: 1 }));
+});
+
 test("residents report a start time that only their file still knows", async () => {
   const { network, start, stop } = createServer();
   const before = await start();

@@ -56,14 +56,14 @@ function restartsProvedByOwnChau(state: PresenceState, believed: number): number
   );
 }
 
-/** Returns the stored life of a nara, unless the ledger shows more restarts. */
+/** The stored life of a nara, or the restarts in the ledger if these are more. A stored start time always stays. */
 export function lifeFactsOf(state: Pick<PresenceState, "nara">, name: string): LifeFacts {
   const { opinions } = state.nara.projections;
   const { startTimeS, lastRestartS } = opinions.opinionOf(name, nowS(state));
   const restarts = believedRestarts(state, name);
   const stored = state.nara.standing.storedLifeOf(name);
   if (stored !== undefined && stored.restarts >= restarts) return stored;
-  return { startTimeS: startTimeS || (stored?.startTimeS ?? 0), restarts, lastRestartS };
+  return { startTimeS: stored?.startTimeS || startTimeS, restarts, lastRestartS };
 }
 
 function believedRestarts({ nara }: Pick<PresenceState, "nara">, name: string): number {
