@@ -64,10 +64,10 @@ function createAuthor(name: string) {
   return {
     name,
     publicKey: Buffer.from(keyPair.publicKey).toString("base64"),
-    sign: <Svc extends EventKindName>(
-      kind: Svc,
+    sign: <Kind extends EventKindName>(
+      kind: Kind,
       tsNs: bigint,
-      payload: Partial<Payloads[Svc]>,
+      payload: Partial<Payloads[Kind]>,
     ): SyncEvent => signSyncEvent(newSyncEvent(kind, tsNs, payload) as SyncEvent, name, keyPair),
   };
 }

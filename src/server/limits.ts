@@ -49,7 +49,7 @@ export interface PlazaClientLimits {
    * bytes.
    */
   readonly maxTopicBytes: number;
-  /** Bytes that may wait for a slow reader, besides the kernel's buffers: 16 full howdys. */
+  /** Bytes that may wait for a slow reader, besides the kernel's buffers: 16 full howdys. Villages use the value of the plaza (shared-limits.ts). */
   readonly maxQueuedBytes: number;
   /** Bytes that may wait for all slow readers of the plaza and the villages together. Each may have `readAheadBytes` more. */
   readonly maxQueuedBytesOfAll: number;

@@ -14,8 +14,7 @@ import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Clock, Log, Plaza, Ports, Random } from "../nara/base/ports.ts";
 import { encodeBase64 } from "../nara/codec/base64.ts";
 import type { Identity } from "../nara/identity/identity.ts";
-import { minMemoryEvents } from "../nara/identity/memory-bounds.ts";
-import { type MemoryProfile, memoryProfile } from "../nara/identity/memory-mode.ts";
+import type { MemoryProfile } from "../nara/identity/memory-mode.ts";
 import { createBrokerBus } from "./bus/broker-bus.ts";
 import type { Bus } from "./bus/bus.ts";
 import { connectNats } from "./bus/nats-broker.ts";
@@ -37,6 +36,7 @@ import { type ClientConnection, tcpClient } from "./plaza/client-connection.ts";
 import { startEmbeddedPlaza } from "./plaza/embedded-plaza.ts";
 import { createPlazaProxy } from "./plaza/plaza-proxy.ts";
 import { createSharedLimits, type SharedLimits } from "./plaza/shared-limits.ts";
+import { villageMemory } from "./plaza/village-residents.ts";
 import { createVillages } from "./plaza/villages.ts";
 import { createAnnouncements } from "./relay/announcements.ts";
 import type { MeshLimits } from "./relay/limits.ts";
@@ -106,6 +106,8 @@ interface ServerPlaza {
   readonly plaza: Plaza;
   readonly addresses: readonly string[];
   admit(client: ClientConnection): void;
+  /** Only a remote plaza has it: the names in which the clients of its proxy have spoken. */
+  senderNames?(): readonly string[];
   /** Replaces the broker. Returns false if it runs elsewhere, or broke too often. */
   restart(reason: string): boolean;
   stop(): Promise<void>;
@@ -266,7 +268,11 @@ async function startWith(
   const fileParts = { clock, crypto, log: parts.log, residents: identities, hasOwnPlaza };
   const uptimes = createResidentUptimes({
     ...fileParts,
-    tunnelledNames: () => mesh?.visitorNames() ?? [],
+    // Only a tunnel proves a name, but a page with a tunnel may connect to the broker directly.
+    dependentNames: () => {
+      const onPlaza = new Set(plaza.senderNames?.());
+      return (mesh?.visitorNames() ?? []).filter((name) => onPlaza.has(name));
+    },
     file: soulsFile === undefined ? undefined : `${soulsFile}.uptimes`,
   });
   const historyFiles =
@@ -364,9 +370,6 @@ async function startWith(
   });
 }
 
-/** The residents of a village only need to know who is there. With this memory they also ignore whom a howdy recommends. */
-const villageMemory: MemoryProfile = { ...memoryProfile("custom"), maxEvents: minMemoryEvents };
-
 const openCertificate = ({ certificateFiles }: Options): Outcome<Certificate | undefined> =>
   certificateFiles === undefined ? accept(undefined) : readCertificate(certificateFiles);
 
@@ -462,6 +465,7 @@ async function openRemotePlaza(
     plaza: withOutageLog(proxy.value.plaza, log),
     addresses: [url.address],
     admit: proxy.value.admit,
+    senderNames: proxy.value.senderNames,
     restart: () => false,
     stop: async () => proxy.value.stop(),
   });

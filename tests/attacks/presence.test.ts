@@ -6,8 +6,6 @@ import { expect, onTestFinished, test } from "vitest";
 import { nsOfS, secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
-import { minMemoryEvents } from "../../src/nara/identity/memory-bounds.ts";
-import { memoryProfile } from "../../src/nara/identity/memory-mode.ts";
 import { pingAnswer } from "../../src/nara/mesh/endpoints/ping.ts";
 import { jsonAnswer } from "../../src/nara/mesh/wire/answers.ts";
 import { noLife } from "../../src/nara/neighbours/life-record.ts";
@@ -15,6 +13,7 @@ import { createNeighbourhood } from "../../src/nara/neighbours/neighbourhood.ts"
 import { createKeptKeys, maxKeptKeys } from "../../src/nara/services/presence/kept-keys.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { villageLimits } from "../../src/server/limits.ts";
+import { villageMemory } from "../../src/server/plaza/village-residents.ts";
 import { readVisitor } from "../../src/server/residents/visitor-line.ts";
 import { createVisitors } from "../../src/server/residents/visitors.ts";
 import { inventedNara } from "../support/invented-nara.ts";
@@ -387,14 +386,16 @@ test("an answer to a ping at an invented address does not keep a nara online tha
 test("the residents of a village do not hear of the naras that a howdy recommends", async () => {
   const { crypto, network } = await startResidents(0);
   const { broker, clock } = network;
-  const memory = { ...memoryProfile("custom"), maxEvents: minMemoryEvents };
   const reader = inventedNara("reader", crypto);
   broker.inject("nara/plaza/hey_there", reader.heyThere(clock.nowNs()));
   const invented = { name: "invented", publicKey: "", meshIp: "", id: "", life: noLife };
   await network.onPublished("nara/plaza/hey_there", ({ emitter }) => {
     broker.inject("nara/plaza/howdy", reader.howdyTo(String(emitter), [invented]));
   });
-  const [villager, usual] = [network.join("villager", { memory }), network.join("usual")];
+  const [villager, usual] = [
+    network.join("villager", { memory: villageMemory }),
+    network.join("usual"),
+  ];
   await clock.pass({ seconds: 30 });
   expect(usual.neighbour("invented")).toBeDefined();
   expect(villager.neighbour("reader")?.greetedMe).toBe(true);
@@ -576,3 +577,25 @@ test.for(["before", "after"])(
       expect(neighbour("liar")?.life.startTimeS).toBe(arrivedS);
   },
 );
+
+test("a nara that was only recommended cannot make itself older with a backdated hey_there", async () => {
+  const { crypto, network } = await startResidents(0);
+  const { broker, clock } = network;
+  const [helper, liar] = [inventedNara("helper", crypto), inventedNara("liar", crypto)];
+  const recommended = { name: "liar", publicKey: "", meshIp: "", id: "", life: noLife };
+  await network.onPublished("nara/plaza/hey_there", ({ emitter }) => {
+    if (emitter === "alice")
+      broker.inject("nara/plaza/howdy", helper.howdyTo("alice", [recommended]));
+  });
+  const alice = network.join("alice", { meshIp: "100.64.0.1" });
+  await clock.pass({ minutes: 3 });
+  expect(alice.neighbour("liar")?.isMet).toBe(false);
+  const arrivedS = secondsOf(clock.nowNs());
+  broker.inject("nara/plaza/hey_there", liar.heyThere(nsOfS(BigInt(arrivedS - 30 * 86_400))));
+  for (let minute = 0; minute < 7; minute++) {
+    await clock.pass({ ms: 100 });
+    broker.inject("nara/plaza/social", liar.signOfLife(clock.nowNs()));
+    await clock.pass({ minutes: 1 });
+  }
+  expect(alice.neighbour("liar")?.life.startTimeS).toBe(arrivedS);
+});

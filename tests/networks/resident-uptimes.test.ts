@@ -36,7 +36,7 @@ function createServer({ hasGuides = true } = {}) {
       createVisitors({ ...parts, file: join(folder, "visitors") }),
       createResidentUptimes({
         ...parts,
-        tunnelledNames: () => pages.map(({ name }) => name),
+        dependentNames: () => pages.map(({ name }) => name),
         file: join(folder, "uptimes"),
       }),
     ] as const;

@@ -10,7 +10,7 @@ export const oldestFirst = <Item extends Timed>(items: Iterable<Item>): Item[] =
 export const newestFirst = <Item extends Timed>(items: Iterable<Item>): Item[] =>
   [...items].sort((left, right) => compareTimes(right.tsNs, left.tsNs));
 
-function compareTimes(left: bigint, right: bigint): number {
+export function compareTimes(left: bigint, right: bigint): number {
   if (left === right) return 0;
   return left < right ? -1 : 1;
 }

@@ -9,6 +9,7 @@
 
 import type { Mutable } from "../base/mutable.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
+import { compareTimes } from "../events/time-order.ts";
 import { plausibleRestarts, plausibleTimeS } from "./plausible.ts";
 import { indexIn, insert, type Ordering } from "./sorted-list.ts";
 
@@ -145,7 +146,7 @@ export function createSubjectReports(trusted: TrustedReporters): SubjectReports 
 const byImportance: Ordering<Statement> = {
   compare(left, right) {
     if (left.isSigned !== right.isSigned) return left.isSigned ? 1 : -1;
-    return left.tsNs < right.tsNs ? -1 : left.tsNs > right.tsNs ? 1 : 0;
+    return compareTimes(left.tsNs, right.tsNs);
   },
   isSame: (left, right) => left.id === right.id,
   insertEquals: "before",

@@ -2,6 +2,7 @@
  * A list that is always sorted. Adding at the end and removing at the front take constant time.
  * Other places are found by binary search.
  */
+import { compareTimes } from "../events/time-order.ts";
 export interface SortedList<Item> {
   add(item: Item): void;
   /** Removes the item that `isSame`. Returns false if there is none. */
@@ -125,7 +126,7 @@ export interface Dated {
 
 /** Sorts by time. */
 export const byTime = (insertEquals: Ordering<Dated>["insertEquals"]): Ordering<Dated> => ({
-  compare: (left, right) => (left.tsNs < right.tsNs ? -1 : left.tsNs > right.tsNs ? 1 : 0),
+  compare: (left, right) => compareTimes(left.tsNs, right.tsNs),
   isSame: (left, right) => left.id === right.id,
   insertEquals,
 });

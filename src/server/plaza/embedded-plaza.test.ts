@@ -320,7 +320,7 @@ test("the bytes of all connections of one address are limited together", async (
   ]);
 });
 
-test("the more clients read slowly, the fewer bytes wait for each", async () => {
+test("when too many bytes wait for all clients together, those with most are disconnected", async () => {
   const limits = {
     ...plazaClientLimits,
     maxQueuedBytes: Number.POSITIVE_INFINITY,

@@ -23,6 +23,8 @@ export interface PlazaClients {
   admit(client: ClientConnection): void;
   /** Clients that are connected now. */
   count(): number;
+  /** The names in which these clients have spoken. Nothing proves them. */
+  senderNames(): readonly string[];
   /** Disconnects all clients. Clients that connect later are refused with the same reason. */
   closeAll(closeReason: CloseReason): void;
 }
@@ -45,7 +47,8 @@ export function createPlazaClients(parts: PlazaClientsParts): PlazaClients {
   const limits = parts.limits ?? plazaClientLimits;
   const clock = createSystemClock();
   const nowMs = (): number => clock.monotonicMs();
-  const sessions = new Set<ClientSession>();
+  /** With the names in which each client has spoken. */
+  const sessions = new Map<ClientSession, readonly string[]>();
   const { packetsOfSources, bytesOfSources, limitUnfinished, limitSlowReader, log } =
     parts.sharedLimits;
   const throttle = parts.sharedLimits.throttle.addPlaza(
@@ -73,6 +76,7 @@ export function createPlazaClients(parts: PlazaClientsParts): PlazaClients {
         warnOfLackOfRoom();
         return client.close(plazaIsFull);
       }
+      const names: string[] = [];
       const session = startClientSession({
         client,
         limits,
@@ -84,7 +88,11 @@ export function createPlazaClients(parts: PlazaClientsParts): PlazaClients {
         limitUnfinished,
         countPacketOfSource: () => packetsOfSources.take(client.source),
         countBytesOfSource: (bytes) => bytesOfSources.take(client.source, bytes),
-        mayUseName: (name) => senderNames.mayUseName(client.source, name),
+        mayUseName: (name) => {
+          const isAllowed = senderNames.mayUseName(client.source, name);
+          if (isAllowed) names.push(name);
+          return isAllowed;
+        },
         mayRequestEvents: (name) => eventRequests.take(name, client.source),
         createClientName: () => `visitor-${randomBytes(6).toString("hex")}`,
         openBroker: (clientId) => {
@@ -105,12 +113,13 @@ export function createPlazaClients(parts: PlazaClientsParts): PlazaClients {
           release();
         },
       });
-      sessions.add(session);
+      sessions.set(session, names);
     },
     count: () => sessions.size,
+    senderNames: () => [...sessions.values()].flat(),
     closeAll: (closeReason) => {
       closedFor = closeReason;
-      for (const session of sessions) session.end(closeReason);
+      for (const session of sessions.keys()) session.end(closeReason);
     },
   };
 }

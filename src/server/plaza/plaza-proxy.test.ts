@@ -119,6 +119,16 @@ plazaAcceptance("a page behind the pipe", async () => {
   };
 });
 
+test("the proxy knows the names of its clients until they leave", async () => {
+  const { pipe, port } = await openPipe((await broker(secret)).tcpUrl);
+  const client = await openJoinedClient(port, "alice-1");
+  client.send(publishPacket("nara/newspaper/alice", Buffer.from("{}")));
+  await waitUntil(() => pipe.senderNames().length > 0);
+  expect(pipe.senderNames()).toEqual(["alice"]);
+  client.socket.destroy();
+  await waitUntil(() => pipe.senderNames().length === 0);
+});
+
 test("the operator's credentials replace the page's, over TCP and over WebSocket", async () => {
   const upstream = await broker(secret);
   for (const url of [upstream.tcpUrl, upstream.webSocketUrl]) {

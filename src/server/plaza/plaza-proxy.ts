@@ -22,7 +22,7 @@ const connackByte = 0x20;
 /** CONNACK return code of MQTT 3.1.1 §3.2.2.3. */
 const serverUnavailable = 3;
 
-export interface PlazaProxy extends Pick<PlazaClients, "admit" | "count"> {
+export interface PlazaProxy extends Pick<PlazaClients, "admit" | "count" | "senderNames"> {
   /** Connects once with the operator's credentials. A refusal is a sentence for people. */
   testConnection(): Promise<Outcome<true>>;
   /** The same plaza for naras of this process, which connect to it directly. */
@@ -97,6 +97,7 @@ export function createPlazaProxy(parts: PlazaProxyParts): Outcome<PlazaProxy> {
     plaza,
     admit: clients.admit,
     count: clients.count,
+    senderNames: clients.senderNames,
     testConnection: () => testConnection(plaza),
     stop: () =>
       clients.closeAll({ code: closeCode.goingAway, reason: "the plaza's server is going away" }),

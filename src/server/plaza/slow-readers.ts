@@ -5,7 +5,7 @@
 import { type NetworkSource, widestNetworkOf } from "../entry/sources.ts";
 
 export interface SlowReaderLimits {
-  /** A client counts as slow while more bytes wait for it. */
+  /** A client counts as slow while more than this many bytes wait for it. */
   readonly readAheadBytes: number;
   /** Bytes that may wait for one client. */
   readonly maxQueuedBytes: number;

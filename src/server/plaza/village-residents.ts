@@ -2,10 +2,21 @@
 
 import type { Plaza } from "../../nara/base/ports.ts";
 import { createIdentity, type Identity, mintIdentity } from "../../nara/identity/identity.ts";
+import { minMemoryEvents } from "../../nara/identity/memory-bounds.ts";
+import { type MemoryProfile, memoryProfile } from "../../nara/identity/memory-mode.ts";
 import { villageResidentName } from "../../nara/identity/names.ts";
 import { bindSoul } from "../../nara/identity/soul.ts";
 import type { villageLimits } from "../limits.ts";
 import { type Residents, type ResidentsParts, startResidents } from "../residents/residents.ts";
+
+/**
+ * The residents of a village only need to know who is there. It must be the smallest memory, because only
+ * then do they ignore whom a howdy recommends (services/presence/message-handlers.ts).
+ */
+export const villageMemory: MemoryProfile = {
+  ...memoryProfile("custom"),
+  maxEvents: minMemoryEvents,
+};
 
 export function startVillageResidents(
   parts: Pick<ResidentsParts, "clock" | "random" | "crypto" | "log" | "create">,

@@ -54,7 +54,7 @@ test("a tunnel that reads all within a minute stays, however much it is sent", a
   expect(calls).toEqual([]);
 });
 
-test("the more tunnels read nothing, the fewer bytes wait for each", () => {
+test("when too many bytes wait for all tunnels together, those with most are disconnected", () => {
   const limit = createSlowReaderLimit({
     readAheadBytes: 0,
     maxQueuedBytes: 100 * unsentFrameBytes,

@@ -39,8 +39,8 @@ export interface SleepWatchParts {
 const askAfterSleepMs = 45_000;
 /** By then the residents have reported who came and left while they slept. */
 const tellAfterSleepMs = 180_000;
-/** All residents make the same reports. The second one is there in case a request fails. */
-const tellingResidents = 2;
+/** Number of residents that send the reports. One is enough; the second covers a failed request. */
+const reportSenderCount = 2;
 const maxToldNaras = 100;
 const maxToldReports = 1000;
 
@@ -116,7 +116,7 @@ async function askOthers(residents: readonly SleepingResident[], sinceNs: bigint
 /** Go naras never report that somebody came or left, so their uptimes depend on these reports. Never rejects. */
 async function tellOthers(residents: readonly SleepingResident[], sinceNs: bigint): Promise<void> {
   const residentNames = new Set(residents.map(({ name }) => name));
-  for (const resident of residents.slice(0, tellingResidents)) {
+  for (const resident of residents.slice(0, reportSenderCount)) {
     const { mesh, ledger } = resident.runtime;
     const changes = [...ledger.ofKind("observation")].filter(
       ({ id, tsNs, emitter, payload }) =>

@@ -48,8 +48,8 @@ export interface ResidentUptimesParts {
    * report its residents as missing.
    */
   readonly hasOwnPlaza: boolean;
-  /** The naras that reach the mesh through this server now. They are cut off while it sleeps. */
-  tunnelledNames(): readonly string[];
+  /** The naras that reach a remote plaza and the mesh through this server now. Its sleep cuts them off. */
+  dependentNames(): readonly string[];
   readonly clock: Pick<Clock, "nowNs">;
   readonly crypto: Pick<Crypto, "keyPair">;
   readonly log: Log;
@@ -96,8 +96,8 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
   const runStartsNs = new Map<string, bigint>();
   /** When the machine was last known to be awake. */
   let awakeNs = startedNs;
-  /** The naras that had a tunnel at `awakeNs`. It is too late to ask after a sleep, because tunnels close then. */
-  let tunnelledNames: readonly string[] = [];
+  /** The dependent naras at `awakeNs`. After a sleep it is too late to ask, because their connections close. */
+  let dependentNames: readonly string[] = [];
   /** The sleeps of the machine since the server started, the oldest first. */
   let sleeps: readonly Period[] = [];
 
@@ -138,12 +138,12 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
 
   const changesForSleep = (
     { fromNs, toNs }: Period,
-    tunnelled: readonly string[],
+    dependents: readonly string[],
     { projections }: WithRuntime["runtime"],
   ) => {
     const names = residents.map(({ name }) => name);
     // Without the plaza, nobody was in the network. The residents report each visitor that comes back.
-    const visitors = (parts.hasOwnPlaza ? projections.online.names() : tunnelled).filter(
+    const visitors = (parts.hasOwnPlaza ? projections.online.names() : dependents).filter(
       (name) => projections.uptimes.isUp(name) && !names.includes(name),
     );
     return [
@@ -182,16 +182,18 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
     },
     async reportSleep(joined) {
       const [sinceNs, toNs] = [awakeNs, clock.nowNs()];
-      const tunnelled = tunnelledNames;
+      const dependents = dependentNames;
       awakeNs = toNs;
-      tunnelledNames = parts.tunnelledNames();
+      dependentNames = parts.dependentNames();
       // Naras do not report shorter silences of others either.
       if (toNs - sinceNs <= missingAfterNs) return undefined;
       // Go naras count the time until they report a nara as missing, and voters must agree with them.
       const sleep = { fromNs: parts.hasOwnPlaza ? sinceNs : sinceNs + missingAfterNs, toNs };
       sleeps = [...sleeps, sleep].slice(-maxRuns);
       await Promise.all(
-        joined.map(({ remember, runtime }) => remember(changesForSleep(sleep, tunnelled, runtime))),
+        joined.map(({ remember, runtime }) =>
+          remember(changesForSleep(sleep, dependents, runtime)),
+        ),
       );
       return sinceNs;
     },

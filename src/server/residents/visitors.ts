@@ -11,7 +11,7 @@ import type { Clock, Log } from "../../nara/base/ports.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import { oldestFirst } from "../../nara/events/time-order.ts";
 import type { LifeFacts } from "../../nara/projections/opinion.ts";
-import { isOlderThanKey } from "../../nara/services/presence/backdated.ts";
+import { isBackdated } from "../../nara/services/presence/backdated.ts";
 import type { AskedResident } from "./embedded-naras.ts";
 import { createLineFile } from "./line-file.ts";
 import { lineOf, readVisitor, type Visitor } from "./visitor-line.ts";
@@ -93,7 +93,7 @@ export function createVisitors(parts: VisitorsParts): Visitors {
       // No resident has reported a start time yet, and the server may stop before one does.
       // So use the time of the first hey_there.
       const first = oldestFirst(runtime.ledger.targeting("hey-there", name)).find(
-        (event) => !isOlderThanKey({ clock, keyring: runtime.keyring }, event),
+        (event) => !isBackdated({ clock, keyring: runtime.keyring }, event),
       );
       const isNew = hasOwnPlaza && first !== undefined && !stored.has(name);
       return isNew

@@ -42,6 +42,7 @@ export const Clout = () => {
     everyMs: 10_000,
     key: "name",
   });
+  const stepsIn = ({ steps }: CloutView) => shownSteps(steps, client.view.me, judge());
   return (
     <Dialog id="clout" class="clout" title={texts.title}>
       <p class="story-line">{texts.introduction}</p>
@@ -57,8 +58,8 @@ export const Clout = () => {
         {(found) => (
           <>
             <p role="status">{ownPlaceText(texts, found(), client.view.me, judge())}</p>
-            <Show when={hasClout(found().steps.map(pointsFor(judge())))}>
-              <Ladder steps={shownSteps(found().steps, client.view.me, judge())} judge={judge()} />
+            <Show when={hasClout(stepsIn(found()).map(pointsFor(judge())))}>
+              <Ladder steps={stepsIn(found())} judge={judge()} />
             </Show>
             <Show when={canGuessOpinions(client.view.me.personality)}>
               <Fans opinions={found().opinionsOfMe} />

@@ -95,7 +95,7 @@ test("only the first three wear medals, and only if they have won clout", () => 
 test("reports of witnesses are not told as the number of times that something happened", () => {
   const told = (times: number, isReport: boolean) =>
     whenText(cloutTexts, { times, isReport }, "just now");
-  expect(told(4, true)).toBe("– once or more: witnesses told of this 4 times, last just now.");
+  expect(told(4, true)).toBe("– 4 reports like this, the latest just now.");
   expect(told(4, false)).toBe("4 times, last just now.");
   expect(told(1, true)).toBe("just now.");
 });

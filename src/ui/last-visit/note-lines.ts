@@ -19,7 +19,9 @@ export const rememberedLine = (
   jokes: typeof jokeTexts,
   { topic, icon, text, eventId, detail }: AwayLine,
 ): NoteLine => ({
-  ...{ topic, icon, text },
+  topic,
+  icon,
+  text,
   key: eventId,
   quote: withJoke(jokes, { action: "tease", detail }),
   link: { view: "event", subject: eventId },

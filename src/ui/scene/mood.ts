@@ -28,9 +28,14 @@ export const createMood = (): Mood => {
   };
 };
 
-const pleasant: ReadonlySet<SceneName> = new Set([
-  ...(["howdy", "social wave", "social stamp", "checkpoint", "game won"] as const),
-  ...(["postcard-home", "postcard-passes"] as const),
+const pleasant: ReadonlySet<SceneName> = new Set<SceneName>([
+  "howdy",
+  "social wave",
+  "social stamp",
+  "checkpoint",
+  "game won",
+  "postcard-home",
+  "postcard-passes",
 ]);
 
 /** How much a piece of news about my nara changes its mood. */

@@ -5,7 +5,7 @@
 import { createEffect, createMemo, createSignal, For, Show } from "solid-js";
 import { Avatar } from "../avatar/Avatar.tsx";
 import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
-import { mayBePersonAmong } from "../may-be-person.ts";
+import { mayBeControlledByPerson } from "../may-be-person.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { type Cue, cueOf } from "../sound/tunes.ts";
 import { createVoice } from "../sound/voice.ts";
@@ -135,7 +135,7 @@ export const Scene = (props: SceneProps) => {
     keptName: (): string => visitors()[0] ?? "",
     isAwaited,
     // Unlike `visitors`, this is also true if residents cannot be recognised.
-    mayBePerson: (name) => mayBePersonAmong(view.neighbours, name),
+    mayBePerson: (name) => mayBeControlledByPerson(view.neighbours, name),
     onScene,
     idleAnimation: {
       atMs: () => habitAtMs,

@@ -1,7 +1,7 @@
 /** A few stories for each day, and a link to all memories. */
 
 import { createMemo, createResource, For, Show } from "solid-js";
-import { mayBePersonAmong } from "../may-be-person.ts";
+import { mayBeControlledByPerson } from "../may-be-person.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { openAlbum } from "../souvenirs/album.ts";
 import { souvenirsOf } from "../souvenirs/souvenir.ts";
@@ -37,7 +37,7 @@ export const DiaryDays = () => {
   ];
   const days = createMemo(() =>
     diaryOf(texts, withPostcards(entries(), cards()), view.me.name, minute(), {
-      mayBePerson: (name) => mayBePersonAmong(view.neighbours, name),
+      mayBePerson: (name) => mayBeControlledByPerson(view.neighbours, name),
     }),
   );
   const titles = createMemo(() => days().map(({ title }) => title), [], { equals: isSameList });

@@ -20,7 +20,7 @@ export interface DiaryOptions {
 }
 
 const dayMs = 86_400_000;
-/** The latest stories of each personal rank are chosen first, so that no rank fills a whole day. */
+/** The two latest stories of each of the ranks 0 to 3 (see `rank`) are chosen first, so that no rank fills a day. */
 const reservedPerRank = 2;
 const lastPersonalRank = 3;
 

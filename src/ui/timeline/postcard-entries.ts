@@ -11,17 +11,31 @@ export const postcardEntries = (
   myName: string,
 ): readonly TimelineEntry[] => {
   const mine = {
-    ...{ kind: "social" as const, icon: "💌", text: "", about: myName, actor: myName },
-    ...{ signed: true, isEvent: false, isMine: true },
+    kind: "social" as const,
+    icon: "💌",
+    text: "",
+    about: myName,
+    actor: myName,
+    signed: true,
+    isEvent: false,
+    isMine: true,
   };
   return [
     ...home.map(({ id, message, homeAtMs }) => ({
       ...mine,
-      ...{ id, detail: message, atMs: homeAtMs, action: "journey-complete", target: myName },
+      id,
+      detail: message,
+      atMs: homeAtMs,
+      action: "journey-complete",
+      target: myName,
     })),
     ...carriedCards.map(({ id, message, atMs, from }) => ({
       ...mine,
-      ...{ id, detail: message, atMs, action: "journey-pass", target: from },
+      id,
+      detail: message,
+      atMs,
+      action: "journey-pass",
+      target: from,
     })),
   ];
 };

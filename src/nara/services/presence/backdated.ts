@@ -5,7 +5,7 @@ import type { SyncEvent } from "../../events/sync-event.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 
 /** Whether an event is dated well before this nara first heard of its author. */
-export function isOlderThanKey(
+export function isBackdated(
   { clock, keyring }: Pick<ServiceContext, "clock" | "keyring">,
   { emitter, tsNs }: SyncEvent,
 ): boolean {

@@ -146,7 +146,9 @@ export function createMessageHandlers(
    * (docs/protocol/events-and-ledger.md §4, Batch order)
    */
   const isAboutPresent = (event: SyncEvent, { source }: EventArrival): boolean => {
-    if (source.path === "plaza") return true;
+    // An old event must not be the first sight of a nara that was only recommended, because it may be backdated.
+    if (source.path === "plaza")
+      return isRecent(event) || neighbourhood.get(event.emitter)?.life.online !== "";
     const isPassedOn = source.path === "zine" || source.path === "direct";
     return isPassedOn && event.emitter !== me.name && isRecent(event);
   };

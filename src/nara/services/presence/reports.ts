@@ -16,7 +16,7 @@ import type { LifeRecord } from "../../neighbours/life-record.ts";
 import { maxNeighbours, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import { missingAfterNs } from "../../projections/online-status.ts";
 import type { EmitEventOptions } from "../../runtime/service.ts";
-import { isOlderThanKey } from "./backdated.ts";
+import { isBackdated } from "./backdated.ts";
 import {
   type HeardRestart,
   type PresenceReport,
@@ -181,7 +181,7 @@ export function createReports(
   const firstEventS = (name: string): number => {
     // While this nara was listening, it would have heard of the older events when they were new.
     const wasListening = (nara.keyring.pinnedAtMs(name) ?? 0) > settledAtMs && !hasJustReturned();
-    const first = ownEventsOf(name).find((event) => !wasListening || !isOlderThanKey(nara, event));
+    const first = ownEventsOf(name).find((event) => !wasListening || !isBackdated(nara, event));
     if (first === undefined) return 0;
     const canAskOthers = nara.mesh.address() !== "";
     return canAskOthers || isFirstContact(first) ? secondsOf(first.tsNs) : 0;

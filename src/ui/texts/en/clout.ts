@@ -46,7 +46,7 @@ export const cloutTexts = {
   changedWhen: (times: number, ago: string) =>
     times > 1 ? `${times} times, last ${ago}.` : `${ago}.`,
   reportedWhen: (reports: number, ago: string) =>
-    `– once or more: witnesses told of this ${reports} times, last ${ago}.`,
+    `– ${reports} reports like this, the latest ${ago}.`,
   taste: {
     proud: "Your nara is proud of it.",
     sorry: "Your nara is sorry for it.",

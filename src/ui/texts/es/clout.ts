@@ -38,8 +38,7 @@ export const clout: typeof cloutTexts = {
   changes: "Lo que más cambió la opinión de tu nara:",
   estimated: "Tu nara lo calcula con sus propios recuerdos y el carácter de sus vecinos.",
   changedWhen: (times, ago) => (times > 1 ? `${times} veces, la última ${ago}.` : `${ago}.`),
-  reportedWhen: (reports, ago) =>
-    `– una o más veces: los testigos lo contaron ${reports} veces, la última ${ago}.`,
+  reportedWhen: (reports, ago) => `– ${reports} testimonios como este, el último ${ago}.`,
   taste: {
     proud: "Tu nara está orgulloso.",
     sorry: "Tu nara lo siente.",
