@@ -53,6 +53,11 @@ export interface PlazaClientLimits {
   readonly maxQueuedBytes: number;
   /** Bytes that may wait for all slow readers of the plaza and the villages together. Each may have `readAheadBytes` more. */
   readonly maxQueuedBytesOfAll: number;
+  /**
+   * While more bytes wait for a reader, it misses the messages that others publish above their shares. A link
+   * with 50 KB a second carries this in five seconds.
+   */
+  readonly behindAboveBytes: number;
   /** Where the broker can wait, it is paused while more bytes than this wait for a reader. */
   readonly readAheadBytes: number;
   /**
@@ -225,6 +230,7 @@ export const plazaClientLimits: PlazaClientLimits = {
   maxTopicBytes: 300,
   maxQueuedBytes: 2 * 1024 * 1024,
   maxQueuedBytesOfAll: 256 * 1024 * 1024,
+  behindAboveBytes: 256 * 1024,
   readAheadBytes: 64 * 1024,
   progressTimeoutMs: 60_000,
   publishing: {

@@ -20,6 +20,14 @@ export interface UpstreamConnection {
   whyClosed(): { readonly closeReason: CloseReason; readonly packet?: Buffer };
 }
 
+/** Lets a broker spare slow readers the messages of a flood. */
+export interface ClientLoad {
+  /** Whether the client has just published more than the share of its source. */
+  isAboveShare(): boolean;
+  /** Whether more than `behindAboveBytes` wait for the client. */
+  isBehind(): boolean;
+}
+
 export interface ClientSessionParts {
   readonly client: ClientConnection;
   readonly limits: PlazaClientLimits;
@@ -38,7 +46,7 @@ export interface ClientSessionParts {
   readonly limitUnfinished: UnfinishedMessageLimit;
   readonly limitSlowReader: SlowReaderLimit;
   /** Called once, when a CONNECT has passed. The stream accepts bytes immediately. */
-  openBroker(clientId: string): UpstreamConnection;
+  openBroker(clientId: string, load: ClientLoad): UpstreamConnection;
   /** Called when a message of the client was dropped, and the client stays connected. */
   onDropped(clientId: string | undefined, what: string): void;
   /** Called when the client broke a rule and was disconnected. */
@@ -171,7 +179,10 @@ export function startClientSession(parts: ClientSessionParts): ClientSession {
   };
   const openBroker = (name: string): UpstreamConnection => {
     clearTimeout(firstPacketDeadline);
-    const connection = parts.openBroker(name);
+    const connection = parts.openBroker(name, {
+      isAboveShare: publisher.isAboveShare,
+      isBehind: () => output.unsentBytes() > limits.behindAboveBytes,
+    });
     connection.stream.on("error", () => {});
     connection.stream.on("data", sendToClient);
     connection.stream.once("end", () => connection.stream.destroy());

@@ -287,6 +287,33 @@ test("a client that does not read is disconnected and does not delay others", as
   expect(lines.map((line) => line.text)).toEqual(["cut off sleeper: too slow a reader"]);
 });
 
+test("a slow reader misses the messages of a flood, and gets all others", async () => {
+  const publishing = {
+    ...unlimitedPublishing,
+    alwaysPerAddress: plazaClientLimits.publishing.alwaysPerAddress,
+  };
+  const limits = { ...plazaClientLimits, byteBurst: 64 * 1024 * 1024, publishing };
+  let clients = 0;
+  const addressOfNextClient = (): string => `192.0.2.${++clients}`;
+  const { port, lines } = await openPlaza({ limits, addressOfNextClient });
+  const slowReader = await subscribed(port, "slow", "nara/#");
+  slowReader.socket.pause();
+  const alice = await subscribed(port, "alice", "nara/plaza/howdy");
+  const flooder = await openJoinedClient(port, "flooder");
+  // The kernel's buffers on both sides of a loopback connection take some megabytes first.
+  for (let count = 1; count <= 100; count += 1) {
+    flooder.send(publishPacket("nara/plaza/howdy", Buffer.alloc(200_000)));
+    await waitUntil(() => topicsHeard(alice).length === count);
+  }
+  alice.send(publishPacket("nara/plaza/chau"));
+  alice.send(publishPacket("nara/plaza/howdy"));
+  await waitUntil(() => topicsHeard(alice).length > 100);
+  expect(lines).toEqual([]);
+  slowReader.socket.resume();
+  await waitUntil(() => topicsHeard(slowReader).includes("nara/plaza/chau"));
+  expect(topicsHeard(slowReader).length).toBeLessThan(100);
+});
+
 test("pings through many connections of one address are limited together", async () => {
   const packetsPerAddress = { perSecond: 1, burst: 1_000 };
   const { port, lines } = await openPlaza({ limits: { ...plazaClientLimits, packetsPerAddress } });

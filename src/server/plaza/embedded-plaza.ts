@@ -13,7 +13,7 @@ import {
   plazaClientLimits,
 } from "../limits.ts";
 import { type CloseReason, closeCode } from "./client-connection.ts";
-import type { UpstreamConnection } from "./client-session.ts";
+import type { ClientLoad, UpstreamConnection } from "./client-session.ts";
 import { createPlazaClients, type PlazaClients } from "./plaza-clients.ts";
 import type { SharedLimits } from "./shared-limits.ts";
 import { createStreamPair } from "./stream-pair.ts";
@@ -45,6 +45,10 @@ export function startEmbeddedPlaza(parts: EmbeddedPlazaParts): EmbeddedPlaza {
   const limits = parts.limits ?? plazaClientLimits;
   const closeReasons = new WeakMap<Duplex, CloseReason>();
   const streams = new Set<Duplex>();
+  /** By the broker's end of each connection. */
+  const loads = new WeakMap<object, ClientLoad>();
+  /** The payloads that clients have published above their shares. */
+  const floodPayloads = new WeakSet<object>();
   let restarts: number[] = [];
 
   const startBroker = async (): Promise<Aedes> => {
@@ -56,6 +60,16 @@ export function startEmbeddedPlaza(parts: EmbeddedPlazaParts): EmbeddedPlaza {
       drainTimeout: 5_000,
       maxTopicLevels: 8,
       maxClientsIdLength: 256,
+      // Otherwise one address could publish more than a weak link carries, and get its reader disconnected.
+      authorizePublish(client, { payload }, done) {
+        const isFlood = client !== null && loads.get(client.conn)?.isAboveShare();
+        if (isFlood && typeof payload !== "string") floodPayloads.add(payload);
+        done();
+      },
+      authorizeForward(client, packet) {
+        const isFlood = typeof packet.payload !== "string" && floodPayloads.has(packet.payload);
+        return isFlood && loads.get(client.conn)?.isBehind() ? null : packet;
+      },
     });
     // All sessions are clean, so the store has no messages to clear. But it would create a queue for each
     // client that acknowledges one, and never delete it.
@@ -65,16 +79,17 @@ export function startEmbeddedPlaza(parts: EmbeddedPlazaParts): EmbeddedPlaza {
     return aedes;
   };
 
-  const connectToBroker = (): Duplex => {
+  const connectToBroker = (load: ClientLoad): Duplex => {
     const [clientEnd, brokerEnd] = createStreamPair();
+    loads.set(brokerEnd, load);
     streams.add(clientEnd);
     clientEnd.once("close", () => streams.delete(clientEnd));
     void broker.then((aedes) => aedes.handle(brokerEnd));
     return clientEnd;
   };
 
-  const openBroker = (): UpstreamConnection => {
-    const stream = connectToBroker();
+  const openBroker = (_clientId: string, load: ClientLoad): UpstreamConnection => {
+    const stream = connectToBroker(load);
     return {
       stream,
       whyClosed: () => ({

@@ -11,6 +11,7 @@ import {
 import { createSharedBudgets } from "../relay/budgets.ts";
 import { type ClientConnection, type CloseReason, closeCode } from "./client-connection.ts";
 import {
+  type ClientLoad,
   type ClientSession,
   startClientSession,
   type UpstreamConnection,
@@ -35,7 +36,7 @@ export interface PlazaClientsParts {
   readonly sharedLimits: SharedLimits;
   readonly limits?: PlazaClientLimits | undefined;
   readonly clientCounts?: ClientCountLimits | undefined;
-  openBroker(clientId: string): UpstreamConnection;
+  openBroker(clientId: string, load: ClientLoad): UpstreamConnection;
   /** How many naras get a copy of each message through this server. */
   countReaders(): number;
 }
@@ -95,12 +96,12 @@ export function createPlazaClients(parts: PlazaClientsParts): PlazaClients {
         },
         mayRequestEvents: (name) => eventRequests.take(name, client.source),
         createClientName: () => `visitor-${randomBytes(6).toString("hex")}`,
-        openBroker: (clientId) => {
+        openBroker: (clientId, load) => {
           log({ level: "info", service: "plaza", text: `${clientId} connected` });
           client.stream.once("close", () => {
             log({ level: "info", service: "plaza", text: `${clientId} disconnected` });
           });
-          return parts.openBroker(clientId);
+          return parts.openBroker(clientId, load);
         },
         onDropped: (clientId, what) =>
           log({ level: "warn", service: "plaza", text: `dropped from ${clientId}: ${what}` }),

@@ -1,6 +1,6 @@
 /**
  * Delays messages of plaza clients when they publish more than others can read. Every subscriber
- * gets a copy of each message, and a subscriber that cannot keep up is disconnected. So the total
+ * gets a copy of each message, and a subscriber that cannot keep up misses some. So the total
  * of all clients counts, however many connections they use.
  *
  * A message passes immediately when it fits into the small share that each source always has.
@@ -57,6 +57,8 @@ export interface Publisher {
    */
   countDropped(packet: Buffer): void;
   isWaiting(): boolean;
+  /** Whether this client has just published more than the share of its source allows. */
+  isAboveShare(): boolean;
   /** Whether reading from this client must stop, because too many of its messages wait. */
   hasTooMuchWaiting(): boolean;
   /** Forgets the packets that wait. */
@@ -88,12 +90,16 @@ interface WaitingClient {
   readonly packets: WaitingPacket[];
   waitingBytes: number;
   waitingSource: WaitingSource;
+  /** When a message last needed more than the share, monotonic milliseconds. */
+  aboveShareAtMs: number;
   forward(packet: Buffer): void;
   disconnect(): void;
 }
 
 /** Time between two rounds. It is short compared with the seconds that naras take to answer. */
 const roundMs = 20;
+/** The broker reads a forwarded message within this time, even if the server is busy. */
+const aboveShareForMs = 2000;
 
 export function createPublishThrottle(
   limits: PublishLimits,
@@ -128,14 +134,12 @@ export function createPublishThrottle(
   /** A trusted proxy has no share of its own, because many people use it. */
   const takeFromShare = (source: NetworkSource, cost: number): boolean =>
     source.keys.length > 0 && shares.take(source, cost);
-  const takeFromBudgets = (
-    { source, plaza }: WaitingClient,
-    cost: number,
-    extraCost: number,
-  ): boolean => {
+  const takeFromBudgets = (client: WaitingClient, cost: number, extraCost: number): boolean => {
+    const { source, plaza } = client;
     if (!plaza.budget.hasSome() || !sources.hasSome(source)) return false;
     plaza.budget.spend(cost);
     sources.spend(source, cost + extraCost);
+    client.aboveShareAtMs = nowMs();
     return true;
   };
   const take = (
@@ -218,6 +222,7 @@ export function createPublishThrottle(
       packets: [],
       waitingBytes: 0,
       waitingSource: { position: 0, waitingBytes: 0 },
+      aboveShareAtMs: Number.NEGATIVE_INFINITY,
       forward,
       disconnect,
     };
@@ -244,6 +249,7 @@ export function createPublishThrottle(
       },
       countDropped: ({ length }) => void passes({ packet: Buffer.alloc(0), length, extraCost: 0 }),
       isWaiting: () => client.packets.length > 0,
+      isAboveShare: () => nowMs() - client.aboveShareAtMs < aboveShareForMs,
       hasTooMuchWaiting: () =>
         client.waitingBytes >
         Math.min(
