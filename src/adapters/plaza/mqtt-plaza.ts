@@ -89,6 +89,7 @@ function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink
     if (life !== "opening") return;
     const connection = settings.openConnection();
     client = new mqttJs.MqttClient(() => connection.stream, optionsOf(settings, attempt.clientId));
+    waitForLatePingAnswers(client);
     // The `connect` event comes several timers later, because mqtt.js first looks for stored messages.
     client.on("packetreceive", ({ cmd }) => {
       if (cmd === "connack") queueMicrotask(open);
@@ -153,6 +154,22 @@ function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink
       return ended;
     },
   };
+}
+
+/**
+ * On a slow link, the answer to a ping may wait behind many messages, and mqtt.js would close the connection.
+ * Those messages show that it works. So ping again, which also tells the broker that this client is alive.
+ */
+function waitForLatePingAnswers(client: MqttClient): void {
+  const giveUp = client.onKeepaliveTimeout.bind(client);
+  let hasHeardSincePing = false;
+  client.on("message", () => {
+    hasHeardSincePing = true;
+  });
+  client.on("packetsend", ({ cmd }) => {
+    if (cmd === "pingreq") hasHeardSincePing = false;
+  });
+  client.onKeepaliveTimeout = () => (hasHeardSincePing ? client.sendPing() : giveUp());
 }
 
 const optionsOf = (

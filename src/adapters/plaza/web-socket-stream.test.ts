@@ -177,6 +177,27 @@ test("a broker that is silent for 45 s is given up", async () => {
   expect(vi.getTimerCount()).toBe(0);
 });
 
+test("a broker whose answer to a ping waits behind other messages is not given up", async () => {
+  const alice = await join();
+  vi.advanceTimersByTime(30_000);
+  for (let count = 0; count < 4; count++) {
+    const heard = alice.heard.length;
+    alice.says({
+      cmd: "publish",
+      topic: "nara/a",
+      payload: "x",
+      qos: 0,
+      dup: false,
+      retain: false,
+    });
+    await vi.waitUntil(() => alice.heard.length > heard, { interval: 1 });
+    vi.advanceTimersByTime(15_000);
+    expect(alice.link.publish("nara/plaza/howdy", bytes("hey"), 0)).toBe(true);
+  }
+  vi.advanceTimersByTime(15_000);
+  expect(await alice.closed).toBe("the plaza stopped answering");
+});
+
 test("leaving waits until QoS 1 is acknowledged, then says DISCONNECT", async () => {
   const alice = await join();
   alice.link.publish("nara/checkpoint/vote", bytes("one"), 1);

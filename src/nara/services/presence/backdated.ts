@@ -4,11 +4,17 @@ import { msOf } from "../../base/nanoseconds.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 
-/** Whether an event is dated well before this nara first heard of its author. */
-export function isBackdated(
-  { clock, keyring }: Pick<ServiceContext, "clock" | "keyring">,
+type Observer = Pick<ServiceContext, "clock" | "keyring">;
+
+/** How long before this nara first heard of its author an event is dated. Negative if it is dated later. */
+export function msBeforeFirstContact(
+  { clock, keyring }: Observer,
   { emitter, tsNs }: SyncEvent,
-): boolean {
+): number {
   const knownForMs = clock.monotonicMs() - (keyring.pinnedAtMs(emitter) ?? 0);
-  return msOf(clock.nowNs() - tsNs) > knownForMs + newForMs;
+  return msOf(clock.nowNs() - tsNs) - knownForMs;
 }
+
+/** Whether an event is dated well before this nara first heard of its author. */
+export const isBackdated = (nara: Observer, event: SyncEvent): boolean =>
+  msBeforeFirstContact(nara, event) > newForMs;

@@ -4,7 +4,7 @@
  */
 
 import { setNewest } from "../../base/bounded-map.ts";
-import { msOf, nsOfMs, nsOfS, nsPerS, secondsOf } from "../../base/nanoseconds.ts";
+import { nsOfMs, nsOfS, nsPerS, secondsOf } from "../../base/nanoseconds.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
 import { eventKinds } from "../../events/event-kinds.ts";
 import type { ObservationPayload } from "../../events/observation.ts";
@@ -16,7 +16,7 @@ import type { LifeRecord } from "../../neighbours/life-record.ts";
 import { maxNeighbours, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import { missingAfterNs } from "../../projections/online-status.ts";
 import type { EmitEventOptions } from "../../runtime/service.ts";
-import { isBackdated } from "./backdated.ts";
+import { isBackdated, msBeforeFirstContact } from "./backdated.ts";
 import {
   type HeardRestart,
   type PresenceReport,
@@ -188,11 +188,8 @@ export function createReports(
   };
 
   /** Whether this nara first heard of the author by this hey_there. */
-  const isFirstContact = ({ kind, emitter, tsNs }: SyncEvent): boolean => {
-    const knownForMs = clock.monotonicMs() - (nara.keyring.pinnedAtMs(emitter) ?? 0);
-    const ageMs = msOf(clock.nowNs() - tsNs);
-    return kind === "hey-there" && Math.abs(ageMs - knownForMs) < maxTransitMs;
-  };
+  const isFirstContact = (event: SyncEvent): boolean =>
+    event.kind === "hey-there" && Math.abs(msBeforeFirstContact(nara, event)) < maxTransitMs;
 
   /**
    * Whether the ledger may still receive what others have reported about naras that were here
