@@ -54,8 +54,8 @@ export interface PlazaClientLimits {
   /** Bytes that may wait for all slow readers of the plaza and the villages together. Each may have `readAheadBytes` more. */
   readonly maxQueuedBytesOfAll: number;
   /**
-   * While more bytes wait for a reader, it misses the messages that others publish above their shares. A link
-   * with 50 KB a second carries this in five seconds.
+   * While more bytes wait for a reader, it misses the messages that others publish above their shares. Up to
+   * 2 MB more may wait in the buffers of the system.
    */
   readonly behindAboveBytes: number;
   /** Where the broker can wait, it is paused while more bytes than this wait for a reader. */

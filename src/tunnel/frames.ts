@@ -289,7 +289,8 @@ function encodeHead(
   return bytes;
 }
 
-function lengthOfHead(head: RequestHead | ResponseHead): number {
+/** Bytes of the head in a frame. */
+export function lengthOfHead(head: RequestHead | ResponseHead): number {
   const start =
     "status" in head ? 2 : 4 + head.method.length + head.authority.length + head.target.length;
   return head.fields.reduce(

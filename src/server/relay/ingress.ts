@@ -145,7 +145,7 @@ function forwardToNara(parts: IngressParts, request: IncomingMessage, response: 
   const targetNara = parts.naraAt(head.authority.toLowerCase());
   if (targetNara === undefined) return refuse(421, "nobody has this address");
   const requester = { via: "mesh address", source: parts.sourceOf(request) } as const;
-  const channel = takeChannel(targetNara, head.target, requester, parts.requestBudgets);
+  const channel = takeChannel(targetNara, head, requester, parts.requestBudgets);
   if (!channel.ok) {
     const { status, retryAfterS } = refusalStatus[channel.refusal];
     return refuse(status, channel.refusal, retryAfterS);

@@ -44,6 +44,9 @@ export const meshLimits: MeshLimits = {
   callerTimeoutMs: 10_000,
 };
 
+/** A longer head counts as several requests of its source. The head of a signed request has about 400 bytes. */
+export const headBytesPerRequest = 1024;
+
 /** Memory that Node and `ws` need for each unsent frame, besides its bytes. */
 export const unsentFrameBytes = 256;
 /**

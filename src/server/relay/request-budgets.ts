@@ -2,13 +2,14 @@
  * Limits how many requests each nara of this relay gets: from one source, and from all sources
  * together.
  */
+import { lengthOfHead, type RequestHead } from "../../tunnel/frames.ts";
 import { streamLimits } from "../../tunnel/streams.ts";
 import { maxLongRequests } from "../../tunnel/whole-bodies.ts";
 import { type ClientCounter, createClientCounter, sharedPlaces } from "../entry/client-counter.ts";
 import { createLongTransferCounter, type LongTransferCounter } from "../entry/long-transfers.ts";
 import { createSourceCodes, type NetworkSource } from "../entry/sources.ts";
 import { createBudgets, createRateBudgets, createSourceBudgets, sourceFor } from "./budgets.ts";
-import { type MeshLimits, maxExchanges, maxNames } from "./limits.ts";
+import { headBytesPerRequest, type MeshLimits, maxExchanges, maxNames } from "./limits.ts";
 
 /** Who sends a request. */
 export interface Requester {
@@ -31,11 +32,11 @@ export interface RequestBudgets {
   /** Takes one request to a nara from the budgets. Returns the reason if there are too many. */
   refusalOf(
     name: string,
-    target: string,
+    head: RequestHead,
     requester: Requester,
   ): "too many requests" | "too many requests from one source" | undefined;
   /** Takes one request only from the budget of the source. For naras at another relay. */
-  takeFromSource(name: string, target: string, source: NetworkSource): boolean;
+  takeFromSource(name: string, head: RequestHead, source: NetworkSource): boolean;
   exchangesOf(name: string): ExchangeCounters;
   /** The code by which naras limit their work for callers without a name (sources.ts). */
   codeOf(source: NetworkSource): string;
@@ -56,20 +57,23 @@ export function createRequestBudgets(limits: MeshLimits, nowMs: () => number): R
       long: createLongTransferCounter(sharedPlaces(maxLongRequests)),
     }),
   });
-  const takeFromSource: RequestBudgets["takeFromSource"] = (name, target, source) =>
-    ofSources.take(sourceFor(`${name} ${kindOf(target)}`, source));
+  const takeFromSource: RequestBudgets["takeFromSource"] = (name, head, source) =>
+    ofSources.take(sourceFor(`${name} ${kindOf(head)}`, source), costOf(head));
   return {
     takeFromSource,
     exchangesOf: exchanges.of,
     codeOf: createSourceCodes(),
-    refusalOf: (name, target, { via, source }) => {
+    refusalOf: (name, head, { via, source }) => {
       // Takes from the source's budget first, so that refused requests take nothing from others.
-      if (!takeFromSource(name, target, source)) return "too many requests from one source";
-      const isLeft = ofAll.of(`${name} ${kindOf(target)} ${via}`).take(1);
+      if (!takeFromSource(name, head, source)) return "too many requests from one source";
+      const isLeft = ofAll.of(`${name} ${kindOf(head)} ${via}`).take(1);
       return isLeft ? undefined : "too many requests";
     },
   };
 }
 
+/** Heads are not limited by the window of a tunnel, so long ones could fill a slow link. */
+const costOf = (head: RequestHead): number => Math.ceil(lengthOfHead(head) / headBytesPerRequest);
+
 /** Pings have a budget of their own, because others use them to check whether a nara is there. */
-const kindOf = (target: string): string => (target === "/ping" ? "ping" : "request");
+const kindOf = ({ target }: RequestHead): string => (target === "/ping" ? "ping" : "request");

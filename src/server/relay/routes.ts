@@ -73,7 +73,7 @@ export function createRoutes(parts: RoutesParts): Routes {
     exchange: Exchange,
     requester: Requester,
   ): ExchangeListener => {
-    const channel = takeChannel(targetNara, head.target, requester, requestBudgets);
+    const channel = takeChannel(targetNara, head, requester, requestBudgets);
     return channel.ok
       ? forwardRequest(head, exchange, channel.value, answeredSince(nowMs()))
       : refuse(exchange, channel.refusal);
@@ -97,7 +97,7 @@ export function createRoutes(parts: RoutesParts): Routes {
       return bufferUntilDecided(
         bus.isRegistered(authority).then((isRegistered) => () => {
           if (!isRegistered) return egress(name, source, head, exchange);
-          if (!requestBudgets.takeFromSource(authority, head.target, source))
+          if (!requestBudgets.takeFromSource(authority, head, source))
             return refuse(exchange, "too many requests from one source");
           const exchanges = requestBudgets.exchangesOf(authority);
           const channel = reserveExchange(bus.openerFor(authority), exchanges, source);

@@ -34,18 +34,14 @@ export type RequestRefusal =
   | "too many requests from one source"
   | "too many exchanges";
 
-/**
- * Takes one request from the budgets and returns the channel to the nara, for this request only.
- *
- * @param target path and query.
- */
+/** Takes one request from the budgets and returns the channel to the nara, for this request only. */
 export function takeChannel(
   targetNara: TargetNara,
-  target: string,
+  head: RequestHead,
   requester: Requester,
   budgets: RequestBudgets,
 ): Outcome<NaraChannel, RequestRefusal> {
-  const refusal = budgets.refusalOf(targetNara.name, target, requester);
+  const refusal = budgets.refusalOf(targetNara.name, head, requester);
   if (refusal !== undefined) return refuse(refusal);
   const channel = targetNara.channel();
   if (channel === undefined) return refuse("this nara is away");

@@ -24,8 +24,10 @@ export const ItsLife = (props: ItsLifeProps) => {
 };
 
 const Life = (props: ItsLifeProps & { readonly life: LifeView }) => {
-  const { now } = usePage();
+  const { client, now } = usePage();
   const texts = useTexts(lifeTexts);
+  const shownName = () =>
+    props.name === client.view.me.name ? texts.itself : <bdi>{props.name}</bdi>;
   const days = () => awakeDays(props.life.online, now());
   const barrio = () => (props.barrio?.name === "" ? undefined : props.barrio);
   const friends = () => props.life.bestFriends;
@@ -61,7 +63,7 @@ const Life = (props: ItsLifeProps & { readonly life: LifeView }) => {
               🪜
             </span>
             <span>
-              {texts.place(props.life.place, (words) => (
+              {texts.place<JSX.Element>(shownName(), props.life.place, (words) => (
                 <Link view="clout">{words}</Link>
               ))}
             </span>

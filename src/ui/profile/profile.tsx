@@ -117,6 +117,9 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
               ? texts.character(looks().personality)
               : texts.unknownCharacter}
           </p>
+          <Show when={online() === "ONLINE" && looks() !== neighbour()}>
+            <p class="help">{texts.greyUntilNewspaper}</p>
+          </Show>
           <p class="portrait-state">
             <OnlineStatus online={online()} />
             <Show when={online() === "ONLINE" && isCharacterKnown(neighbour())}>

@@ -43,12 +43,14 @@ export const AlbumSheet = () => {
         <p class="help trouble">{texts.notStored}</p>
       </Show>
       <Show when={isStored() && count() === 0}>
-        <p class="empty">
+        <div class="empty">
           <span aria-hidden="true">📔</span>
-          {texts.empty((words) => (
-            <Link view="post">{words}</Link>
-          ))}
-        </p>
+          <div>
+            {texts.empty((words) => (
+              <Link view="post">{words}</Link>
+            ))}
+          </div>
+        </div>
       </Show>
       <ul class="souvenirs" aria-label={texts.list}>
         <For each={kept.souvenirs.slice(0, shown())}>{(one) => <Card souvenir={one} />}</For>

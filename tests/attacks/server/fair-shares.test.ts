@@ -69,10 +69,14 @@ test("a nara can tell the sources of its callers apart, but callers cannot choos
 test("an IPv6 /48 cannot use up more than half of what a nara answers", () => {
   const questions = createRequestBudgets(meshLimits, () => 0);
   const ask = (address: string) =>
-    questions.refusalOf("alice", "/ping", {
-      via: "mesh address",
-      source: sourceOfAddress(address),
-    });
+    questions.refusalOf(
+      "alice",
+      { method: "GET", authority: "a", target: "/ping", fields: [] },
+      {
+        via: "mesh address",
+        source: sourceOfAddress(address),
+      },
+    );
   for (let count = 0; count < 2_000; count++) ask(`2001:db8:1:${count.toString(16)}::1`);
   const others = Array.from({ length: meshLimits.requestBurst / 2 }, () => ask("203.0.113.8"));
   expect(new Set(others)).toEqual(new Set([undefined]));

@@ -9,8 +9,12 @@ export const lifeTexts = {
   teasedMostBy: <Part>(friend: Part) => ["It is teased most by ", friend, "."],
   /** Instead of the name of the friend. */
   yourNara: "your nara",
-  place: <Part>(place: number, cloutLink: (words: string) => Part) => [
-    "Your nara thinks it is ",
+  /** Instead of the name, on the page of my nara. */
+  itself: "itself",
+  place: <Part>(name: Part, place: number, cloutLink: (words: string) => Part) => [
+    "Your nara puts ",
+    name,
+    " ",
     cloutLink(`${ordinal(place)} in the village`),
     ".",
   ],

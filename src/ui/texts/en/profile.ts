@@ -19,6 +19,8 @@ export const profileTexts = {
     return `It is ${first}, ${second} and ${third}.`;
   },
   unknownCharacter: "Your nara does not know its character yet.",
+  greyUntilNewspaper:
+    "Your nara has not seen its colours yet, so it is grey on the hill. This takes up to five minutes.",
   badges: "Badges",
   keyConflicts: (count: number) =>
     `Another nara used this name with a different key ${count === 1 ? "once" : `${count} times`}. It was rejected.`,

@@ -7,8 +7,11 @@ export const life: typeof lifeTexts = {
   teasesMost: (friend) => ["Le hace bromas sobre todo a ", friend, "."],
   teasedMostBy: (friend) => ["Quien más bromas le hace es ", friend, "."],
   yourNara: "tu nara",
-  place: (place, cloutLink) => [
-    "Tu nara cree que ocupa ",
+  itself: "él mismo",
+  place: (name, place, cloutLink) => [
+    "Tu nara cree que ",
+    name,
+    " ocupa ",
     cloutLink(`el puesto ${place} de la aldea`),
     ".",
   ],

@@ -14,6 +14,8 @@ export const profile: typeof profileTexts = {
   character: (personality) =>
     `Es ${new Intl.ListFormat("es").format(common.character(personality))}.`,
   unknownCharacter: "Tu nara aún no conoce su carácter.",
+  greyUntilNewspaper:
+    "Tu nara aún no ha visto sus colores, así que se ve gris en la colina. Eso tarda hasta cinco minutos.",
   badges: "Insignias",
   keyConflicts: (count) =>
     `Otro nara usó este nombre con otra clave ${count === 1 ? "una vez" : `${count} veces`}. Fue rechazado.`,
