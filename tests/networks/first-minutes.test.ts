@@ -174,3 +174,18 @@ test("a nara counts an uptime from a hey_there that came shortly before its own 
   const nowS = Number(clock.nowNs() / 1_000_000_000n);
   expect(ana.runtime.projections.uptimes.uptimeOf("bob", nowS)).toBe(180);
 });
+
+test("uptime counts from the hey_there, also if another event follows it at once", async () => {
+  const { clock, join, broker } = createNetwork();
+  const ana = join("ana", { meshIp: "10.0.0.1" });
+  await clock.pass({ seconds: 21 });
+  const bob = inventedNara("bob", realCrypto);
+  broker.inject(heyThereTopic, bob.heyThere(clock.nowNs()));
+  for (let minute = 0; minute < 7; minute++) {
+    await clock.pass({ ms: 100 });
+    broker.inject("nara/plaza/social", bob.signOfLife(clock.nowNs()));
+    await clock.pass({ minutes: 1 });
+  }
+  const atS = Number(clock.nowNs() / 1_000_000_000n);
+  expect(ana.runtime.projections.uptimes.uptimeOf("bob", atS)).toBeGreaterThanOrEqual(7 * 60);
+});

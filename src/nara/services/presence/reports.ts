@@ -209,10 +209,10 @@ export function createReports(
 
   /**
    * The time of the first hey_there after a nara's last chau, if that is after the last reported change. The
-   * report of its absence may have arrived minutes after its return.
+   * report of its absence may have arrived minutes after its return. Without any reported change, only a
+   * hey_there since the start of this nara counts.
    */
-  const returnAfter = (name: string, changedNs: bigint | undefined): bigint | undefined => {
-    if (changedNs === undefined) return undefined;
+  const returnAfter = (name: string, changedNs = startedNs): bigint | undefined => {
     const leftNs = latestEventNs(state, "chau", name);
     return oldestFirst(ledger.targeting("hey-there", name)).find(
       ({ tsNs }) => tsNs > changedNs && tsNs > leftNs,
@@ -289,13 +289,14 @@ export function createReports(
     // A nara is online when it asks for a checkpoint. The reference only counts changes after it.
     const changedNs = uptimes.lastChangeNs(name);
     const isSinceCheckpoint = checkpointNs > startedNs && changedNs === undefined;
+    const returnedNs = presence === "ONLINE" ? returnAfter(name, changedNs) : undefined;
     // A hey_there shows that a nara has just started. Others may have been here for long.
-    const isNews = presence === "OFFLINE" || latest.kind === "hey-there" || isSinceCheckpoint;
+    const hasJustStarted = latest.kind === "hey-there" || (returnedNs ?? 0n) > startedNs;
+    const isNews = presence === "OFFLINE" || hasJustStarted || isSinceCheckpoint;
     if (!isNews && mayLearnMore()) return;
     // An old event does not prove that the neighbour has been online since then. It may have crashed.
     const isOld = clock.nowNs() - latest.tsNs > missingAfterNs;
     if (presence === "ONLINE" && isOld && !isSinceCheckpoint) return;
-    const returnedNs = presence === "ONLINE" ? returnAfter(name, changedNs) : undefined;
     const atNs = isSinceCheckpoint ? checkpointNs + nsPerS : (returnedNs ?? latest.tsNs);
     reportChange(name, presence, atNs);
   };
