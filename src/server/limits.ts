@@ -54,7 +54,7 @@ export interface PlazaClientLimits {
   /** Bytes that may wait for all slow readers of the plaza and the villages together. Each may have `readAheadBytes` more. */
   readonly maxQueuedBytesOfAll: number;
   /**
-   * While more bytes wait for a reader, it misses the messages that others publish above their shares. Up to
+   * While more than this many bytes wait for a reader, it misses the messages that others publish above their shares. Up to
    * 2 MB more may wait in the buffers of the system.
    */
   readonly behindAboveBytes: number;

@@ -268,7 +268,8 @@ async function startWith(
   const fileParts = { clock, crypto, log: parts.log, residents: identities, hasOwnPlaza };
   const uptimes = createResidentUptimes({
     ...fileParts,
-    // Only a tunnel proves a name, but a page with a tunnel may connect to the broker directly.
+    // A page depends on this server only if it uses both its tunnel and its plaza proxy. Only the tunnel
+    // proves the name.
     dependentNames: () => {
       const onPlaza = new Set(plaza.senderNames?.());
       return (mesh?.visitorNames() ?? []).filter((name) => onPlaza.has(name));

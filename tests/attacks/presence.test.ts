@@ -599,3 +599,19 @@ test("a nara that was only recommended cannot make itself older with a backdated
   }
   expect(alice.neighbour("liar")?.life.startTimeS).toBe(arrivedS);
 });
+
+test("a backdated hey_there gives a new key no uptime", async () => {
+  const { crypto, network, residents } = await startResidents(1);
+  const { broker, clock } = network;
+  await clock.pass({ hours: 2 });
+  const liar = inventedNara("liar", crypto);
+  broker.inject("nara/plaza/hey_there", liar.heyThere(clock.nowNs()));
+  await clock.pass({ ms: 1 });
+  const backdated = decodeSyncEvent(fromUtf8(liar.heyThere(clock.nowNs() - nsOfS(3600n))));
+  if (!backdated.ok) throw new Error(backdated.refusal);
+  for (const { runtime } of residents) {
+    const taken = runtime.intake.take([backdated.value], { path: "zine", from: "liar" });
+    await Promise.all([taken, clock.pass({ minutes: 1 })]);
+    expect(runtime.projections.uptimes.uptimeOf("liar", secondsOf(clock.nowNs()))).toBe(60);
+  }
+});

@@ -20,7 +20,7 @@ export interface UpstreamConnection {
   whyClosed(): { readonly closeReason: CloseReason; readonly packet?: Buffer };
 }
 
-/** Lets a broker spare slow readers the messages of a flood. */
+/** Tells the broker whether a client publishes too much or reads too slowly. */
 export interface ClientLoad {
   /** Whether the client has just published more than the share of its source. */
   isAboveShare(): boolean;

@@ -308,7 +308,7 @@ test("a slow reader misses the messages of a flood, and gets all others", async 
   alice.send(publishPacket("nara/plaza/chau"));
   alice.send(publishPacket("nara/plaza/howdy"));
   await waitUntil(() => topicsHeard(alice).length > 100);
-  expect(lines).toEqual([]);
+  expect(lines).toMatchObject([{ text: expect.stringMatching(/^slow.* misses the messages/) }]);
   slowReader.socket.resume();
   await waitUntil(() => topicsHeard(slowReader).includes("nara/plaza/chau"));
   expect(topicsHeard(slowReader).length).toBeLessThan(100);

@@ -49,6 +49,8 @@ export function startEmbeddedPlaza(parts: EmbeddedPlazaParts): EmbeddedPlaza {
   const loads = new WeakMap<object, ClientLoad>();
   /** The payloads that clients have published above their shares. */
   const floodPayloads = new WeakSet<object>();
+  /** The log names each reader that misses messages only once. */
+  const loggedReaders = new WeakSet<object>();
   let restarts: number[] = [];
 
   const startBroker = async (): Promise<Aedes> => {
@@ -60,7 +62,8 @@ export function startEmbeddedPlaza(parts: EmbeddedPlazaParts): EmbeddedPlaza {
       drainTimeout: 5_000,
       maxTopicLevels: 8,
       maxClientsIdLength: 256,
-      // Otherwise one address could publish more than a weak link carries, and get its reader disconnected.
+      // These two hooks authorize nothing. The first marks messages above a source's share. The second
+      // skips them for readers that are behind, so that those stay connected.
       authorizePublish(client, { payload }, done) {
         const isFlood = client !== null && loads.get(client.conn)?.isAboveShare();
         if (isFlood && typeof payload !== "string") floodPayloads.add(payload);
@@ -68,7 +71,13 @@ export function startEmbeddedPlaza(parts: EmbeddedPlazaParts): EmbeddedPlaza {
       },
       authorizeForward(client, packet) {
         const isFlood = typeof packet.payload !== "string" && floodPayloads.has(packet.payload);
-        return isFlood && loads.get(client.conn)?.isBehind() ? null : packet;
+        if (!isFlood || !loads.get(client.conn)?.isBehind()) return packet;
+        if (!loggedReaders.has(client)) {
+          loggedReaders.add(client);
+          const text = `${client.id} reads too slowly, and misses the messages of a flood`;
+          parts.sharedLimits.log({ level: "warn", service: "plaza", text });
+        }
+        return null;
       },
     });
     // All sessions are clean, so the store has no messages to clear. But it would create a queue for each

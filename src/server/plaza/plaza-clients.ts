@@ -24,7 +24,7 @@ export interface PlazaClients {
   admit(client: ClientConnection): void;
   /** Clients that are connected now. */
   count(): number;
-  /** The names in which these clients have spoken. Nothing proves them. */
+  /** The sender names in these clients' messages. They are not verified. */
   senderNames(): readonly string[];
   /** Disconnects all clients. Clients that connect later are refused with the same reason. */
   closeAll(closeReason: CloseReason): void;
@@ -48,7 +48,7 @@ export function createPlazaClients(parts: PlazaClientsParts): PlazaClients {
   const limits = parts.limits ?? plazaClientLimits;
   const clock = createSystemClock();
   const nowMs = (): number => clock.monotonicMs();
-  /** With the names in which each client has spoken. */
+  /** With the sender names in each client's messages. */
   const sessions = new Map<ClientSession, readonly string[]>();
   const { packetsOfSources, bytesOfSources, limitUnfinished, limitSlowReader, log } =
     parts.sharedLimits;

@@ -81,7 +81,7 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
     () => !isCharacterKnown(neighbour()) && neighbour().name,
     (name) => findElsewhere(name, client),
   );
-  /** A nara that fell asleep before mine started has sent it no looks and no character. */
+  /** My nara lacks the looks and the character of a nara that has not sent it a howdy or a newspaper yet. */
   const looks = (): NeighbourView => {
     const known = neighbour();
     const other = elsewhere.state === "ready" ? elsewhere().nara : undefined;
@@ -89,6 +89,8 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
     if (isCharacterKnown(known) || !isSame) return known;
     return { ...known, id: other.id, aura: other.aura, personality: other.personality };
   };
+  const hasLooksFromElsewhere = (): boolean =>
+    isCharacterKnown(looks()) && !isCharacterKnown(neighbour());
   const online = () => shownOnline(neighbour(), client.view);
   /** "all abuzz, copies bob's style". */
   const mood = (): string => {
@@ -117,7 +119,7 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
               ? texts.character(looks().personality)
               : texts.unknownCharacter}
           </p>
-          <Show when={online() === "ONLINE" && looks() !== neighbour()}>
+          <Show when={online() === "ONLINE" && hasLooksFromElsewhere()}>
             <p class="help">{texts.greyUntilNewspaper}</p>
           </Show>
           <p class="portrait-state">

@@ -88,7 +88,7 @@ export function createGossip(parts: GossipParts): Gossip {
     ): Promise<Outcome<void, AskRefusal>> => {
       const answer = await nara.mesh.client.exchangeZine(name, contents);
       if (!answer.ok) {
-        nara.log.info(`${name} did not accept the zine: ${answer.refusal.why}`);
+        nara.log.info(`${name} refuses the zine: ${answer.refusal.why}`);
         return answer;
       }
       await takeZine(answer.value, {

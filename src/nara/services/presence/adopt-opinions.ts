@@ -56,7 +56,7 @@ function restartsProvedByOwnChau(state: PresenceState, believed: number): number
   );
 }
 
-/** The stored life of a nara, or the restarts in the ledger if these are more. A stored start time always stays. */
+/** Returns the stored life. If the ledger shows more restarts, it uses these, but keeps the stored start time. */
 export function lifeFactsOf(state: Pick<PresenceState, "nara">, name: string): LifeFacts {
   const { opinions } = state.nara.projections;
   const { startTimeS, lastRestartS } = opinions.opinionOf(name, nowS(state));

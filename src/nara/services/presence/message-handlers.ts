@@ -146,9 +146,10 @@ export function createMessageHandlers(
    * (docs/protocol/events-and-ledger.md §4, Batch order)
    */
   const isAboutPresent = (event: SyncEvent, { source }: EventArrival): boolean => {
-    // An old event must not be the first sight of a nara that was only recommended, because it may be backdated.
-    if (source.path === "plaza")
-      return isRecent(event) || neighbourhood.get(event.emitter)?.life.online !== "";
+    // An old event may be backdated, so it must not be the first sight of a nara that was only recommended.
+    // `markOnline` already ignores old events of naras that are not known at all.
+    const isOnlyRecommended = neighbourhood.get(event.emitter)?.life.online === "";
+    if (source.path === "plaza") return isRecent(event) || !isOnlyRecommended;
     const isPassedOn = source.path === "zine" || source.path === "direct";
     return isPassedOn && event.emitter !== me.name && isRecent(event);
   };

@@ -210,12 +210,15 @@ export function createReports(
   /**
    * The time of the first hey_there after a nara's last chau, if that is after the last reported change. The
    * report of its absence may have arrived minutes after its return. Without any reported change, only a
-   * hey_there since the start of this nara counts.
+   * hey_there since the start of this nara counts, unless it is backdated.
    */
-  const returnAfter = (name: string, changedNs = startedNs): bigint | undefined => {
+  const firstHeyThereAfter = (name: string, changedNs: bigint | undefined): bigint | undefined => {
     const leftNs = latestEventNs(state, "chau", name);
     return oldestFirst(ledger.targeting("hey-there", name)).find(
-      ({ tsNs }) => tsNs > changedNs && tsNs > leftNs,
+      (event) =>
+        event.tsNs > (changedNs ?? startedNs) &&
+        event.tsNs > leftNs &&
+        (changedNs || !isBackdated(nara, event)),
     )?.tsNs;
   };
 
@@ -289,7 +292,7 @@ export function createReports(
     // A nara is online when it asks for a checkpoint. The reference only counts changes after it.
     const changedNs = uptimes.lastChangeNs(name);
     const isSinceCheckpoint = checkpointNs > startedNs && changedNs === undefined;
-    const returnedNs = presence === "ONLINE" ? returnAfter(name, changedNs) : undefined;
+    const returnedNs = presence === "ONLINE" ? firstHeyThereAfter(name, changedNs) : undefined;
     // A hey_there shows that a nara has just started. Others may have been here for long.
     const hasJustStarted = latest.kind === "hey-there" || (returnedNs ?? 0n) > startedNs;
     const isNews = presence === "OFFLINE" || hasJustStarted || isSinceCheckpoint;

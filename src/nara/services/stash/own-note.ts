@@ -202,7 +202,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     }
     const read = readNote(opened.value, me.id, given.storedAtS);
     if (!read.ok) {
-      nara.log.info(`what ${from.name} sent back is not the note of this nara: ${read.refusal}`);
+      nara.log.info(`${from.name} sent an invalid note: ${read.refusal}`);
       return;
     }
     const copy = read.value;
