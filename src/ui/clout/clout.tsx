@@ -184,6 +184,9 @@ const Changes = (props: { readonly changes: CloutStep["changes"]; readonly isMin
           )}
         </For>
       </ul>
+      <Show when={props.changes.some(({ isReport }) => isReport)}>
+        <p class="help">{texts.reportsAddUp}</p>
+      </Show>
     </Show>
   );
 };

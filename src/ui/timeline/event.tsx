@@ -82,10 +82,10 @@ const EventContent = (props: { readonly event: EventView }) => {
           {proofText(texts, props.event)} {arrivalText(texts, props.event.arrival)}
         </p>
       </section>
-      <Show when={thoughts().length > 0}>
+      <Show when={thoughts().length > 0 || props.event.effects.length === 0}>
         <section aria-labelledby="event-effects-title">
           <h3 id="event-effects-title">{texts.effectsTitle}</h3>
-          <p>{thoughts().join(" ")}</p>
+          <p>{thoughts().join(" ") || texts.noEffects}</p>
         </section>
       </Show>
       <details class="event-source">

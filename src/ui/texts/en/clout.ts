@@ -42,6 +42,8 @@ export const cloutTexts = {
   },
   noChanges: "Nothing has changed its clout yet.",
   changes: "What changed the opinion of your nara most:",
+  reportsAddUp:
+    "Each report that your nara hears counts. So a postcard is worth more once neighbours have told of it.",
   estimated: "Your nara guesses this from its own memories and the characters of its neighbours.",
   changedWhen: (times: number, ago: string) =>
     times > 1 ? `${times} times, last ${ago}.` : `${ago}.`,

@@ -21,6 +21,7 @@ export const eventTexts = {
     sync: (from: string) => `${from} told it when your nara asked for news.`,
     import: "It comes from a file or another device.",
   },
+  noEffects: "This event changes none of its opinions.",
   effectsTitle: "What your nara thinks now",
   thoughts: {
     isOnline: (name: string) => `${name} is online.`,

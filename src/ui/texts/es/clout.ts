@@ -36,6 +36,8 @@ export const clout: typeof cloutTexts = {
   },
   noChanges: "Nada ha cambiado su fama todavía.",
   changes: "Lo que más cambió la opinión de tu nara:",
+  reportsAddUp:
+    "Cuenta cada testimonio que tu nara oye. Por eso una postal vale más cuando los vecinos hablan de ella.",
   estimated: "Tu nara lo calcula con sus propios recuerdos y el carácter de sus vecinos.",
   changedWhen: (times, ago) => (times > 1 ? `${times} veces, la última ${ago}.` : `${ago}.`),
   reportedWhen: (reports, ago) => `– ${reports} testimonios como este, el último ${ago}.`,

@@ -21,6 +21,7 @@ export const event: typeof eventTexts = {
     sync: (from) => `${from} lo contó cuando tu nara pidió noticias.`,
     import: "Viene de un archivo o de otro dispositivo.",
   },
+  noEffects: "Este evento no cambia ninguna de sus opiniones.",
   effectsTitle: "Qué piensa ahora tu nara",
   thoughts: {
     isOnline: (name) => `${name} está en línea.`,
