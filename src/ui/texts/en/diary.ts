@@ -55,7 +55,7 @@ export const diaryTexts = {
     "social stash-stored": (name: string) => `${name} keeps your note`,
     seen: (name: string) => `${name} came across you`,
   },
-  playedWith: (name: string) => `you and ${name} played a game of rock-paper-scissors`,
+  playedWith: (name: string) => `you and ${name} played rock-paper-scissors`,
   youNoticed: "you noticed it",
   notSigned: "not signed",
   notSignedMeaning: "Another nara told it. Its author did not sign it.",

@@ -50,7 +50,7 @@ export const diary: typeof diaryTexts = {
     "social stash-stored": (name) => `${name} guarda tu nota`,
     seen: (name) => `${name} se cruzó contigo`,
   },
-  playedWith: (name) => `jugaste una partida de piedra, papel o tijera con ${name}`,
+  playedWith: (name) => `jugaste a piedra, papel o tijera con ${name}`,
   youNoticed: "tú lo notaste",
   notSigned: "sin firma",
   notSignedMeaning: "Lo contó otro nara. Su autor no lo firmó.",
