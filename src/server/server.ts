@@ -106,7 +106,7 @@ interface ServerPlaza {
   readonly plaza: Plaza;
   readonly addresses: readonly string[];
   admit(client: ClientConnection): void;
-  /** Only a remote plaza has it: the names in which the clients of its proxy have spoken. */
+  /** The sender names in the messages of the proxy's clients. Only a remote plaza has this function. */
   senderNames?(): readonly string[];
   /** Replaces the broker. Returns false if it runs elsewhere, or broke too often. */
   restart(reason: string): boolean;

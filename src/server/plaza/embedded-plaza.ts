@@ -45,11 +45,11 @@ export function startEmbeddedPlaza(parts: EmbeddedPlazaParts): EmbeddedPlaza {
   const limits = parts.limits ?? plazaClientLimits;
   const closeReasons = new WeakMap<Duplex, CloseReason>();
   const streams = new Set<Duplex>();
-  /** By the broker's end of each connection. */
+  /** The load of each client. The key is the broker's end of its connection. */
   const loads = new WeakMap<object, ClientLoad>();
   /** The payloads that clients have published above their shares. */
   const floodPayloads = new WeakSet<object>();
-  /** The log names each reader that misses messages only once. */
+  /** Readers that have missed messages. Each one is logged only once. */
   const loggedReaders = new WeakSet<object>();
   let restarts: number[] = [];
 

@@ -48,7 +48,7 @@ export function createPlazaClients(parts: PlazaClientsParts): PlazaClients {
   const limits = parts.limits ?? plazaClientLimits;
   const clock = createSystemClock();
   const nowMs = (): number => clock.monotonicMs();
-  /** With the sender names in each client's messages. */
+  /** Each session, with the sender names in its client's messages. */
   const sessions = new Map<ClientSession, readonly string[]>();
   const { packetsOfSources, bytesOfSources, limitUnfinished, limitSlowReader, log } =
     parts.sharedLimits;

@@ -10,8 +10,8 @@ import type { villageLimits } from "../limits.ts";
 import { type Residents, type ResidentsParts, startResidents } from "../residents/residents.ts";
 
 /**
- * The residents of a village only need to know who is there. It must be the smallest memory, because only
- * then do they ignore whom a howdy recommends (services/presence/message-handlers.ts).
+ * The residents of a village only need to know who is there. They must have the smallest memory.
+ * With a larger one, they would remember the naras that a howdy recommends (services/presence/message-handlers.ts).
  */
 export const villageMemory: MemoryProfile = {
   ...memoryProfile("custom"),

@@ -44,7 +44,7 @@ export const meshLimits: MeshLimits = {
   callerTimeoutMs: 10_000,
 };
 
-/** A longer head counts as several requests of its source. The head of a signed request has about 400 bytes. */
+/** A request head above this size counts as several requests of its source. The head of a signed request has about 400 bytes. */
 export const headBytesPerRequest = 1024;
 
 /** Memory that Node and `ws` need for each unsent frame, besides its bytes. */

@@ -86,7 +86,7 @@ export function watchForSleep({
   };
 }
 
-/** The naras outside of the server that a resident can call, those that it has seen last first. */
+/** The naras outside of the server that a resident can call. The most recently seen come first. */
 function outsidersOf(
   resident: SleepingResident,
   residents: readonly SleepingResident[],

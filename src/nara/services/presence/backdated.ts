@@ -6,7 +6,7 @@ import type { ServiceContext } from "../../runtime/service.ts";
 
 type Observer = Pick<ServiceContext, "clock" | "keyring">;
 
-/** How long before this nara first heard of its author an event is dated. Negative if it is dated later. */
+/** The time from the date of an event until this nara first heard of its author. Negative for later events. */
 export function msBeforeFirstContact(
   { clock, keyring }: Observer,
   { emitter, tsNs }: SyncEvent,
