@@ -74,6 +74,17 @@ test("a message that waited for an id is checked by all rules when the id is kno
   expect(votesAbout(nara, "erin") + votesAbout(nara, "frank")).toBe(0);
 });
 
+test("the id of a checkpoint that has to wait is checked only after the wait", async () => {
+  const nara = await createVotingNara(knownNaras);
+  const event = newSyncEvent("checkpoint", nowNs, checkpointOf(erin, knownNaras.concat(erin)));
+  await nara.receiveFinal({ ...event, tsNs: nowNs - 1n });
+  expect(nara.dropped("id_mismatch")).toBe(0);
+  nara.learnKeyOf(erin);
+  await receiveAnyMessage(nara);
+  expect(nara.dropped("id_mismatch")).toBe(1);
+  expect(nara.chain("erin")).toHaveLength(0);
+});
+
 test("a checkpoint from the future does not wait until its time has come", async () => {
   const nara = await createVotingNara(knownNaras);
   const told = checkpointOf(erin, knownNaras.concat(erin));

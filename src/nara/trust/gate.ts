@@ -57,6 +57,9 @@ export function createEventGate(parts: EventGateParts): EventGate {
   const hasher = createTextHasher();
   const keyBytes = createKeyDecoder();
 
+  const hasCorrectId = ({ id, kind }: SyncEvent, { tsText, content }: SignedText): boolean =>
+    hasher.digestStartsWith(`${tsText}:${kind}:${content}`, id);
+
   /** Makes all checks that are possible before signatures are verified. */
   const prepare = (
     event: SyncEvent,
@@ -64,20 +67,12 @@ export function createEventGate(parts: EventGateParts): EventGate {
     nowNs: bigint,
     slice: BufferSlice,
   ): PreparedEvent => {
-    const kind = kindOf(event);
     const reason = whyNotAccepted(event, isTimeCheckedLast(event, source) ? event.tsNs : nowNs);
     if (reason !== undefined) return { reason };
-    if (kind.isKnownWrong?.(event.payload) === true) return { reason: "invalid" };
-    const signedText: SignedText = {
-      tsText: String(event.tsNs),
-      content: kind.content(event.payload),
-    };
-    if (
-      !hasher.digestStartsWith(`${signedText.tsText}:${event.kind}:${signedText.content}`, event.id)
-    ) {
-      return { reason: "id_mismatch" };
-    }
+    if (kindOf(event).isKnownWrong?.(event.payload) === true) return { reason: "invalid" };
     if (event.kind === "checkpoint") return prepareCheckpoint(event);
+    const signedText = signedTextOf(event);
+    if (!hasCorrectId(event, signedText)) return { reason: "id_mismatch" };
     return isSigned(event)
       ? prepareSigned(event, signedText, source, slice)
       : prepareUnsigned(event, source);
@@ -87,9 +82,9 @@ export function createEventGate(parts: EventGateParts): EventGate {
     // Only the votes that are kept may prove the checkpoint.
     const kept = withoutUnsignedFields(event);
     const votes = votesToVerify(kept.payload, { keyring, hasStanding: standing.hasKey, keyBytes });
-    if (!votes.ok) {
-      return votes.refusal;
-    }
+    if (!votes.ok) return votes.refusal;
+    // A checkpoint that names an unknown id comes again later, so its id is hashed only now.
+    if (!hasCorrectId(event, signedTextOf(event))) return { reason: "id_mismatch" };
     // The signature of the nara that sent a checkpoint proves nothing.
     return {
       event: { ...kept, emitter: "", sig: "" },
@@ -229,6 +224,11 @@ interface SignedText {
   readonly tsText: string;
   readonly content: string;
 }
+
+const signedTextOf = (event: SyncEvent): SignedText => ({
+  tsText: String(event.tsNs),
+  content: kindOf(event).content(event.payload),
+});
 
 /**
  * Whether the time is checked after the signature. This is done for events from the plaza, because
