@@ -113,7 +113,7 @@ test("an old newspaper misleads a newcomer for less than a minute", async () => 
   expect(onlineStates(newcomer).guest).toBe("OFFLINE");
 });
 
-test("within ten minutes, the residents of a new server have checkpoints with true figures", async () => {
+test("after five minutes, the residents of a new server get checkpoints with true figures", async () => {
   const { clock, join, published } = createNetwork();
   const guides = names.map((name) => ({
     name,
@@ -124,17 +124,17 @@ test("within ten minutes, the residents of a new server have checkpoints with tr
     join(name, { meshIp: `10.0.0.${index + 1}`, guides, checkpointSchedule: "early" }),
   );
   const page = join("page", { guides, checkpointSchedule: "when-asked" });
-  await clock.pass({ minutes: 5 });
+  await clock.pass({ seconds: 299 });
   expect(published("nara/checkpoint/propose")).toEqual([]);
-  await clock.pass({ minutes: 5 });
+  await clock.pass({ seconds: 61 });
   for (const { name } of naras) {
     for (const nara of [...naras, page]) {
       const [checkpoint] = chainOf(nara.runtime, name);
       expect(checkpoint?.figures.restarts, `${name} at ${nara.name}`).toBe(0);
       expect(checkpoint?.figures.firstSeenAtMs).toBeGreaterThanOrEqual(startedAtMs);
       expect(checkpoint?.figures.firstSeenAtMs).toBeLessThan(startedAtMs + 10_000);
-      expect(checkpoint?.figures.uptimeS).toBeGreaterThan(7 * 60);
-      expect(checkpoint?.figures.uptimeS).toBeLessThanOrEqual(10 * 60);
+      expect(checkpoint?.figures.uptimeS).toBeGreaterThan(5 * 60 - 10);
+      expect(checkpoint?.figures.uptimeS).toBeLessThanOrEqual(6 * 60);
     }
   }
   expect(chainOf(page.runtime, "page")).toEqual([]);

@@ -91,12 +91,15 @@ const intervalS = 86_400n;
 /** Time between two checks whether a new checkpoint is due (§5). */
 const checkPeriodMs = 900_000;
 /**
- * After nearly eight minutes, naras that started together know from each other's reports when each of them
- * started, so they can vote. A nara that knows no such report does not ask earlier.
+ * After nearly eight minutes, neighbours have reported when a new nara started, so they can vote. A nara
+ * that knows no such report does not ask earlier.
  */
 const maxWaitForFirstReportMs = 470_000;
-/** Time until an early first proposal. Not all naras ask at the same time. */
-const earlyProposalMs = { least: maxWaitForFirstReportMs, spread: 60_000 };
+/**
+ * The checks for an early first proposal. Guides have started together, so they can vote after five minutes. Not
+ * all naras ask at the same time. One that is not ready yet checks again soon, until it is nine minutes old.
+ */
+const earlyChecks = { firstMs: 300_000, spreadMs: 30_000, pauseMs: 60_000, untilS: 540n };
 /** Longest wait before a vote, so that not all naras vote at the same time (§5). */
 const voteJitterMs = 3000;
 /** Number of online neighbours that a proposal needs (§5). */
@@ -361,8 +364,14 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
     };
     const firstCheckMs = (): number => {
       if (parts.schedule !== "early") return checkPeriodMs;
-      return earlyProposalMs.least + Math.floor(nara.random.fraction() * earlyProposalMs.spread);
+      const areGuidesEnough = nara.mesh.guides().length > votesNeeded;
+      const waitMs = areGuidesEnough ? earlyChecks.firstMs : maxWaitForFirstReportMs;
+      return waitMs + Math.floor(nara.random.fraction() * earlyChecks.spreadMs);
     };
+    const nextCheckMs = (): number =>
+      parts.schedule === "early" && nowS() - startedAtS < earlyChecks.untilS
+        ? earlyChecks.pauseMs
+        : checkPeriodMs;
 
     nara.onPlazaOpen(() => {
       if (round !== undefined) endAfterLostConnection();
@@ -391,7 +400,7 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
         });
         nara.after(firstCheckMs(), () => {
           proposeIfDue();
-          nara.every(() => checkPeriodMs, proposeIfDue);
+          nara.every(nextCheckMs, proposeIfDue);
         });
         return accept(undefined);
       },
