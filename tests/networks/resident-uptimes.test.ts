@@ -1,4 +1,4 @@
-/** The uptimes of residents after restarts and crashes of their server, with the help of its files. */
+/** The uptimes of residents and visitors after restarts and crashes of their server, with the help of its files. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -10,6 +10,7 @@ import { bindSoul } from "../../src/nara/identity/soul.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createResidentUptimes } from "../../src/server/residents/resident-uptimes.ts";
+import { createVisitorAbsences } from "../../src/server/residents/visitor-absences.ts";
 import { createVisitors } from "../../src/server/residents/visitors.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 
@@ -39,6 +40,7 @@ function createServer({ hasGuides = true } = {}) {
         dependentNames: () => pages.map(({ name }) => name),
         file: join(folder, "uptimes"),
       }),
+      createVisitorAbsences({ ...parts, file: join(folder, "absences") }),
     ] as const;
   };
   let files: ReturnType<typeof openFiles> | readonly [] = [];
@@ -211,7 +213,7 @@ test("the time after a crash is no uptime, also if only a page has the checkpoin
   const server = createServer();
   const [alice] = await server.start();
   server.openPage("heidi");
-  await server.clock.pass({ seconds: 470 });
+  await server.clock.pass({ seconds: 295 });
   await server.write();
   await server.clock.pass({ seconds: 59 });
   expect(checkpointAboutBob(alice)).toBeDefined();
@@ -220,6 +222,45 @@ test("the time after a crash is no uptime, also if only a page has the checkpoin
   await server.start();
   await server.clock.pass({ minutes: 7 });
   expect(server.wrongUptimes(65)).toEqual([]);
+});
+
+test("an earlier absence of a page is no uptime after a restart, also if no page has the report of it", async () => {
+  const server = createServer();
+  const [alice] = await server.start();
+  await server.clock.pass({ minutes: 1 });
+  const firstVisit = server.openPage("heidi");
+  await server.clock.pass({ minutes: 3 });
+  await Promise.all([firstVisit.stop(), server.clock.pass({ minutes: 3 })]);
+  const secondVisit = server.openPage("heidi");
+  await server.clock.pass({ minutes: 2 });
+  const arrivals = (alice?.memories() ?? []).filter(
+    (event) => event.kind === "observation" && event.payload.online_state === "ONLINE",
+  );
+  await Promise.all([secondVisit.stopWithoutChau(), server.clock.pass({ seconds: 5 })]);
+  await server.stop();
+  const residents = await server.start();
+  for (const { remember } of residents)
+    await Promise.all([remember(arrivals), server.clock.pass({ seconds: 1 })]);
+  const minutesUp = residents.map(({ runtime }) =>
+    Math.round(runtime.projections.uptimes.uptimeOf("heidi", secondsOf(server.clock.nowNs())) / 60),
+  );
+  expect(new Set(minutesUp)).toEqual(new Set([3 + 2]));
+});
+
+test("a long downtime is no uptime of a page that stays open, in its own eyes either", async () => {
+  const server = createServer();
+  await server.start();
+  const page = server.openPage("heidi");
+  await server.clock.pass({ minutes: 12 });
+  await server.stop();
+  await server.clock.pass({ minutes: 30 });
+  const residents = await server.start();
+  await server.clock.pass({ minutes: 8 });
+  const nowS = secondsOf(server.clock.nowNs());
+  for (const { name, runtime } of [...residents, page]) {
+    const minutes = runtime.projections.uptimes.uptimeOf("heidi", nowS) / 60;
+    expect(Math.abs(minutes - (12 + 8)), name).toBeLessThan(1.5);
+  }
 });
 
 test("the time in which the machine sleeps is no uptime and no restart, also after a restart", async () => {

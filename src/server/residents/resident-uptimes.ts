@@ -11,17 +11,17 @@ import { encodeBase64 } from "../../nara/codec/base64.ts";
 import {
   decodeSyncEvent,
   encodeSyncEvent,
-  newSyncEvent,
   type SyncEvent,
   type SyncEventOf,
-  signSyncEvent,
 } from "../../nara/events/sync-event.ts";
 import { oldestFirst } from "../../nara/events/time-order.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
+import type { OnlineState } from "../../nara/identity/looks.ts";
 import { missingAfterNs } from "../../nara/projections/online-status.ts";
 import { stateFilesWrittenEveryMs } from "../limits.ts";
 import type { AskedResident } from "./embedded-naras.ts";
 import { createLineFile } from "./line-file.ts";
+import { createStatusSigner } from "./status-changes.ts";
 
 type WithRuntime = Pick<AskedResident, "runtime">;
 type RememberingResident = Pick<MemoryOwner, "remember"> & WithRuntime;
@@ -53,13 +53,17 @@ export interface ResidentUptimesParts {
   readonly clock: Pick<Clock, "nowNs">;
   readonly crypto: Pick<Crypto, "keyPair">;
   readonly log: Log;
-  /** The first one signs the status changes, because it is a guide if there are any. */
   readonly residents: readonly Identity[];
 }
 
 interface Period {
   readonly fromNs: bigint;
   readonly toNs: bigint;
+}
+
+interface StatusChange {
+  readonly state: OnlineState;
+  readonly atNs: bigint;
 }
 
 interface History {
@@ -88,10 +92,8 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
     const publicKey = encodeBase64(crypto.keyPair(soul.seed).publicKey);
     return history === undefined ? [] : [{ name, id, publicKey, ...history }];
   });
-  const [signer] = residents.map(({ name, soul }) => ({ name, keys: crypto.keyPair(soul.seed) }));
+  const statusChange = createStatusSigner(residents, crypto);
 
-  /** All residents get the same events, so each is signed only once. */
-  const signedById = new Map<string, SyncEvent>();
   /** When the present run of each resident began, by id. */
   const runStartsNs = new Map<string, bigint>();
   /** When the machine was last known to be awake. */
@@ -101,15 +103,6 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
   /** The sleeps of the machine since the server started, the oldest first. */
   let sleeps: readonly Period[] = [];
 
-  const statusChange = (subject: string, online_state: string, atNs: bigint): SyncEvent[] => {
-    if (signer === undefined) return [];
-    const fields = { observer: signer.name, subject, type: "status-change", importance: 2n };
-    const event = newSyncEvent("observation", atNs, { ...fields, online_state });
-    const signed = signedById.get(event.id) ?? signSyncEvent(event, signer.name, signer.keys);
-    signedById.set(event.id, signed);
-    return [signed];
-  };
-
   const changesOfEarlierRuns = (
     { name, runs, checkpoint }: History & { readonly name: string },
     { ledger, projections }: WithRuntime["runtime"],
@@ -118,10 +111,10 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
     const afterCheckpointNs = nsOfS((checkpoint?.payload.as_of_time ?? 0n) + 1n);
     // The resident may be unable to prove the checkpoint, because it does not know the voters yet.
     const countsFromNs = projections.uptimes.checkpointOf(name) ? afterCheckpointNs : 0n;
-    const changes = runs.flatMap(({ fromNs, toNs }) => [
+    const changes = runs.flatMap(({ fromNs, toNs }): StatusChange[] => [
       { state: "ONLINE", atNs: fromNs },
       ...(fromNs < afterCheckpointNs && afterCheckpointNs < toNs
-        ? [{ state: "ONLINE", atNs: afterCheckpointNs }]
+        ? [{ state: "ONLINE" as const, atNs: afterCheckpointNs }]
         : []),
       { state: "OFFLINE", atNs: toNs },
     ]);
@@ -184,7 +177,7 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
       const [sinceNs, toNs] = [awakeNs, clock.nowNs()];
       const dependents = dependentNames;
       awakeNs = toNs;
-      dependentNames = parts.dependentNames();
+      if (!parts.hasOwnPlaza) dependentNames = parts.dependentNames();
       // Naras do not report shorter silences of others either.
       if (toNs - sinceNs <= missingAfterNs) return undefined;
       // Go naras count the time until they report a nara as missing, and voters must agree with them.
