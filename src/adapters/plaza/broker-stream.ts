@@ -5,7 +5,7 @@ import { connect as connectTls } from "node:tls";
 import { createWebSocketStream, WebSocket } from "ws";
 import { messageBounds } from "./message-bounds.ts";
 import type { PlazaUrl } from "./plaza-url.ts";
-import { reasonOfNodeSocket, reasonOfWebSocket } from "./reasons.ts";
+import { reasonOfHttpAnswer, reasonOfNodeSocket, reasonOfWebSocket } from "./reasons.ts";
 
 /** As long as the MQTT handshake that follows may take (mqtt-plaza.ts). */
 const openTimeoutMs = 10_000;
@@ -71,7 +71,12 @@ function openWebSocket(url: PlazaUrl, insecure: boolean): BrokerStream {
   });
   let fault: Error | undefined;
   let closeReason: string | undefined;
+  let refusal: string | undefined;
   let isOpen = false;
+  socket.once("unexpected-response", (_request, { statusCode }) => {
+    refusal = reasonOfHttpAnswer(statusCode, url.address);
+    socket.terminate();
+  });
   const opened = new Promise<void>((resolve, reject) => {
     socket.once("open", () => {
       isOpen = true;
@@ -93,6 +98,7 @@ function openWebSocket(url: PlazaUrl, insecure: boolean): BrokerStream {
   return {
     stream,
     opened,
-    reason: () => (fault === undefined ? closeReason : reasonOfNodeSocket(fault, url.address)),
+    reason: () =>
+      refusal ?? (fault === undefined ? closeReason : reasonOfNodeSocket(fault, url.address)),
   };
 }

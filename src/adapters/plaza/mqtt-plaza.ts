@@ -6,7 +6,7 @@
 import type { Duplex } from "node:stream";
 import type { IClientOptions, MqttClient } from "mqtt";
 import type { Plaza, PlazaAttempt, PlazaLink } from "../../nara/base/ports.ts";
-import type { CurrentTexts } from "../../nara/texts/texts.ts";
+import { type CurrentTexts, english } from "../../nara/texts/texts.ts";
 import { leftReason, reasonOf } from "./reasons.ts";
 
 /** docs/protocol/presence-and-life.md §1: the reference's library defaults. */
@@ -67,6 +67,9 @@ function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink
   let client: MqttClient | undefined;
   let unacknowledged = 0;
   let fault: unknown;
+  let connectDeadline: ReturnType<typeof setTimeout> | undefined;
+  /** The broker has not answered in time. */
+  let isSilent = false;
   let markEnded = (): void => {};
   const ended = new Promise<void>((resolve) => {
     markEnded = resolve;
@@ -74,10 +77,14 @@ function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink
 
   const finish = async (connection?: BrokerConnection): Promise<void> => {
     if (life === "closed") return;
-    const weLeft = life === "closing";
+    const [weLeft, wasOpen] = [life === "closing", life === "open"];
     life = "closed";
+    clearTimeout(connectDeadline);
     const explanation = weLeft ? leftReason : await connection?.explain();
-    const faultReason = reasonOf(fault, settings.address, settings.texts?.());
+    const texts = settings.texts?.() ?? english;
+    const { silentPlaza, timeout } = texts.connection;
+    const silence = wasOpen ? silentPlaza : timeout(settings.address);
+    const faultReason = isSilent ? silence : reasonOf(fault, texts);
     markEnded();
     attempt.onClosed({
       reason: explainsRefusal(fault) ? faultReason : (explanation ?? faultReason),
@@ -89,7 +96,9 @@ function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink
     if (life !== "opening") return;
     const connection = settings.openConnection();
     client = new mqttJs.MqttClient(() => connection.stream, optionsOf(settings, attempt.clientId));
-    waitForLatePingAnswers(client);
+    // mqtt.js has such timeouts too, but its errors for them have no code.
+    connectDeadline = setTimeout(giveUp, connectTimeoutMs);
+    waitForLatePingAnswers(client, giveUp);
     // The `connect` event comes several timers later, because mqtt.js first looks for stored messages.
     client.on("packetreceive", ({ cmd }) => {
       if (cmd === "connack") queueMicrotask(open);
@@ -111,12 +120,18 @@ function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink
   const open = (): void => {
     if (life !== "opening" || !client?.connected) return;
     life = "open";
+    clearTimeout(connectDeadline);
     attempt.onOpen();
   };
 
   const drop = (): void => {
     client?.end(true);
     client?.stream.destroy();
+  };
+
+  const giveUp = (): void => {
+    isSilent = true;
+    drop();
   };
 
   start().catch((error: unknown) => {
@@ -160,8 +175,7 @@ function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink
  * On a slow link, the answer to a ping may wait behind many messages, and mqtt.js would close the connection.
  * Those messages show that it works. So ping again, which also tells the broker that this client is alive.
  */
-function waitForLatePingAnswers(client: MqttClient): void {
-  const giveUp = client.onKeepaliveTimeout.bind(client);
+function waitForLatePingAnswers(client: MqttClient, giveUp: () => void): void {
   let hasHeardSincePing = false;
   client.on("message", () => {
     hasHeardSincePing = true;
@@ -183,7 +197,6 @@ const optionsOf = (
   reconnectPeriod: 0,
   resubscribe: false,
   queueQoSZero: false,
-  connectTimeout: connectTimeoutMs,
   timerVariant: "native",
   writeCache,
   ...(user === undefined ? {} : { username: user }),

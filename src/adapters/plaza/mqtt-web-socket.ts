@@ -51,7 +51,7 @@ function connectionOn(socket: WebSocket, address: string, texts?: CurrentTexts):
   return {
     stream,
     explain: async () => {
-      if (fault !== undefined) return reasonOf(fault, address, texts?.());
+      if (fault !== undefined) return reasonOf(fault, texts?.());
       let timer: ReturnType<typeof setTimeout> | undefined;
       const timeout = new Promise<undefined>((resolve) => {
         timer = setTimeout(() => resolve(undefined), closeEventTimeoutMs);

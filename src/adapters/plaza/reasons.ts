@@ -13,10 +13,6 @@ const networkReasons: Readonly<Record<string, string>> = {
   EPIPE: "the connection was cut by",
 };
 
-/** Messages of two faults, in the words of mqtt.js. It gives no error codes for them. */
-const connackTimeout = "connack timeout";
-const keepaliveTimeout = "Keepalive timeout";
-
 export const leftReason = "left the plaza";
 /**
  * A server closes WebSockets with this code if it cannot reach its broker. The reason has the details.
@@ -24,17 +20,18 @@ export const leftReason = "left the plaza";
  */
 export const noBrokerCode = 4502;
 
-/** @param address of the plaza, without credentials. */
-export function reasonOf(fault: unknown, address: string, { connection }: Texts = english): string {
+export function reasonOf(fault: unknown, { connection }: Texts = english): string {
   const { code, message = "" } = faultParts(fault);
-  if (typeof code === "number") return connection.refused(code);
-  if (message === connackTimeout) return connection.timeout(address);
-  return message === keepaliveTimeout ? connection.silentPlaza : connection.lost(message);
+  return typeof code === "number" ? connection.refused(code) : connection.lost(message);
 }
 
-/** The same for the sockets of Node, which say more. */
+/**
+ * The same for the sockets of Node, which say more.
+ *
+ * @param address of the plaza, without credentials
+ */
 export function reasonOfNodeSocket(fault: unknown, address: string): string {
-  const { code, message = "" } = faultParts(fault);
+  const { code } = faultParts(fault);
   if (typeof code === "string") {
     const known = networkReasons[code];
     if (known !== undefined) return `${known} ${address}`;
@@ -43,11 +40,12 @@ export function reasonOfNodeSocket(fault: unknown, address: string): string {
     }
     if (code === "EPROTO" || code.startsWith("ERR_SSL")) return `${address} does not speak TLS`;
   }
-  // The library `ws` gives no error code for this.
-  const refused = /Unexpected server response: (\d+)/.exec(message);
-  if (refused !== null) return `${address} answers, but not with a plaza (HTTP ${refused[1]})`;
-  return reasonOf(fault, address);
+  return reasonOf(fault);
 }
+
+/** A server has answered the request for a WebSocket with this HTTP status. */
+export const reasonOfHttpAnswer = (status: number | undefined, address: string): string =>
+  `${address} answers, but not with a plaza (HTTP ${status})`;
 
 /**
  * Why a WebSocket closed, if its `close` event says it.

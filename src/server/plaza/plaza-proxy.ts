@@ -63,7 +63,7 @@ export function createPlazaProxy(parts: PlazaProxyParts): Outcome<PlazaProxy> {
       stream,
       whyClosed: () => {
         if (refusedWith !== 0) {
-          const why = reasonOf({ code: refusedWith }, url.address);
+          const why = reasonOf({ code: refusedWith });
           log({ level: "warn", service: "plaza", text: `${clientId} was refused: ${why}` });
           return { closeReason: { code: closeCode.policy, reason: why } };
         }
