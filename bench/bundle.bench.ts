@@ -7,8 +7,8 @@ const page = join("dist", "page");
 const worker = "nara-worker.js";
 const maxFirstPaintKb = 40;
 const maxWorkerKb = 140;
-/** The web API, parcels, the reader of event files and the details of some pages. The worker loads each on first use. */
-const maxOptionalKb = 14;
+/** The web API, parcels, imports of events and the details of some pages. The worker loads each on first use. */
+const maxOptionalKb = 17;
 const maxSpanishKb = 6;
 const maxMqttJsKb = 110;
 
