@@ -55,6 +55,7 @@ export function createNaraRequests(parts: NaraRequestsParts): NaraRequests {
     keyPair,
     keyring,
     ledger,
+    clout: projections.clout,
     intake,
     meshIp: mesh.address,
     hasSaidChau: () => presence.own.life().online === "OFFLINE",

@@ -228,6 +228,7 @@ export function createNara(parts: NaraParts): Nara {
     arrivalOf: runtime.arrivalOf,
     place: services.coordinates.place,
     giver: identity,
+    mesh,
     trusted: runtime.standing,
   });
   const requests = createNaraRequests({

@@ -50,8 +50,10 @@ export function createCommandHandlers(
       return atOnce(work)(input);
     };
 
-  const fromDetails = <Input, Result>(read: (details: Details, input: Input) => Result) =>
-    atOnce(async ({ recall }, input: Input) => accept(read(await recall.details(), input)));
+  const fromDetails = <Input, Result>(
+    read: (details: Details, input: Input) => Result | Promise<Result>,
+  ) =>
+    atOnce(async ({ recall }, input: Input) => accept(await read(await recall.details(), input)));
 
   const inspected = (identity: Identity): InspectedSoul => {
     const { name, id, personality, bondValid } = identity;

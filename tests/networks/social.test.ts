@@ -2,16 +2,19 @@
  * Automatic and manual teases, trends and manners (docs/protocol/presence-and-life.md §7).
  */
 import { expect, test } from "vitest";
+import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
+import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { openManners } from "../../src/nara/identity/manners.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { encodeStatus, zeroStatus } from "../../src/nara/neighbours/status.ts";
 import { encodeNewspaper } from "../../src/nara/services/presence/newspaper.ts";
+import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { createNetwork, onlineStates, realCrypto } from "../support/network.ts";
+import { createNetwork, onlineStates, realCrypto, seedOf } from "../support/network.ts";
 
 const teasesIn = (nara: Nara) =>
   nara.runtime.ledger
@@ -316,13 +319,33 @@ test("a wave arrives with everybody, and changes nobody's clout", async () => {
   expect(await waitFor(clock, ana.wave("bob"))).toMatchObject({ ok: true });
   const line = bob.view().timeline.find(({ text }) => text === "ana waves at bob");
   expect(line).toMatchObject({ icon: "👋", about: "ana", signed: true });
-  const { steps } = (await bob.recall.details()).clout();
+  const { steps } = await (await bob.recall.details()).clout();
   expect(steps.find(({ name }) => name === "ana")?.points ?? 0).toBe(0);
   await waitFor(clock, ana.wave("bob"));
   expect(await waitFor(clock, ana.wave("bob"))).toEqual({
     ok: false,
     refusal: expect.stringContaining("too many greetings"),
   });
+});
+
+test("a page learns the true opinions of its guides, and asks nobody else", async () => {
+  const { clock, join } = createNetwork({ meshLatencyMs: 5 });
+  const publicKey = encodeBase64(realCrypto.keyPair(seedOf("ana of the seed")).publicKey);
+  const guides = [{ name: "ana", publicKey }];
+  const [ana, , page] = ["ana", "bob", "page"].map((name, at) =>
+    join(name, { meshIp: `100.64.0.${at + 1}`, guides }),
+  ) as [Nara, Nara, Nara];
+  await clock.pass({ minutes: 1 });
+  // The page knows nothing of this event, so it could not guess it.
+  const timeout = { type: "observation", actor: "ana", target: "page", reason: "journey-timeout" };
+  addEvent(ana.runtime.ledger, newSyncEvent("social", clock.nowNs(), timeout));
+  const details = await page.recall.details();
+  const { opinionsOfMe, answeredCount } = await waitFor(clock, details.clout());
+  const points = ana.runtime.projections.clout.scoreOf("page", secondsOf(clock.nowNs()));
+  expect(points).not.toBe(0);
+  expect(answeredCount).toBe(1);
+  expect(opinionsOfMe.find(({ name }) => name === "ana")?.points).toBeCloseTo(points, 3);
+  expect((await waitFor(clock, details.acquaintance("ana"))).opinionOfMe).toBeCloseTo(points, 3);
 });
 
 test("a nara that has carried a postcard can answer it with a stamp", async () => {

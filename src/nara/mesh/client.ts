@@ -35,6 +35,7 @@ import {
   zineClaim,
 } from "../sync/zine.ts";
 import { type Ask, type AskParts, type AskRefusal, createAsk, type MeshQuestion } from "./ask.ts";
+import { cloutAnswer } from "./endpoints/clout.ts";
 import { coordinatesAnswer } from "./endpoints/coordinates.ts";
 import type { GuideEntry } from "./endpoints/endpoint.ts";
 import { peerAnswer, redirectHeader } from "./endpoints/peer-query.ts";
@@ -120,6 +121,8 @@ export interface MeshClient {
   fetchCheckpoints(name: string, limit: number, offset: number): PeerReply<CheckpointPage>;
   /** Asks a guide what it knows about others. Go naras do not answer this. */
   fetchStanding(name: string): PeerReply<readonly GuideEntry[]>;
+  /** Asks a guide for the points of clout that it gives, by name. Go naras do not answer this. */
+  fetchClout(name: string): PeerReply<ReadonlyMap<string, number>>;
 }
 
 /** For the whole request (§1). */
@@ -319,6 +322,12 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
       const bounds = { maxBodyBytes: maxStandingBytes };
       const answer = await askJson(name, standingAnswer, { ...question, ...bounds });
       return answer.ok ? accept(answer.value.naras ?? []) : answer;
+    },
+
+    async fetchClout(name) {
+      const answer = await askJson(name, cloutAnswer, { ...get("/clout"), isAuthenticated: true });
+      if (!answer.ok) return answer;
+      return accept(new Map(answer.value.naras?.map((one) => [one.name, one.points])));
     },
   };
 }

@@ -7,6 +7,7 @@ import { maxFrameBytes } from "../base/limits.ts";
 import type { MeshHandler, MeshRequest, MeshResponse } from "../base/mesh-transport.ts";
 import { fromUtf8 } from "../codec/utf8.ts";
 import { checkpointsAllEndpoint } from "./endpoints/checkpoints-all.ts";
+import { cloutEndpoint } from "./endpoints/clout.ts";
 import { coordinatesEndpoint } from "./endpoints/coordinates.ts";
 import { dmEndpoint } from "./endpoints/dm.ts";
 import type { Endpoint, EndpointParts, EndpointRequest } from "./endpoints/endpoint.ts";
@@ -159,6 +160,7 @@ const endpointsOf = (parts: EndpointParts): readonly Endpoint[] => [
   meshMessageEndpoint(parts),
   checkpointsAllEndpoint(parts),
   standingEndpoint(parts),
+  cloutEndpoint(parts),
   eventsImportEndpoint(parts),
 ];
 

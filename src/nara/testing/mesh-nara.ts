@@ -94,6 +94,7 @@ export function createMeshNara(settings: MeshNaraSettings): MeshNara {
     neighbour: (name) => neighbours.find((one) => one.name === name),
     neighbours: () => neighbours,
     guideEntries: () => [],
+    clout: { scores: () => new Map() },
     zineContents: () => zineContentsAt(clock.nowNs()),
     lookUpKey: async () => {},
     onSignOfLife: (name, atS) => void heardFrom.push(`${name} ${atS}`),

@@ -31,7 +31,7 @@ function meetingOf(events: Happenings, ignored: Happenings = []) {
       ),
   };
   const parts = { myName: "ann", clock, ledger, projections, ignoredTeases, neighbours: () => [] };
-  const view = acquaintance("bob", parts);
+  const view = acquaintance("bob", { ...parts, giver }, new Map());
   const lifeOfNara = (name: string) =>
     lifeOf(name, { ...parts, hasStanding: (witness) => witness === "carol" });
   return {

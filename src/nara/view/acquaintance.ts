@@ -5,19 +5,25 @@ import { mentionsOf, type SyncEvent } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { type FactReader, provenOnly } from "../ledger/queries.ts";
 import type { Neighbour } from "../neighbours/neighbourhood.ts";
+import type { CloutGiver } from "../projections/social-weight.ts";
 import type { IgnoredTeases } from "../trust/ignored-teases.ts";
-import { cloutAccordingTo } from "./clout-of-others.ts";
+import { canGuessOpinions, cloutAccordingTo, type ToldScores } from "./clout-of-others.ts";
 import type { AcquaintanceView } from "./view.ts";
 
 export interface AcquaintanceParts {
   readonly myName: string;
   readonly clock: Pick<Clock, "nowNs">;
   readonly ledger: FactReader & Pick<Ledger, "trustOf">;
+  readonly giver: Pick<CloutGiver, "personality">;
   readonly ignoredTeases: Pick<IgnoredTeases, "all">;
   neighbours(): readonly Neighbour[];
 }
 
-export function acquaintance(name: string, parts: AcquaintanceParts): AcquaintanceView {
+export function acquaintance(
+  name: string,
+  parts: AcquaintanceParts,
+  told: ToldScores,
+): AcquaintanceView {
   const { myName, clock } = parts;
   const proven = provenOnly(parts.ledger);
   const ignored = parts.ignoredTeases.all().filter((tease) => mentionsOf(tease).includes(name));
@@ -35,6 +41,10 @@ export function acquaintance(name: string, parts: AcquaintanceParts): Acquaintan
   );
   const personality = parts.neighbours().find((one) => one.name === name)?.status.personality;
   const nowS = secondsOf(clock.nowNs());
+  const guessed =
+    personality && canGuessOpinions(parts.giver.personality)
+      ? cloutAccordingTo(personality, proven.about(myName), nowS)
+      : undefined;
   return {
     sinceMs: earliestNs === undefined ? 0 : msOf(earliestNs),
     teases: {
@@ -42,9 +52,7 @@ export function acquaintance(name: string, parts: AcquaintanceParts): Acquaintan
       ofMe: teases.filter(({ target }) => target === myName).length,
     },
     postcardsPassedOn: shared.filter((event) => isPassedOn(event, name, myName)).length,
-    opinionOfMe: personality
-      ? (cloutAccordingTo(personality, proven.about(myName), nowS).get(myName) ?? 0)
-      : 0,
+    opinionOfMe: (told.get(name) ?? guessed)?.get(myName) ?? 0,
   };
 }
 

@@ -9,6 +9,7 @@ import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { english } from "../texts/texts.ts";
 import { cloutLadder } from "./clout-ladder.ts";
+import type { ToldScores } from "./clout-of-others.ts";
 
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
 const minute = 60_000_000_000n;
@@ -25,13 +26,28 @@ const online = (name: string): Neighbour => ({
   noticedRestarts: 0,
 });
 
-function ladderAfter(eventsAt: (nowNs: bigint) => readonly SyncEvent[], names: readonly string[]) {
+function ladderAfter(
+  eventsAt: (nowNs: bigint) => readonly SyncEvent[],
+  names: readonly string[],
+  { told = new Map(), sociability = 50 }: { told?: ToldScores; sociability?: number } = {},
+) {
   const clock = createVirtualClock();
   const ledger = createLedger({ capacity: 1000 });
   const projections = createProjections(ledger, giver, clock);
   for (const event of eventsAt(clock.nowNs())) addEvent(ledger, event);
   const neighbours = () => names.map(online);
-  return cloutLadder({ myName: "ann", clock, ledger, projections, neighbours }, english);
+  return cloutLadder(
+    {
+      myName: "ann",
+      clock,
+      ledger,
+      projections,
+      neighbours,
+      giver: { personality: { ...giver.personality, sociability } },
+    },
+    english,
+    told,
+  );
 }
 
 const postcard = (tsNs: bigint, target: string, how: string) =>
@@ -69,6 +85,29 @@ test("neighbours judge my nara, but not themselves", () => {
   expect(opinionsOfMe[0]?.points).toBeGreaterThan(0);
   expect(steps.find(({ name }) => name === "bob")?.byNeighbours).toBe(0);
   expect(steps.find(({ name }) => name === "ann")?.byNeighbours).toBe(opinionsOfMe[0]?.points);
+});
+
+test("what a neighbour has told replaces the guess of its opinion", () => {
+  const told = new Map([["bob", new Map([["ann", -2]])]]);
+  const ladder = ladderAfter((nowNs) => [postcard(nowNs, "ann", "complete")], ["bob", "dave"], {
+    told,
+  });
+  expect(ladder).toMatchObject({ answeredCount: 1, isRoughGuess: false });
+  expect(ladder.opinionsOfMe).toMatchObject([{ name: "dave" }, { name: "bob", points: -2 }]);
+});
+
+test("a reserved nara guesses only if no online neighbour has answered", () => {
+  const told = new Map([["bob", new Map([["ann", 3]])]]);
+  const ladderWith = (names: readonly string[]) =>
+    ladderAfter(() => [], names, { told, sociability: 29 });
+  expect(ladderWith(["bob", "dave"])).toMatchObject({
+    opinionsOfMe: [{ name: "bob", points: 3 }],
+    isRoughGuess: false,
+  });
+  expect(ladderWith(["dave"])).toMatchObject({
+    opinionsOfMe: [{ name: "dave" }],
+    isRoughGuess: true,
+  });
 });
 
 test("a reserved neighbour gives no clout for postcards", () => {

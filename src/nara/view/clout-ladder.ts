@@ -6,9 +6,9 @@ import type { Ledger } from "../ledger/ledger-types.ts";
 import { type FactReader, provenOnly } from "../ledger/queries.ts";
 import { isOnline, type Neighbour } from "../neighbours/neighbourhood.ts";
 import type { Projections } from "../projections/projections.ts";
-import { dependsOnResonance } from "../projections/social-weight.ts";
+import { type CloutGiver, dependsOnResonance } from "../projections/social-weight.ts";
 import type { Texts } from "../texts/texts.ts";
-import { cloutAccordingTo } from "./clout-of-others.ts";
+import { canGuessOpinions, cloutAccordingTo, type ToldScores } from "./clout-of-others.ts";
 import { isReport } from "./event-entries.ts";
 import type { CloutChange, CloutView } from "./view.ts";
 
@@ -21,6 +21,7 @@ export interface CloutOrderParts {
 
 export interface CloutLadderParts extends CloutOrderParts {
   readonly ledger: FactReader & Pick<Ledger, "trustOf">;
+  readonly giver: Pick<CloutGiver, "personality">;
 }
 
 /** Naras on the ladder, besides this one. */
@@ -33,18 +34,25 @@ const maxEvents = 5000;
 const maxJudges = 30;
 const comparedWithS = 3600;
 
-export function cloutLadder(parts: CloutLadderParts, texts: Texts): CloutView {
+export function cloutLadder(parts: CloutLadderParts, texts: Texts, told: ToldScores): CloutView {
   const { myName, clock, ledger, projections } = parts;
   const nowS = secondsOf(clock.nowNs());
   const events = provenOnly(ledger).newest(maxEvents, ({ kind }) => kind === "social");
-  const judges = parts
-    .neighbours()
-    .filter(isOnline)
+  const online = parts.neighbours().filter(isOnline);
+  const answered = online.flatMap(({ name }) => {
+    const scores = told.get(name);
+    return scores === undefined ? [] : [{ name, scores }];
+  });
+  const canGuess = canGuessOpinions(parts.giver.personality);
+  // A rough guess would only spoil the average of true opinions.
+  const guessed = (canGuess || answered.length === 0 ? online : [])
+    .filter(({ name }) => !told.has(name))
     .slice(0, maxJudges)
     .map(({ name, status }) => ({
       name,
       scores: cloutAccordingTo(status.personality, events, nowS),
     }));
+  const judges = [...answered, ...guessed];
   const byNeighbours = (name: string): number => {
     const points = judges
       .filter((judge) => judge.name !== name)
@@ -66,7 +74,8 @@ export function cloutLadder(parts: CloutLadderParts, texts: Texts): CloutView {
   const opinionsOfMe = judges
     .map((judge) => ({ name: judge.name, points: judge.scores.get(myName) ?? 0 }))
     .sort((one, other) => other.points - one.points);
-  return { steps, opinionsOfMe };
+  const isRoughGuess = !canGuess && answered.length === 0;
+  return { steps, opinionsOfMe, answeredCount: answered.length, isRoughGuess };
 }
 
 /** This nara, its online neighbours, and all others with clout, with their points; the highest first. */

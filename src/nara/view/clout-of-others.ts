@@ -1,14 +1,59 @@
+/** What neighbours think of naras. Guides are asked, and the opinions of all others are guessed. */
+import type { Guide } from "../base/mesh-transport.ts";
+import type { Clock } from "../base/ports.ts";
+import { waitAtMost } from "../base/wait-at-most.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
+import type { MeshClient } from "../mesh/client.ts";
 import { expectedClout } from "../projections/expected-clout.ts";
-import { remembers } from "../trust/personality-filter.ts";
+import { keepsSocial, remembers, remembersPostcards } from "../trust/personality-filter.ts";
+
+/** Points of clout by name. */
+export type Scores = ReadonlyMap<string, number>;
+/** The scores that neighbours have told, by the name of the neighbour. */
+export type ToldScores = ReadonlyMap<string, Scores>;
+
+export interface GuideOpinionsParts {
+  readonly clock: Pick<Clock, "after">;
+  readonly mesh: {
+    readonly client: Pick<MeshClient, "fetchClout">;
+    guides(): readonly Guide[];
+  };
+}
+
+/** A person waits for the answers. Later ones are used the next time. */
+const maxWaitMs = 1500;
+
+/**
+ * @returns a function that asks those of the named naras that are guides. It resolves with the latest answer of
+ * each guide
+ */
+export function createGuideOpinions({ clock, mesh }: GuideOpinionsParts) {
+  const told = new Map<string, Scores>();
+  const ask = async ({ name }: Guide): Promise<void> => {
+    const answer = await mesh.client.fetchClout(name);
+    if (answer.ok) told.set(name, answer.value);
+  };
+  return async (names: readonly string[]): Promise<ToldScores> => {
+    const asked = mesh.guides().filter(({ name }) => names.includes(name));
+    await waitAtMost(clock, maxWaitMs, Promise.all(asked.map(ask)));
+    return told;
+  };
+}
 
 /** The clout that a neighbour probably gives, without the events that its personality ignores. */
 export function cloutAccordingTo(
   personality: Personality,
   events: readonly SyncEvent[],
   nowS: number,
-): ReadonlyMap<string, number> {
+): Scores {
   const remembered = events.filter((event) => remembers(personality, event));
   return expectedClout(remembered, personality, nowS);
 }
+
+/**
+ * A nara guesses the opinions of others from its own memories. The guess is much too low if its
+ * personality ignores postcards, or the usual teases, which have the reason "random".
+ */
+export const canGuessOpinions = (personality: Personality): boolean =>
+  remembersPostcards(personality) && keepsSocial(personality, "tease", "random");

@@ -1,8 +1,10 @@
 /** Answers for the pages about clout, the map, single naras and events. `Recall` loads them on first use. */
 import type { Coordinate } from "../identity/barrio.ts";
+import { isOnline } from "../neighbours/neighbourhood.ts";
 import { type AcquaintanceParts, acquaintance } from "./acquaintance.ts";
 import { type ChainParts, chainOf } from "./checkpoint-chain.ts";
 import { cloutLadder } from "./clout-ladder.ts";
+import { createGuideOpinions, type GuideOpinionsParts } from "./clout-of-others.ts";
 import { distances } from "./distances.ts";
 import { createExplanations, type Explanations, type ExplanationsParts } from "./explanations.ts";
 import { type LifeParts, lifeOf } from "./life.ts";
@@ -24,8 +26,8 @@ export interface Details extends Explanations {
   page(query: MemoryQuery): MemoryPage;
   /** The proven checkpoints about a nara, the latest first. */
   checkpoints(name: string): readonly CheckpointView[];
-  clout(): CloutView;
-  acquaintance(name: string): AcquaintanceView;
+  clout(): Promise<CloutView>;
+  acquaintance(name: string): Promise<AcquaintanceView>;
   life(name: string): LifeView;
   /** The online neighbours, the nearest first. */
   distances(): readonly DistanceView[];
@@ -35,17 +37,26 @@ export type DetailsParts = LifeParts &
   AcquaintanceParts &
   ChainParts &
   ExplanationsParts &
+  GuideOpinionsParts &
   MemoryPageParts & {
     /** The place of this nara on the map of round trips. */
     place(): Coordinate | undefined;
   };
 
-export const createDetails = (parts: DetailsParts): Details => ({
-  ...createExplanations(parts),
-  page: (query) => memoryPage(query, parts),
-  checkpoints: (name) => chainOf(parts, name),
-  clout: () => cloutLadder(parts, parts.texts()),
-  acquaintance: (name) => acquaintance(name, parts),
-  life: (name) => lifeOf(name, parts),
-  distances: () => distances(parts.place(), parts.neighbours()),
-});
+export function createDetails(parts: DetailsParts): Details {
+  const askGuidesAmong = createGuideOpinions(parts);
+  const onlineNames = () =>
+    parts
+      .neighbours()
+      .filter(isOnline)
+      .map(({ name }) => name);
+  return {
+    ...createExplanations(parts),
+    page: (query) => memoryPage(query, parts),
+    checkpoints: (name) => chainOf(parts, name),
+    clout: async () => cloutLadder(parts, parts.texts(), await askGuidesAmong(onlineNames())),
+    acquaintance: async (name) => acquaintance(name, parts, await askGuidesAmong([name])),
+    life: (name) => lifeOf(name, parts),
+    distances: () => distances(parts.place(), parts.neighbours()),
+  };
+}

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { accept } from "../base/outcome.ts";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { createLedger } from "../ledger/ledger.ts";
 import { createProjections } from "../projections/projections.ts";
@@ -26,6 +27,7 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
     texts: alwaysEnglish,
     ...{ myName: "ann", clock, ledger, projections, ignoredTeases },
     neighbours: () => [],
+    mesh: { guides: () => [], client: { fetchClout: async () => accept(new Map()) } },
     keyring: { isVoter: () => false, ownersOfId: () => [] },
     hasStanding: () => true,
     place: () => undefined,

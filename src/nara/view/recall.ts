@@ -26,9 +26,14 @@ type Remembered = Pick<
 
 export function createRecall(parts: RecallParts): Recall {
   const { ledger } = parts;
+  let details: Details | undefined;
   return {
     whileAway: async (query) => (await import("./details.ts")).whileAwayFromLedger(query, parts),
-    details: async () => (await import("./details.ts")).createDetails(parts),
+    async details() {
+      const { createDetails } = await import("./details.ts");
+      details ??= createDetails(parts);
+      return details;
+    },
     memory: (mode) => ({
       mode,
       capacity: ledger.capacity,

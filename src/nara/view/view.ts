@@ -302,7 +302,7 @@ export interface AcquaintanceView {
   readonly teases: { readonly byMe: number; readonly ofMe: number };
   /** Postcards of my nara that it has passed on. */
   readonly postcardsPassedOn: number;
-  /** What it probably thinks of my nara, in points of clout. */
+  /** What it has told, or probably thinks, of my nara, in points of clout; 0 if that is unknown. */
   readonly opinionOfMe: number;
 }
 
@@ -326,8 +326,12 @@ export interface OnlinePeriod {
 export interface CloutView {
   /** This nara, its online neighbours, and all others with clout; the highest first. */
   readonly steps: readonly CloutStep[];
-  /** What online neighbours probably think of this nara, the highest first. */
+  /** What online neighbours think of this nara, the highest first. */
   readonly opinionsOfMe: readonly { readonly name: string; readonly points: number }[];
+  /** How many of them have told their opinions. The others are guessed. */
+  readonly answeredCount: number;
+  /** Nobody has answered, and this nara remembers too few teases or postcards for a good guess. */
+  readonly isRoughGuess: boolean;
 }
 
 export interface CloutStep {
@@ -336,7 +340,7 @@ export interface CloutStep {
   readonly points: number;
   /** The same, one hour ago. */
   readonly pointsBefore: number;
-  /** What the online neighbours probably think of it, on average. */
+  /** What the neighbours in `opinionsOfMe` think of it, on average. */
   readonly byNeighbours: number;
   /** What changed `points` most. */
   readonly changes: readonly CloutChange[];

@@ -13,7 +13,6 @@ import { cloutTexts } from "../texts/en/clout.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { Link } from "../views/navigation.tsx";
 import { WholeNames } from "../whole-names.tsx";
-import { canGuessOpinions } from "./can-guess.ts";
 import "./clout.css";
 import {
   fansOf,
@@ -26,6 +25,7 @@ import {
   placesFor,
   pointsFor,
   shownSteps,
+  sourceText,
   tasteText,
   whenText,
 } from "./ladder.ts";
@@ -42,7 +42,7 @@ export const Clout = () => {
     everyMs: 10_000,
     key: "name",
   });
-  const stepsIn = ({ steps }: CloutView) => shownSteps(steps, client.view.me, judge());
+  const stepsIn = (view: CloutView) => shownSteps(view, client.view.me.name, judge());
   return (
     <Dialog id="clout" class="clout" title={texts.title}>
       <p class="story-line">{texts.introduction}</p>
@@ -57,11 +57,14 @@ export const Clout = () => {
       <Show when={clout.value()}>
         {(found) => (
           <>
-            <p role="status">{ownPlaceText(texts, found(), client.view.me, judge())}</p>
+            <p role="status">{ownPlaceText(texts, found(), client.view.me.name, judge())}</p>
+            <Show when={judge() === "neighbours" && found().opinionsOfMe.length > 0}>
+              <p class="help">{sourceText(texts, found())}</p>
+            </Show>
             <Show when={hasClout(stepsIn(found()).map(pointsFor(judge())))}>
               <Ladder steps={stepsIn(found())} judge={judge()} />
             </Show>
-            <Show when={canGuessOpinions(client.view.me.personality)}>
+            <Show when={!found().isRoughGuess}>
               <Fans opinions={found().opinionsOfMe} />
             </Show>
           </>
@@ -144,7 +147,7 @@ const Step = (props: StepProps) => {
           </span>
           <strong>{withSign(props.points)}</strong>
         </summary>
-        <Show when={props.judge === "mine"} fallback={<p class="soft">{texts.estimated}</p>}>
+        <Show when={props.judge === "mine"} fallback={<p class="soft">{texts.average}</p>}>
           <Changes changes={props.step.changes} isMine={isMine()} />
         </Show>
         <Show when={!isMine()}>
@@ -191,7 +194,7 @@ const Changes = (props: { readonly changes: CloutStep["changes"]; readonly isMin
   );
 };
 
-/** The neighbours that probably like my nara most and least. */
+/** The neighbours that like my nara most and least. */
 const Fans = (props: { readonly opinions: CloutView["opinionsOfMe"] }) => {
   const texts = useTexts(cloutTexts);
   const fans = createMemo(() => fansOf(props.opinions));

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import type { CloutView } from "../../nara/view/view.ts";
 import { withSign } from "../texts/amounts.ts";
 import { cloutTexts, ordinal } from "../texts/en/clout.ts";
 import {
@@ -10,6 +11,7 @@ import {
   placesFor,
   pointsFor,
   shownSteps,
+  sourceText,
   whenText,
 } from "./ladder.ts";
 
@@ -17,41 +19,56 @@ const step = (name: string, points: number, byNeighbours: number) => ({
   ...{ name, points, byNeighbours, pointsBefore: 0, changes: [] },
 });
 
-const ann = { name: "ann", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
+const cloutOf = (view: Partial<CloutView>): CloutView => ({
+  ...{ steps: [], opinionsOfMe: [], answeredCount: 0, isRoughGuess: false },
+  ...view,
+});
 
 test("my nara and its neighbours can disagree about its place", () => {
   const steps = [step("ann", 5, 1), step("bob", 3, 4), step("carol", 1, 2)];
   expect([...placesFor(steps, pointsFor("neighbours")).keys()]).toEqual(["bob", "carol", "ann"]);
-  const clout = { steps, opinionsOfMe: [{ name: "bob", points: 1 }] };
-  expect(ownPlaceText(cloutTexts, clout, ann, "mine")).toBe("Your nara puts itself 1st of 3.");
-  expect(ownPlaceText(cloutTexts, clout, ann, "neighbours")).toMatch(/3rd of 3/);
+  const clout = cloutOf({ steps, opinionsOfMe: [{ name: "bob", points: 1 }] });
+  expect(ownPlaceText(cloutTexts, clout, "ann", "mine")).toBe("Your nara puts itself 1st of 3.");
+  expect(ownPlaceText(cloutTexts, clout, "ann", "neighbours")).toMatch(/3rd of 3/);
 });
 
-test.for([{ sociability: 29 }, { chill: 71 }])(
-  "a nara that ignores postcards or teases calls the opinion of others a rough guess (%o)",
-  (traits) => {
-    const clout = {
-      steps: [step("ann", 1, 0), step("bob", 0, 2)],
-      opinionsOfMe: [{ name: "bob", points: 0 }],
-    };
-    const me = { ...ann, personality: { ...ann.personality, ...traits } };
-    expect(ownPlaceText(cloutTexts, clout, me, "neighbours")).toBe(cloutTexts.roughGuess);
-    expect(shownSteps(clout.steps, me, "neighbours")).toMatchObject([{ name: "bob" }]);
-    expect(shownSteps(clout.steps, me, "mine")).toEqual(clout.steps);
-    expect(ownPlaceText(cloutTexts, clout, me, "mine")).toBe("Your nara puts itself 1st of 2.");
-  },
-);
+test("after a rough guess, my nara has no place in the opinion of others", () => {
+  const clout = cloutOf({
+    steps: [step("ann", 1, 0), step("bob", 0, 2)],
+    opinionsOfMe: [{ name: "bob", points: 0 }],
+    isRoughGuess: true,
+  });
+  expect(ownPlaceText(cloutTexts, clout, "ann", "neighbours")).toBe(cloutTexts.roughGuess);
+  expect(shownSteps(clout, "ann", "neighbours")).toMatchObject([{ name: "bob" }]);
+  expect(shownSteps(clout, "ann", "mine")).toEqual(clout.steps);
+  expect(ownPlaceText(cloutTexts, clout, "ann", "mine")).toBe("Your nara puts itself 1st of 2.");
+});
+
+test("the page says how many neighbours have answered", () => {
+  const opinionsOfMe = ["bob", "cy", "di"].map((name) => ({ name, points: 1 }));
+  const views = [0, 1, 3].map((answeredCount) =>
+    cloutOf({ steps: [step("ann", 0, 1)], opinionsOfMe, answeredCount }),
+  );
+  expect(views.map((view) => sourceText(cloutTexts, view))).toEqual([
+    cloutTexts.estimated,
+    "Your nara has asked one neighbour, and guesses what 2 more would say.",
+    "Your nara has asked 3 neighbours.",
+  ]);
+  expect(
+    views.map((view) => ownPlaceText(cloutTexts, view, "ann", "neighbours").includes("probably")),
+  ).toEqual([true, false, false]);
+});
 
 test("without clout there are no places", () => {
   const opinionsOfMe = [{ name: "bob", points: 0 }];
-  const clout = { steps: [step("ann", 0, 0), step("bob", 0.01, 2)], opinionsOfMe };
-  expect(ownPlaceText(cloutTexts, clout, ann, "mine")).toBe("Nobody has clout yet.");
-  expect(ownPlaceText(cloutTexts, clout, ann, "neighbours")).toBe(cloutTexts.noOpinion.neighbours);
+  const clout = cloutOf({ steps: [step("ann", 0, 0), step("bob", 0.01, 2)], opinionsOfMe });
+  expect(ownPlaceText(cloutTexts, clout, "ann", "mine")).toBe("Nobody has clout yet.");
+  expect(ownPlaceText(cloutTexts, clout, "ann", "neighbours")).toBe(cloutTexts.noOpinion.guessed);
 });
 
 test("a nara without clout is not first because another one has lost some", () => {
-  const clout = { steps: [step("ann", 0, 0), step("bob", -0.4, 0)], opinionsOfMe: [] };
-  expect(ownPlaceText(cloutTexts, clout, ann, "mine")).toBe(
+  const clout = cloutOf({ steps: [step("ann", 0, 0), step("bob", -0.4, 0)], opinionsOfMe: [] });
+  expect(ownPlaceText(cloutTexts, clout, "ann", "mine")).toBe(
     "Your nara has no opinion of itself yet.",
   );
 });
@@ -101,8 +118,8 @@ test("reports of witnesses are not told as the number of times that something ha
 });
 
 test("a shared place is said to be shared", () => {
-  const clout = { steps: [step("ann", 2, 0), step("bob", 2.01, 0)], opinionsOfMe: [] };
-  expect(ownPlaceText(cloutTexts, clout, ann, "mine")).toBe(
+  const clout = cloutOf({ steps: [step("ann", 2, 0), step("bob", 2.01, 0)], opinionsOfMe: [] });
+  expect(ownPlaceText(cloutTexts, clout, "ann", "mine")).toBe(
     "Your nara puts itself 1st of 2. It shares this place.",
   );
 });

@@ -4,15 +4,8 @@ import { keepsSocial } from "../../worker/protocol.ts";
 import { withSign } from "../texts/amounts.ts";
 import type { cloutTexts } from "../texts/en/clout.ts";
 
-import { canGuessOpinions } from "./can-guess.ts";
-
 /** Whose opinion the ladder shows. */
 export type Judge = "mine" | "neighbours";
-
-interface OwnNara {
-  readonly name: string;
-  readonly personality: Personality;
-}
 
 /** The steps with their place, the highest first. Points that look the same share a place. */
 export const placesFor = (
@@ -73,30 +66,38 @@ export const tasteText = (
 
 /** Leaves out my nara if it cannot guess what its neighbours think, because it would seem to be last. */
 export const shownSteps = (
-  steps: readonly CloutStep[],
-  me: OwnNara,
+  { steps, isRoughGuess }: CloutView,
+  myName: string,
   judge: Judge,
 ): readonly CloutStep[] =>
-  judge === "mine" || canGuessOpinions(me.personality)
-    ? steps
-    : steps.filter(({ name }) => name !== me.name);
+  judge === "neighbours" && isRoughGuess ? steps.filter(({ name }) => name !== myName) : steps;
+
+/** How my nara knows what its neighbours think. */
+export const sourceText = (
+  texts: typeof cloutTexts,
+  { opinionsOfMe, answeredCount }: CloutView,
+): string =>
+  answeredCount === 0
+    ? texts.estimated
+    : texts.asked(answeredCount, opinionsOfMe.length - answeredCount);
 
 /** Where my nara is, in one sentence for each opinion. */
 export const ownPlaceText = (
   texts: typeof cloutTexts,
-  { steps, opinionsOfMe }: CloutView,
-  me: OwnNara,
+  { steps, opinionsOfMe, answeredCount, isRoughGuess }: CloutView,
+  myName: string,
   judge: Judge,
 ): string => {
   if (judge === "neighbours" && opinionsOfMe.length === 0) return texts.nobodyToAsk;
-  if (judge === "neighbours" && !canGuessOpinions(me.personality)) return texts.roughGuess;
+  if (judge === "neighbours" && isRoughGuess) return texts.roughGuess;
   if (!hasClout(steps.map(pointsFor(judge)))) return texts.nobodyHasClout;
-  const own = steps.filter(({ name }) => name === me.name).map(pointsFor(judge));
+  const source = judge === "neighbours" && answeredCount === 0 ? "guessed" : judge;
+  const own = steps.filter(({ name }) => name === myName).map(pointsFor(judge));
   // A place without clout only tells how many others have won some.
-  if (!hasClout(own)) return texts.noOpinion[judge];
+  if (!hasClout(own)) return texts.noOpinion[source];
   const places = placesFor(steps, pointsFor(judge));
-  const place = places.get(me.name) ?? steps.length;
-  const text = texts.ownPlace[judge](place, steps.length);
+  const place = places.get(myName) ?? steps.length;
+  const text = texts.ownPlace[source](place, steps.length);
   const isShared = [...places.values()].filter((one) => one === place).length > 1;
   return isShared ? `${text} ${texts.sharesPlace}` : text;
 };

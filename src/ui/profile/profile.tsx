@@ -26,7 +26,6 @@ import { findElsewhere } from "./find-elsewhere.ts";
 import { ItsLife } from "./its-life.tsx";
 import { isCharacterKnown } from "./known-character.ts";
 import "./profile.css";
-import { canGuessOpinions } from "../clout/can-guess.ts";
 import { openAlbum } from "../souvenirs/album.ts";
 import {
   earliestMeetingMs,
@@ -185,11 +184,11 @@ const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean
       client.view.games.opponents.find(({ name }) => name === props.name),
     );
   const withPageMemories = (found: AcquaintanceView): AcquaintanceView => {
-    const { me, postcards, timeline } = client.view;
+    const { postcards, timeline } = client.view;
     return {
       ...found,
       sinceMs: earliestMeetingMs(props.name, found.sinceMs, ownSouvenirs(), postcards, timeline),
-      opinionOfMe: props.knowsCharacter && canGuessOpinions(me.personality) ? found.opinionOfMe : 0,
+      opinionOfMe: props.knowsCharacter ? found.opinionOfMe : 0,
     };
   };
   return (

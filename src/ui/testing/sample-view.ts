@@ -331,6 +331,8 @@ export const sampleClout = (
         })),
     })),
     opinionsOfMe: neighbours.map(({ name }, at) => ({ name, points: 3.4 - at * 0.4 })),
+    answeredCount: Math.min(7, neighbours.length),
+    isRoughGuess: false,
   };
 };
 

@@ -6,6 +6,7 @@ import type { Outcome } from "../../base/outcome.ts";
 import type { Clock, Crypto, KeyPair, Random } from "../../base/ports.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
 import type { Ledger } from "../../ledger/ledger-types.ts";
+import type { Clout } from "../../projections/clout.ts";
 import type { PrintedEvent } from "../../sync/zine.ts";
 import type { IdOwner } from "../../trust/claimed-ids.ts";
 import type { Intake } from "../../trust/intake.ts";
@@ -99,6 +100,7 @@ export interface EndpointParts {
     | "version"
     | "vouchedCount"
   >;
+  readonly clout: Pick<Clout, "scores">;
   readonly intake: Intake;
   readonly workBudget: WorkBudget;
   /** The `MeshIP` of this nara; "" for none. */

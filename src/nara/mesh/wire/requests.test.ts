@@ -52,6 +52,7 @@ test("a relay forwards all requests that naras send to each other", async () => 
     sendMessage: () => client.sendMessage(bob.id, "{}"),
     fetchCheckpoints: () => client.fetchCheckpoints("bob", 1000, 0),
     fetchStanding: () => client.fetchStanding("bob"),
+    fetchClout: () => client.fetchClout("bob"),
   };
   for (const request of Object.values(requests)) await request();
   expect(sent).toHaveLength(Object.keys(requests).length);

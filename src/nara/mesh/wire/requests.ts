@@ -10,6 +10,8 @@ export const meshRequests = {
   "/api/checkpoints/all": "GET",
   /** Only for naras of this program (docs/decisions/standing.md). */
   "/standing": "GET",
+  /** Only for naras of this program (docs/decisions/people-and-facts.md). */
+  "/clout": "GET",
   "/events/sync": "POST",
   "/gossip/zine": "POST",
   "/dm": "POST",

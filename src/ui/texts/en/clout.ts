@@ -26,11 +26,14 @@ export const cloutTexts = {
   nobodyHasClout: "Nobody has clout yet.",
   noOpinion: {
     mine: "Your nara has no opinion of itself yet.",
-    neighbours: "Its neighbours probably have no opinion of it yet.",
+    neighbours: "Its neighbours have no opinion of it yet.",
+    guessed: "Its neighbours probably have no opinion of it yet.",
   },
   ownPlace: {
     mine: (place: number, all: number) => `Your nara puts itself ${ordinal(place)} of ${all}.`,
     neighbours: (place: number, all: number) =>
+      `Its neighbours put it ${ordinal(place)} of ${all}.`,
+    guessed: (place: number, all: number) =>
       `Its neighbours probably put it ${ordinal(place)} of ${all}.`,
   },
   sharesPlace: "It shares this place.",
@@ -45,6 +48,9 @@ export const cloutTexts = {
   reportsAddUp:
     "Each report that your nara hears counts. So a postcard is worth more once neighbours have told of it.",
   estimated: "Your nara guesses this from its own memories and the characters of its neighbours.",
+  asked: (asked: number, guessed: number) =>
+    `Your nara has asked ${asked === 1 ? "one neighbour" : `${asked} neighbours`}${guessed > 0 ? `, and guesses what ${guessed} more would say` : ""}.`,
+  average: "This is the average of the neighbours’ opinions.",
   changedWhen: (times: number, ago: string) =>
     times > 1 ? `${times} times, last ${ago}.` : `${ago}.`,
   reportedWhen: (reports: number, ago: string) =>
@@ -56,7 +62,7 @@ export const cloutTexts = {
     disliked: "Your nara did not like it.",
   },
   visit: (name: string) => `Visit ${name}`,
-  fans: "What they probably think of you",
+  fans: "What they think of your nara",
   likesMost: "likes your nara most",
   likesLeast: "likes your nara least",
 };

@@ -21,12 +21,13 @@ export const clout: typeof cloutTexts = {
   nobodyHasClout: "Nadie tiene fama todavía.",
   noOpinion: {
     mine: "Tu nara aún no tiene una opinión de sí mismo.",
-    neighbours: "Sus vecinos probablemente aún no tienen una opinión de él.",
+    neighbours: "Sus vecinos aún no tienen una opinión de él.",
+    guessed: "Sus vecinos probablemente aún no tienen una opinión de él.",
   },
   ownPlace: {
     mine: (place, all) => `Tu nara se pone en el puesto ${place} de ${all}.`,
-    neighbours: (place, all) =>
-      `Sus vecinos probablemente lo ponen en el puesto ${place} de ${all}.`,
+    neighbours: (place, all) => `Sus vecinos lo ponen en el puesto ${place} de ${all}.`,
+    guessed: (place, all) => `Sus vecinos probablemente lo ponen en el puesto ${place} de ${all}.`,
   },
   sharesPlace: "Comparte este puesto.",
   you: "(tú)",
@@ -39,6 +40,9 @@ export const clout: typeof cloutTexts = {
   reportsAddUp:
     "Cuenta cada testimonio que tu nara oye. Por eso una postal vale más cuando los vecinos hablan de ella.",
   estimated: "Tu nara lo calcula con sus propios recuerdos y el carácter de sus vecinos.",
+  asked: (asked, guessed) =>
+    `Tu nara preguntó a ${asked === 1 ? "un vecino" : `${asked} vecinos`}${guessed > 0 ? ` y estima la opinión de ${guessed} más` : ""}.`,
+  average: "Es el promedio de las opiniones de los vecinos.",
   changedWhen: (times, ago) => (times > 1 ? `${times} veces, la última ${ago}.` : `${ago}.`),
   reportedWhen: (reports, ago) => `– ${reports} testimonios como este, el último ${ago}.`,
   taste: {
@@ -48,7 +52,7 @@ export const clout: typeof cloutTexts = {
     disliked: "A tu nara no le gustó.",
   },
   visit: (name) => `Visitar a ${name}`,
-  fans: "Lo que probablemente piensan de ti",
+  fans: "Lo que piensan de tu nara",
   likesMost: "es quien más quiere a tu nara",
   likesLeast: "es quien menos quiere a tu nara",
 };
