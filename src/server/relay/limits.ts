@@ -44,8 +44,13 @@ export const meshLimits: MeshLimits = {
   callerTimeoutMs: 10_000,
 };
 
-/** A request head above this size counts as several requests of its source. The head of a signed request has about 400 bytes. */
-export const headBytesPerRequest = 1024;
+/** Bytes of the requests of one source that a page has not read yet (unread-requests.ts). */
+export const unreadRequestLimits = {
+  /** A link of 400 kbit/s needs 1.3 s for this. With a round trip of 50 ms, a source can send about 1 MB a second. */
+  bodiesWaitAtBytes: 64 * 1024,
+  /** Bodies leave at least 32 KB of this free. That is enough for 64 signed requests, whose heads have about 400 bytes. */
+  headsRefusedAtBytes: 112 * 1024,
+};
 
 /** Memory that Node and `ws` need for each unsent frame, besides its bytes. */
 export const unsentFrameBytes = 256;

@@ -14,6 +14,7 @@ import { closeWebSocket } from "../entry/close-web-socket.ts";
 import { quarterPerSource } from "../entry/connections.ts";
 import { resetConnection } from "../entry/end-connection.ts";
 import type { EntryRules } from "../entry/entry-rules.ts";
+import { createReadReceipts } from "../entry/read-receipts.ts";
 import { type NetworkSource, unlimitedSource } from "../entry/sources.ts";
 import { closeCode } from "../plaza/client-connection.ts";
 import { createSlowReaderLimit, type SlowReaderLimit } from "../plaza/slow-readers.ts";
@@ -58,6 +59,7 @@ import { createRoutes } from "./routes.ts";
 import type { TargetNara } from "./target-nara.ts";
 import { createTunnel, type Tunnel, type TunnelParts } from "./tunnel.ts";
 import { createTunnelHandshakes, goingAwayText, type ProvenNara } from "./tunnel-handshakes.ts";
+import { createUnreadRequests } from "./unread-requests.ts";
 
 export interface RelayMeshParts {
   readonly clock: Clock;
@@ -132,6 +134,7 @@ export function createRelayMesh(parts: RelayMeshParts): RelayMesh {
   const targetNara = (name: string): TargetNara => ({
     name,
     channel: () => tunnels.get(name)?.streams,
+    unreadRequests: () => tunnels.get(name)?.unreadRequests,
   });
 
   const residentMemory = createResidentMemory(
@@ -312,7 +315,10 @@ function createOutgoing(
 type OpenTunnel = (
   name: string,
   source: NetworkSource,
-  more: Pick<TunnelParts, "isOfResident" | "limits" | "transport" | "sendWelcome">,
+  more: Pick<
+    TunnelParts,
+    "isOfResident" | "unreadRequests" | "limits" | "transport" | "sendWelcome"
+  >,
 ) => Tunnel;
 
 /** Undefined when the socket has closed in the meantime. */
@@ -331,6 +337,7 @@ function openVisitorTunnel(
   const sender = createFrameSender(socket, connection, clock, countUnsent, closeSlowTunnel);
   const tunnel = openTunnel(name, source, {
     isOfResident: false,
+    unreadRequests: createUnreadRequests(createReadReceipts(socket)),
     limits: streamLimits,
     transport: {
       send: sender.send,

@@ -2,14 +2,14 @@
  * Limits how many requests each nara of this relay gets: from one source, and from all sources
  * together.
  */
-import { lengthOfHead, type RequestHead } from "../../tunnel/frames.ts";
+import type { RequestHead } from "../../tunnel/frames.ts";
 import { streamLimits } from "../../tunnel/streams.ts";
 import { maxLongRequests } from "../../tunnel/whole-bodies.ts";
 import { type ClientCounter, createClientCounter, sharedPlaces } from "../entry/client-counter.ts";
 import { createLongTransferCounter, type LongTransferCounter } from "../entry/long-transfers.ts";
 import { createSourceCodes, type NetworkSource } from "../entry/sources.ts";
 import { createBudgets, createRateBudgets, createSourceBudgets, sourceFor } from "./budgets.ts";
-import { headBytesPerRequest, type MeshLimits, maxExchanges, maxNames } from "./limits.ts";
+import { type MeshLimits, maxExchanges, maxNames } from "./limits.ts";
 
 /** Who sends a request. */
 export interface Requester {
@@ -58,7 +58,7 @@ export function createRequestBudgets(limits: MeshLimits, nowMs: () => number): R
     }),
   });
   const takeFromSource: RequestBudgets["takeFromSource"] = (name, head, source) =>
-    ofSources.take(sourceFor(`${name} ${kindOf(head)}`, source), costOf(head));
+    ofSources.take(sourceFor(`${name} ${kindOf(head)}`, source), 1);
   return {
     takeFromSource,
     exchangesOf: exchanges.of,
@@ -71,9 +71,6 @@ export function createRequestBudgets(limits: MeshLimits, nowMs: () => number): R
     },
   };
 }
-
-/** Heads are not limited by the window of a tunnel, so long ones could fill a slow link. */
-const costOf = (head: RequestHead): number => Math.ceil(lengthOfHead(head) / headBytesPerRequest);
 
 /** Pings have a budget of their own, because others use them to check whether a nara is there. */
 const kindOf = ({ target }: RequestHead): string => (target === "/ping" ? "ping" : "request");

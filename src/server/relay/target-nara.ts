@@ -10,6 +10,7 @@ import { shortRequestBytes } from "../../tunnel/whole-bodies.ts";
 import type { LongTransfer } from "../entry/long-transfers.ts";
 import type { NetworkSource } from "../entry/sources.ts";
 import type { ExchangeCounters, RequestBudgets, Requester } from "./request-budgets.ts";
+import type { UnreadRequests } from "./unread-requests.ts";
 
 /** Sends requests to one nara, through a tunnel or a bus. */
 export interface NaraChannel {
@@ -26,6 +27,8 @@ export interface TargetNara {
   readonly name: string;
   /** Undefined while the nara cannot be reached. */
   channel(): NaraChannel | undefined;
+  /** Undefined unless the nara has a WebSocket to this relay. */
+  unreadRequests?(): UnreadRequests | undefined;
 }
 
 export type RequestRefusal =
@@ -46,8 +49,11 @@ export function takeChannel(
   const channel = targetNara.channel();
   if (channel === undefined) return refuse("this nara is away");
   const source = requester.via === "another relay" ? otherRelays : requester.source;
+  const unread = targetNara.unreadRequests?.();
+  if (unread?.hasRoomFor(source) === false) return refuse("too many requests from one source");
   const tellingSource = withSourceHeader(channel, budgets.codeOf(source));
-  return reserveExchange(tellingSource, budgets.exchangesOf(targetNara.name), source);
+  const reserved = reserveExchange(tellingSource, budgets.exchangesOf(targetNara.name), source);
+  return reserved.ok && unread ? accept(unread.limit(reserved.value, source)) : reserved;
 }
 
 /** Adds the header to each request, and removes the one that the caller may have sent. */

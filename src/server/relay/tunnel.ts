@@ -8,11 +8,14 @@ import {
 import type { Registration } from "../bus/bus.ts";
 import type { NetworkSource } from "../entry/sources.ts";
 import { closeCode } from "../plaza/client-connection.ts";
+import type { UnreadRequests } from "./unread-requests.ts";
 
 export interface Tunnel {
   readonly streams: Streams;
   readonly source: NetworkSource;
   readonly isOfResident: boolean;
+  /** Undefined for residents, which have no slow link. */
+  readonly unreadRequests: UnreadRequests | undefined;
   /** Where other relays find this nara. They are released when the tunnel ends. */
   registrations: readonly Registration[];
   /** Sends the nara its address. */
@@ -32,6 +35,7 @@ export interface TunnelParts extends Pick<StreamsParts, "clock" | "limits" | "se
   /** The network from which the nara comes. */
   readonly source: NetworkSource;
   readonly isOfResident: boolean;
+  readonly unreadRequests?: UnreadRequests;
   readonly transport: TunnelTransport;
   sendWelcome(address: string): void;
   /** Called before `close` does anything. */
@@ -64,6 +68,7 @@ export function createTunnel(parts: TunnelParts): Tunnel {
     streams,
     source,
     isOfResident,
+    unreadRequests: parts.unreadRequests,
     registrations: [],
     welcomeAt: (address) => {
       givenAddress = address;
