@@ -3,12 +3,12 @@ import { expect, test } from "vitest";
 import { noLife } from "../../src/nara/neighbours/life-record.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { inventedNara } from "../support/invented-nara.ts";
-import { createNetwork, type Network } from "../support/network.ts";
+import { createNetwork, type Network, type NetworkSettings } from "../support/network.ts";
 
 /** These tests are slow, because every nara reads the messages of all others. */
 const timeout = 120_000;
 
-async function startResidents(size: number, settings: { readonly plazaLatencyMs?: number } = {}) {
+async function startResidents(size: number, settings: NetworkSettings = {}) {
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto, ...settings });
   for (let index = 0; index < size; index++) {
@@ -94,6 +94,23 @@ test("at most twelve naras publish a howdy to a newcomer, even if messages are d
   const greetings = greetingsOf(network, newcomers);
   expect(Math.max(...greetings)).toBeLessThanOrEqual(12);
   expect(Math.min(...greetings)).toBeGreaterThanOrEqual(1);
+});
+
+test("naras that are behind do not answer just because their inboxes have dropped the howdys of others", {
+  timeout,
+}, async () => {
+  const { network, invent } = await startResidents(3, { verifyMs: 1_000 });
+  const { broker, clock } = network;
+  await clock.pass({ seconds: 10 });
+  broker.inject("nara/plaza/hey_there", invent("alice").heyThere(clock.nowNs()));
+  await clock.pass({ ms: 1_100 });
+  const others = Array.from({ length: 9 }, (_, index) => invent(`other-${index}`));
+  for (let round = 0; round < 150; round++) {
+    const to = round === 10 ? "alice" : `newcomer-${round}`;
+    for (const { howdyTo } of others) broker.inject("nara/plaza/howdy", howdyTo(to));
+  }
+  await clock.pass({ seconds: 30 });
+  expect(greetingsOf(network, ["alice"])).toEqual([0]);
 });
 
 test("a howdy that names naras which have left does not make a newcomer forget them", {

@@ -3,9 +3,9 @@
  * answered.
  *
  * Howdys are counted twice. On arrival they are not verified yet, and anybody can invent them, so
- * this count may delay an answer but never prevent it. After verification, one howdy of each sender
- * counts, and only for a hey_there of the last 30 s. The reference counts howdys before it verifies
- * them: ten forged ones would silence everybody (docs/differences.md, Presence).
+ * this count only delays an answer, unless the nara is too far behind to verify them. After verification,
+ * one howdy of each sender counts, and only for a hey_there of the last 30 s. The reference counts howdys
+ * before it verifies them: ten forged ones would silence everybody (docs/differences.md, Presence).
  */
 import { copyText } from "../../codec/json-reader.ts";
 import { enoughHowdys } from "./howdy-turn.ts";
@@ -16,6 +16,8 @@ export interface Greeting {
   readonly target: string;
   /** The naras that answered, and those that they recommended. */
   readonly mentioned: ReadonlySet<string>;
+  /** This many howdys of others make the answer of this nara unnecessary. */
+  readonly enough: number;
 }
 
 export type HowdyVerdict =
@@ -80,7 +82,6 @@ interface OpenGreeting extends Greeting {
   readonly mentioned: Set<string>;
   readonly answeredBy: Set<string>;
   readonly startedAtMs: number;
-  readonly enough: number;
   howdyCount: number;
   hasAnswered: boolean;
 }

@@ -13,6 +13,7 @@ import {
   answersPerMinute,
   drawDelayMs,
   drawTurn,
+  longDelayMs,
   maxAnswerDelayMs,
   tooFewHowdys,
   volunteerCount,
@@ -28,6 +29,8 @@ export interface HowdySender {
    * may still remember an old chau, would count two restarts.
    */
   heyThereSent(): void;
+  /** The plaza has sent this nara its own hey_there. So all earlier ones have arrived, however late they are. */
+  heyThereReturned(): void;
   /**
    * Answers the hey_there of `target` after a delay, unless enough others do.
    *
@@ -150,27 +153,44 @@ export function createHowdySender(state: PresenceState): HowdySender {
     sendHowdy(target, seq, chooseNeighbours(met, choice));
   };
 
-  const answerNow = (greeting: Greeting, isLastTry = false): void => {
+  const answerNow = (greeting: Greeting, isLastTry: boolean): void => {
     if (!coordinator.isWanted(greeting, clock.monotonicMs())) return;
     if (isWithinLimit(greeting.target)) sendAnswer(greeting);
     // A real newcomer soon publishes a newspaper. Then the higher limit applies to it.
-    else if (!isLastTry) nara.after(firstNewspaperWaitMs, () => answerNow(greeting, true));
+    else if (!isLastTry) nara.after(firstNewspaperWaitMs, () => answerUnlessEnough(greeting, true));
   };
 
-  const answerUnlessEnough = (greeting: Greeting, enough: number): void => {
-    if (coordinator.arrivedHowdysTo(greeting.target) < enough) {
-      answerNow(greeting);
+  const answerUnlessEnough = (greeting: Greeting, isLastTry = false): void => {
+    if (coordinator.arrivedHowdysTo(greeting.target) < greeting.enough) {
+      answerNow(greeting, isLastTry);
       return;
     }
     // Enough others seem to have answered. Verify their howdys before deciding. If some are forged,
     // many naras find out at this moment, so each waits again to not answer at the same time.
-    void nara.inboxHandled().then(() => nara.after(drawDelayMs(random), () => answerNow(greeting)));
+    const deadlineMs = clock.monotonicMs() + maxAnswerDelayMs;
+    void nara.inboxHandled().then(() => {
+      // An inbox that is so far behind may have dropped real howdys.
+      if (clock.monotonicMs() > deadlineMs) return;
+      nara.after(drawDelayMs(random), () => answerNow(greeting, isLastTry));
+    });
+  };
+
+  /**
+   * After a machine has stood still, the timers of all its naras run together, before they read any howdy.
+   * So a nara whose timer is late waits for its turn again. It accepts more delay each time.
+   */
+  const awaitTurn = (greeting: Greeting, delayMs: number, maxLateMs = longDelayMs): void => {
+    const deadlineMs = clock.monotonicMs() + delayMs + maxLateMs;
+    nara.after(delayMs, () => {
+      if (clock.monotonicMs() > deadlineMs) awaitTurn(greeting, delayMs, 2 * maxLateMs);
+      else answerUnlessEnough(greeting);
+    });
   };
 
   const answerEarlierOnes = async (): Promise<void> => {
     // More of them may wait in the inbox.
     await nara.inboxHandled();
-    for (const greeting of earlierGreetings ?? []) answerUnlessEnough(greeting, tooFewHowdys);
+    for (const greeting of earlierGreetings ?? []) answerUnlessEnough(greeting);
     earlierGreetings = undefined;
   };
 
@@ -190,6 +210,10 @@ export function createHowdySender(state: PresenceState): HowdySender {
     },
     heyThereSent() {
       firstHeyThereMs = Math.min(firstHeyThereMs, clock.monotonicMs());
+    },
+    heyThereReturned() {
+      // If this nara has sent none yet, somebody else has used its name.
+      if (earlierGreetings === undefined || firstHeyThereMs > clock.monotonicMs()) return;
       // Volunteers answer first. If messages are late, their howdys take longer, too.
       nara.after(maxAnswerDelayMs, () => nara.after(2 * lastAgeMs, () => void answerEarlierOnes()));
     },
@@ -209,8 +233,7 @@ export function createHowdySender(state: PresenceState): HowdySender {
         { onlineCount: onlineCount(), heyTheresBetween, ageMs },
         random,
       );
-      const greeting = coordinator.startGreeting(target, nowMs, enough);
-      nara.after(delayMs, () => answerUnlessEnough(greeting, enough));
+      awaitTurn(coordinator.startGreeting(target, nowMs, enough), delayMs);
     },
     introduceMyself(to) {
       // Go naras learn an id from the sender of a howdy, never from a hey_there (presence-and-life

@@ -16,7 +16,8 @@
  *
  * A nara that has just started does not know how many are online, and chance would sometimes choose
  * too many of a crowd. So its rank is the number of hey_theres between its own and the one to answer.
- * Each rank then belongs to exactly one nara.
+ * Each rank then belongs to exactly one nara. The first nine volunteer. When messages arrive late, only
+ * seven do, because the reserve of naras that get theirs in time has answered by then.
  * (docs/protocol/presence-and-life.md §2, Howdy; docs/decisions/open-internet.md, 9)
  */
 
@@ -52,9 +53,11 @@ const firstDelayMs = 500;
 /** The reserve answers if there are fewer howdys than this. */
 export const tooFewHowdys = 3;
 /** With a longer delay, a third of the volunteers would answer before they receive a howdy. */
-const longDelayMs = 500;
+export const longDelayMs = 500;
 /** Number of volunteers, and of naras in reserve, while messages take longer than that. */
 const volunteerCountWhenLate = 6;
+/** The same for naras that have just started. All seven residents of a new server still answer. */
+const newVolunteerCountWhenLate = 7;
 /**
  * The reserve waits no longer than this for late howdys, because a hey_there is forgotten after 30
  * s.
@@ -90,7 +93,8 @@ export function drawTurn(
   }
   const isLate = ageMs > longDelayMs;
   const volunteersByChance = isLate ? volunteerCountWhenLate : volunteerCount;
-  const volunteers = isNewHere ? enoughForVolunteers : volunteersByChance;
+  const volunteersByOrder = isLate ? newVolunteerCountWhenLate : enoughForVolunteers;
+  const volunteers = isNewHere ? volunteersByOrder : volunteersByChance;
   if (rank < volunteers) {
     const delayMs = firstDelayMs + moment * (maxAnswerDelayMs - firstDelayMs);
     return { delayMs, enough: enoughForVolunteers };

@@ -365,6 +365,7 @@ export function createMessageHandlers(
         onArrival(text) {
           const [, from] = /"hey_there":{"From":"([^"\\]{1,252})"/.exec(text) ?? [];
           if (from !== undefined) coordinator.heyThereArrived(from);
+          if (from === me.name) howdySender.heyThereReturned();
         },
         isNeedless: () => false,
       });
