@@ -25,6 +25,7 @@ import { createTokenBucket, type Rate, type TokenBucketWithDebt } from "../entry
 import type { PublishLimits } from "../limits.ts";
 import { createSourceBudgets } from "../relay/budgets.ts";
 import { readingCostBytes } from "./reading-cost.ts";
+import { createSharedBytes } from "./shared-bytes.ts";
 
 export interface PublishThrottle {
   /**
@@ -68,7 +69,6 @@ export interface Publisher {
 interface WaitingSource {
   /** In the queue. It grows with every byte that the source publishes. The lowest position goes first. */
   position: number;
-  waitingBytes: number;
 }
 
 interface WaitingPacket {
@@ -93,7 +93,8 @@ interface WaitingClient {
   /** When a message last needed more than the share, monotonic milliseconds. */
   aboveShareAtMs: number;
   forward(packet: Buffer): void;
-  disconnect(): void;
+  /** Reports `waitingBytes` to the limit for all clients. */
+  countWaiting(bytes: number): void;
 }
 
 /** Time between two rounds. It is short compared with the seconds that naras take to answer. */
@@ -112,7 +113,7 @@ export function createPublishThrottle(
   /** The last message of a round may have more copies than are left. The next round has fewer then. */
   let copiesLeft = limits.copiesPerRound;
   let isNextRoundScheduled = false;
-  let waitingBytesOfAll = 0;
+  const shareMemory = createSharedBytes(limits.maxWaitingBytesOfAll);
   /** The position of the source that went last. */
   let lastPosition = 0;
   /** Emptied when nobody waits. */
@@ -122,7 +123,6 @@ export function createPublishThrottle(
     const key = source.keys.at(-1);
     const waitingSource = (key === undefined ? undefined : waitingSources.get(key)) ?? {
       position: lastPosition,
-      waitingBytes: 0,
     };
     if (key !== undefined) waitingSources.set(key, waitingSource);
     return waitingSource;
@@ -160,8 +160,7 @@ export function createPublishThrottle(
 
   const addWaitingBytes = (client: WaitingClient, bytes: number): void => {
     client.waitingBytes += bytes;
-    client.waitingSource.waitingBytes += bytes;
-    waitingBytesOfAll += bytes;
+    client.countWaiting(client.waitingBytes);
   };
   const stopWaiting = (client: WaitingClient): void => {
     waiting.delete(client);
@@ -171,15 +170,6 @@ export function createPublishThrottle(
     client.packets.length = 0;
     addWaitingBytes(client, -client.waitingBytes);
     stopWaiting(client);
-  };
-  /** Disconnects the client with the most waiting bytes, of the source that has most. */
-  const disconnectLargest = (): void => {
-    const largest = [...waiting].reduce((a, b) => {
-      const more = b.waitingSource.waitingBytes - a.waitingSource.waitingBytes;
-      return (more || b.waitingBytes - a.waitingBytes) > 0 ? b : a;
-    });
-    forgetPackets(largest);
-    largest.disconnect();
   };
   const forwardNext = (client: WaitingClient): boolean => {
     const [next] = client.packets;
@@ -221,10 +211,13 @@ export function createPublishThrottle(
       source,
       packets: [],
       waitingBytes: 0,
-      waitingSource: { position: 0, waitingBytes: 0 },
+      waitingSource: { position: 0 },
       aboveShareAtMs: Number.NEGATIVE_INFINITY,
       forward,
-      disconnect,
+      countWaiting: shareMemory(source.keys.at(-1) ?? Symbol(), () => {
+        forgetPackets(client);
+        disconnect();
+      }),
     };
     /** Whether the packet passes now. If not, it waits. */
     const passes = (message: WaitingPacket): boolean => {
@@ -236,9 +229,8 @@ export function createPublishThrottle(
       }
       // Copies the packet, because it may be a small part of a large buffer.
       client.packets.push({ ...message, packet: Buffer.from(message.packet) });
-      addWaitingBytes(client, memoryOf(message.length));
       waiting.add(client);
-      while (waitingBytesOfAll > limits.maxWaitingBytesOfAll) disconnectLargest();
+      addWaitingBytes(client, memoryOf(message.length));
       scheduleNextRound();
       return false;
     };

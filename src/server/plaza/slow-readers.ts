@@ -3,6 +3,7 @@
  * of the network that holds most is disconnected. So clients that read nothing cannot push out others.
  */
 import { type NetworkSource, widestNetworkOf } from "../entry/sources.ts";
+import { createSharedBytes } from "./shared-bytes.ts";
 
 export interface SlowReaderLimits {
   /** A client counts as slow while more than this many bytes wait for it. */
@@ -25,66 +26,20 @@ export type SlowReaderLimit = (
   disconnect: () => void,
 ) => (unsentBytes: number) => void;
 
-interface Reader {
-  readonly network: string;
-  readonly disconnect: () => void;
-  /** Waiting bytes above `readAheadBytes`. */
-  bytes: number;
-  isDisconnected: boolean;
-}
-
-interface SlowNetwork {
-  readonly readers: Set<Reader>;
-  bytes: number;
-}
-
 export function createSlowReaderLimit(limits: SlowReaderLimits): SlowReaderLimit {
-  const networks = new Map<string, SlowNetwork>();
-  let bytesOfAll = 0;
-
-  const count = (reader: Reader, bytes: number): void => {
-    const added = bytes - reader.bytes;
-    if (added === 0) return;
-    const network = networks.get(reader.network) ?? { readers: new Set(), bytes: 0 };
-    reader.bytes = bytes;
-    network.bytes += added;
-    bytesOfAll += added;
-    if (bytes === 0) network.readers.delete(reader);
-    else network.readers.add(reader);
-    if (network.readers.size === 0) networks.delete(reader.network);
-    else networks.set(reader.network, network);
-  };
-
-  const disconnect = (reader: Reader): void => {
-    count(reader, 0);
-    reader.isDisconnected = true;
-    reader.disconnect();
-  };
-
-  const makeRoom = (): void => {
-    while (bytesOfAll > limits.maxQueuedBytesOfAll) {
-      const reader = withMostBytes(withMostBytes(networks.values())?.readers ?? []);
-      if (reader === undefined) return;
-      disconnect(reader);
-    }
-  };
-
+  const addClient = createSharedBytes(limits.maxQueuedBytesOfAll);
   return (source, onTooSlow) => {
-    const network = widestNetworkOf(source);
-    const reader: Reader = { network, disconnect: onTooSlow, bytes: 0, isDisconnected: false };
+    let isDisconnected = false;
+    const disconnect = (): void => {
+      isDisconnected = true;
+      count(0);
+      onTooSlow();
+    };
+    const count = addClient(widestNetworkOf(source), disconnect);
     return (unsentBytes) => {
-      if (reader.isDisconnected) return;
-      if (unsentBytes > limits.maxQueuedBytes) return disconnect(reader);
-      count(reader, Math.max(0, unsentBytes - limits.readAheadBytes));
-      makeRoom();
+      if (isDisconnected) return;
+      if (unsentBytes > limits.maxQueuedBytes) disconnect();
+      else count(Math.max(0, unsentBytes - limits.readAheadBytes));
     };
   };
-}
-
-function withMostBytes<Holder extends { readonly bytes: number }>(
-  holders: Iterable<Holder>,
-): Holder | undefined {
-  let most: Holder | undefined;
-  for (const holder of holders) if (holder.bytes > (most?.bytes ?? 0)) most = holder;
-  return most;
 }
