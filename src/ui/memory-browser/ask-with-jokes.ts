@@ -6,7 +6,7 @@ import type { MemoryPage, MemoryQuery } from "../../nara/view/view.ts";
 import type { jokeTexts } from "../texts/en/jokes.ts";
 import { keyedJokes } from "../with-joke.ts";
 
-type AskForPage = (query: MemoryQuery) => Promise<Outcome<MemoryPage>>;
+export type AskForPage = (query: MemoryQuery) => Promise<Outcome<MemoryPage>>;
 
 /** Adds the keys of the jokes that contain the words to each query for words. */
 export const askWithJokes =

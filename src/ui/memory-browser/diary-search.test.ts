@@ -112,3 +112,15 @@ test("an answer to a postcard is found by the word stamp", () => {
   const answer = line("answer", { action: "stamp", about: "ann", actor: "ann", target: "owl" });
   expect(searchIn([answer], "stamp")).toHaveLength(1);
 });
+
+test("a game is found by the word for games, in both languages", async () => {
+  const spanish = await loadTranslation("es");
+  for (const found of [search("game"), search("Games lynx"), search("partida", [], spanish)]) {
+    expect(found).toMatchObject([{ entry: { kind: "game", about: "lynx" } }]);
+  }
+});
+
+test("a trend is found by the word trend, although its line says style", () => {
+  const trend = line("style", { kind: "trend", text: "you copy owl's style", isEvent: false });
+  expect(searchIn([trend], "trend")).toHaveLength(1);
+});

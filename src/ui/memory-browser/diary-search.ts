@@ -48,11 +48,22 @@ export const searchDiaryAndPostcards = (
   const wanted = name || words;
   if (wanted === "") return [];
   const jokes = translation.of(jokeTexts);
+  const { searchWords } = translation.of(memoryBrowserTexts);
+  const wordForKind = ({ entry: { kind }, link }: DiaryResult): string => {
+    if (link) return searchWords.postcard;
+    return kind === "game" || kind === "trend" ? searchWords[kind] : "";
+  };
   return [...postcardsIn(translation, contents), ...storiesIn(translation, contents)]
     .filter(({ entry }) => kinds.length === 0 || kinds.includes(entry.kind))
-    .filter(({ entry, otherTexts }) =>
-      hasWords([entry.text, withJoke(jokes, entry), ...otherTexts].join(" "), wanted),
-    )
+    .filter((one) => {
+      const texts = [
+        one.entry.text,
+        withJoke(jokes, one.entry),
+        wordForKind(one),
+        ...one.otherTexts,
+      ];
+      return hasWords(texts.join(" "), wanted);
+    })
     .sort((one, other) => other.entry.atMs - one.entry.atMs);
 };
 

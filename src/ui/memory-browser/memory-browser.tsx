@@ -19,11 +19,13 @@ import { usePage, useTexts } from "../page-context.ts";
 import { openAlbum } from "../souvenirs/album.ts";
 import { souvenirsOf } from "../souvenirs/souvenir.ts";
 import { jokeTexts } from "../texts/en/jokes.ts";
+import { memoryTexts } from "../texts/en/memory.ts";
 import { memoryBrowserTexts } from "../texts/en/memory-browser.ts";
 import { EntryContent } from "../timeline/entry-content.tsx";
 import { keptInHistory } from "../views/kept-in-history.ts";
 import "./memory-browser.css";
 import { askWithJokes } from "./ask-with-jokes.ts";
+import { askWithKindNames } from "./ask-with-kind-names.ts";
 import { DiaryResults } from "./diary-results.tsx";
 import { searchDiaryAndPostcards } from "./diary-search.ts";
 import { KindFilter } from "./kind-filter.tsx";
@@ -43,7 +45,11 @@ const rowsAhead = 250;
 export const MemoryBrowser = (props: MemoryBrowserProps) => {
   const { client, translation } = usePage();
   const texts = useTexts(memoryBrowserTexts);
-  const askForPage = askWithJokes(useTexts(jokeTexts), (query) => client.ask("recall", query));
+  const askForPage = askWithKindNames(
+    () => client.view.memory.kinds.map(({ kind }) => kind),
+    useTexts(memoryTexts).kind,
+    askWithJokes(useTexts(jokeTexts), (query) => client.ask("recall", query)),
+  );
   const [chosen, setChosen] = keptInHistory<readonly string[]>(history, "memoryKinds", []);
   const [text, setText] = keptInHistory(history, "memoryText", props.name);
   const [searches, setSearches] = createSignal(0);

@@ -19,6 +19,8 @@ export const memoryBrowserTexts = {
   withOthers: (matching: string, count: number) =>
     `${matching}. ${count === 1 ? "1 other result" : `${count} other results`}.`,
   onlyOthers: (count: number) => (count === 1 ? "1 result" : `${count} results`),
+  /** These words find lines of the diary that do not contain them. */
+  searchWords: { game: "games", trend: "trends", postcard: "postcards" },
   inDiary: "In the diary and on postcards",
   inMemory: "In your nara's memory",
   postcardUnderWay: "your postcard is under way",

@@ -16,6 +16,7 @@ export const memoryBrowser: typeof memoryBrowserTexts = {
   withOthers: (matching, count) =>
     `${matching}. ${count === 1 ? "1 resultado más" : `${count} resultados más`}.`,
   onlyOthers: (count) => (count === 1 ? "1 resultado" : `${count} resultados`),
+  searchWords: { game: "partidas juegos", trend: "modas", postcard: "postales" },
   inDiary: "En el diario y en las postales",
   inMemory: "En la memoria de tu nara",
   postcardUnderWay: "tu postal está en camino",
