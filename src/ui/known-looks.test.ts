@@ -49,3 +49,26 @@ test("a browser that forbids storage shows the neighbours as they are", () => {
   });
   expect(withKnownLooks([fox])).toEqual([fox]);
 });
+
+test.each([
+  null,
+  { id: 7, aura: fox.aura, personality: fox.personality },
+  { id: fox.id, aura: null, personality: fox.personality },
+  { id: fox.id, aura: fox.aura, personality: { ...fox.personality, chill: "9" } },
+])("stored looks with a wrong form are ignored: %j", (looks) => {
+  expect(createKnownLooks(browserWith(looks))([beforeNewspaper(fox)])).toEqual([
+    beforeNewspaper(fox),
+  ]);
+});
+
+test("stored looks change nothing but the looks", () => {
+  const browser = browserWith({ ...fox, name: "wolf", online: "MISSING" });
+  expect(createKnownLooks(browser)([beforeNewspaper(fox)])).toEqual([fox]);
+});
+
+function browserWith(looksOfFox: unknown) {
+  const browser = openBrowser();
+  const stored = [[`${fox.publicKey} ${fox.name}`, JSON.stringify(looksOfFox)]];
+  browser.localStorage.setItem("nara-tab:known-looks", JSON.stringify(stored));
+  return browser;
+}

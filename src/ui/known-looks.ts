@@ -8,6 +8,8 @@ import { isCharacterKnown } from "./profile/known-character.ts";
 /** Remembers the looks that are known, and fills in those that are missing. */
 export type WithKnownLooks = (neighbours: readonly NeighbourView[]) => readonly NeighbourView[];
 
+type Looks = Pick<NeighbourView, "id" | "aura" | "personality">;
+
 const storageKey = "nara-tab:known-looks";
 export const maxKnownLooks = 100;
 
@@ -17,12 +19,7 @@ export const createKnownLooks = (page: {
   /** The looks as JSON, because the page's store changes the objects that it gets. The newest are last. */
   let known = new Map<string, string>();
   try {
-    const stored = new Map<string, string>(
-      JSON.parse(page.localStorage.getItem(storageKey) ?? "[]"),
-    );
-    // A damaged entry must throw here, and not while the view is updated.
-    for (const looks of stored.values()) JSON.parse(looks);
-    known = stored;
+    known = parseKnownLooks(page.localStorage.getItem(storageKey) ?? "[]");
   } catch {
     // Then the looks come with the newspapers.
   }
@@ -52,5 +49,28 @@ export const createKnownLooks = (page: {
 };
 
 const keyOf = ({ publicKey, name }: NeighbourView): string => `${publicKey} ${name}`;
-const looksOf = ({ id, aura, personality }: NeighbourView): string =>
+const looksOf = ({ id, aura, personality }: Looks): string =>
   JSON.stringify({ id, aura, personality });
+
+/**
+ * Leaves out looks with a wrong form, and throws if the text is no list of pairs with JSON.
+ * It has no schema, because valibot does not fit into the first paint.
+ */
+const parseKnownLooks = (text: string): Map<string, string> => {
+  const known = new Map<string, string>();
+  for (const [key, json] of JSON.parse(text)) {
+    const looks: unknown = JSON.parse(json);
+    if (isLooks(looks)) known.set(String(key), looksOf(looks));
+  }
+  return known;
+};
+
+const isLooks = (value: unknown): value is Looks => {
+  const { id, aura, personality } = (value ?? {}) as Partial<Looks>;
+  return (
+    [id, aura?.primary, aura?.secondary].every((one) => typeof one === "string") &&
+    [personality?.agreeableness, personality?.sociability, personality?.chill].every(
+      Number.isFinite,
+    )
+  );
+};
