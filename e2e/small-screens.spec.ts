@@ -76,6 +76,17 @@ test("the emoji of a trend is in front of my nara, and does not hide a neighbour
   expect(await layerOf(".pat .worn")).toBeGreaterThan(await layerOf(".pat .avatar"));
 });
 
+test("the emoji of a trend moves with my nara when it is carried", async ({ page }) => {
+  await visitAfterBirth(page, server.url);
+  await expect(page.locator(".pat-answer")).toBeAttached();
+  await page.locator(".pat").hover();
+  await page.mouse.down();
+  await page.mouse.move(20, 300);
+  const carried = page.locator(".pat [style*=translate]");
+  await expect(carried.locator(".avatar")).toBeVisible();
+  await expect(carried.locator(".worn")).toBeAttached();
+});
+
 test("with text of twice the size, a phone shows the joke of a tease on the first screen", async ({
   page,
 }) => {

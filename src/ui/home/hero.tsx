@@ -29,11 +29,13 @@ export const Hero = (props: { readonly birth: BirthSteps }) => {
   return (
     <section class="hero" aria-label={texts.yourNara} ref={hero}>
       <button type="button" class="pat" aria-label={texts.pat(me.name)}>
-        <InTurn isFirst>
-          <Avatar looks={me} size={340} live pointerArea={() => hero} onHandle={setAvatar} />
-        </InTurn>
-        <span class="worn" aria-hidden="true">
-          {me.trendEmoji}
+        <span class="figure">
+          <InTurn isFirst>
+            <Avatar looks={me} size={340} live pointerArea={() => hero} onHandle={setAvatar} />
+          </InTurn>
+          <span class="worn" aria-hidden="true">
+            {me.trendEmoji}
+          </span>
         </span>
       </button>
       <div class="plate">

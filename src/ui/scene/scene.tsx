@@ -73,7 +73,7 @@ export const Scene = (props: SceneProps) => {
 
   const bodyOf = (name: string): HTMLElement | undefined =>
     (name === me
-      ? props.area.querySelector<HTMLElement>(".pat .avatar")
+      ? props.area.querySelector<HTMLElement>(".pat .figure")
       : hill.querySelector<HTMLElement>(`[data-nara="${CSS.escape(name)}"] .figure`)) ?? undefined;
 
   const onTouch = (cue: Cue): void => {

@@ -44,7 +44,7 @@ export const Touch = (props: TouchProps) => {
   const texts = useTexts(touchTexts);
   const [answer, setAnswer] = createSignal<{ readonly text: string }>();
   const { button, area } = props;
-  const body = button.querySelector<HTMLElement>(".avatar");
+  const body = button.querySelector<HTMLElement>(".figure");
   let hold: Hold | undefined;
   let wasMoved = false;
   let count = 0;
