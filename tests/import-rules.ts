@@ -110,9 +110,10 @@ const layers: readonly Layer[] = [
   },
   {
     folder: "src/ui/texts/",
-    rule: "the texts of the page may also import the nara's texts for events, which name each kind",
+    rule: "the texts of the page may also import the nara's texts for events and for the timeline",
     mayImport: (target, typeOnly) =>
-      /^src\/nara\/texts\/\w+\/events\.ts$/.test(target) || mayPageImport(target, typeOnly),
+      /^src\/nara\/texts\/\w+\/(events|timeline)\.ts$/.test(target) ||
+      mayPageImport(target, typeOnly),
   },
   {
     folder: "src/ui/souvenirs/",

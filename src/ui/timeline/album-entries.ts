@@ -1,10 +1,8 @@
 /** The nara forgets its games and postcards when it stops. The diary then takes them from the album. */
 import type { PostcardHome, TimelineEntry } from "../../nara/view/view.ts";
 import { handIcons } from "../../worker/protocol.ts";
-import { gameResult } from "../games/game-result.ts";
 import { playedGameOf, postcardOf, type Souvenir } from "../souvenirs/souvenir.ts";
 import { diaryTexts } from "../texts/en/diary.ts";
-import { gameTexts } from "../texts/en/games.ts";
 import type { Translation } from "../texts/languages.ts";
 
 /** The postcards of the album and those that the nara remembers, each once. */
@@ -34,8 +32,7 @@ export const forgottenGames = (
       action: game.outcome,
       about: game.name,
       icon: handIcons[game.mine],
-      text: translation.of(diaryTexts).playedWith(game.name),
-      detail: gameResult(translation.of(gameTexts), game),
+      ...translation.of(diaryTexts).game(game.name, game.mine, game.theirs, game.outcome),
       signed: true,
       isEvent: false,
       isMine: true,

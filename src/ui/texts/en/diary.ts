@@ -1,4 +1,5 @@
 /** The days of the diary, and entries of the diary and of the memories. */
+import { timelineTexts } from "../../../nara/texts/en/timeline.ts";
 import { commonTexts } from "./common.ts";
 import { dateTexts } from "./dates.ts";
 
@@ -55,7 +56,8 @@ export const diaryTexts = {
     "social stash-stored": (name: string) => `${name} keeps your note`,
     seen: (name: string) => `${name} came across you`,
   },
-  playedWith: (name: string) => `you and ${name} played rock-paper-scissors`,
+  /** A game of the album reads like one that the nara remembers. */
+  game: timelineTexts.game,
   youNoticed: "you noticed it",
   notSigned: "not signed",
   notSignedMeaning: "Another nara told it. Its author did not sign it.",

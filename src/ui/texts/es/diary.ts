@@ -1,3 +1,4 @@
+import { timeline } from "../../../nara/texts/es/timeline.ts";
 import type { diaryTexts } from "../en/diary.ts";
 import { common } from "./common.ts";
 import { dates } from "./dates.ts";
@@ -50,7 +51,7 @@ export const diary: typeof diaryTexts = {
     "social stash-stored": (name) => `${name} guarda tu nota`,
     seen: (name) => `${name} se cruzó contigo`,
   },
-  playedWith: (name) => `jugaste a piedra, papel o tijera con ${name}`,
+  game: timeline.game,
   youNoticed: "tú lo notaste",
   notSigned: "sin firma",
   notSignedMeaning: "Lo contó otro nara. Su autor no lo firmó.",
