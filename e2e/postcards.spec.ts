@@ -82,11 +82,17 @@ test("a postcard travels through residents and another page, and returns with al
   await toAnswer.getByRole("button", { name: "🌸" }).click();
   await expect(wall.getByText("Answers after this postcard:")).toContainText(`${bob.name} 🌸`);
 
+  await openView(bob.page, "/album");
+  await expect(bob.page.getByRole("dialog")).toContainText(`Stamp for ${alice.name}`);
+  await openView(alice.page, "/album");
+  await expect(alice.page.getByRole("dialog")).toContainText(`Stamp from ${bob.name}`);
+
   const later = await alice.page.context().newPage();
   await alice.page.close({ runBeforeUnload: true });
   await later.goto(`${server.url}/album`);
   const album = later.getByRole("dialog", { name: "Album" });
   await expect(album.getByRole("img", { name: /^greetings from the hill/ })).toBeVisible();
+  await expect(album).toContainText(`Stamp from ${bob.name}`);
   expect(await complaintsOf(later)).toEqual([]);
   const download = later.waitForEvent("download");
   await album.getByRole("button", { name: "Share this postcard as a picture" }).click();

@@ -15,6 +15,7 @@ export const answersAfter = (
   timeline: readonly Answer[],
   myName: string,
 ): readonly Answer[] => {
+  if (timeline.length === 0) return [];
   const signatures = cards
     .flatMap(({ id, hops }) => hops.map(({ nara, atMs }) => ({ id, nara, atMs })))
     .sort((one, other) => other.atMs - one.atMs);

@@ -10,7 +10,9 @@ import {
   gamesOfPerson,
   postcardOf,
   postcardSouvenir,
+  type Souvenir,
   souvenirsOf,
+  stampSouvenirs,
 } from "./souvenir.ts";
 import { titleOf, wordsOf } from "./souvenir-words.ts";
 
@@ -127,4 +129,33 @@ test("an album that the browser refuses to open is empty, and adds nothing", asy
   });
   expect(await album.read()).toEqual([]);
   await expect(album.add([])).rejects.toThrow();
+});
+
+const signedByBob = { ...card, hops: [{ nara: "bob", stamp: "⭐", atMs: 1, signature: "" }] };
+const answerOf = (actor: string, atMs: number): TimelineEntry => ({
+  ...gameLine,
+  ...{ id: `${actor} ${atMs}`, kind: "social", action: "stamp", icon: "🌸", atMs, actor },
+  target: view.me.name,
+});
+const stampsOf = (timeline: readonly TimelineEntry[], answers: readonly string[] = []) => {
+  const carriedCards = answers.map((answer, at) => ({
+    ...{ id: `card ${at}`, from: "crow", message: "rain", atMs: at, answer, hops: [] },
+  }));
+  const postcards = { ...view.postcards, carriedCards };
+  return stampSouvenirs([signedByBob], { ...view, timeline, postcards });
+};
+const told = (one: Souvenir) => [titleOf(english, one), wordsOf(english, one).text];
+
+test("a stamp with which the person has answered is kept with the words of the postcard", () => {
+  expect(stampsOf([], ["", "🌙"]).map(told)).toEqual([
+    ["Stamp for crow", "crow wrote: “rain”\nYou answered with 🌙"],
+  ]);
+});
+
+test("one answer to a postcard is kept of each nara that has signed it, and none of others", async () => {
+  const album = createAlbum(createMemoryValues());
+  await album.add(stampsOf([answerOf("bob", 2), answerOf("bob", 3), answerOf("stranger", 4)]));
+  expect((await album.read()).map(told)).toEqual([
+    ["Stamp from bob", "bob answered your postcard with 🌸"],
+  ]);
 });

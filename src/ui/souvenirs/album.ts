@@ -55,7 +55,7 @@ export const openAlbum = (): Album => createAlbum(createIndexedDbValues(ownWorke
 
 const withAdded = (kept: readonly Souvenir[], found: readonly Souvenir[]): readonly Souvenir[] => {
   const byId = new Map([...found, ...kept].map((one) => [one.id, one]));
-  const counts = { postcard: 0, game: 0, checkpoint: 0 };
+  const counts = { postcard: 0, stamp: 0, game: 0, checkpoint: 0 };
   return [...byId.values()]
     .sort((one, other) => other.atMs - one.atMs)
     .filter(({ kind }) => ++counts[kind] <= maxOfKind);

@@ -7,7 +7,7 @@ import { dateTexts } from "../texts/en/dates.ts";
 import { gameTexts } from "../texts/en/games.ts";
 import { postcardTexts } from "../texts/en/postcards.ts";
 import type { Translation } from "../texts/languages.ts";
-import { playedGameOf, postcardOf, type Souvenir } from "./souvenir.ts";
+import { playedGameOf, postcardOf, type Souvenir, stampAnswerOf } from "./souvenir.ts";
 
 /** What is written on the card. */
 export interface CardWords {
@@ -25,6 +25,12 @@ export const titleOf = (translation: Translation, souvenir: Souvenir): string =>
   const texts = translation.of(albumTexts);
   const card = postcardOf(souvenir);
   if (card) return texts.postcardTitle(journeySummary(translation.of(postcardTexts), card));
+  const answer = stampAnswerOf(souvenir);
+  if (answer) {
+    return answer.from === souvenir.nara.name
+      ? texts.stampFor(answer.to)
+      : texts.stampFrom(answer.from);
+  }
   const { kind, marks } = souvenir;
   return kind === "game"
     ? texts.gameTitle(marks[1]?.nara ?? "")
@@ -34,8 +40,13 @@ export const titleOf = (translation: Translation, souvenir: Souvenir): string =>
 const textOf = (translation: Translation, souvenir: Souvenir): string => {
   const game = playedGameOf(souvenir);
   if (game) return gameResult(translation.of(gameTexts), game);
-  const { figures, text } = souvenir;
-  return figures
-    ? translation.of(albumTexts).checkpointText(translation.of(checkpointTexts).figures(figures))
-    : text;
+  const texts = translation.of(albumTexts);
+  const { figures, text, nara } = souvenir;
+  const answer = stampAnswerOf(souvenir);
+  if (answer) {
+    return answer.from === nara.name
+      ? texts.stampGiven(answer.to, text, answer.stamp)
+      : texts.stampReceived(answer.from, answer.stamp);
+  }
+  return figures ? texts.checkpointText(translation.of(checkpointTexts).figures(figures)) : text;
 };

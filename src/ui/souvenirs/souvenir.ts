@@ -1,7 +1,7 @@
 /**
- * Souvenirs: postcards that returned, games and checkpoints of my nara. Each one is a card with a text
- * and postmarks, so that the album and the pictures show all kinds in the same way. Games and checkpoints
- * are stored as facts, so that they can be shown in any language.
+ * Souvenirs: postcards that returned, stamps that answered a postcard, games and checkpoints. Each one is
+ * a card with a text and postmarks, so that the album and the pictures show all kinds in the same way.
+ * Apart from messages, they are stored as facts, so that they can be shown in any language.
  */
 
 import * as v from "valibot";
@@ -16,6 +16,7 @@ import type {
 import type { NaraView } from "../../nara/view/view-parts.ts";
 import { handIcons } from "../../worker/protocol.ts";
 import { gameOf, gameWith, handOf } from "../games/game-result.ts";
+import { answersAfter } from "../postcards/answers.ts";
 import { firstCharacter } from "../postcards/fit-postmark.ts";
 
 const aura = v.object({ primary: v.string(), secondary: v.string() });
@@ -23,7 +24,7 @@ const aura = v.object({ primary: v.string(), secondary: v.string() });
 export const souvenir = v.object({
   /** Unique among all souvenirs. It starts with the kind. */
   id: v.string(),
-  kind: v.picklist(["postcard", "game", "checkpoint"]),
+  kind: v.picklist(["postcard", "stamp", "game", "checkpoint"]),
   /** The nara that it belongs to, as it was then. */
   nara: v.object({
     name: v.string(),
@@ -38,7 +39,10 @@ export const souvenir = v.object({
   atMs: v.number(),
   /** When a postcard was sent; 0 for other kinds. */
   sentAtMs: v.number(),
-  /** The message of a postcard; "" for other kinds. Earlier versions stored an English text for them. */
+  /**
+   * The message of a postcard that returned, or that the person has answered; otherwise "".
+   * Earlier versions stored an English text for games and checkpoints.
+   */
   text: v.string(),
   /** Only checkpoints have them, except those that earlier versions stored. */
   figures: v.optional(
@@ -51,7 +55,7 @@ export const souvenir = v.object({
       aura,
       stamp: v.string(),
       atMs: v.number(),
-      /** "" for games and checkpoints. */
+      /** "" for all kinds but postcards. */
       signature: v.string(),
     }),
   ),
@@ -78,6 +82,62 @@ export const postcardSouvenir = (card: PostcardHome, view: Seen): Souvenir => ({
     signature: hop.signature,
   })),
 });
+
+/**
+ * The stamps with which the person has answered postcards, and those that neighbours have answered with.
+ * A neighbour must have signed the postcard, and only one of its answers is kept. So nobody can fill the album.
+ *
+ * @param ownCards all known postcards of my nara
+ */
+export const stampSouvenirs = (
+  ownCards: readonly PostcardHome[],
+  view: Seen & Pick<NaraView, "postcards" | "timeline">,
+): readonly Souvenir[] => {
+  const { me, postcards, timeline } = view;
+  const souvenirOf = (
+    cardId: string,
+    atMs: number,
+    text: string,
+    answer: StampAnswer,
+  ): Souvenir => ({
+    id: `stamp ${cardId} ${answer.from}`,
+    kind: "stamp",
+    nara: looksOf(me),
+    atMs,
+    sentAtMs: 0,
+    text,
+    marks: [markOf(answer.to, "💌", view), markOf(answer.from, answer.stamp, view)],
+  });
+  const given = postcards.carriedCards
+    .filter(({ answer }) => answer !== "")
+    .map(({ id, atMs, message, from, answer }) =>
+      souvenirOf(id, atMs, message, { from: me.name, to: from, stamp: answer }),
+    );
+  const answers = timeline.filter(({ action, target }) => action === "stamp" && target === me.name);
+  // An answer does not name its postcard, so its souvenir quotes none.
+  const received = ownCards.flatMap(({ id }) =>
+    answersAfter(id, ownCards, answers, me.name).map(({ actor = "", atMs, icon }) =>
+      souvenirOf(id, atMs, "", { from: actor, to: me.name, stamp: icon }),
+    ),
+  );
+  return [...given, ...received];
+};
+
+interface StampAnswer {
+  readonly from: string;
+  /** The writer of the postcard. */
+  readonly to: string;
+  readonly stamp: string;
+}
+
+/** The answer that the marks show; undefined for other souvenirs. */
+export const stampAnswerOf = ({
+  kind,
+  marks: [writer, other],
+}: Souvenir): StampAnswer | undefined =>
+  kind === "stamp" && writer && other
+    ? { from: other.nara, to: writer.nara, stamp: other.stamp }
+    : undefined;
 
 /** Only these games become souvenirs. If a neighbour begins a game, my nara chooses the hand by itself. */
 export const gamesOfPerson = (timeline: readonly TimelineEntry[]): readonly TimelineEntry[] =>

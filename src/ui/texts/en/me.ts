@@ -7,7 +7,7 @@ export const meTexts = {
   itsLife: "Its life",
   belongings: "What it keeps",
   album: "Album",
-  albumContents: "postcards, games, checkpoints",
+  albumContents: "postcards, stamps, games, checkpoints",
   clout: "Clout",
   checkpoints: "Checkpoints",
   voting: "vote in progress",

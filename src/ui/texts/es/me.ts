@@ -7,7 +7,7 @@ export const me: typeof meTexts = {
   itsLife: "Su vida",
   belongings: "Lo que guarda",
   album: "Álbum",
-  albumContents: "postales, partidas, actas",
+  albumContents: "postales, sellos, partidas, actas",
   clout: "Fama",
   checkpoints: "Actas",
   voting: "votación en curso",
