@@ -1,18 +1,31 @@
 /** The vote about my nara: a button that starts it, the votes, and the result. */
 
 import { For, Show } from "solid-js";
-import type { BallotView } from "../../nara/view/view.ts";
+import type { BallotView, CheckpointView } from "../../nara/view/view.ts";
 import { Answer, createAnswer } from "../answer.tsx";
+import { minutesUntil } from "../minutes-until.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { checkpointTexts } from "../texts/en/checkpoints.ts";
-import { ballotStatus, isInFavour, timeLeft, voteText } from "./describe-votes.ts";
+import {
+  ballotStatus,
+  isInFavour,
+  nextVoteAtMs,
+  timeLeft,
+  voteText,
+  waitText,
+} from "./describe-votes.ts";
 
-export const Ballot = () => {
+/** @param props.chain the checkpoints of my nara, the latest first */
+export const Ballot = (props: { readonly chain: readonly CheckpointView[] }) => {
   const { client, now } = usePage();
   const texts = useTexts(checkpointTexts);
   const answer = createAnswer();
   const ballot = (): BallotView | null => client.view.checkpoints.ballot;
   const isOpen = (): boolean => ballot() !== null && ballot()?.outcome === null;
+  const minutesLeft = (atMs: number): number => minutesUntil(atMs, now());
+  const isTooSoon = (): boolean => minutesLeft(nextVoteAtMs(props.chain)) > 0;
+  const wait = (): string =>
+    isOpen() ? "" : waitText(texts, props.chain, client.view.me.lastStartAtMs, minutesLeft);
   const ask = async (): Promise<void> => {
     const result = await answer.waitFor(client.ask("propose-checkpoint", {}));
     if (result.ok) answer.show(texts.asked);
@@ -51,9 +64,10 @@ export const Ballot = () => {
           </>
         )}
       </Show>
-      <button type="button" disabled={answer.busy() || isOpen()} onClick={ask}>
+      <button type="button" disabled={answer.busy() || isOpen() || isTooSoon()} onClick={ask}>
         {texts.ask}
       </button>
+      <Show when={wait()}>{(text) => <p class="help">{text()}</p>}</Show>
       <Show when={answer.text() !== ""}>
         <Answer answer={answer} />
       </Show>

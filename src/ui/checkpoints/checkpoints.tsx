@@ -39,7 +39,7 @@ export const Checkpoints = (props: CheckpointsProps) => {
     <Dialog id="checkpoints" class="checkpoints" title={texts.title(<bdi>{props.name}</bdi>)}>
       <p class="story-line">{texts.introduction}</p>
       <Show when={isMine()}>
-        <Ballot />
+        <Ballot chain={chain()} />
       </Show>
       <Show when={answers().length > 0}>
         <section aria-labelledby="answers-title">

@@ -9,6 +9,7 @@ import {
   previousText,
   timeLeft,
   voteText,
+  waitText,
 } from "./describe-votes.ts";
 
 const nowMs = Date.UTC(2026, 2, 4, 12);
@@ -83,4 +84,19 @@ test("the result says so if the voters agreed on figures that were not proposed"
   expect(ballotStatus(texts, { ...ballot, votes, outcome: { is: "agreed", id: "b" } })).toBe(
     "2 naras agreed with each other, on other figures than those of your nara.",
   );
+});
+
+test("the page says how long the person must wait after a start and after a checkpoint", () => {
+  const minuteMs = 60_000;
+  const waitAt = (minute: number, ...checkpointMinutes: readonly number[]): string =>
+    waitText(
+      checkpointTexts,
+      checkpointMinutes.map((at) => ({ asOfMs: at * minuteMs })),
+      0,
+      (atMs) => Math.ceil(atMs / minuteMs - minute),
+    );
+  expect(waitAt(3)).toContain("up to 5 min");
+  expect(waitAt(8)).toBe("");
+  expect(waitAt(37, 30, 9)).toBe("You can ask again in 3 min.");
+  expect(waitAt(40, 30, 9)).toBe("");
 });

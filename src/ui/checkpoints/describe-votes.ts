@@ -28,6 +28,28 @@ export const timeLeft = (
 ): string =>
   outcome === null ? texts.secondsLeft(Math.max(0, Math.ceil((endsAtMs - nowMs) / 1000))) : "";
 
+/** Both limits are those of src/nara/services/checkpoints/checkpoints.ts, which the page cannot import. */
+const minIntervalMs = 600_000;
+const maxWaitForFirstReportMs = 470_000;
+
+/** When my nara may ask for the next checkpoint. @param chain its checkpoints, the latest first */
+export const nextVoteAtMs = ([latest]: readonly Pick<CheckpointView, "asOfMs">[]): number =>
+  latest === undefined ? 0 : latest.asOfMs + minIntervalMs;
+
+/** How long the person must wait before asking for a checkpoint; "" if the page knows no such time. */
+export const waitText = (
+  texts: CheckpointTexts,
+  chain: readonly Pick<CheckpointView, "asOfMs">[],
+  lastStartAtMs: number,
+  minutesUntil: (atMs: number) => number,
+): string => {
+  const afterCheckpoint = minutesUntil(nextVoteAtMs(chain));
+  if (afterCheckpoint > 0) return texts.nextVoteIn(afterCheckpoint);
+  // The page does not know whether the neighbours have reported the start already.
+  const afterStart = minutesUntil(lastStartAtMs + maxWaitForFirstReportMs);
+  return afterStart > 0 ? texts.firstVoteWithin(afterStart) : "";
+};
+
 /** A vote without a start time does not count, even if the proposal has none either. */
 const hasStartTime = ({ signed }: BallotVoteView): boolean => signed.firstSeenAtMs > 0;
 

@@ -22,8 +22,11 @@ export const checkpointTexts = {
     ].join(", "),
   ballotTitle: "Vote about your nara",
   noBallot:
-    "There was no vote since your nara started. Six neighbours must be online, and five of them must agree. With a new nara, they need a few minutes before they can vote.",
+    "There was no vote since your nara started. Six neighbours must be online, and five of them must agree.",
   ask: "Ask for a checkpoint",
+  nextVoteIn: (minutes: number) => `You can ask again in ${minutes} min.`,
+  firstVoteWithin: (minutes: number) =>
+    `Your nara has just started. You may have to wait up to ${minutes} min before you can ask.`,
   asked: "You asked your neighbours to vote.",
   proposed: (figures: string) => `Your nara proposed: ${figures}.`,
   firstRound: (votes: number, expected: number) => `${votes} of ${expected} have voted.`,

@@ -22,8 +22,11 @@ export const checkpoints: typeof checkpointTexts = {
     ].join(", "),
   ballotTitle: "Votación sobre tu nara",
   noBallot:
-    "No hubo ninguna votación desde que tu nara empezó. Debe haber seis vecinos en línea, y cinco deben estar de acuerdo. Con un nara nuevo, necesitan unos minutos antes de poder votar.",
+    "No hubo ninguna votación desde que tu nara empezó. Debe haber seis vecinos en línea, y cinco deben estar de acuerdo.",
   ask: "Pedir un acta",
+  nextVoteIn: (minutes) => `Puedes pedir otra en ${minutes} min.`,
+  firstVoteWithin: (minutes) =>
+    `Tu nara acaba de empezar. Quizá tengas que esperar hasta ${minutes} min para pedirla.`,
   asked: "Pediste a tus vecinos que voten.",
   proposed: (figures) => `Tu nara propuso: ${figures}.`,
   firstRound: (votes, expected) => `Votos: ${votes} de ${expected}.`,
