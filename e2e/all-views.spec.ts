@@ -6,6 +6,7 @@ import { createMemoryDump } from "./support/memory-dump.ts";
 import {
   firstNeighbourName,
   importMemories,
+  naraNameOn,
   navigateTo,
   openView,
   visit,
@@ -61,6 +62,8 @@ test("axe finds no violation in any page", async ({ page }) => {
 
 test("axe finds no violation in the settings and the sheets of my nara", async ({ page }) => {
   await openWithNeighbour(page);
+  await checkSheet(page, addressOf("nara", await naraNameOn(page)), /It is .*own nara.*Its life/);
+  await closeSheet(page);
   for (const tab of ["soul", "name", "devices", "flair", "manners", "connection"]) {
     await checkSheet(page, addressOf("settings", tab));
     await closeSheet(page);

@@ -15,7 +15,7 @@ import { type AwakeDay, awakeDays } from "./awake-days.ts";
 interface ItsLifeProps {
   readonly name: string;
   readonly heading: JSX.Element;
-  readonly barrio?: Barrio;
+  readonly barrio?: Barrio | undefined;
 }
 
 export const ItsLife = (props: ItsLifeProps) => {

@@ -1,6 +1,6 @@
 /** A sheet about one neighbour: who it is, what I can do with it, and what we share. */
 
-import { createResource, For, Show } from "solid-js";
+import { createResource, For, Match, Show, Switch } from "solid-js";
 import type { AcquaintanceView, NeighbourView } from "../../nara/view/view.ts";
 import { askNara } from "../ask-nara.ts";
 import { Avatar } from "../avatar/Avatar.tsx";
@@ -25,6 +25,7 @@ import { Details } from "./details.tsx";
 import { findElsewhere } from "./find-elsewhere.ts";
 import { ItsLife } from "./its-life.tsx";
 import { isCharacterKnown } from "./known-character.ts";
+import { OwnProfile } from "./own-profile.tsx";
 import "./profile.css";
 import { canGuessOpinions } from "../clout/can-guess.ts";
 import { openAlbum } from "../souvenirs/album.ts";
@@ -41,8 +42,7 @@ export const Profile = (props: { readonly name: string }) => {
   const { client } = usePage();
   const found = () => client.view.neighbours.find(({ name }) => name === props.name);
   return (
-    <Show
-      when={found()}
+    <Switch
       fallback={
         <Dialog id="profile" title={<bdi>{props.name}</bdi>}>
           <UnknownNara name={props.name} />
@@ -50,8 +50,11 @@ export const Profile = (props: { readonly name: string }) => {
         </Dialog>
       }
     >
-      {(neighbour) => <NeighbourProfile neighbour={neighbour()} />}
-    </Show>
+      <Match when={props.name === client.view.me.name}>
+        <OwnProfile />
+      </Match>
+      <Match when={found()}>{(neighbour) => <NeighbourProfile neighbour={neighbour()} />}</Match>
+    </Switch>
   );
 };
 

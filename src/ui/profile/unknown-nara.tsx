@@ -5,7 +5,6 @@
 
 import { createResource, Show } from "solid-js";
 import { Avatar } from "../avatar/Avatar.tsx";
-import { EmbedOffer } from "../embed/embed-offer.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { profileTexts } from "../texts/en/profile.ts";
@@ -32,48 +31,36 @@ export const UnknownNara = (props: { readonly name: string }) => {
     return isOnline ? texts.wasOnline(ago) : texts.wasAsleep(ago);
   };
   return (
-    <Show
-      when={props.name !== client.view.me.name}
-      fallback={
-        <>
+    <Show when={!found.loading} fallback={<p class="empty">{texts.searching}</p>}>
+      <Show
+        when={found()?.nara}
+        fallback={
           <p class="empty">
-            <Link view="me">{texts.ownNara}</Link>
+            <span aria-hidden="true">🕯️</span>
+            {texts.notMet}
           </p>
-          <EmbedOffer name={props.name} />
-        </>
-      }
-    >
-      <Show when={!found.loading} fallback={<p class="empty">{texts.searching}</p>}>
-        <Show
-          when={found()?.nara}
-          fallback={
-            <p class="empty">
-              <span aria-hidden="true">🕯️</span>
-              {texts.notMet}
-            </p>
-          }
-        >
-          {(nara) => (
-            <div class="profile-top">
-              <div class="pane" data-online={isAwake(nara()) ? "ONLINE" : "OFFLINE"}>
-                <Avatar looks={{ buzz: 0, ...nara() }} size={168} live asleep={!isAwake(nara())} />
-              </div>
-              <div>
-                <p class="character">
-                  {isCharacterKnown(nara())
-                    ? character(nara().personality).join(", ")
-                    : texts.unknownCharacter}
-                </p>
-                <p>{whereItIs(nara())}</p>
-              </div>
+        }
+      >
+        {(nara) => (
+          <div class="profile-top">
+            <div class="pane" data-online={isAwake(nara()) ? "ONLINE" : "OFFLINE"}>
+              <Avatar looks={{ buzz: 0, ...nara() }} size={168} live asleep={!isAwake(nara())} />
             </div>
-          )}
-        </Show>
-        <Show when={found()?.isRemembered}>
-          <Link view="memoriesOf" subject={props.name} class="button">
-            {texts.heardOfIt}
-          </Link>
-        </Show>
+            <div>
+              <p class="character">
+                {isCharacterKnown(nara())
+                  ? character(nara().personality).join(", ")
+                  : texts.unknownCharacter}
+              </p>
+              <p>{whereItIs(nara())}</p>
+            </div>
+          </div>
+        )}
+      </Show>
+      <Show when={found()?.isRemembered}>
+        <Link view="memoriesOf" subject={props.name} class="button">
+          {texts.heardOfIt}
+        </Link>
       </Show>
     </Show>
   );

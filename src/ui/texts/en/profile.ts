@@ -24,6 +24,7 @@ export const profileTexts = {
   badges: "Badges",
   keyConflicts: (count: number) =>
     `Another nara used this name with a different key ${count === 1 ? "once" : `${count} times`}. It was rejected.`,
+  album: "Album",
   checkpoints: "Checkpoints",
   memories: "Memories",
   wave: <Part>(name: string, hidden: (words: string) => Part) => ["Wave", hidden(` at ${name}`)],

@@ -19,6 +19,7 @@ export const profile: typeof profileTexts = {
   badges: "Insignias",
   keyConflicts: (count) =>
     `Otro nara usó este nombre con otra clave ${count === 1 ? "una vez" : `${count} veces`}. Fue rechazado.`,
+  album: "Álbum",
   checkpoints: "Actas",
   memories: "Recuerdos",
   wave: (name, hidden) => ["Saludar", hidden(` a ${name}`)],

@@ -1,0 +1,54 @@
+/** The sheet at the address of my own nara. People reach it by the link that they have shared. */
+
+import { Avatar } from "../avatar/Avatar.tsx";
+import { Dialog } from "../dialog.tsx";
+import { EmbedOffer } from "../embed/embed-offer.tsx";
+import { usePage, useTexts } from "../page-context.ts";
+import { ShareNara } from "../share-nara.tsx";
+import { ShownNickname } from "../shown-nickname.tsx";
+import { lifeTexts } from "../texts/en/life.ts";
+import { profileTexts } from "../texts/en/profile.ts";
+import { Link } from "../views/navigation.tsx";
+import { ItsLife } from "./its-life.tsx";
+
+export const OwnProfile = () => {
+  const { client } = usePage();
+  const texts = useTexts(profileTexts);
+  const life = useTexts(lifeTexts);
+  const { me } = client.view;
+  return (
+    <Dialog id="profile" class="profile" title={<bdi>{me.name}</bdi>}>
+      <div class="portrait">
+        <div class="pane" data-online="ONLINE">
+          <Avatar looks={me} size={256} live />
+        </div>
+        <div>
+          <ShownNickname nickname={client.settings().manners.nickname} />
+          <p class="character">{texts.character(me.personality)}</p>
+          <p>
+            <Link view="me">{texts.ownNara}</Link>
+          </p>
+        </div>
+      </div>
+      <ItsLife
+        name={me.name}
+        heading={<h3>{life.title}</h3>}
+        barrio={me.booting ? undefined : me.barrio}
+      />
+      <div class="buttons">
+        {/* The first one, because it stays in its place when it opens. */}
+        <EmbedOffer name={me.name} />
+        <Link view="album" class="button">
+          {texts.album}
+        </Link>
+        <Link view="checkpoints" subject={me.name} class="button">
+          {texts.checkpoints}
+        </Link>
+        <Link view="memoriesOf" subject={me.name} class="button">
+          {texts.memories}
+        </Link>
+        <ShareNara name={me.name} />
+      </div>
+    </Dialog>
+  );
+};
