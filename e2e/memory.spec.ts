@@ -157,7 +157,7 @@ test("an opinion names its witnesses, and the ones that are ignored", async ({ p
   await missedEventsAreFetched(page);
   await neighbours(page).filter({ hasText: neighbour }).getByRole("link").click();
   const profile = page.getByRole("dialog", { name: neighbour });
-  await profile.getByText("Details", { exact: true }).click();
+  await expect(profile.getByRole("slider", { name: "look back in time" })).toBeVisible();
   const restarts = profile.getByRole("group").filter({ hasText: /^Restarts/ });
   await restarts.getByText("Why?").click();
   const said = (name: string) => restarts.getByRole("listitem").filter({ hasText: `${name}: ` });

@@ -37,7 +37,7 @@ export const Beliefs = (props: { readonly neighbour: NeighbourView }) => {
     <section class="beliefs" aria-labelledby="beliefs-title">
       <h3 id="beliefs-title">{step() === 0 ? texts.believes : texts.believed}</h3>
       <label class="moment">
-        <span class="hidden">{texts.moment}</span>
+        <span>{texts.moment}</span>
         <input
           type="range"
           min="0"

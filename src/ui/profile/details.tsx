@@ -1,4 +1,4 @@
-/** Evidence, figures, keys and addresses. They are only fetched when the person opens the details. */
+/** Figures, keys and addresses of a neighbour. */
 
 import { createSignal, For, type JSX, Show } from "solid-js";
 import type { NeighbourView } from "../../nara/view/view.ts";
@@ -8,7 +8,6 @@ import { usePage, useTexts } from "../page-context.ts";
 import { shortened } from "../shortened.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { profileTexts } from "../texts/en/profile.ts";
-import { Beliefs } from "./beliefs.tsx";
 import { isCharacterKnown } from "./known-character.ts";
 
 export const Details = (props: { readonly neighbour: NeighbourView }) => {
@@ -24,7 +23,6 @@ export const Details = (props: { readonly neighbour: NeighbourView }) => {
         <Show when={props.neighbour.flair !== ""}>
           <FlairLegend of={props.neighbour} />
         </Show>
-        <Beliefs neighbour={props.neighbour} />
         <Facts neighbour={props.neighbour} />
       </Show>
     </details>

@@ -20,6 +20,7 @@ import { commonTexts } from "../texts/en/common.ts";
 import { lifeTexts } from "../texts/en/life.ts";
 import { profileTexts } from "../texts/en/profile.ts";
 import { Link } from "../views/navigation.tsx";
+import { Beliefs } from "./beliefs.tsx";
 import { Deeds } from "./deeds.tsx";
 import { Details } from "./details.tsx";
 import { findElsewhere } from "./find-elsewhere.ts";
@@ -155,6 +156,7 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
         heading={<h3>{life.title}</h3>}
         barrio={neighbour().barrio}
       />
+      <Beliefs neighbour={neighbour()} />
       <div class="buttons">
         {/* The first one, because it stays in its place when it opens. */}
         <EmbedOffer name={neighbour().name} />

@@ -79,7 +79,7 @@ export const profileTexts = {
   asleep: (name: string) => `${name} is asleep now. When it wakes up, your nara can meet it.`,
   believes: "What your nara believes",
   believed: "What your nara believed",
-  moment: "Time",
+  moment: "Slide to look back in time",
   moments: {
     now: "now",
     hour: "an hour ago",

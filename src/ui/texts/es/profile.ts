@@ -74,7 +74,7 @@ export const profile: typeof profileTexts = {
   asleep: (name) => `${name} está dormido. Cuando despierte, tu nara podrá conocerlo.`,
   believes: "Lo que cree tu nara",
   believed: "Lo que creía tu nara",
-  moment: "Momento",
+  moment: "Desliza para ver el pasado",
   moments: {
     now: "ahora",
     hour: "hace una hora",
