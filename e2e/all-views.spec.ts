@@ -60,6 +60,24 @@ test("axe finds no violation in any page", async ({ page }) => {
   }
 });
 
+test("a laptop and a phone show the whole map when it is chosen", async ({ page }) => {
+  await openWithNeighbour(page);
+  await navigateTo(page, "Neighbours");
+  for (const size of [
+    { width: 1280, height: 720 },
+    { width: 360, height: 640 },
+  ]) {
+    await page.setViewportSize(size);
+    await page.getByRole("button", { name: "Table" }).click();
+    await page.getByRole("button", { name: "Map" }).click();
+    await expect(page.locator(".neighbour-map > svg")).toBeInViewport({
+      ratio: 1,
+      timeout: 120_000,
+    });
+    await expect(page.getByRole("button", { name: "Map" })).toBeInViewport();
+  }
+});
+
 test("axe finds no violation in the settings and the sheets of my nara", async ({ page }) => {
   await openWithNeighbour(page);
   await checkSheet(page, addressOf("nara", await naraNameOn(page)), /It is .*own nara.*Its life/);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { mapPlaces, middle, radiusOf } from "./map-places.ts";
+import { arrowsAlong, mapPlaces, middle, radiusOf } from "./map-places.ts";
 
 const nara = (name: string, rttMs: number, direction: number) => ({
   ...{ name, rttMs, direction, isEstimated: false },
@@ -21,4 +21,14 @@ test("naras in the same direction do not cover each other", () => {
   const places = [...mapPlaces(crowd).values()];
   const [first = middle, second = middle] = places;
   expect(Math.hypot(first.x - second.x, first.y - second.y)).toBeGreaterThan(5);
+});
+
+test("each step of a way has an arrow that points to the next place, and my nara covers none", () => {
+  const [right, left] = [
+    { x: 77, y: 50 },
+    { x: 23, y: 50 },
+  ];
+  const arrows = arrowsAlong([middle, right, left, middle, middle]);
+  expect(arrows.map(({ degrees }) => degrees)).toEqual([0, 180, 0]);
+  for (const { x } of arrows) expect(Math.abs(x - middle.x)).toBeGreaterThan(12);
 });

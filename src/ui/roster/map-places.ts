@@ -46,3 +46,23 @@ export const mapPlaces = (naras: readonly DistanceView[]): ReadonlyMap<string, M
     }),
   );
 };
+
+export interface MapArrow extends MapPlace {
+  /** Clockwise; 0 points to the right. */
+  readonly degrees: number;
+}
+
+/** Nearer to the middle, my nara would cover an arrow. */
+const freeRadius = 12;
+
+/** One arrow for each step of a way. It lies on the line, and points to the next place. */
+export const arrowsAlong = (way: readonly MapPlace[]): readonly MapArrow[] =>
+  way.flatMap((from, at) => {
+    const to = way[at + 1];
+    if (to === undefined || (to.x === from.x && to.y === from.y)) return [];
+    const [dx, dy] = [to.x - from.x, to.y - from.y];
+    const after = (share: number): MapPlace => ({ x: from.x + dx * share, y: from.y + dy * share });
+    const { x, y } = after(0.55);
+    const isCovered = Math.hypot(x - middle.x, y - middle.y) < freeRadius;
+    return { ...after(isCovered ? 0.75 : 0.55), degrees: (Math.atan2(dy, dx) * 180) / Math.PI };
+  });

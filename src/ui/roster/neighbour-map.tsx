@@ -1,13 +1,20 @@
 /** A map by round-trip time, with my nara in the middle, and the way of the last postcard. */
 
-import { createMemo, For, Show } from "solid-js";
+import { createMemo, For, onMount, Show } from "solid-js";
 import type { DistanceView } from "../../nara/view/view.ts";
 import { askNara } from "../ask-nara.ts";
 import { Face } from "../avatar/face.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { neighbourTexts } from "../texts/en/neighbours.ts";
 import { Link } from "../views/navigation.tsx";
-import { circlesMs, type MapPlace, mapPlaces, middle, radiusOf } from "./map-places.ts";
+import {
+  arrowsAlong,
+  circlesMs,
+  type MapPlace,
+  mapPlaces,
+  middle,
+  radiusOf,
+} from "./map-places.ts";
 
 /** More would cover each other. */
 const maxNaras = 16;
@@ -29,11 +36,12 @@ export const NeighbourMap = () => {
     isEstimated ? texts.estimated(rttText(rttMs)) : rttText(rttMs);
   const card = () => client.view.postcards.home[0];
   /** The places of its carriers. Those that are not on the map are left out. */
-  const way = (): string =>
-    [client.view.me.name, ...(card()?.hops.map(({ nara }) => nara) ?? [])]
-      .flatMap((name) => placeOf(name) ?? [])
-      .map(({ x, y }) => `${x},${y}`)
-      .join(" ");
+  const way = (): readonly MapPlace[] =>
+    [client.view.me.name, ...(card()?.hops.map(({ nara }) => nara) ?? [])].flatMap(
+      (name) => placeOf(name) ?? [],
+    );
+  /** On most screens, the headings leave room for only half of the map. */
+  const scrollTo = (map: Element): void => onMount(() => map.scrollIntoView({ block: "nearest" }));
   return (
     <>
       <Show when={distances.trouble()}>{(why) => <p class="help trouble">{why()}</p>}</Show>
@@ -50,7 +58,7 @@ export const NeighbourMap = () => {
           class="neighbour-map"
           data-crowded={nearest().length > maxNamesOnMap ? "" : undefined}
         >
-          <svg viewBox="0 0 100 100" aria-hidden="true">
+          <svg viewBox="0 0 100 100" aria-hidden="true" ref={scrollTo}>
             <For each={circlesMs}>
               {(ms) => (
                 <>
@@ -62,7 +70,19 @@ export const NeighbourMap = () => {
               )}
             </For>
             <Show when={card()}>
-              <polyline points={way()} />
+              <polyline
+                points={way()
+                  .map(({ x, y }) => `${x},${y}`)
+                  .join(" ")}
+              />
+              <For each={arrowsAlong(way())}>
+                {({ x, y, degrees }) => (
+                  <path
+                    d="M1.8 0-1.6 1.6-.8 0-1.6-1.6Z"
+                    transform={`translate(${x} ${y}) rotate(${degrees})`}
+                  />
+                )}
+              </For>
             </Show>
           </svg>
           <MapNara name={client.view.me.name} place={middle} size={88} note={texts.you} isMine />

@@ -38,5 +38,5 @@ export const neighbourTexts = {
   mapList: "Neighbours, the nearest first",
   estimated: (roundTrip: string) => `about ${roundTrip}`,
   mapHelp: "The nearer a neighbour is, the faster a message reaches it.",
-  mapLine: "The line is the way of your last postcard.",
+  mapLine: "The arrows show the way of your last postcard.",
 };

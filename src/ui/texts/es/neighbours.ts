@@ -39,5 +39,5 @@ export const neighbours: typeof neighbourTexts = {
   mapList: "Vecinos, el más cercano primero",
   estimated: (roundTrip) => `aprox. ${roundTrip}`,
   mapHelp: "Cuanto más cerca está un vecino, antes le llega un mensaje.",
-  mapLine: "La línea es el camino de tu última postal.",
+  mapLine: "Las flechas muestran el camino de tu última postal.",
 };
