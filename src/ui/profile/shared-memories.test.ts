@@ -43,11 +43,11 @@ test("two naras remember only what they did together", () => {
     opinionOfMe: 2.5,
   };
   expect(textsOf(profileTexts, friend, { won: 2, lost: 0, drawn: 1 }, noCards, 1e12)).toEqual([
-    "You have known each other for at least 3 days.",
-    "You have teased it once, and it has teased you 3 times.",
-    "Games: you won 2, it won 0, 1 drawn.",
+    "Your nara has known it for at least 3 days.",
+    "Your nara has teased it once, and it has teased your nara 3 times.",
+    "Games: your nara won 2, it won 0, 1 drawn.",
     "It has passed on one of your postcards.",
-    "It probably likes you a lot.",
+    "It probably likes your nara a lot.",
   ]);
 });
 
@@ -98,7 +98,7 @@ test("postcards count by their signatures, although the nara remembers no event 
   expect(textsOf(profileTexts, { ...stranger, postcardsPassedOn: 1 }, undefined, cards, 0)).toEqual(
     [
       "It has passed on 2 of your postcards.",
-      "You have passed on 2 of its postcards, and answered one with a stamp.",
+      "Your nara has passed on 2 of its postcards, and you answered one with a stamp.",
     ],
   );
 });

@@ -139,7 +139,7 @@ test("later routine does not displace what the person did, or rare things", () =
       "you tease owl",
       "fox teases you",
       "you win against elk",
-      "your neighbours agreed how long you have been awake",
+      "your neighbours agreed how long your nara has been awake",
     ]),
   );
 });

@@ -58,5 +58,5 @@ export const checkpointTexts = {
   unknownSigner: "Unknown nara",
   signerIsSubject: "the nara itself",
   signerVerified: "verified",
-  you: "(you)",
+  you: "(your nara)",
 };

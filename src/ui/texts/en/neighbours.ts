@@ -34,7 +34,7 @@ export const neighbourTexts = {
   },
   unknown: "unknown",
   measuring: "Your nara is still measuring how far away its neighbours are.",
-  you: "you",
+  you: "your nara",
   mapList: "Neighbours, the nearest first",
   estimated: (roundTrip: string) => `about ${roundTrip}`,
   mapHelp: "The nearer a neighbour is, the faster a message reaches it.",

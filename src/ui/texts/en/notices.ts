@@ -43,6 +43,6 @@ export const noticesTexts = {
     wearer === founder
       ? `${founder} has started a new trend`
       : `a new trend: ${wearer} wears ${founder}'s style`,
-  newPostcard: (writer: string) => `you passed on ${writer}'s postcard`,
+  newPostcard: (writer: string) => `your nara passed on ${writer}'s postcard`,
   closeWhileAway: "OK",
 };

@@ -34,26 +34,27 @@ export const profileTexts = {
   writePostcard: "Write a postcard",
   youTwo: "You two",
   nothingShared: "Your nara remembers no tease, game or postcard with it.",
-  knownFor: (ms: number) => `You have known each other for at least ${commonTexts.age(ms)}.`,
+  knownFor: (ms: number) => `Your nara has known it for at least ${commonTexts.age(ms)}.`,
   mayHaveForgotten:
     "There may have been more. Your nara forgets some games and postcards when its page closes or reloads.",
-  teasedMe: (count: number) => `It has teased you ${times(count)}.`,
-  teasedByMe: (count: number) => `You have teased it ${times(count)}.`,
+  teasedMe: (count: number) => `It has teased your nara ${times(count)}.`,
+  teasedByMe: (count: number) => `Your nara has teased it ${times(count)}.`,
   teasedEachOther: (byMe: number, ofMe: number) =>
-    `You have teased it ${times(byMe)}, and it has teased you ${times(ofMe)}.`,
-  games: ({ won, lost, drawn }: Score) => `Games: you won ${won}, it won ${lost}, ${drawn} drawn.`,
+    `Your nara has teased it ${times(byMe)}, and it has teased your nara ${times(ofMe)}.`,
+  games: ({ won, lost, drawn }: Score) =>
+    `Games: your nara won ${won}, it won ${lost}, ${drawn} drawn.`,
   postcardsPassedOn: (count: number) => `It has passed on ${oneOrNumber(count)} of your postcards.`,
   postcardsCarried: (count: number, answered: number) => {
-    const stamps = answered === 0 ? "" : `, and answered ${oneOrNumber(answered)} with a stamp`;
-    return `You have passed on ${oneOrNumber(count)} of its postcards${stamps}.`;
+    const stamps = answered === 0 ? "" : `, and you answered ${oneOrNumber(answered)} with a stamp`;
+    return `Your nara has passed on ${oneOrNumber(count)} of its postcards${stamps}.`;
   },
   answersToMe: (count: number): string =>
     count === 1
       ? "It has sent you one stamp as an answer to a postcard."
       : `It has sent you ${count} stamps as answers to postcards.`,
-  dislikesMe: "It probably does not like you much yet.",
-  likesMe: "It probably likes you.",
-  likesMeMuch: "It probably likes you a lot.",
+  dislikesMe: "It probably does not like your nara much yet.",
+  likesMe: "It probably likes your nara.",
+  likesMeMuch: "It probably likes your nara a lot.",
   details: "Details",
   traits: {
     agreeableness: "Agreeableness",

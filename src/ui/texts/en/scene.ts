@@ -66,10 +66,10 @@ export const sceneTexts = {
     postcardPassesMe: ({ actor }) => `you carry ${owned(actor)} postcard to its next stop`,
     postcardNamesMe: ({ actor }) => `${owned(actor)} postcard mentions you`,
     keepsNote: ({ actor, target }) => `${says(actor, "keep")} ${owned(target)} note safe`,
-    wakes: ({ target }) => `${says(target, "wake")} up from a nap`,
-    isMissing: ({ target }) => `nobody has heard of ${named(target)} for a while`,
+    wakes: ({ target }) => `${target ?? "your nara"} wakes up from a nap`,
+    isMissing: ({ target }) => `nobody has heard of ${target ?? "your nara"} for a while`,
     checkpoint: ({ target, ageMs }) =>
-      `the neighbours agree: ${target === null ? "you have" : `${target} has`} been awake for ${age(ageMs)}`,
+      `the neighbours agree: ${target ?? "your nara"} has been awake for ${age(ageMs)}`,
     gameBegins: ({ actor }) => `your nara and ${named(actor)} play rock-paper-scissors…`,
     gameWon: ({ actor }) => `your nara wins rock-paper-scissors against ${named(actor)}`,
     gameLost: ({ actor }) => `${says(actor, "win")} rock-paper-scissors against your nara`,

@@ -58,5 +58,5 @@ export const checkpoints: typeof checkpointTexts = {
   unknownSigner: "Nara desconocido",
   signerIsSubject: "el propio nara",
   signerVerified: "verificado",
-  you: "(tú)",
+  you: "(tu nara)",
 };

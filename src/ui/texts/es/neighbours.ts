@@ -35,7 +35,7 @@ export const neighbours: typeof neighbourTexts = {
   },
   unknown: "no se sabe",
   measuring: "Tu nara aún está midiendo a qué distancia están sus vecinos.",
-  you: "tú",
+  you: "tu nara",
   mapList: "Vecinos, el más cercano primero",
   estimated: (roundTrip) => `aprox. ${roundTrip}`,
   mapHelp: "Cuanto más cerca está un vecino, antes le llega un mensaje.",

@@ -37,6 +37,6 @@ export const notices: typeof noticesTexts = {
     wearer === founder
       ? `${founder} ha lanzado una moda nueva`
       : `una moda nueva: ${wearer} lleva el estilo de ${founder}`,
-  newPostcard: (writer) => `pasaste la postal de ${writer}`,
+  newPostcard: (writer) => `tu nara pasó la postal de ${writer}`,
   closeWhileAway: "Entendido",
 };

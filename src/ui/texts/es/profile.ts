@@ -29,28 +29,28 @@ export const profile: typeof profileTexts = {
   writePostcard: "Escribir una postal",
   youTwo: "Entre los dos",
   nothingShared: "Tu nara no recuerda bromas, partidas ni postales entre los dos.",
-  knownFor: (ms) => `Se conocen desde hace al menos ${common.age(ms)}.`,
+  knownFor: (ms) => `Tu nara lo conoce desde hace al menos ${common.age(ms)}.`,
   mayHaveForgotten:
     "Puede que haya habido más. Tu nara olvida algunas partidas y postales cuando su página se cierra o se recarga.",
-  teasedMe: (count) => `Te ha hecho ${teases(count)}.`,
-  teasedByMe: (count) => `Le has hecho ${teases(count)}.`,
+  teasedMe: (count) => `Le ha hecho ${teases(count)} a tu nara.`,
+  teasedByMe: (count) => `Tu nara le ha hecho ${teases(count)}.`,
   teasedEachOther: (byMe, ofMe) =>
-    `Le has hecho ${teases(byMe)}, y él te ha hecho ${teases(ofMe)}.`,
+    `Tu nara le ha hecho ${teases(byMe)}, y él le ha hecho ${teases(ofMe)} a tu nara.`,
   games: ({ won, lost, drawn }) =>
-    `Partidas: tú ganaste ${won}, él ganó ${lost}, ${drawn} en empate.`,
+    `Partidas: tu nara ganó ${won}, él ganó ${lost}, ${drawn} en empate.`,
   postcardsPassedOn: (count) => `Ha pasado ${oneOrNumber(count)} de tus postales.`,
   postcardsCarried: (count, answered) => {
     const stamps =
-      answered === 0 ? "" : ` y has respondido a ${oneOrNumber(answered)} con un sello`;
-    return `Has pasado ${oneOrNumber(count)} de sus postales${stamps}.`;
+      answered === 0 ? "" : `, y tú has respondido a ${oneOrNumber(answered)} con un sello`;
+    return `Tu nara ha pasado ${oneOrNumber(count)} de sus postales${stamps}.`;
   },
   answersToMe: (count) =>
     count === 1
       ? "Te ha enviado un sello como respuesta a una postal."
       : `Te ha enviado ${count} sellos como respuesta a postales.`,
-  dislikesMe: "Probablemente aún no le caes muy bien.",
-  likesMe: "Probablemente le caes bien.",
-  likesMeMuch: "Probablemente le caes muy bien.",
+  dislikesMe: "Probablemente tu nara aún no le cae muy bien.",
+  likesMe: "Probablemente tu nara le cae bien.",
+  likesMeMuch: "Probablemente tu nara le cae muy bien.",
   details: "Detalles",
   traits: {
     agreeableness: "Amabilidad",
