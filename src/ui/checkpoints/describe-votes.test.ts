@@ -90,7 +90,7 @@ test("the page says how long the person must wait after a start and after a chec
   const minuteMs = 60_000;
   const waitAt = (minute: number, ...checkpointMinutes: readonly number[]): string =>
     waitText(
-      checkpointTexts,
+      texts,
       checkpointMinutes.map((at) => ({ asOfMs: at * minuteMs })),
       0,
       (atMs) => Math.ceil(atMs / minuteMs - minute),

@@ -14,15 +14,18 @@ export const answersAfter = (
   cards: readonly Pick<PostcardHome, "id" | "hops">[],
   timeline: readonly Answer[],
   myName: string,
-): readonly Answer[] => {
-  if (timeline.length === 0) return [];
-  const signatures = cards
-    .flatMap(({ id, hops }) => hops.map(({ nara, atMs }) => ({ id, nara, atMs })))
-    .sort((one, other) => other.atMs - one.atMs);
-  return timeline.filter(
-    ({ action, actor, target, atMs }) =>
-      action === "stamp" &&
-      target === myName &&
-      signatures.find((one) => one.nara === actor && one.atMs <= atMs)?.id === cardId,
-  );
+): readonly Answer[] =>
+  timeline.filter((answer) => answeredCardId(answer, cards, myName) === cardId);
+
+/** Undefined if it is no answer to my nara, or if its nara has signed none of these postcards before it. */
+export const answeredCardId = (
+  { action, actor, target, atMs }: Answer,
+  cards: readonly Pick<PostcardHome, "id" | "hops">[],
+  myName: string,
+): string | undefined => {
+  if (action !== "stamp" || target !== myName) return undefined;
+  return cards
+    .flatMap(({ id, hops }) => hops.map((hop) => ({ id, hop })))
+    .filter(({ hop }) => hop.nara === actor && hop.atMs <= atMs)
+    .sort((one, other) => other.hop.atMs - one.hop.atMs)[0]?.id;
 };

@@ -156,7 +156,6 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
         heading={<h3>{life.title}</h3>}
         barrio={neighbour().barrio}
       />
-      <Beliefs neighbour={neighbour()} />
       <div class="buttons">
         {/* The first one, because it stays in its place when it opens. */}
         <EmbedOffer name={neighbour().name} />
@@ -168,6 +167,7 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
         </Link>
         <ShareNara name={neighbour().name} />
       </div>
+      <Beliefs neighbour={neighbour()} />
       <Details neighbour={neighbour()} />
     </Dialog>
   );

@@ -16,7 +16,7 @@ import type {
 import type { NaraView } from "../../nara/view/view-parts.ts";
 import { handIcons } from "../../worker/protocol.ts";
 import { gameOf, gameWith, handOf } from "../games/game-result.ts";
-import { answersAfter } from "../postcards/answers.ts";
+import { answeredCardId } from "../postcards/answers.ts";
 import { firstCharacter } from "../postcards/fit-postmark.ts";
 
 const aura = v.object({ primary: v.string(), secondary: v.string() });
@@ -113,13 +113,12 @@ export const stampSouvenirs = (
     .map(({ id, atMs, message, from, answer }) =>
       souvenirOf(id, atMs, message, { from: me.name, to: from, stamp: answer }),
     );
-  const answers = timeline.filter(({ action, target }) => action === "stamp" && target === me.name);
-  // An answer does not name its postcard, so its souvenir quotes none.
-  const received = ownCards.flatMap(({ id }) =>
-    answersAfter(id, ownCards, answers, me.name).map(({ actor = "", atMs, icon }) =>
-      souvenirOf(id, atMs, "", { from: actor, to: me.name, stamp: icon }),
-    ),
-  );
+  const received = timeline.flatMap((line) => {
+    const cardId = answeredCardId(line, ownCards, me.name);
+    const answer = { from: line.actor ?? "", to: me.name, stamp: line.icon };
+    // An answer does not name its postcard, so its souvenir quotes none.
+    return cardId === undefined ? [] : souvenirOf(cardId, line.atMs, "", answer);
+  });
   return [...given, ...received];
 };
 
