@@ -1,6 +1,6 @@
 /** A sheet about one neighbour: who it is, what I can do with it, and what we share. */
 
-import { createResource, For, Show } from "solid-js";
+import { createResource, For, Match, Show, Switch } from "solid-js";
 import type { AcquaintanceView, NeighbourView } from "../../nara/view/view.ts";
 import { askNara } from "../ask-nara.ts";
 import { Avatar } from "../avatar/Avatar.tsx";
@@ -20,11 +20,13 @@ import { commonTexts } from "../texts/en/common.ts";
 import { lifeTexts } from "../texts/en/life.ts";
 import { profileTexts } from "../texts/en/profile.ts";
 import { Link } from "../views/navigation.tsx";
+import { Beliefs } from "./beliefs.tsx";
 import { Deeds } from "./deeds.tsx";
 import { Details } from "./details.tsx";
 import { findElsewhere } from "./find-elsewhere.ts";
 import { ItsLife } from "./its-life.tsx";
 import { isCharacterKnown } from "./known-character.ts";
+import { OwnProfile } from "./own-profile.tsx";
 import "./profile.css";
 import { openAlbum } from "../souvenirs/album.ts";
 import {
@@ -40,8 +42,7 @@ export const Profile = (props: { readonly name: string }) => {
   const { client } = usePage();
   const found = () => client.view.neighbours.find(({ name }) => name === props.name);
   return (
-    <Show
-      when={found()}
+    <Switch
       fallback={
         <Dialog id="profile" title={<bdi>{props.name}</bdi>}>
           <UnknownNara name={props.name} />
@@ -49,8 +50,11 @@ export const Profile = (props: { readonly name: string }) => {
         </Dialog>
       }
     >
-      {(neighbour) => <NeighbourProfile neighbour={neighbour()} />}
-    </Show>
+      <Match when={props.name === client.view.me.name}>
+        <OwnProfile />
+      </Match>
+      <Match when={found()}>{(neighbour) => <NeighbourProfile neighbour={neighbour()} />}</Match>
+    </Switch>
   );
 };
 
@@ -162,6 +166,7 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
         </Link>
         <ShareNara name={neighbour().name} />
       </div>
+      <Beliefs neighbour={neighbour()} />
       <Details neighbour={neighbour()} />
     </Dialog>
   );

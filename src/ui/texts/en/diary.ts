@@ -1,4 +1,5 @@
 /** The days of the diary, and entries of the diary and of the memories. */
+import { timelineTexts } from "../../../nara/texts/en/timeline.ts";
 import { commonTexts } from "./common.ts";
 import { dateTexts } from "./dates.ts";
 
@@ -32,12 +33,12 @@ export const diaryTexts = {
   aboutYou: {
     "hey-there": () => "you say hey there",
     chau: () => "you say chau",
-    checkpoint: () => "your neighbours agreed how long you have been awake",
-    "observation restart": () => "you woke up again",
-    "observation first-seen": () => "you are new around here",
-    "observation MISSING": () => "you were missing",
-    "social online": () => "you are here",
-    "social offline": () => "you left",
+    checkpoint: () => "your neighbours agreed how long your nara has been awake",
+    "observation restart": () => "your nara woke up again",
+    "observation first-seen": () => "your nara is new around here",
+    "observation MISSING": () => "your nara was missing",
+    "social online": () => "your nara is here",
+    "social offline": () => "your nara left",
     "social tease": (name: string) => `you tease ${name}`,
     "social wave": (name: string) => `you wave at ${name}`,
     "social stamp": (name: string) => `you answer the postcard of ${name} with a stamp`,
@@ -55,7 +56,8 @@ export const diaryTexts = {
     "social stash-stored": (name: string) => `${name} keeps your note`,
     seen: (name: string) => `${name} came across you`,
   },
-  playedWith: (name: string) => `you and ${name} played rock-paper-scissors`,
+  /** A game of the album reads like one that the nara remembers. */
+  game: timelineTexts.game,
   youNoticed: "you noticed it",
   notSigned: "not signed",
   notSignedMeaning: "Another nara told it. Its author did not sign it.",

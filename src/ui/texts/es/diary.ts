@@ -1,3 +1,4 @@
+import { timeline } from "../../../nara/texts/es/timeline.ts";
 import type { diaryTexts } from "../en/diary.ts";
 import { common } from "./common.ts";
 import { dates } from "./dates.ts";
@@ -28,12 +29,12 @@ export const diary: typeof diaryTexts = {
   aboutYou: {
     "hey-there": () => "anuncias tu llegada",
     chau: () => "dices chau",
-    checkpoint: () => "tus vecinos acordaron cuánto has estado despierto",
-    "observation restart": () => "despertaste de nuevo",
-    "observation first-seen": () => "eres nuevo por aquí",
-    "observation MISSING": () => "habías desaparecido",
-    "social online": () => "estás aquí",
-    "social offline": () => "te fuiste",
+    checkpoint: () => "tus vecinos acordaron cuánto ha estado despierto tu nara",
+    "observation restart": () => "tu nara despertó de nuevo",
+    "observation first-seen": () => "tu nara es nuevo por aquí",
+    "observation MISSING": () => "tu nara había desaparecido",
+    "social online": () => "tu nara está aquí",
+    "social offline": () => "tu nara se fue",
     "social tease": (name) => `le haces una broma a ${name}`,
     "social wave": (name) => `saludas a ${name}`,
     "social stamp": (name) => `respondes a la postal de ${name} con un sello`,
@@ -50,7 +51,7 @@ export const diary: typeof diaryTexts = {
     "social stash-stored": (name) => `${name} guarda tu nota`,
     seen: (name) => `${name} se cruzó contigo`,
   },
-  playedWith: (name) => `jugaste a piedra, papel o tijera con ${name}`,
+  game: timeline.game,
   youNoticed: "tú lo notaste",
   notSigned: "sin firma",
   notSignedMeaning: "Lo contó otro nara. Su autor no lo firmó.",

@@ -35,9 +35,9 @@ export const neighbours: typeof neighbourTexts = {
   },
   unknown: "no se sabe",
   measuring: "Tu nara aún está midiendo a qué distancia están sus vecinos.",
-  you: "tú",
+  you: "tu nara",
   mapList: "Vecinos, el más cercano primero",
   estimated: (roundTrip) => `aprox. ${roundTrip}`,
   mapHelp: "Cuanto más cerca está un vecino, antes le llega un mensaje.",
-  mapLine: "La línea es el camino de tu última postal.",
+  mapLine: "Las flechas muestran el camino de tu última postal.",
 };
