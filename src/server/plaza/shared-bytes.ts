@@ -15,22 +15,22 @@ export type SharedBytes = (
   disconnect: () => void,
 ) => (bytes: number) => void;
 
-interface Client {
+interface ClientBytes {
   readonly network: string | symbol;
   readonly disconnect: () => void;
   bytes: number;
 }
 
-interface Network {
-  readonly clients: Set<Client>;
+interface NetworkBytes {
+  readonly clients: Set<ClientBytes>;
   bytes: number;
 }
 
 export function createSharedBytes(maxBytes: number): SharedBytes {
-  const networks = new Map<string | symbol, Network>();
+  const networks = new Map<string | symbol, NetworkBytes>();
   let bytesOfAll = 0;
 
-  const count = (client: Client, bytes: number): void => {
+  const count = (client: ClientBytes, bytes: number): void => {
     const added = bytes - client.bytes;
     if (added === 0) return;
     const network = networks.get(client.network) ?? { clients: new Set(), bytes: 0 };
@@ -53,7 +53,7 @@ export function createSharedBytes(maxBytes: number): SharedBytes {
   };
 
   return (network, disconnect) => {
-    const client: Client = { network, disconnect, bytes: 0 };
+    const client: ClientBytes = { network, disconnect, bytes: 0 };
     return (bytes) => {
       count(client, bytes);
       makeRoom();

@@ -23,8 +23,8 @@ import type { AskedResident } from "./embedded-naras.ts";
 import { createLineFile } from "./line-file.ts";
 import { createStatusSigner } from "./status-changes.ts";
 
-type WithRuntime = Pick<AskedResident, "runtime">;
-type RememberingResident = Pick<MemoryOwner, "remember"> & WithRuntime;
+export type WithRuntime = Pick<AskedResident, "runtime">;
+export type RememberingResident = Pick<MemoryOwner, "remember"> & WithRuntime;
 
 export interface ResidentUptimes {
   /** Tells a resident about the earlier runs of all. To be called before it joins. Never rejects. */

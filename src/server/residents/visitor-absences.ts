@@ -3,20 +3,17 @@
  * fetch old reports from pages. If they got only the report that a visitor came, they would count its absence
  * as uptime (docs/decisions/reports.md).
  */
-import type { MemoryOwner } from "../../nara/backup/restore.ts";
 import type { Clock, Crypto, Log } from "../../nara/base/ports.ts";
 import { oldestFirst } from "../../nara/events/time-order.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { missingAfterNs } from "../../nara/projections/online-status.ts";
-import type { AskedResident } from "./embedded-naras.ts";
 import { createLineFile } from "./line-file.ts";
+import type { RememberingResident, WithRuntime } from "./resident-uptimes.ts";
 import { createStatusSigner } from "./status-changes.ts";
-
-type WithRuntime = Pick<AskedResident, "runtime">;
 
 export interface VisitorAbsences {
   /** Tells a resident about the absences. To be called before it joins. Never rejects. */
-  introduceTo(resident: Pick<MemoryOwner, "remember"> & WithRuntime): Promise<void>;
+  introduceTo(resident: RememberingResident): Promise<void>;
   /** Writes the absences that these residents know, and the earlier ones. Never rejects. */
   write(residents: readonly WithRuntime[]): Promise<void>;
 }

@@ -57,7 +57,7 @@ export interface MessageHandlers {
 }
 
 export interface MessageHandlersParts {
-  readonly howdySender: Pick<HowdySender, "answer" | "introduceMyself">;
+  readonly howdySender: Pick<HowdySender, "answer" | "introduceMyself" | "heyThereReturned">;
   readonly listening: Pick<Listening, "hasJustReturned" | "hasMissedMessages">;
   readonly reports: Reports;
   readonly keptKeys: KeptKeys;
