@@ -30,7 +30,7 @@ import {
 import { createSocial, type Social } from "./services/social/social.ts";
 import { createStash, type Stash } from "./services/stash/stash.ts";
 import { trendNote } from "./services/trends/trend-names.ts";
-import { createTrends } from "./services/trends/trends.ts";
+import { createTrends, type Trends } from "./services/trends/trends.ts";
 import type { ViewFeed } from "./view/view-feed.ts";
 
 /** The settings that can change while the nara runs. */
@@ -165,12 +165,13 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
     addBuzz,
     onOwnerTeased: feed.neighbourChanged,
   });
-  const trends = createTrends({
+  const trends: Trends = createTrends({
     me: identity.name,
     personality: identity.personality,
     neighbours: presence.neighbours,
     addBuzz,
-    mayBeSocialNow,
+    mayBeSocialNow: () =>
+      (settings.manners.followsTrends || trends.trend().name !== "") && mayBeSocialNow(),
     onStep: (step, trend) => feed.addNote(trendNote(step, trend, identity.name)),
   });
   const games = createRockPaperScissors({

@@ -26,6 +26,7 @@ export const settings = {
       readOnly: v.boolean(),
       stealth: v.boolean(),
       teasesOthers: v.boolean(),
+      followsTrends: v.boolean(),
       quietHours: v.nullable(v.object({ fromMinute: minuteOfDay, toMinute: minuteOfDay })),
       nickname: v.pipe(v.string(), v.transform(cleanNickname)),
     }),

@@ -193,6 +193,19 @@ test("trends start, spread and end, and followers show them in their Status and 
   expect(steps.length).toBeGreaterThan(0);
 });
 
+test("a nara whose owner has switched trends off follows none", async () => {
+  const { clock, naras } = startNaras();
+  const plain = naras.slice(0, 4);
+  for (const nara of plain) nara.setManners({ ...openManners, followsTrends: false });
+  const followers = new Set<Nara>();
+  for (let minute = 0; minute < 20; minute++) {
+    await clock.pass({ minutes: 1 });
+    for (const nara of naras) if (nara.me().trend !== "") followers.add(nara);
+  }
+  expect(followers.size).toBeGreaterThan(0);
+  expect(plain.filter((nara) => followers.has(nara))).toEqual([]);
+});
+
 test("a nara that becomes read-only publishes a chau and nothing more, and returns without a restart", async () => {
   const { clock, naras, broker, mesh } = startNaras();
   const [ana, bob] = naras;

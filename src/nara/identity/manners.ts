@@ -15,6 +15,8 @@ export interface Manners {
   readonly stealth: boolean;
   /** Teases others without being asked. It always teases if its person asks it to. */
   readonly teasesOthers: boolean;
+  /** Starts and joins trends. It can always leave the one that it follows. */
+  readonly followsTrends: boolean;
   /** The time in which it only shows that it is online; null for never. */
   readonly quietHours: QuietHours | null;
   /** Shown to others beside its name; "" for none. */
@@ -25,6 +27,7 @@ export const openManners: Manners = {
   readOnly: false,
   stealth: false,
   teasesOthers: true,
+  followsTrends: true,
   quietHours: null,
   nickname: "",
 };

@@ -15,6 +15,7 @@ const switches = [
   "readOnly",
   "stealth",
   "teasesOthers",
+  "followsTrends",
 ] as const satisfies readonly (keyof Chosen)[];
 
 /** The first suggestion for quiet hours. */

@@ -17,6 +17,10 @@ export const mannersTexts = {
       label: "Tease others",
       meaning: "without this, your nara teases only when you ask it to",
     },
+    followsTrends: {
+      label: "Follow trends",
+      meaning: "without this, your nara neither starts nor joins a new trend",
+    },
   },
   quietHours: {
     label: "Quiet hours",

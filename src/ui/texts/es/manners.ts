@@ -17,6 +17,10 @@ export const manners: typeof mannersTexts = {
       label: "Hacer bromas",
       meaning: "sin esto, tu nara solo hace bromas cuando se lo pides",
     },
+    followsTrends: {
+      label: "Seguir modas",
+      meaning: "sin esto, tu nara no empieza ni sigue ninguna moda nueva",
+    },
   },
   quietHours: {
     label: "Horas de silencio",
