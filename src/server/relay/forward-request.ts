@@ -2,7 +2,7 @@
 import type { CancelReason, RequestHead } from "../../tunnel/frames.ts";
 import type { Exchange, ExchangeListener } from "../../tunnel/streams.ts";
 import { forwardedFields } from "./fields.ts";
-import type { NaraChannel } from "./target-nara.ts";
+import type { NaraChannel } from "./nara-channel.ts";
 
 /**
  * Forwards a request and returns its answer. Each body moves only as fast as its receiver reads.

@@ -5,22 +5,12 @@
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { sourceHeader } from "../../nara/mesh/wire/source.ts";
 import type { RequestHead } from "../../tunnel/frames.ts";
-import type { Exchange, ExchangeListener, OpenOptions } from "../../tunnel/streams.ts";
 import { shortRequestBytes } from "../../tunnel/whole-bodies.ts";
 import type { LongTransfer } from "../entry/long-transfers.ts";
 import type { NetworkSource } from "../entry/sources.ts";
+import type { NaraChannel } from "./nara-channel.ts";
 import type { ExchangeCounters, RequestBudgets, Requester } from "./request-budgets.ts";
 import type { UnreadRequests } from "./unread-requests.ts";
-
-/** Sends requests to one nara, through a tunnel or a bus. */
-export interface NaraChannel {
-  /** Undefined when the request is invalid or the channel has ended. */
-  open(
-    head: RequestHead,
-    listener: ExchangeListener,
-    options?: Pick<OpenOptions, "onEnded">,
-  ): Exchange | undefined;
-}
 
 /** A nara that can get requests. */
 export interface TargetNara {
@@ -52,8 +42,9 @@ export function takeChannel(
   const unread = targetNara.unreadRequests?.();
   if (unread?.hasRoomFor(source) === false) return refuse("too many requests from one source");
   const tellingSource = withSourceHeader(channel, budgets.codeOf(source));
-  const reserved = reserveExchange(tellingSource, budgets.exchangesOf(targetNara.name), source);
-  return reserved.ok && unread ? accept(unread.limit(reserved.value, source)) : reserved;
+  // Bodies that wait for a slow page count as long requests too, so the exchange is reserved first.
+  const limited = unread?.limit(tellingSource, source) ?? tellingSource;
+  return reserveExchange(limited, budgets.exchangesOf(targetNara.name), source);
 }
 
 /** Adds the header to each request, and removes the one that the caller may have sent. */

@@ -4,22 +4,18 @@
  * one source for many seconds on a slow link. Bodies wait at the relay, and heads are refused.
  */
 import { type ByteQueue, createByteQueue } from "../../tunnel/byte-queue.ts";
-import { lengthOfHead, type RequestHead } from "../../tunnel/frames.ts";
+import { lengthOfHead } from "../../tunnel/frames.ts";
 import type { Exchange, ExchangeListener } from "../../tunnel/streams.ts";
 import { type AskForReceipt, bytesPerReceipt } from "../entry/read-receipts.ts";
 import { type NetworkSource, widestNetworkOf } from "../entry/sources.ts";
 import { unreadRequestLimits } from "./limits.ts";
-
-export interface RequestChannel {
-  /** Undefined when the request is invalid or the channel has ended. */
-  open(head: RequestHead, listener: ExchangeListener): Exchange | undefined;
-}
+import type { NaraChannel } from "./nara-channel.ts";
 
 export interface UnreadRequests {
   /** Whether the source may begin another request. */
   hasRoomFor(source: NetworkSource): boolean;
   /** Counts the requests that the source sends through this channel, and delays their bodies. */
-  limit(channel: RequestChannel, source: NetworkSource): RequestChannel;
+  limit(channel: NaraChannel, source: NetworkSource): NaraChannel;
 }
 
 interface Body {
@@ -62,7 +58,7 @@ export function createUnreadRequests(askForReceipt: AskForReceipt): UnreadReques
     for (const body of waitingBodies) sendPiece(body);
   };
 
-  /** Returns whether it could. */
+  /** Sends one piece of the body. Returns false if nothing waits, or there is no room. */
   const sendPiece = (body: Body): boolean => {
     const hasRoom = unreadOf(body.network) < unreadRequestLimits.bodiesWaitAtBytes;
     if (!hasRoom || body.isChannelFull || body.waiting.length() === 0) return false;
@@ -85,10 +81,9 @@ export function createUnreadRequests(askForReceipt: AskForReceipt): UnreadReques
   };
 
   const open = (
-    channel: RequestChannel,
+    channel: NaraChannel,
     network: string,
-    head: RequestHead,
-    listener: ExchangeListener,
+    ...[head, listener, options]: Parameters<NaraChannel["open"]>
   ): Exchange | undefined => {
     const body: Body = {
       network,
@@ -100,21 +95,25 @@ export function createUnreadRequests(askForReceipt: AskForReceipt): UnreadReques
       isWriterWaiting: false,
       isEnding: false,
     };
-    const exchange = channel.open(head, {
-      ...listener,
-      onDrain: () => {
-        body.isChannelFull = false;
-        sendWaiting(body);
+    const exchange = channel.open(
+      head,
+      {
+        ...listener,
+        onDrain: () => {
+          body.isChannelFull = false;
+          sendWaiting(body);
+        },
+        onEnd: () => {
+          dropBody(body);
+          listener.onEnd();
+        },
+        onCancel: (reason) => {
+          dropBody(body);
+          listener.onCancel(reason);
+        },
       },
-      onEnd: () => {
-        dropBody(body);
-        listener.onEnd();
-      },
-      onCancel: (reason) => {
-        dropBody(body);
-        listener.onCancel(reason);
-      },
-    });
+      options,
+    );
     if (exchange === undefined) return undefined;
     body.exchange = exchange;
     countSent(network, lengthOfHead(head));
@@ -143,7 +142,7 @@ export function createUnreadRequests(askForReceipt: AskForReceipt): UnreadReques
     hasRoomFor: (source) =>
       unreadOf(widestNetworkOf(source)) < unreadRequestLimits.headsRefusedAtBytes,
     limit: (channel, source) => ({
-      open: (head, listener) => open(channel, widestNetworkOf(source), head, listener),
+      open: (...request) => open(channel, widestNetworkOf(source), ...request),
     }),
   };
 }
