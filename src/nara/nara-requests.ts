@@ -25,6 +25,8 @@ export interface NaraRequestsParts {
   readonly runtime: Runtime;
   readonly services: NaraServices;
   readonly settings: ChangeableSettings;
+  /** See `NaraParts`. */
+  readonly tellsClout: boolean | undefined;
   /** Looks up the key of a nara, if it is unknown. */
   lookUpKey(name: string): Promise<unknown>;
 }
@@ -56,6 +58,7 @@ export function createNaraRequests(parts: NaraRequestsParts): NaraRequests {
     keyring,
     ledger,
     clout: projections.clout,
+    tellsClout: parts.tellsClout,
     intake,
     meshIp: mesh.address,
     hasSaidChau: () => presence.own.life().online === "OFFLINE",

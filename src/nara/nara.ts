@@ -59,6 +59,8 @@ export interface NaraParts {
   readonly transport?: TransportChoice;
   /** When the nara proposes checkpoints about itself. The default is `daily`. */
   readonly checkpointSchedule?: CheckpointSchedule;
+  /** Whether the nara tells others what it thinks of naras, as residents do. By default, it does not. */
+  readonly tellsClout?: boolean;
   /**
    * Whether other naras may keep a note for this one (services/stash/stash.ts). By default, this is
    * true unless its soul is new.
@@ -237,6 +239,7 @@ export function createNara(parts: NaraParts): Nara {
     runtime,
     services,
     settings,
+    tellsClout: parts.tellsClout,
     lookUpKey,
   });
   requests.setWebApi(parts.webApi);

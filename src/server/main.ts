@@ -42,6 +42,7 @@ await run(
           ...options.residentSettings,
           memory,
           checkpointSchedule: "early",
+          tellsClout: true,
           // Nobody writes notes for souls that the server has made itself.
           mayHaveNote: typeof options.souls === "string" && !identity.isNewborn,
           ...(options.api !== undefined && { webApi: createWebApi }),

@@ -33,6 +33,10 @@ export { stamps } from "../nara/events/stamps.ts";
 export { maxMemoryEvents, minMemoryEvents } from "../nara/identity/memory-bounds.ts";
 export { maxNicknameCharacters } from "../nara/identity/nickname.ts";
 export { transportChoices } from "../nara/mesh/transport-mode.ts";
+export {
+  maxWaitForFirstReportMs,
+  minCheckpointIntervalS,
+} from "../nara/services/checkpoints/waiting-times.ts";
 /** Characters of a postcard's message. */
 export { maxMessageCharacters as longestPostcard } from "../nara/services/postcards/postcard-text.ts";
 /** UTF-8 bytes of a note. */

@@ -198,7 +198,7 @@ test("a nara whose owner has switched trends off follows none", async () => {
   const plain = naras.slice(0, 4);
   for (const nara of plain) nara.setManners({ ...openManners, followsTrends: false });
   const followers = new Set<Nara>();
-  for (let minute = 0; minute < 20; minute++) {
+  for (let minute = 0; minute < 240 && followers.size < 2; minute++) {
     await clock.pass({ minutes: 1 });
     for (const nara of naras) if (nara.me().trend !== "") followers.add(nara);
   }
@@ -346,7 +346,7 @@ test("a page learns the true opinions of its guides, and asks nobody else", asyn
   const publicKey = encodeBase64(realCrypto.keyPair(seedOf("ana of the seed")).publicKey);
   const guides = [{ name: "ana", publicKey }];
   const [ana, , page] = ["ana", "bob", "page"].map((name, at) =>
-    join(name, { meshIp: `100.64.0.${at + 1}`, guides }),
+    join(name, { meshIp: `100.64.0.${at + 1}`, guides, tellsClout: name !== "page" }),
   ) as [Nara, Nara, Nara];
   await clock.pass({ minutes: 1 });
   // The page knows nothing of this event, so it could not guess it.
@@ -359,6 +359,10 @@ test("a page learns the true opinions of its guides, and asks nobody else", asyn
   expect(answeredCount).toBe(1);
   expect(opinionsOfMe.find(({ name }) => name === "ana")?.points).toBeCloseTo(points, 3);
   expect((await waitFor(clock, details.acquaintance("ana"))).opinionOfMe).toBeCloseTo(points, 3);
+  // The opinions of a page are private.
+  expect(await waitFor(clock, ana.runtime.mesh.client.fetchClout("page"))).toMatchObject({
+    ok: false,
+  });
 });
 
 test("a nara that has carried a postcard can answer it with a stamp", async () => {

@@ -46,6 +46,7 @@ export interface Network {
       readonly manners?: Manners;
       readonly guides?: readonly Guide[];
       readonly checkpointSchedule?: CheckpointSchedule;
+      readonly tellsClout?: boolean;
       readonly mayHaveNote?: boolean;
       /** Tells the devices apart if the same nara runs on several. */
       readonly device?: string;

@@ -38,10 +38,10 @@ export const relayAsIntroducer = "the relay";
 
 /** @returns a function that looks up one name. It resolves with true if the key has become known */
 export function createKeyLookup(parts: KeyLookupParts): (name: string) => Promise<boolean> {
-  const mayAsk = createRateLimit(parts.clock, 1);
+  const isWithinRate = createRateLimit(parts.clock, 1);
   return async (name) => {
     if (!isValidPeerName(name) || parts.keyring.keyOf(name) !== undefined) return false;
-    if (!mayAsk("names", namesPerMinute)) return false;
+    if (!isWithinRate("names", namesPerMinute)) return false;
     const hint = (await parts.hints(name)).find((other) => other.name === name);
     if (hint !== undefined && (await pinIfConfirmed(hint, relayAsIntroducer, parts))) return true;
     const neighbours = parts.neighbours();

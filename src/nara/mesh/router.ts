@@ -160,8 +160,8 @@ const endpointsOf = (parts: EndpointParts): readonly Endpoint[] => [
   meshMessageEndpoint(parts),
   checkpointsAllEndpoint(parts),
   standingEndpoint(parts),
-  cloutEndpoint(parts),
   eventsImportEndpoint(parts),
+  ...(parts.tellsClout ? [cloutEndpoint(parts)] : []),
 ];
 
 const unauthorised = (why: string): MeshResponse =>

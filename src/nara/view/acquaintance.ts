@@ -7,7 +7,7 @@ import { type FactReader, provenOnly } from "../ledger/queries.ts";
 import type { Neighbour } from "../neighbours/neighbourhood.ts";
 import type { CloutGiver } from "../projections/social-weight.ts";
 import type { IgnoredTeases } from "../trust/ignored-teases.ts";
-import { canGuessOpinions, cloutAccordingTo, type ToldScores } from "./clout-of-others.ts";
+import { canGuessOpinions, cloutAccordingTo, type ScoresByGuide } from "./clout-of-others.ts";
 import type { AcquaintanceView } from "./view.ts";
 
 export interface AcquaintanceParts {
@@ -22,7 +22,7 @@ export interface AcquaintanceParts {
 export function acquaintance(
   name: string,
   parts: AcquaintanceParts,
-  told: ToldScores,
+  answers: ScoresByGuide,
 ): AcquaintanceView {
   const { myName, clock } = parts;
   const proven = provenOnly(parts.ledger);
@@ -52,7 +52,7 @@ export function acquaintance(
       ofMe: teases.filter(({ target }) => target === myName).length,
     },
     postcardsPassedOn: shared.filter((event) => isPassedOn(event, name, myName)).length,
-    opinionOfMe: (told.get(name) ?? guessed)?.get(myName) ?? 0,
+    opinionOfMe: (answers.get(name) ?? guessed)?.get(myName) ?? 0,
   };
 }
 

@@ -9,7 +9,7 @@ import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { english } from "../texts/texts.ts";
 import { cloutLadder } from "./clout-ladder.ts";
-import type { ToldScores } from "./clout-of-others.ts";
+import type { ScoresByGuide } from "./clout-of-others.ts";
 
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
 const minute = 60_000_000_000n;
@@ -29,7 +29,7 @@ const online = (name: string): Neighbour => ({
 function ladderAfter(
   eventsAt: (nowNs: bigint) => readonly SyncEvent[],
   names: readonly string[],
-  { told = new Map(), sociability = 50 }: { told?: ToldScores; sociability?: number } = {},
+  { answers = new Map(), sociability = 50 }: { answers?: ScoresByGuide; sociability?: number } = {},
 ) {
   const clock = createVirtualClock();
   const ledger = createLedger({ capacity: 1000 });
@@ -46,7 +46,7 @@ function ladderAfter(
       giver: { personality: { ...giver.personality, sociability } },
     },
     english,
-    told,
+    answers,
   );
 }
 
@@ -87,19 +87,23 @@ test("neighbours judge my nara, but not themselves", () => {
   expect(steps.find(({ name }) => name === "ann")?.byNeighbours).toBe(opinionsOfMe[0]?.points);
 });
 
-test("what a neighbour has told replaces the guess of its opinion", () => {
-  const told = new Map([["bob", new Map([["ann", -2]])]]);
+test("the answer of a guide replaces the guess of its opinion", () => {
+  const answers = new Map([["bob", new Map([["ann", -2]])]]);
   const ladder = ladderAfter((nowNs) => [postcard(nowNs, "ann", "complete")], ["bob", "dave"], {
-    told,
+    answers,
   });
   expect(ladder).toMatchObject({ answeredCount: 1, isRoughGuess: false });
-  expect(ladder.opinionsOfMe).toMatchObject([{ name: "dave" }, { name: "bob", points: -2 }]);
+  expect(ladder.opinionsOfMe).toMatchObject([
+    { name: "dave", isGuess: true },
+    { name: "bob", points: -2, isGuess: false },
+  ]);
+  expect(ladder.steps.find(({ name }) => name === "ann")?.opinions).toEqual(ladder.opinionsOfMe);
 });
 
 test("a reserved nara guesses only if no online neighbour has answered", () => {
-  const told = new Map([["bob", new Map([["ann", 3]])]]);
+  const answers = new Map([["bob", new Map([["ann", 3]])]]);
   const ladderWith = (names: readonly string[]) =>
-    ladderAfter(() => [], names, { told, sociability: 29 });
+    ladderAfter(() => [], names, { answers, sociability: 29 });
   expect(ladderWith(["bob", "dave"])).toMatchObject({
     opinionsOfMe: [{ name: "bob", points: 3 }],
     isRoughGuess: false,
@@ -115,7 +119,7 @@ test("a reserved neighbour gives no clout for postcards", () => {
     (nowNs) => [postcard(nowNs, "ann", "complete")],
     ["reserved"],
   );
-  expect(opinionsOfMe).toEqual([{ name: "reserved", points: 0 }]);
+  expect(opinionsOfMe).toEqual([{ name: "reserved", points: 0, isGuess: true }]);
 });
 
 test("several witnesses of one postcard are counted as reports, and teases are not", () => {

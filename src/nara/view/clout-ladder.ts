@@ -8,9 +8,9 @@ import { isOnline, type Neighbour } from "../neighbours/neighbourhood.ts";
 import type { Projections } from "../projections/projections.ts";
 import { type CloutGiver, dependsOnResonance } from "../projections/social-weight.ts";
 import type { Texts } from "../texts/texts.ts";
-import { canGuessOpinions, cloutAccordingTo, type ToldScores } from "./clout-of-others.ts";
+import { canGuessOpinions, cloutAccordingTo, type ScoresByGuide } from "./clout-of-others.ts";
 import { isReport } from "./event-entries.ts";
-import type { CloutChange, CloutView } from "./view.ts";
+import type { CloutChange, CloutOpinion, CloutView } from "./view.ts";
 
 export interface CloutOrderParts {
   readonly myName: string;
@@ -34,31 +34,38 @@ const maxEvents = 5000;
 const maxJudges = 30;
 const comparedWithS = 3600;
 
-export function cloutLadder(parts: CloutLadderParts, texts: Texts, told: ToldScores): CloutView {
+export function cloutLadder(
+  parts: CloutLadderParts,
+  texts: Texts,
+  answers: ScoresByGuide,
+): CloutView {
   const { myName, clock, ledger, projections } = parts;
   const nowS = secondsOf(clock.nowNs());
   const events = provenOnly(ledger).newest(maxEvents, ({ kind }) => kind === "social");
   const online = parts.neighbours().filter(isOnline);
   const answered = online.flatMap(({ name }) => {
-    const scores = told.get(name);
+    const scores = answers.get(name);
     return scores === undefined ? [] : [{ name, scores }];
   });
   const canGuess = canGuessOpinions(parts.giver.personality);
   // A rough guess would only spoil the average of true opinions.
   const guessed = (canGuess || answered.length === 0 ? online : [])
-    .filter(({ name }) => !told.has(name))
+    .filter(({ name }) => !answers.has(name))
     .slice(0, maxJudges)
     .map(({ name, status }) => ({
       name,
       scores: cloutAccordingTo(status.personality, events, nowS),
     }));
   const judges = [...answered, ...guessed];
-  const byNeighbours = (name: string): number => {
-    const points = judges
-      .filter((judge) => judge.name !== name)
-      .map(({ scores }) => scores.get(name) ?? 0);
-    return points.length === 0 ? 0 : points.reduce((sum, one) => sum + one, 0) / points.length;
-  };
+  const opinionsOf = (subject: string): readonly CloutOpinion[] =>
+    judges
+      .filter(({ name }) => name !== subject)
+      .map(({ name, scores }) => ({
+        name,
+        points: scores.get(subject) ?? 0,
+        isGuess: !answers.has(name),
+      }))
+      .sort((one, other) => other.points - one.points);
 
   const before = projections.clout.scoresAt(nowS - comparedWithS);
   const changes = changesByName(events, projections, nowS, texts);
@@ -68,15 +75,16 @@ export function cloutLadder(parts: CloutLadderParts, texts: Texts, told: ToldSco
       name,
       points,
       pointsBefore: before.get(name) ?? 0,
-      byNeighbours: byNeighbours(name),
+      byNeighbours: averageOf(opinionsOf(name)),
+      opinions: opinionsOf(name).filter((opinion) => opinion.points !== 0),
       changes: strongest(changes.get(name)),
     }));
-  const opinionsOfMe = judges
-    .map((judge) => ({ name: judge.name, points: judge.scores.get(myName) ?? 0 }))
-    .sort((one, other) => other.points - one.points);
   const isRoughGuess = !canGuess && answered.length === 0;
-  return { steps, opinionsOfMe, answeredCount: answered.length, isRoughGuess };
+  return { steps, opinionsOfMe: opinionsOf(myName), answeredCount: answered.length, isRoughGuess };
 }
+
+const averageOf = (opinions: readonly CloutOpinion[]): number =>
+  opinions.reduce((sum, { points }) => sum + points, 0) / Math.max(1, opinions.length);
 
 /** This nara, its online neighbours, and all others with clout, with their points; the highest first. */
 export function cloutOrder(

@@ -10,8 +10,8 @@ import { keepsSocial, remembers, remembersPostcards } from "../trust/personality
 
 /** Points of clout by name. */
 export type Scores = ReadonlyMap<string, number>;
-/** The scores that neighbours have told, by the name of the neighbour. */
-export type ToldScores = ReadonlyMap<string, Scores>;
+/** The answers of guides, by the name of the guide. */
+export type ScoresByGuide = ReadonlyMap<string, Scores>;
 
 export interface GuideOpinionsParts {
   readonly clock: Pick<Clock, "after">;
@@ -29,15 +29,15 @@ const maxWaitMs = 1500;
  * each guide
  */
 export function createGuideOpinions({ clock, mesh }: GuideOpinionsParts) {
-  const told = new Map<string, Scores>();
+  const answers = new Map<string, Scores>();
   const ask = async ({ name }: Guide): Promise<void> => {
     const answer = await mesh.client.fetchClout(name);
-    if (answer.ok) told.set(name, answer.value);
+    if (answer.ok) answers.set(name, answer.value);
   };
-  return async (names: readonly string[]): Promise<ToldScores> => {
+  return async (names: readonly string[]): Promise<ScoresByGuide> => {
     const asked = mesh.guides().filter(({ name }) => names.includes(name));
     await waitAtMost(clock, maxWaitMs, Promise.all(asked.map(ask)));
-    return told;
+    return answers;
   };
 }
 

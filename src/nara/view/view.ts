@@ -302,7 +302,7 @@ export interface AcquaintanceView {
   readonly teases: { readonly byMe: number; readonly ofMe: number };
   /** Postcards of my nara that it has passed on. */
   readonly postcardsPassedOn: number;
-  /** What it has told, or probably thinks, of my nara, in points of clout; 0 if that is unknown. */
+  /** What it thinks of my nara, in points of clout: its answer, or a guess; 0 if that is unknown. */
   readonly opinionOfMe: number;
 }
 
@@ -327,11 +327,20 @@ export interface CloutView {
   /** This nara, its online neighbours, and all others with clout; the highest first. */
   readonly steps: readonly CloutStep[];
   /** What online neighbours think of this nara, the highest first. */
-  readonly opinionsOfMe: readonly { readonly name: string; readonly points: number }[];
-  /** How many of them have told their opinions. The others are guessed. */
+  readonly opinionsOfMe: readonly CloutOpinion[];
+  /** How many of them have answered. The opinions of the others are guessed. */
   readonly answeredCount: number;
   /** Nobody has answered, and this nara remembers too few teases or postcards for a good guess. */
   readonly isRoughGuess: boolean;
+}
+
+/** What one neighbour thinks of a nara. */
+export interface CloutOpinion {
+  /** The name of the neighbour. */
+  readonly name: string;
+  readonly points: number;
+  /** The neighbour has not answered. */
+  readonly isGuess: boolean;
 }
 
 export interface CloutStep {
@@ -342,6 +351,8 @@ export interface CloutStep {
   readonly pointsBefore: number;
   /** What the neighbours in `opinionsOfMe` think of it, on average. */
   readonly byNeighbours: number;
+  /** The opinions in this average that are not 0, the highest first. */
+  readonly opinions: readonly CloutOpinion[];
   /** What changed `points` most. */
   readonly changes: readonly CloutChange[];
 }

@@ -15,7 +15,7 @@ export interface Silhouette {
   readonly shape: Shape;
   /** Depth of the ripples at the edge, 0.08–0.20 of the radius. */
   readonly wobble: number;
-  /** Vertical offset, −0.2 to 0.2; 1 is a fifth of the size, downwards. */
+  /** Vertical offset, downwards, −0.2 to 0.2. That is at most 4 % of the size. */
   readonly bias: number;
   /** Lobes of a cluster, 3–6. */
   readonly lobes: number;

@@ -5,6 +5,7 @@ import type {
   BallotVoteView,
   CheckpointView,
 } from "../../nara/view/view.ts";
+import { maxWaitForFirstReportMs, minCheckpointIntervalS } from "../../worker/protocol.ts";
 import type { checkpointTexts } from "../texts/en/checkpoints.ts";
 
 type CheckpointTexts = typeof checkpointTexts;
@@ -28,13 +29,9 @@ export const timeLeft = (
 ): string =>
   outcome === null ? texts.secondsLeft(Math.max(0, Math.ceil((endsAtMs - nowMs) / 1000))) : "";
 
-/** Both limits are those of src/nara/services/checkpoints/checkpoints.ts, which the page cannot import. */
-const minIntervalMs = 600_000;
-const maxWaitForFirstReportMs = 470_000;
-
 /** When my nara may ask for the next checkpoint. @param chain its checkpoints, the latest first */
 export const nextVoteAtMs = ([latest]: readonly Pick<CheckpointView, "asOfMs">[]): number =>
-  latest === undefined ? 0 : latest.asOfMs + minIntervalMs;
+  latest === undefined ? 0 : latest.asOfMs + minCheckpointIntervalS * 1000;
 
 /** How long the person must wait before asking for a checkpoint; "" if the page knows no such time. */
 export const waitText = (

@@ -46,13 +46,15 @@ export const Clout = () => {
   return (
     <Dialog id="clout" class="clout" title={texts.title}>
       <p class="story-line">{texts.introduction}</p>
-      <Show when={ignoredTeasesText(texts, client.view.me.personality)}>
-        {(text) => <p class="help">{text()}</p>}
-      </Show>
-      <Show when={!remembersPostcards(client.view.me.personality)}>
-        <p class="help">{texts.ignoresPostcards}</p>
-      </Show>
       <Segments label={texts.whoseOpinion} options={judges} chosen={judge()} onChoose={setJudge} />
+      <Show when={judge() === "mine"}>
+        <Show when={ignoredTeasesText(texts, client.view.me.personality)}>
+          {(text) => <p class="help">{text()}</p>}
+        </Show>
+        <Show when={!remembersPostcards(client.view.me.personality)}>
+          <p class="help">{texts.ignoresPostcards}</p>
+        </Show>
+      </Show>
       <Show when={clout.trouble()}>{(why) => <p class="help trouble">{why()}</p>}</Show>
       <Show when={clout.value()}>
         {(found) => (
@@ -65,7 +67,7 @@ export const Clout = () => {
               <Ladder steps={stepsIn(found())} judge={judge()} />
             </Show>
             <Show when={!found().isRoughGuess}>
-              <Fans opinions={found().opinionsOfMe} />
+              <Fans clout={found()} />
             </Show>
           </>
         )}
@@ -147,7 +149,7 @@ const Step = (props: StepProps) => {
           </span>
           <strong>{withSign(props.points)}</strong>
         </summary>
-        <Show when={props.judge === "mine"} fallback={<p class="soft">{texts.average}</p>}>
+        <Show when={props.judge === "mine"} fallback={<Opinions opinions={props.step.opinions} />}>
           <Changes changes={props.step.changes} isMine={isMine()} />
         </Show>
         <Show when={!isMine()}>
@@ -157,6 +159,31 @@ const Step = (props: StepProps) => {
         </Show>
       </details>
     </li>
+  );
+};
+
+/** The opinions behind an average. */
+const Opinions = (props: { readonly opinions: CloutStep["opinions"] }) => {
+  const texts = useTexts(cloutTexts);
+  return (
+    <Show when={props.opinions.length > 0} fallback={<p class="soft">{texts.noOpinions}</p>}>
+      <p class="soft">{texts.average}</p>
+      <ul class="changes">
+        <For each={props.opinions}>
+          {(opinion) => (
+            <li>
+              <strong>{withSign(opinion.points)}</strong>
+              <span>
+                <WholeNames text={opinion.name} />
+                <Show when={opinion.isGuess}>
+                  <span class="soft"> {texts.guess}</span>
+                </Show>
+              </span>
+            </li>
+          )}
+        </For>
+      </ul>
+    </Show>
   );
 };
 
@@ -195,13 +222,14 @@ const Changes = (props: { readonly changes: CloutStep["changes"]; readonly isMin
 };
 
 /** The neighbours that like my nara most and least. */
-const Fans = (props: { readonly opinions: CloutView["opinionsOfMe"] }) => {
+const Fans = (props: { readonly clout: CloutView }) => {
   const texts = useTexts(cloutTexts);
-  const fans = createMemo(() => fansOf(props.opinions));
+  const fans = createMemo(() => fansOf(props.clout.opinionsOfMe));
+  const hasGuesses = (): boolean => props.clout.answeredCount < props.clout.opinionsOfMe.length;
   return (
     <Show when={fans().length > 0}>
       <section aria-labelledby="fans-title">
-        <h3 id="fans-title">{texts.fans}</h3>
+        <h3 id="fans-title">{hasGuesses() ? texts.guessedFans : texts.fans}</h3>
         <ul class="fans">
           <Index each={fans()}>
             {(fan) => <Fan name={fan().name} points={fan().points} label={texts[fan().label]} />}

@@ -16,7 +16,7 @@ import {
 } from "./ladder.ts";
 
 const step = (name: string, points: number, byNeighbours: number) => ({
-  ...{ name, points, byNeighbours, pointsBefore: 0, changes: [] },
+  ...{ name, points, byNeighbours, pointsBefore: 0, changes: [], opinions: [] },
 });
 
 const cloutOf = (view: Partial<CloutView>): CloutView => ({
@@ -27,7 +27,7 @@ const cloutOf = (view: Partial<CloutView>): CloutView => ({
 test("my nara and its neighbours can disagree about its place", () => {
   const steps = [step("ann", 5, 1), step("bob", 3, 4), step("carol", 1, 2)];
   expect([...placesFor(steps, pointsFor("neighbours")).keys()]).toEqual(["bob", "carol", "ann"]);
-  const clout = cloutOf({ steps, opinionsOfMe: [{ name: "bob", points: 1 }] });
+  const clout = cloutOf({ steps, opinionsOfMe: [{ name: "bob", points: 1, isGuess: true }] });
   expect(ownPlaceText(cloutTexts, clout, "ann", "mine")).toBe("Your nara puts itself 1st of 3.");
   expect(ownPlaceText(cloutTexts, clout, "ann", "neighbours")).toMatch(/3rd of 3/);
 });
@@ -35,7 +35,7 @@ test("my nara and its neighbours can disagree about its place", () => {
 test("after a rough guess, my nara has no place in the opinion of others", () => {
   const clout = cloutOf({
     steps: [step("ann", 1, 0), step("bob", 0, 2)],
-    opinionsOfMe: [{ name: "bob", points: 0 }],
+    opinionsOfMe: [{ name: "bob", points: 0, isGuess: true }],
     isRoughGuess: true,
   });
   expect(ownPlaceText(cloutTexts, clout, "ann", "neighbours")).toBe(cloutTexts.roughGuess);
@@ -45,14 +45,14 @@ test("after a rough guess, my nara has no place in the opinion of others", () =>
 });
 
 test("the page says how many neighbours have answered", () => {
-  const opinionsOfMe = ["bob", "cy", "di"].map((name) => ({ name, points: 1 }));
+  const opinionsOfMe = ["bob", "cy", "di"].map((name) => ({ name, points: 1, isGuess: false }));
   const views = [0, 1, 3].map((answeredCount) =>
     cloutOf({ steps: [step("ann", 0, 1)], opinionsOfMe, answeredCount }),
   );
   expect(views.map((view) => sourceText(cloutTexts, view))).toEqual([
     cloutTexts.estimated,
-    "Your nara has asked one neighbour, and guesses what 2 more would say.",
-    "Your nara has asked 3 neighbours.",
+    "One neighbour has told your nara what they think. It guesses what 2 more would say.",
+    "3 neighbours have told your nara what they think.",
   ]);
   expect(
     views.map((view) => ownPlaceText(cloutTexts, view, "ann", "neighbours").includes("probably")),
@@ -60,7 +60,7 @@ test("the page says how many neighbours have answered", () => {
 });
 
 test("without clout there are no places", () => {
-  const opinionsOfMe = [{ name: "bob", points: 0 }];
+  const opinionsOfMe = [{ name: "bob", points: 0, isGuess: true }];
   const clout = cloutOf({ steps: [step("ann", 0, 0), step("bob", 0.01, 2)], opinionsOfMe });
   expect(ownPlaceText(cloutTexts, clout, "ann", "mine")).toBe("Nobody has clout yet.");
   expect(ownPlaceText(cloutTexts, clout, "ann", "neighbours")).toBe(cloutTexts.noOpinion.guessed);
@@ -126,7 +126,7 @@ test("a shared place is said to be shared", () => {
 
 test("nobody likes my nara most or least if another one likes it as much", () => {
   const namesFor = (...all: readonly number[]) =>
-    fansOf(all.map((points, at) => ({ name: `${at}`, points }))).map(
+    fansOf(all.map((points, at) => ({ name: `${at}`, points, isGuess: false }))).map(
       ({ name, label }) => `${name} ${label}`,
     );
   expect(namesFor(3, 2, 1)).toEqual(["0 likesMost", "2 likesLeast"]);

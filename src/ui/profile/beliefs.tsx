@@ -33,6 +33,8 @@ export const Beliefs = (props: { readonly neighbour: NeighbourView }) => {
     },
     key: "belief",
   });
+  const remembersNothing = (): boolean =>
+    step() > 0 && answer.value()?.every(({ total }) => total === 0) === true;
   return (
     <section class="beliefs" aria-labelledby="beliefs-title">
       <h3 id="beliefs-title">{step() === 0 ? texts.believes : texts.believed}</h3>
@@ -49,11 +51,13 @@ export const Beliefs = (props: { readonly neighbour: NeighbourView }) => {
         <output>{texts.moments[moment().key]}</output>
       </label>
       <Show when={answer.trouble()}>{(why) => <p class="help trouble">{why()}</p>}</Show>
-      <For each={answer.value()}>
-        {(belief) => (
-          <Belief belief={belief} neighbour={step() === 0 ? props.neighbour : undefined} />
-        )}
-      </For>
+      <Show when={!remembersNothing()} fallback={<p class="soft">{texts.nothingFromThen}</p>}>
+        <For each={answer.value()}>
+          {(belief) => (
+            <Belief belief={belief} neighbour={step() === 0 ? props.neighbour : undefined} />
+          )}
+        </For>
+      </Show>
     </section>
   );
 };
@@ -75,6 +79,7 @@ const Belief = (props: BeliefProps) => {
       shownValueText(opinions, common, props.belief.belief, props.neighbour, now())) ??
     eventsValue();
   const isUnknown = (): boolean => shownValue() === opinions.unknown;
+  const withoutReasonsText = (): string => (isUnknown() ? texts.whyUnknown : texts.noReasons);
   const listed = () => props.belief.reasons.filter(({ status }) => status !== "superseded");
   const replacedCount = (): number => props.belief.reasons.length - listed().length;
   const hiddenCount = (): number => props.belief.total - props.belief.reasons.length;
@@ -86,7 +91,9 @@ const Belief = (props: BeliefProps) => {
         <span class="belief-why">{texts.why}</span>
       </summary>
       <Show when={isUnknown() || props.belief.reasons.length === 0}>
-        <p class="soft">{isUnknown() ? texts.whyUnknown : texts.noReasons}</p>
+        <p class="soft">
+          {props.neighbour === undefined ? texts.noReasonsThen : withoutReasonsText()}
+        </p>
       </Show>
       <Show when={props.belief.reasons.length > 0}>
         <Show when={shownValue() !== eventsValue()}>

@@ -36,7 +36,7 @@ export const OwnProfile = () => {
         barrio={me.booting ? undefined : me.barrio}
       />
       <div class="buttons">
-        {/* The first one, because it stays in its place when it opens. */}
+        {/* This button comes first, so that it does not move when its panel opens. */}
         <EmbedOffer name={me.name} />
         <Link view="album" class="button">
           {texts.album}

@@ -314,6 +314,10 @@ export const sampleClout = (
       points: 9.3 / (at + 1) - 1.2,
       pointsBefore: 9.3 / (at + 1 + 3 * (at % 2)) - 1.2,
       byNeighbours: 6 / (((at * 5) % names.length) + 1) - 0.4,
+      opinions: names
+        .filter((other) => other !== name)
+        .slice(0, 3)
+        .map((other, rank) => ({ name: other, points: 1.1 - rank * 0.7, isGuess: rank === 2 })),
       changes: [
         { text: `${name} teases ${names[(at + 3) % names.length]}`, points: 0.9 },
         { text: `a postcard of ${name} has returned`, points: 0.6 },
@@ -330,7 +334,11 @@ export const sampleClout = (
           atMs: nowMs - which * 900_000,
         })),
     })),
-    opinionsOfMe: neighbours.map(({ name }, at) => ({ name, points: 3.4 - at * 0.4 })),
+    opinionsOfMe: neighbours.map(({ name }, at) => ({
+      name,
+      points: 3.4 - at * 0.4,
+      isGuess: at >= 7,
+    })),
     answeredCount: Math.min(7, neighbours.length),
     isRoughGuess: false,
   };

@@ -101,6 +101,8 @@ export interface EndpointParts {
     | "vouchedCount"
   >;
   readonly clout: Pick<Clout, "scores">;
+  /** Whether this nara answers `/clout`. */
+  readonly tellsClout?: boolean | undefined;
   readonly intake: Intake;
   readonly workBudget: WorkBudget;
   /** The `MeshIP` of this nara; "" for none. */

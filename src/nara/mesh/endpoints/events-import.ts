@@ -3,8 +3,8 @@
  * get this request, so the code that answers it is loaded on first use.
  */
 import { maxBatchBytes } from "../../base/limits.ts";
-import type { EventsImportParts } from "./answer-import.ts";
 import type { Endpoint } from "./endpoint.ts";
+import type { EventsImportParts } from "./events-import-answer.ts";
 
 export function eventsImportEndpoint(parts: EventsImportParts): Endpoint {
   let answer: Endpoint["answer"] | undefined;
@@ -16,7 +16,7 @@ export function eventsImportEndpoint(parts: EventsImportParts): Endpoint {
     // The owner's requests are always read. All others share one limit.
     cost: "free",
     async answer(request) {
-      const { createImportAnswerer } = await import("./answer-import.ts");
+      const { createImportAnswerer } = await import("./events-import-answer.ts");
       answer ??= createImportAnswerer(parts);
       return answer(request);
     },

@@ -27,7 +27,7 @@ export const worldRelayEndpoint = (
     const signers = read.value.hops?.map(({ nara }) => nara) ?? [];
     // Each hop has a signature like an event, but is much shorter.
     parts.workBudget.spend(payer, costOfAdding(signers.length, 0));
-    // A nara that has just started does not know all signers. A Go nara would give the postcard up.
+    // A nara that has just started does not know all signers. A Go nara would drop the postcard.
     await lookUpKeys(parts, signers);
     const carried = await parts.carryPostcard(read.value, sender, payer);
     return carried.ok ? successAnswer(parts.me.name, true) : textAnswer(400, carried.refusal);

@@ -1,7 +1,7 @@
 /** The name of each kind of event for people. Only the page uses them, so they are not in the worker. */
 export const kindNames = {
   chau: "Goodbyes",
-  checkpoint: "Agreed ages",
+  checkpoint: "Checkpoints",
   "hey-there": "Arrivals",
   observation: "Who is awake",
   ping: "Distances",

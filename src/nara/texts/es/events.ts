@@ -2,7 +2,7 @@ import type { kindNames as englishKindNames, eventTexts } from "../en/events.ts"
 
 export const kindNames: typeof englishKindNames = {
   chau: "Despedidas",
-  checkpoint: "Edades acordadas",
+  checkpoint: "Actas",
   "hey-there": "Llegadas",
   observation: "Quién está despierto",
   ping: "Distancias",

@@ -9,13 +9,14 @@ export const ordinal = (place: number): string => {
 export const cloutTexts = {
   topic: "clout" as const,
   title: "Clout",
-  introduction: "Good teases and postcards that return bring clout. Every nara has its own taste.",
+  introduction:
+    "Good teases and postcards that return bring clout. Leaving costs a little. Every nara has its own taste.",
   ignoresPostcards:
     "Your nara is too reserved to give clout for postcards, so they do not count here. More sociable naras count them, yours too.",
   ignoresMostTeases:
     "Your nara is too calm to care about most teases. Only those about a comeback or many restarts count here. Less calm naras count more of them.",
   ignoresUsualTeases:
-    "Your nara does not care about everyday teases, so they do not count here, not even yours. Other naras do count them.",
+    "Your nara only counts teases that have an occasion, such as a comeback. Those that people send with the button do not count here, not even yours. Other naras do count them.",
   ignoresSomeTeases:
     "Because of its character, your nara does not care about some kinds of teases, so they do not count here.",
   whoseOpinion: "Whose opinion",
@@ -46,11 +47,13 @@ export const cloutTexts = {
   noChanges: "Nothing has changed its clout yet.",
   changes: "What changed the opinion of your nara most:",
   reportsAddUp:
-    "Each report that your nara hears counts. So a postcard is worth more once neighbours have told of it.",
+    "Each report that your nara hears counts. So something weighs more once neighbours have told of it.",
   estimated: "Your nara guesses this from its own memories and the characters of its neighbours.",
-  asked: (asked: number, guessed: number) =>
-    `Your nara has asked ${asked === 1 ? "one neighbour" : `${asked} neighbours`}${guessed > 0 ? `, and guesses what ${guessed} more would say` : ""}.`,
-  average: "This is the average of the neighbours’ opinions.",
+  asked: (answered: number, guessed: number) =>
+    `${answered === 1 ? "One neighbour has" : `${answered} neighbours have`} told your nara what they think.${guessed > 0 ? ` It guesses what ${guessed} more would say.` : ""}`,
+  average: "The average counts all neighbours. These have an opinion, each for its own reasons:",
+  noOpinions: "No neighbour has an opinion of it yet.",
+  guess: "(a guess)",
   changedWhen: (times: number, ago: string) =>
     times > 1 ? `${times} times, last ${ago}.` : `${ago}.`,
   reportedWhen: (reports: number, ago: string) =>
@@ -63,6 +66,7 @@ export const cloutTexts = {
   },
   visit: (name: string) => `Visit ${name}`,
   fans: "What they think of your nara",
+  guessedFans: "What they probably think of your nara",
   likesMost: "likes your nara most",
   likesLeast: "likes your nara least",
 };

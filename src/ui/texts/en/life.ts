@@ -18,5 +18,6 @@ export const lifeTexts = {
     cloutLink(`${ordinal(place)} in the village`),
     ".",
   ],
-  barrio: (name: string) => `It lives in the ${name} neighbourhood.`,
+  barrio: (name: string) =>
+    `Just now it lives in the ${name} neighbourhood. Naras move when their distances change.`,
 };

@@ -91,6 +91,8 @@ export const profileTexts = {
   why: "Why?",
   noReasons:
     "No remembered event says this. It comes from a newspaper, a howdy or a forgotten event.",
+  nothingFromThen: "Your nara did not know it yet, or has forgotten that time.",
+  noReasonsThen: "Your nara remembers no event from that time that proves this.",
   whyUnknown:
     "Your nara has no report about this that it can trust. It learns this from neighbours that it has known for a while.",
   replacedReasons: (count: number) =>

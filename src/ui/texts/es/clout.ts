@@ -4,13 +4,13 @@ export const clout: typeof cloutTexts = {
   topic: "clout",
   title: "Fama",
   introduction:
-    "Las buenas bromas y las postales que vuelven dan fama. Cada nara tiene su propio gusto.",
+    "Las buenas bromas y las postales que vuelven dan fama. Irse cuesta un poco. Cada nara tiene su propio gusto.",
   ignoresPostcards:
     "Tu nara es demasiado reservado para dar fama por postales, así que aquí no cuentan. Los naras más sociables sí las cuentan, también las tuyas.",
   ignoresMostTeases:
     "Tu nara es tan tranquilo que casi ninguna broma le importa. Aquí solo cuentan las bromas sobre un regreso o sobre muchos reinicios. Los naras menos tranquilos cuentan más.",
   ignoresUsualTeases:
-    "A tu nara no le importan las bromas de todos los días, así que aquí no cuentan, ni siquiera las tuyas. Otros naras sí las cuentan.",
+    "Tu nara solo cuenta las bromas con un motivo, como un regreso. Las que la gente envía con el botón no cuentan aquí, ni siquiera las tuyas. Otros naras sí las cuentan.",
   ignoresSomeTeases:
     "Por su carácter, a tu nara no le importan algunos tipos de bromas, así que aquí no cuentan.",
   whoseOpinion: "Según quién",
@@ -38,11 +38,14 @@ export const clout: typeof cloutTexts = {
   noChanges: "Nada ha cambiado su fama todavía.",
   changes: "Lo que más cambió la opinión de tu nara:",
   reportsAddUp:
-    "Cuenta cada testimonio que tu nara oye. Por eso una postal vale más cuando los vecinos hablan de ella.",
+    "Cuenta cada testimonio que tu nara oye. Por eso algo pesa más cuando los vecinos hablan de ello.",
   estimated: "Tu nara lo calcula con sus propios recuerdos y el carácter de sus vecinos.",
-  asked: (asked, guessed) =>
-    `Tu nara preguntó a ${asked === 1 ? "un vecino" : `${asked} vecinos`}${guessed > 0 ? ` y estima la opinión de ${guessed} más` : ""}.`,
-  average: "Es el promedio de las opiniones de los vecinos.",
+  asked: (answered, guessed) =>
+    `${answered === 1 ? "Un vecino le dijo" : `${answered} vecinos le dijeron`} su opinión a tu nara.${guessed > 0 ? ` Tu nara estima la de ${guessed} más.` : ""}`,
+  average:
+    "El promedio cuenta a todos los vecinos. Estos tienen una opinión, cada uno por sus motivos:",
+  noOpinions: "Ningún vecino tiene una opinión de él todavía.",
+  guess: "(estimado)",
   changedWhen: (times, ago) => (times > 1 ? `${times} veces, la última ${ago}.` : `${ago}.`),
   reportedWhen: (reports, ago) => `– ${reports} testimonios como este, el último ${ago}.`,
   taste: {
@@ -53,6 +56,7 @@ export const clout: typeof cloutTexts = {
   },
   visit: (name) => `Visitar a ${name}`,
   fans: "Lo que piensan de tu nara",
+  guessedFans: "Lo que probablemente piensan de tu nara",
   likesMost: "es quien más quiere a tu nara",
   likesLeast: "es quien menos quiere a tu nara",
 };

@@ -15,5 +15,6 @@ export const life: typeof lifeTexts = {
     cloutLink(`el puesto ${place} de la aldea`),
     ".",
   ],
-  barrio: (name) => `Vive en el barrio ${name}.`,
+  barrio: (name) =>
+    `Ahora vive en el barrio ${name}. Los naras se mudan cuando cambian sus distancias.`,
 };

@@ -85,6 +85,8 @@ export const profile: typeof profileTexts = {
   why: "¿Por qué?",
   noReasons:
     "Ningún evento recordado lo dice. Viene de un periódico, de un hola o de un evento olvidado.",
+  nothingFromThen: "Tu nara aún no lo conocía, o ha olvidado ese momento.",
+  noReasonsThen: "Tu nara no recuerda ningún evento de ese momento que lo pruebe.",
   whyUnknown:
     "Tu nara no tiene ningún informe confiable sobre esto. Lo aprende de los vecinos que conoce desde hace un tiempo.",
   replacedReasons: (count) =>
