@@ -170,6 +170,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
     personality: identity.personality,
     neighbours: presence.neighbours,
     addBuzz,
+    // A nara that follows a trend must still be able to leave it.
     mayBeSocialNow: () =>
       (settings.manners.followsTrends || trends.trend().name !== "") && mayBeSocialNow(),
     onStep: (step, trend) => feed.addNote(trendNote(step, trend, identity.name)),

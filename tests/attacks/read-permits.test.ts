@@ -1,5 +1,5 @@
 /** A server can only limit the lists that its residents read if they wait for a permit before each of them. */
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import type { MeshTransport } from "../../src/nara/base/mesh-transport.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { createAnswerLimit } from "../../src/server/relay/answer-memory.ts";
@@ -32,7 +32,10 @@ async function createNeighbours() {
     await network.clock.pass({ seconds: 2 });
     const withoutPermit = state;
     grant();
-    await network.clock.pass({ seconds: 2 });
+    await network.clock.pass({ seconds: 1 });
+    // The code for imports is loaded on first use, in real time.
+    await vi.dynamicImportSettled();
+    await network.clock.pass({ seconds: 1 });
     return [withoutPermit, state];
   };
   return { network, alice: alice.runtime.mesh.client, bob: bob.runtime.mesh.client, statesOf };

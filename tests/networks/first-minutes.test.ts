@@ -126,7 +126,7 @@ test("after five minutes, the residents of a new server get checkpoints with tru
   const page = join("page", { guides, checkpointSchedule: "when-asked" });
   await clock.pass({ seconds: 299 });
   expect(published("nara/checkpoint/propose")).toEqual([]);
-  await clock.pass({ seconds: 61 });
+  await clock.pass({ seconds: 66 });
   for (const { name } of naras) {
     for (const nara of [...naras, page]) {
       const [checkpoint] = chainOf(nara.runtime, name);

@@ -68,8 +68,7 @@ function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink
   let unacknowledged = 0;
   let fault: unknown;
   let connectDeadline: ReturnType<typeof setTimeout> | undefined;
-  /** The broker has not answered in time. */
-  let isSilent = false;
+  let hasTimedOut = false;
   let markEnded = (): void => {};
   const ended = new Promise<void>((resolve) => {
     markEnded = resolve;
@@ -84,7 +83,7 @@ function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink
     const texts = settings.texts?.() ?? english;
     const { silentPlaza, timeout } = texts.connection;
     const silence = wasOpen ? silentPlaza : timeout(settings.address);
-    const faultReason = isSilent ? silence : reasonOf(fault, texts);
+    const faultReason = hasTimedOut ? silence : reasonOf(fault, texts);
     markEnded();
     attempt.onClosed({
       reason: explainsRefusal(fault) ? faultReason : (explanation ?? faultReason),
@@ -130,7 +129,7 @@ function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink
   };
 
   const giveUp = (): void => {
-    isSilent = true;
+    hasTimedOut = true;
     drop();
   };
 

@@ -3,8 +3,10 @@
  * the same nara, and each of these calls would then take milliseconds. So a ledger limits the events
  * about each name that no nara with standing has signed or vouches for.
  */
+
 import { setNewest } from "../base/bounded-map.ts";
 import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
+import { compareTimes } from "../events/time-order.ts";
 import type { EventStore } from "./event-store.ts";
 import { isTrusted, reportersOf } from "./event-trust.ts";
 import type { KnownNaras } from "./eviction-queue.ts";
@@ -33,7 +35,7 @@ export function createNameLimit(
     return [...store.about(name)]
       .map((slot) => ({ slot, event: store.eventAt(slot), trust: store.trustAt(slot) }))
       .filter(({ event, trust }) => !isTrusted(event, trust, hasStanding))
-      .sort((one, other) => Number(other.event.tsNs - one.event.tsNs))
+      .sort((one, other) => compareTimes(other.event.tsNs, one.event.tsNs))
       .map(({ slot, event, trust }) => {
         const [reporter = ""] = reportersOf(event, trust);
         const keptOfOther = hasStayed(reporter) ? keptFirst.ofNaraThatStayed : 0;

@@ -1,4 +1,5 @@
 /** Finds the events behind an opinion, and says which of them count. */
+import { compareTimes } from "../events/time-order.ts";
 import { type Checkpoint, type Opinions, restartsFrom, startTimeFrom } from "./opinion.ts";
 import type { Reason, ReasonStatus } from "./reasons.ts";
 import type { Reporter, Statement, SubjectReports } from "./reports.ts";
@@ -74,7 +75,7 @@ function reasonsFrom(reports: SubjectReports, assess: Assess): readonly Reason[]
   return reports
     .allReporters()
     .flatMap((by) => reports.statementsOf(by.name).map((statement) => ({ statement, by })))
-    .sort((left, right) => Number(right.statement.tsNs - left.statement.tsNs))
+    .sort((left, right) => compareTimes(right.statement.tsNs, left.statement.tsNs))
     .map(({ statement, by }) => ({
       id: statement.id,
       reporter: by.name,

@@ -15,7 +15,7 @@ export async function replaceFile(file: string, lines: Iterable<string>): Promis
     await rename(unfinished, file);
   } catch (error) {
     await rm(unfinished, { force: true }).catch(() => {
-      // The caller learns what is wrong.
+      // Ignore this error. The first one is thrown below.
     });
     throw error;
   }

@@ -4,7 +4,6 @@
  * runs as signed status changes. Other naras fetch these like all reports, so everybody counts the same
  * uptimes (docs/decisions/reports.md). The time in which the machine sleeps is reported in the same way.
  */
-import type { MemoryOwner } from "../../nara/backup/restore.ts";
 import { nsOfMs, nsOfS } from "../../nara/base/nanoseconds.ts";
 import type { Clock, Crypto, Log } from "../../nara/base/ports.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
@@ -19,12 +18,9 @@ import type { Identity } from "../../nara/identity/identity.ts";
 import type { OnlineState } from "../../nara/identity/looks.ts";
 import { missingAfterNs } from "../../nara/projections/online-status.ts";
 import { stateFilesWrittenEveryMs } from "../limits.ts";
-import type { AskedResident } from "./embedded-naras.ts";
+import type { RememberingResident, WithRuntime } from "./embedded-naras.ts";
 import { createLineFile } from "./line-file.ts";
 import { createStatusSigner } from "./status-changes.ts";
-
-export type WithRuntime = Pick<AskedResident, "runtime">;
-export type RememberingResident = Pick<MemoryOwner, "remember"> & WithRuntime;
 
 export interface ResidentUptimes {
   /** Tells a resident about the earlier runs of all. To be called before it joins. Never rejects. */

@@ -6,9 +6,10 @@
 import type { Clock, Crypto, Log } from "../../nara/base/ports.ts";
 import { oldestFirst } from "../../nara/events/time-order.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
+import { maxObservationsPerPair } from "../../nara/ledger/retention.ts";
 import { missingAfterNs } from "../../nara/projections/online-status.ts";
+import type { RememberingResident, WithRuntime } from "./embedded-naras.ts";
 import { createLineFile } from "./line-file.ts";
-import type { RememberingResident, WithRuntime } from "./resident-uptimes.ts";
 import { createStatusSigner } from "./status-changes.ts";
 
 export interface VisitorAbsences {
@@ -35,8 +36,8 @@ interface Entry {
   readonly tsNs: bigint;
 }
 
-/** A ledger keeps no more status changes of one observer about a nara, and half of them are arrivals. */
-const maxAbsencesOfVisitor = 10;
+/** A ledger keeps only so many reports of one observer about a nara, and needs half of them for arrivals. */
+const maxAbsencesOfVisitor = maxObservationsPerPair / 2;
 /** Each resident verifies this many signatures before it joins. */
 const maxAbsences = 1000;
 
@@ -46,7 +47,10 @@ export function createVisitorAbsences(parts: VisitorAbsencesParts): VisitorAbsen
   const statusChange = createStatusSigner(residents, parts.crypto);
   const residentNames = new Set(residents.map(({ name }) => name));
 
-  /** Naras do not report shorter silences of others either. */
+  /**
+   * A visitor that was online when the server stopped counts as missing, if the server has its own plaza and
+   * was down for more than five minutes. Naras do not report shorter silences either.
+   */
   const withDowntime = (entry: Entry): readonly Entry[] => {
     if (entry.state !== "ONLINE") return [entry];
     const wasCutOff = hasOwnPlaza && clock.nowNs() - entry.tsNs > missingAfterNs;

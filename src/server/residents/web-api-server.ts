@@ -78,7 +78,7 @@ const shortAnswerBytes = 64 * 1024;
 /** Events that may wait for a slow reader. More events are skipped (§b, SSE). */
 export const maxWaitingEvents = 10;
 
-/** A refusal says which option to change. */
+/** Starts the server. A refusal says which option to change. */
 export async function startWebApiServer(parts: WebApiServerParts): Promise<Outcome<WebApiServer>> {
   const { host, api, entries } = parts;
   const mayRequest = entries.limitRequests(webApiRequests);

@@ -52,6 +52,7 @@ import {
   voteWindowS,
 } from "./messages.ts";
 import { createRound, type Round } from "./round.ts";
+import { maxWaitForFirstReportMs, minCheckpointIntervalS } from "./waiting-times.ts";
 
 /**
  * When a nara proposes checkpoints about itself without being asked. `early`: the first one some
@@ -91,24 +92,15 @@ const intervalS = 86_400n;
 /** Time between two checks whether a new checkpoint is due (§5). */
 const checkPeriodMs = 900_000;
 /**
- * After nearly eight minutes, neighbours have reported when a new nara started, so they can vote. A nara
- * that knows no such report does not ask earlier.
+ * The checks for an early first proposal. With more guides than a vote needs, the first check is after five minutes,
+ * otherwise after nearly eight. Not all naras ask at the same time. A nara without a checkpoint checks again each
+ * minute, until it is nine minutes old.
  */
-const maxWaitForFirstReportMs = 470_000;
-/**
- * The checks for an early first proposal. Guides have started together, so they can vote after five minutes. Not
- * all naras ask at the same time. One that is not ready yet checks again soon, until it is nine minutes old.
- */
-const earlyChecks = { firstMs: 300_000, spreadMs: 30_000, pauseMs: 60_000, untilS: 540n };
+const earlyChecks = { withGuidesMs: 300_000, spreadMs: 60_000, pauseMs: 60_000, untilS: 540n };
 /** Longest wait before a vote, so that not all naras vote at the same time (§5). */
 const voteJitterMs = 3000;
 /** Number of online neighbours that a proposal needs (§5). */
 const neighboursNeeded = votesNeeded + 1;
-/**
- * Shortest time between two checkpoints about the same nara. A limit is needed, because checkpoints
- * are forgotten last. In the reference, an owner has to wait a day.
- */
-const minIntervalS = 600n;
 /**
  * Votes in a minute for each group of proposers: those with standing, those that have stayed for ten minutes,
  * and all others. Each proposal makes every nara sign and publish, so free keys must share a limit.
@@ -179,11 +171,23 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
       return nowS() - (fromS > endedAtS ? fromS : endedAtS) >= intervalS;
     };
 
+    /** The guides of a resident start with it, and report its start early. */
+    const canGuidesVoteEarly = (): boolean =>
+      parts.schedule === "early" && nara.mesh.guides().length > votesNeeded;
+
+    /** Guides report each other at the same time, but zines may not bring a nara the reports about itself. */
+    const haveGuidesReported = (): boolean =>
+      canGuidesVoteEarly() &&
+      nara.mesh
+        .guides()
+        .every(({ name }) => name === me.name || figuresAbout(name).startTimeS > 0n);
+
     /**
      * Neighbours report the start of a newcomer after five minutes. Before that they sign zeros, or
      * do not vote. Some naras receive no reports, so the wait has an end.
      */
     const awaitsFirstReport = (): boolean =>
+      !haveGuidesReported() &&
       figuresAbout(me.name).startTimeS === 0n &&
       Number(nowS() - (ownFigures().startTimeS || startedAtS)) * 1000 < maxWaitForFirstReportMs;
 
@@ -193,7 +197,7 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
       if (!nara.plazaIsOpen()) return texts.notConnected;
       if (parts.booting()) return texts.justStarted;
       if (isPaused()) return texts.wasDisconnected;
-      if (nowS() - lastCheckpointS() < minIntervalS) return texts.hasCheckpoint;
+      if (nowS() - lastCheckpointS() < minCheckpointIntervalS) return texts.hasCheckpoint;
       const onlineCount = onlineNeighbours().length;
       if (onlineCount < neighboursNeeded) return texts.tooFewOnline(neighboursNeeded, onlineCount);
       return awaitsFirstReport() ? texts.notReportedYet : undefined;
@@ -326,7 +330,8 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
         return;
       }
       const latest = provenCheckpointOf(ledger, request.subject);
-      const isTooSoon = latest && request.as_of_time - latest.payload.as_of_time < minIntervalS;
+      const isTooSoon =
+        latest && request.as_of_time - latest.payload.as_of_time < minCheckpointIntervalS;
       if (
         isTooSoon ||
         !isWithinRate(standingGroupOf(nara.standing, [request.subject]), votesPerMinuteOfGroup)
@@ -364,8 +369,7 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
     };
     const firstCheckMs = (): number => {
       if (parts.schedule !== "early") return checkPeriodMs;
-      const areGuidesEnough = nara.mesh.guides().length > votesNeeded;
-      const waitMs = areGuidesEnough ? earlyChecks.firstMs : maxWaitForFirstReportMs;
+      const waitMs = canGuidesVoteEarly() ? earlyChecks.withGuidesMs : maxWaitForFirstReportMs;
       return waitMs + Math.floor(nara.random.fraction() * earlyChecks.spreadMs);
     };
     const nextCheckMs = (): number =>

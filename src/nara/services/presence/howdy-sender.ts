@@ -13,7 +13,6 @@ import {
   answersPerMinute,
   drawDelayMs,
   drawTurn,
-  longDelayMs,
   maxAnswerDelayMs,
   tooFewHowdys,
   volunteerCount,
@@ -56,6 +55,9 @@ const newHereS = 30;
 const maxEarlierAnswers = 3;
 /** The online naras are counted again after this time, and not for each hey_there of a flood. */
 const recountAfterMs = 200;
+
+/** A timer that is later than this shows that the machine was suspended or overloaded. */
+const maxTimerLateMs = 500;
 
 export function createHowdySender(state: PresenceState): HowdySender {
   const { nara, own, neighbourhood, coordinator, listener } = state;
@@ -176,10 +178,11 @@ export function createHowdySender(state: PresenceState): HowdySender {
   };
 
   /**
-   * After a machine has stood still, the timers of all its naras run together, before they read any howdy.
-   * So a nara whose timer is late waits for its turn again. It accepts more delay each time.
+   * After a machine was suspended, the timers of all its naras run together, before they read any howdy.
+   * So a nara whose timer is late waits for its turn again. The allowed lateness doubles each time, so
+   * that a slow nara still answers.
    */
-  const awaitTurn = (greeting: Greeting, delayMs: number, maxLateMs = longDelayMs): void => {
+  const awaitTurn = (greeting: Greeting, delayMs: number, maxLateMs = maxTimerLateMs): void => {
     const deadlineMs = clock.monotonicMs() + delayMs + maxLateMs;
     nara.after(delayMs, () => {
       if (clock.monotonicMs() > deadlineMs) awaitTurn(greeting, delayMs, 2 * maxLateMs);

@@ -53,7 +53,7 @@ const firstDelayMs = 500;
 /** The reserve answers if there are fewer howdys than this. */
 export const tooFewHowdys = 3;
 /** With a longer delay, a third of the volunteers would answer before they receive a howdy. */
-export const longDelayMs = 500;
+const longDelayMs = 500;
 /** Number of volunteers, and of naras in reserve, while messages take longer than that. */
 const volunteerCountWhenLate = 6;
 /** The same for naras that have just started. All seven residents of a new server still answer. */

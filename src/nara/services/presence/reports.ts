@@ -108,7 +108,7 @@ export function createReports(
   const { nara, neighbourhood, own } = state;
   const { clock, ledger, me, random } = nara;
   const { online, uptimes } = nara.projections;
-  const mayAsk = createRateLimit(clock, 1);
+  const isWithinRate = createRateLimit(clock, 1);
   const scheduledNewcomers = new Set<string>();
   const startedNs = clock.nowNs();
   /** By this monotonic time, this nara has heard of the naras that were here before it. */
@@ -132,7 +132,8 @@ export function createReports(
    */
   const reportFirstSeen = async (subject: string, seenAtS: number): Promise<void> => {
     const isKnown = (): boolean => startTimeOf(subject) > 0;
-    if (!isKnown() && mayAsk("start time", questionsPerMinute)) await askAbout(subject, isKnown);
+    if (!isKnown() && isWithinRate("start time", questionsPerMinute))
+      await askAbout(subject, isKnown);
     const neighbour = neighbourhood.get(subject);
     if (neighbour === undefined) return;
     const startTimeS = isKnown() ? startTimeOf(subject) : seenAtS;

@@ -21,7 +21,7 @@ export interface TrendsParts {
   readonly personality: Personality;
   neighbours(): readonly Neighbour[];
   addBuzz(by: number): void;
-  /** False while booting, after waking, during quiet hours, and in read-only mode. */
+  /** False while booting, after waking, and if the manners forbid a change of trend. */
   mayBeSocialNow(): boolean;
   onStep(step: TrendStep, trend: Trend): void;
 }
