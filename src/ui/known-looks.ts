@@ -21,7 +21,7 @@ export const createKnownLooks = (page: {
   try {
     known = parseKnownLooks(page.localStorage.getItem(storageKey) ?? "[]");
   } catch {
-    // Then the looks come with the newspapers.
+    // Storage is blocked or damaged. The looks then come with the newspapers.
   }
 
   const remember = (neighbours: readonly NeighbourView[]): void => {
@@ -35,7 +35,7 @@ export const createKnownLooks = (page: {
     try {
       page.localStorage.setItem(storageKey, JSON.stringify([...known]));
     } catch {
-      // Then they are remembered until the page closes.
+      // Storage is blocked or full. The looks are then remembered until the page closes.
     }
   };
 

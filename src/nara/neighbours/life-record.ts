@@ -141,6 +141,7 @@ export function plausibleLife(life: LifeRecord, nowS: number): LifeRecord {
   return {
     ...life,
     restarts: Math.min(maxRestarts, Math.max(0, life.restarts)),
+    // No uptime is longer than the time since 1970.
     totalUptimeS: past(life.totalUptimeS),
     startTimeS: past(life.startTimeS),
     lastSeenS: past(life.lastSeenS),

@@ -75,16 +75,18 @@ export function cloutLadder(
       name,
       points,
       pointsBefore: before.get(name) ?? 0,
-      byNeighbours: averageOf(opinionsOf(name)),
-      opinions: opinionsOf(name).filter((opinion) => opinion.points !== 0),
+      ...withAverage(opinionsOf(name)),
       changes: strongest(changes.get(name)),
     }));
   const isRoughGuess = !canGuess && answered.length === 0;
   return { steps, opinionsOfMe: opinionsOf(myName), answeredCount: answered.length, isRoughGuess };
 }
 
-const averageOf = (opinions: readonly CloutOpinion[]): number =>
-  opinions.reduce((sum, { points }) => sum + points, 0) / Math.max(1, opinions.length);
+const withAverage = (opinions: readonly CloutOpinion[]) => ({
+  byNeighbours:
+    opinions.reduce((sum, { points }) => sum + points, 0) / Math.max(1, opinions.length),
+  opinions: opinions.filter(({ points }) => points !== 0),
+});
 
 /** This nara, its online neighbours, and all others with clout, with their points; the highest first. */
 export function cloutOrder(

@@ -25,7 +25,7 @@ export interface GuideOpinionsParts {
 const maxWaitMs = 1500;
 
 /**
- * @returns a function that asks those of the named naras that are guides. It resolves with the latest answer of
+ * Returns a function that asks the guides among the given names. It resolves with the latest answer of
  * each guide
  */
 export function createGuideOpinions({ clock, mesh }: GuideOpinionsParts) {
@@ -33,6 +33,7 @@ export function createGuideOpinions({ clock, mesh }: GuideOpinionsParts) {
   const ask = async ({ name }: Guide): Promise<void> => {
     const answer = await mesh.client.fetchClout(name);
     if (answer.ok) answers.set(name, answer.value);
+    else answers.delete(name);
   };
   return async (names: readonly string[]): Promise<ScoresByGuide> => {
     const asked = mesh.guides().filter(({ name }) => names.includes(name));

@@ -71,7 +71,7 @@ export function whileAway(
     detail: isTease(event) ? descriptionOf(event, texts).detail : "",
   });
   /** One line for all of them, or none. */
-  const together = (
+  const oneLineForAll = (
     found: ReadonlyMap<string, NonEmptyEvents>,
     icon: string,
     say: (names: string, isOne: boolean) => string,
@@ -111,25 +111,25 @@ export function whileAway(
     actorOf,
   );
   const departures = byName(events.filter(isLeaving), subjectOf);
-  const here = only(arrivals, isOnline);
-  const gone = only(departures, (name) => !isOnline(name));
-  const newcomers = only(here, (name) => !known.has(name));
-  const returned = only(here, (name) => known.has(name) && !wereOnline.has(name));
-  const leavers = only(gone, (name) => wereOnline.has(name));
-  const visitors = only(arrivals, (name) => gone.has(name) && !wereOnline.has(name));
-  const restarted = only(here, (name) => wereOnline.has(name));
+  const here = filterByName(arrivals, isOnline);
+  const gone = filterByName(departures, (name) => !isOnline(name));
+  const newcomers = filterByName(here, (name) => !known.has(name));
+  const returned = filterByName(here, (name) => known.has(name) && !wereOnline.has(name));
+  const leavers = filterByName(gone, (name) => wereOnline.has(name));
+  const visitors = filterByName(arrivals, (name) => gone.has(name) && !wereOnline.has(name));
+  const restarted = filterByName(here, (name) => wereOnline.has(name));
   const mine = withTopic("me", [
     ...teasesOfMe,
-    ...together(didToMe("wave"), "👋", timeline.waved),
-    ...together(didToMe("stamp"), "💌", timeline.stamped),
+    ...oneLineForAll(didToMe("wave"), "👋", timeline.waved),
+    ...oneLineForAll(didToMe("stamp"), "💌", timeline.stamped),
     ...checkpoints,
-    ...together(didToMe("offline"), "👀", timeline.noticed),
+    ...oneLineForAll(didToMe("offline"), "👀", timeline.noticed),
   ]);
   const changes = withTopic("neighbours", [
-    ...together(newcomers, "🌱", timeline.areNew),
-    ...together(returned, "🌤️", timeline.areBack),
-    ...together(leavers, "🌙", timeline.left),
-    ...together(visitors, "🐾", timeline.visited),
+    ...oneLineForAll(newcomers, "🌱", timeline.areNew),
+    ...oneLineForAll(returned, "🌤️", timeline.areBack),
+    ...oneLineForAll(leavers, "🌙", timeline.left),
+    ...oneLineForAll(visitors, "🐾", timeline.visited),
   ]);
   const amongKnown = teases.filter(
     (event) => known.has(actorOf(event)) && known.has(targetOf(event)),
@@ -139,7 +139,7 @@ export function whileAway(
     .slice(0, Math.max(1, enoughLines - mine.length - changes.length))
     .map(([name, [latest]]) => lineAbout(latest, "😈", timeline.teased(actorOf(latest), name)));
   const lines = [...mine, ...withTopic("village", gossip), ...changes];
-  const passing = withTopic("passing", together(restarted, "🌅", timeline.wokeUp)).slice(
+  const passing = withTopic("passing", oneLineForAll(restarted, "🌅", timeline.wokeUp)).slice(
     0,
     Math.max(0, enoughLines - lines.length),
   );
@@ -164,7 +164,7 @@ const subjectOf = (event: SyncEvent): string =>
 
 type NonEmptyEvents = readonly [SyncEvent, ...SyncEvent[]];
 
-/** The order stays the same. */
+/** Groups the events by name, and keeps their order. */
 function byName(
   events: readonly SyncEvent[],
   nameOf: (event: SyncEvent) => string,
@@ -177,7 +177,7 @@ function byName(
   return found;
 }
 
-const only = (
+const filterByName = (
   found: ReadonlyMap<string, NonEmptyEvents>,
   isWanted: (name: string) => boolean,
 ): ReadonlyMap<string, NonEmptyEvents> => new Map([...found].filter(([name]) => isWanted(name)));

@@ -16,8 +16,6 @@ export type { EmbeddedNara } from "../../nara/view/view.ts";
 
 /** The part of a resident that is asked. */
 export type AskedResident = Pick<Nara, "name" | "neighbour" | "runtime" | "me">;
-export type WithRuntime = Pick<Nara, "runtime">;
-export type RememberingResident = Pick<Nara, "remember" | "runtime">;
 
 export interface EmbeddedNaras {
   /** Asks this resident from now on. */

@@ -18,9 +18,12 @@ import type { Identity } from "../../nara/identity/identity.ts";
 import type { OnlineState } from "../../nara/identity/looks.ts";
 import { missingAfterNs } from "../../nara/projections/online-status.ts";
 import { stateFilesWrittenEveryMs } from "../limits.ts";
-import type { RememberingResident, WithRuntime } from "./embedded-naras.ts";
 import { createLineFile } from "./line-file.ts";
-import { createStatusSigner } from "./status-changes.ts";
+import {
+  createStatusSigner,
+  type RememberingResident,
+  type WithRuntime,
+} from "./status-changes.ts";
 
 export interface ResidentUptimes {
   /** Tells a resident about the earlier runs of all. To be called before it joins. Never rejects. */

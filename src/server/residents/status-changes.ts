@@ -3,6 +3,12 @@ import type { Crypto } from "../../nara/base/ports.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../nara/events/sync-event.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import type { OnlineState } from "../../nara/identity/looks.ts";
+import type { Nara } from "../../nara/nara.ts";
+
+/** A resident whose beliefs the server reads. */
+export type WithRuntime = Pick<Nara, "runtime">;
+/** A resident to which the server gives status changes. */
+export type RememberingResident = Pick<Nara, "remember" | "runtime">;
 
 /** Returns one event, or none if the server has no residents. */
 export type SignStatusChange = (subject: string, state: OnlineState, atNs: bigint) => SyncEvent[];

@@ -8,9 +8,12 @@ import { oldestFirst } from "../../nara/events/time-order.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { maxObservationsPerPair } from "../../nara/ledger/retention.ts";
 import { missingAfterNs } from "../../nara/projections/online-status.ts";
-import type { RememberingResident, WithRuntime } from "./embedded-naras.ts";
 import { createLineFile } from "./line-file.ts";
-import { createStatusSigner } from "./status-changes.ts";
+import {
+  createStatusSigner,
+  type RememberingResident,
+  type WithRuntime,
+} from "./status-changes.ts";
 
 export interface VisitorAbsences {
   /** Tells a resident about the absences. To be called before it joins. Never rejects. */
@@ -56,6 +59,7 @@ export function createVisitorAbsences(parts: VisitorAbsencesParts): VisitorAbsen
     const wasCutOff = hasOwnPlaza && clock.nowNs() - entry.tsNs > missingAfterNs;
     return wasCutOff ? [{ ...entry, state: "MISSING" }] : [];
   };
+  // The file is already in the order of importance.
   const stored = mostImportant(lineFile.read(readEntry).flatMap(withDowntime), () => 0);
   let absences = stored;
 

@@ -17,6 +17,7 @@ import "./clout.css";
 import {
   fansOf,
   hasClout,
+  hasGuesses,
   ignoredTeasesText,
   type Judge,
   medalFor,
@@ -225,11 +226,10 @@ const Changes = (props: { readonly changes: CloutStep["changes"]; readonly isMin
 const Fans = (props: { readonly clout: CloutView }) => {
   const texts = useTexts(cloutTexts);
   const fans = createMemo(() => fansOf(props.clout.opinionsOfMe));
-  const hasGuesses = (): boolean => props.clout.answeredCount < props.clout.opinionsOfMe.length;
   return (
     <Show when={fans().length > 0}>
       <section aria-labelledby="fans-title">
-        <h3 id="fans-title">{hasGuesses() ? texts.guessedFans : texts.fans}</h3>
+        <h3 id="fans-title">{hasGuesses(props.clout) ? texts.guessedFans : texts.fans}</h3>
         <ul class="fans">
           <Index each={fans()}>
             {(fan) => <Fan name={fan().name} points={fan().points} label={texts[fan().label]} />}

@@ -56,7 +56,7 @@ test("the page says how many neighbours have answered", () => {
   ]);
   expect(
     views.map((view) => ownPlaceText(cloutTexts, view, "ann", "neighbours").includes("probably")),
-  ).toEqual([true, false, false]);
+  ).toEqual([true, true, false]);
 });
 
 test("without clout there are no places", () => {

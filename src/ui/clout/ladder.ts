@@ -72,6 +72,9 @@ export const shownSteps = (
 ): readonly CloutStep[] =>
   judge === "neighbours" && isRoughGuess ? steps.filter(({ name }) => name !== myName) : steps;
 
+export const hasGuesses = ({ opinionsOfMe, answeredCount }: CloutView): boolean =>
+  answeredCount < opinionsOfMe.length;
+
 /** How my nara knows what its neighbours think. */
 export const sourceText = (
   texts: typeof cloutTexts,
@@ -84,14 +87,15 @@ export const sourceText = (
 /** Where my nara is, in one sentence for each opinion. */
 export const ownPlaceText = (
   texts: typeof cloutTexts,
-  { steps, opinionsOfMe, answeredCount, isRoughGuess }: CloutView,
+  clout: CloutView,
   myName: string,
   judge: Judge,
 ): string => {
+  const { steps, opinionsOfMe, isRoughGuess } = clout;
   if (judge === "neighbours" && opinionsOfMe.length === 0) return texts.nobodyToAsk;
   if (judge === "neighbours" && isRoughGuess) return texts.roughGuess;
   if (!hasClout(steps.map(pointsFor(judge)))) return texts.nobodyHasClout;
-  const source = judge === "neighbours" && answeredCount === 0 ? "guessed" : judge;
+  const source = judge === "neighbours" && hasGuesses(clout) ? "guessed" : judge;
   const own = steps.filter(({ name }) => name === myName).map(pointsFor(judge));
   // A place without clout only tells how many others have won some.
   if (!hasClout(own)) return texts.noOpinion[source];

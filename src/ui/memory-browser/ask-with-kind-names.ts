@@ -19,7 +19,7 @@ export const askWithKindNames =
     const answer = await ask(query);
     if (query.words === "" || !answer.ok || answer.value.total > 0) return answer;
     const named = kinds()
-      // The name of this kind lists several things, so a search for waves would also find teases.
+      // The name of `social` lists several actions, so a search for waves would also find teases.
       .filter((kind) => kind !== "social")
       .filter((kind) => query.kinds.length === 0 || query.kinds.includes(kind))
       .filter((kind) => hasWords(nameOf(kind), query.words));

@@ -17,7 +17,7 @@ export const answersAfter = (
 ): readonly Answer[] =>
   timeline.filter((answer) => answeredCardId(answer, cards, myName) === cardId);
 
-/** Undefined if it is no answer to my nara, or if its nara has signed none of these postcards before it. */
+/** The id of the postcard of my nara that a stamp answers: the last one that its sender signed before it. Undefined if there is none. */
 export const answeredCardId = (
   { action, actor, target, atMs }: Answer,
   cards: readonly Pick<PostcardHome, "id" | "hops">[],

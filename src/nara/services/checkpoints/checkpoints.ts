@@ -175,8 +175,11 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
     const canGuidesVoteEarly = (): boolean =>
       parts.schedule === "early" && nara.mesh.guides().length > votesNeeded;
 
-    /** Guides report each other at the same time, but zines may not bring a nara the reports about itself. */
-    const haveGuidesReported = (): boolean =>
+    /**
+     * Zines may not bring a nara the report of its own start. All guides are reported at the same time, so it is
+     * enough to know the starts of the others.
+     */
+    const knowsStartsOfGuides = (): boolean =>
       canGuidesVoteEarly() &&
       nara.mesh
         .guides()
@@ -187,7 +190,7 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
      * do not vote. Some naras receive no reports, so the wait has an end.
      */
     const awaitsFirstReport = (): boolean =>
-      !haveGuidesReported() &&
+      !knowsStartsOfGuides() &&
       figuresAbout(me.name).startTimeS === 0n &&
       Number(nowS() - (ownFigures().startTimeS || startedAtS)) * 1000 < maxWaitForFirstReportMs;
 

@@ -26,9 +26,9 @@ export const noticeOf = (card: Postcard, reportedBy: string): JourneyNotice => (
 });
 
 /** Reads a notice. Undefined if it is invalid or from this nara. */
-export function readNotice(source: string, me: string): JourneyNotice | undefined {
+export function readNotice(source: string, myName: string): JourneyNotice | undefined {
   const read = decodeGo(journeyNotice, source);
   if (!read.ok) return undefined;
   const { journey_id, originator, reported_by } = read.value;
-  return journey_id === "" || originator === "" || reported_by === me ? undefined : read.value;
+  return journey_id === "" || originator === "" || reported_by === myName ? undefined : read.value;
 }

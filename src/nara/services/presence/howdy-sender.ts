@@ -28,7 +28,7 @@ export interface HowdySender {
    * may still remember an old chau, would count two restarts.
    */
   heyThereSent(): void;
-  /** The plaza has sent this nara its own hey_there. So all earlier ones have arrived, however late they are. */
+  /** Call this when the plaza returns the hey_there of this nara. All earlier hey_theres have arrived by then. */
   heyThereReturned(): void;
   /**
    * Answers the hey_there of `target` after a delay, unless enough others do.
@@ -171,7 +171,7 @@ export function createHowdySender(state: PresenceState): HowdySender {
     // many naras find out at this moment, so each waits again to not answer at the same time.
     const deadlineMs = clock.monotonicMs() + maxAnswerDelayMs;
     void nara.inboxHandled().then(() => {
-      // An inbox that is so far behind may have dropped real howdys.
+      // The inbox is so far behind that it may have dropped real howdys. So assume that enough naras have answered.
       if (clock.monotonicMs() > deadlineMs) return;
       nara.after(drawDelayMs(random), () => answerNow(greeting, isLastTry));
     });

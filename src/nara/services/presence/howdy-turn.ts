@@ -17,7 +17,7 @@
  * A nara that has just started does not know how many are online, and chance would sometimes choose
  * too many of a crowd. So its rank is the number of hey_theres between its own and the one to answer.
  * Each rank then belongs to exactly one nara. The first nine volunteer. When messages arrive late, only
- * seven do, because the reserve of naras that get theirs in time has answered by then.
+ * seven do, because naras without this delay have already answered from the reserve.
  * (docs/protocol/presence-and-life.md §2, Howdy; docs/decisions/open-internet.md, 9)
  */
 

@@ -38,7 +38,7 @@ export const cloutTexts = {
       `Its neighbours probably put it ${ordinal(place)} of ${all}.`,
   },
   sharesPlace: "It shares this place.",
-  you: "(you)",
+  you: "(your nara)",
   /** @param places negative if the nara went down */
   moved: (places: number) => {
     const count = Math.abs(places) === 1 ? "1 place" : `${Math.abs(places)} places`;
@@ -51,7 +51,7 @@ export const cloutTexts = {
   estimated: "Your nara guesses this from its own memories and the characters of its neighbours.",
   asked: (answered: number, guessed: number) =>
     `${answered === 1 ? "One neighbour has" : `${answered} neighbours have`} told your nara what they think.${guessed > 0 ? ` It guesses what ${guessed} more would say.` : ""}`,
-  average: "The average counts all neighbours. These have an opinion, each for its own reasons:",
+  average: "This is an average, in which neighbours without an opinion count as 0. These have one:",
   noOpinions: "No neighbour has an opinion of it yet.",
   guess: "(a guess)",
   changedWhen: (times: number, ago: string) =>

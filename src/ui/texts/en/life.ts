@@ -19,5 +19,5 @@ export const lifeTexts = {
     ".",
   ],
   barrio: (name: string) =>
-    `Just now it lives in the ${name} neighbourhood. Naras move when their distances change.`,
+    `At the moment it lives in the ${name} neighbourhood. Naras move when their distances change.`,
 };

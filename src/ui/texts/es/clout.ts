@@ -30,7 +30,7 @@ export const clout: typeof cloutTexts = {
     guessed: (place, all) => `Sus vecinos probablemente lo ponen en el puesto ${place} de ${all}.`,
   },
   sharesPlace: "Comparte este puesto.",
-  you: "(tú)",
+  you: "(tu nara)",
   moved: (places) => {
     const count = Math.abs(places) === 1 ? "1 puesto" : `${Math.abs(places)} puestos`;
     return `${places > 0 ? "subió" : "bajó"} ${count} en la última hora`;
@@ -42,8 +42,7 @@ export const clout: typeof cloutTexts = {
   estimated: "Tu nara lo calcula con sus propios recuerdos y el carácter de sus vecinos.",
   asked: (answered, guessed) =>
     `${answered === 1 ? "Un vecino le dijo" : `${answered} vecinos le dijeron`} su opinión a tu nara.${guessed > 0 ? ` Tu nara estima la de ${guessed} más.` : ""}`,
-  average:
-    "El promedio cuenta a todos los vecinos. Estos tienen una opinión, cada uno por sus motivos:",
+  average: "Es un promedio en el que los vecinos sin opinión cuentan como 0. Estos tienen una:",
   noOpinions: "Ningún vecino tiene una opinión de él todavía.",
   guess: "(estimado)",
   changedWhen: (times, ago) => (times > 1 ? `${times} veces, la última ${ago}.` : `${ago}.`),
