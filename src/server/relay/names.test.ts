@@ -60,6 +60,8 @@ test("when names run out, the last naras that came only briefly lose theirs, and
   visit("yesterday", 60_000);
   names.claim("here", "theirs");
   for (let count = names.count(); count < maxNames; count++) visit(`minted-${count}`, 1);
+  // A return does not make a name new.
+  visit("yesterday", 60_000);
   for (let count = 0; count < 3_000; count++) visit(`newcomer-${count}`, 1_000);
   expect(refused).toEqual([]);
   for (const name of ["regular", "yesterday", "here"]) {

@@ -35,6 +35,8 @@ export interface Names {
 
 interface NameRecord {
   readonly key: string;
+  /** When the key claimed the name for the first time. */
+  readonly claimedAtMs: number;
   seenAtMs: number;
   /** Since when its tunnel has been open or opening. Undefined while there is none. */
   arrivedAtMs: number | undefined;
@@ -89,18 +91,17 @@ export function createNames(
     }
   };
   /**
-   * Removes names of naras that are gone and were connected only briefly, the most recent ones
+   * Removes names of naras that are gone and were connected only briefly, the newest names
    * first. So the names of a flood make room for each other, and older names stay. Runs rarely,
    * because it checks all names.
    */
   const evictBriefNaras = (): void => {
     if (nowMs() < nextEvictionMs) return;
     nextEvictionMs = nowMs() + evictNamesEveryMs;
-    const brief: string[] = [];
-    for (const [name, record] of records) {
-      if (isGoneAndWasBrief(name, record, shortPresenceMs)) brief.push(name);
-    }
-    for (const name of brief.slice(-namesEvictedAtOnce)) remove(name);
+    const brief = [...records]
+      .filter(([name, record]) => isGoneAndWasBrief(name, record, shortPresenceMs))
+      .sort(([, one], [, other]) => one.claimedAtMs - other.claimedAtMs);
+    for (const [name] of brief.slice(-namesEvictedAtOnce)) remove(name);
   };
 
   return {
@@ -113,6 +114,7 @@ export function createNames(
       if (record === undefined) newSinceMs.set(name, nowMs());
       store(name, {
         key,
+        claimedAtMs: record?.claimedAtMs ?? nowMs(),
         seenAtMs: nowMs(),
         arrivedAtMs: record?.arrivedAtMs ?? nowMs(),
         earlierPresenceMs: record?.earlierPresenceMs ?? 0,
