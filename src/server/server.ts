@@ -53,7 +53,7 @@ import { withOutageLog } from "./residents/outage-log.ts";
 import { type ChosenResidents, chooseResidents } from "./residents/resident-souls.ts";
 import { createResidentUptimes } from "./residents/resident-uptimes.ts";
 import { type Resident, startResidents } from "./residents/residents.ts";
-import { createVisitorAbsences } from "./residents/visitor-absences.ts";
+import { createVisitorUptimes } from "./residents/visitor-uptimes.ts";
 import { createVisitors } from "./residents/visitors.ts";
 import { startWebApiServers, type WebApiServers } from "./residents/web-api-servers.ts";
 import { createWelcome } from "./residents/welcome.ts";
@@ -283,7 +283,7 @@ async function startWith(
       : [
           createVisitors({ ...fileParts, file: `${soulsFile}.visitors` }),
           uptimes,
-          createVisitorAbsences({ ...fileParts, file: `${soulsFile}.absences` }),
+          createVisitorUptimes({ ...fileParts, file: `${soulsFile}.visits` }),
         ];
   const welcome = createWelcome({ clock, random });
   const residents = startResidents({

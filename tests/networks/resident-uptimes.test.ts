@@ -10,7 +10,7 @@ import { bindSoul } from "../../src/nara/identity/soul.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createResidentUptimes } from "../../src/server/residents/resident-uptimes.ts";
-import { createVisitorAbsences } from "../../src/server/residents/visitor-absences.ts";
+import { createVisitorUptimes } from "../../src/server/residents/visitor-uptimes.ts";
 import { createVisitors } from "../../src/server/residents/visitors.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 
@@ -40,7 +40,7 @@ function createServer({ hasGuides = true } = {}) {
         dependentNames: () => pages.map(({ name }) => name),
         file: join(folder, "uptimes"),
       }),
-      createVisitorAbsences({ ...parts, file: join(folder, "absences") }),
+      createVisitorUptimes({ ...parts, file: join(folder, "visits") }),
     ] as const;
   };
   let files: ReturnType<typeof openFiles> | readonly [] = [];
@@ -69,6 +69,7 @@ function createServer({ hasGuides = true } = {}) {
   return {
     clock,
     write,
+    residents: () => residents,
     async start(): Promise<readonly Nara[]> {
       files = openFiles(files.length === 0);
       residents = names.map((name, at) =>
@@ -163,6 +164,20 @@ test.each([{ hasGuides: true }, { hasGuides: false }])(
   },
 );
 
+test("a new page soon has the checkpoints from before two restarts", async () => {
+  const server = createServer();
+  await server.start();
+  for (const minutes of [7, 6]) {
+    await server.clock.pass({ minutes });
+    await server.stop();
+    await server.start();
+  }
+  await server.clock.pass({ minutes: 4 });
+  const { runtime } = server.openPage("heidi");
+  await server.clock.pass({ seconds: 60 });
+  expect(names.filter((name) => runtime.projections.uptimes.checkpointOf(name))).toEqual(names);
+});
+
 test("the first checkpoint contains all earlier runs, also very short ones", async () => {
   const server = createServer();
   for (const seconds of [200, 12, 35]) {
@@ -192,9 +207,12 @@ test("a page that stays open through restarts agrees with the residents", async 
   expect(server.believedRestarts()).toEqual(new Set([2]));
 });
 
-test.each([{ downMinutes: 1 }, { downMinutes: 30 }])(
+test.each([
+  { downMinutes: 1, restarts: 0 },
+  { downMinutes: 30, restarts: 1 },
+])(
   "$downMinutes minutes after a crash are no uptime, also for a page that stays open",
-  async ({ downMinutes }) => {
+  async ({ downMinutes, restarts }) => {
     const server = createServer();
     await server.start();
     server.openPage("heidi");
@@ -205,7 +223,8 @@ test.each([{ downMinutes: 1 }, { downMinutes: 30 }])(
     await server.start();
     await server.clock.pass({ minutes: 7 });
     expect(server.wrongUptimes()).toEqual([]);
-    expect(server.believedRestarts().size).toBe(1);
+    // After a short silence, nobody can tell a restart from a lost connection.
+    expect(server.believedRestarts()).toEqual(new Set([restarts]));
   },
 );
 
@@ -245,6 +264,31 @@ test("an earlier absence of a page is no uptime after a restart, also if no page
     Math.round(runtime.projections.uptimes.uptimeOf("heidi", secondsOf(server.clock.nowNs())) / 60),
   );
   expect(new Set(minutesUp)).toEqual(new Set([3 + 2]));
+});
+
+test("the uptime of a page that is closed during a short restart ends", async () => {
+  const server = createServer();
+  await server.start();
+  server.openPage("ivan");
+  await server.clock.pass({ minutes: 6 });
+  const page = server.openPage("heidi");
+  await server.clock.pass({ minutes: 1 });
+  const [alice] = server.residents();
+  const reports = (alice?.memories() ?? []).filter(({ kind }) => kind === "observation");
+  await server.stop();
+  await Promise.all([page.stopWithoutChau(), server.clock.pass({ seconds: 10 })]);
+  const residents = await server.start();
+  for (const { remember } of residents)
+    await Promise.all([remember(reports), server.clock.pass({ seconds: 1 })]);
+  for (let minute = 0; minute < 10; minute++) {
+    await server.clock.pass({ seconds: 59 });
+    await Promise.all([server.write(), server.clock.pass({ seconds: 1 })]);
+  }
+  const nowS = secondsOf(server.clock.nowNs());
+  for (const { runtime } of residents) {
+    expect(runtime.projections.uptimes.uptimeOf("heidi", nowS)).toBeLessThan(100);
+    expect(runtime.projections.uptimes.isUp("ivan")).toBe(true);
+  }
 });
 
 test("a long downtime is no uptime of a page that stays open, in its own eyes either", async () => {

@@ -4,7 +4,7 @@
  * runs as signed status changes. Other naras fetch these like all reports, so everybody counts the same
  * uptimes (docs/decisions/reports.md). The time in which the machine sleeps is reported in the same way.
  */
-import { nsOfMs, nsOfS } from "../../nara/base/nanoseconds.ts";
+import { nsOfMs, nsOfS, secondsOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock, Crypto, Log } from "../../nara/base/ports.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import {
@@ -19,11 +19,7 @@ import type { OnlineState } from "../../nara/identity/looks.ts";
 import { missingAfterNs } from "../../nara/projections/online-status.ts";
 import { stateFilesWrittenEveryMs } from "../limits.ts";
 import { createLineFile } from "./line-file.ts";
-import {
-  createStatusSigner,
-  type RememberingResident,
-  type WithRuntime,
-} from "./status-changes.ts";
+import { createReportSigner, type RememberingResident, type WithRuntime } from "./report-signer.ts";
 
 export interface ResidentUptimes {
   /** Tells a resident about the earlier runs of all. To be called before it joins. Never rejects. */
@@ -91,7 +87,7 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
     const publicKey = encodeBase64(crypto.keyPair(soul.seed).publicKey);
     return history === undefined ? [] : [{ name, id, publicKey, ...history }];
   });
-  const statusChange = createStatusSigner(residents, crypto);
+  const { statusChange, restart } = createReportSigner(residents, crypto);
 
   /** When the present run of each resident began, by id. */
   const runStartsNs = new Map<string, bigint>();
@@ -126,6 +122,14 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
     return changes
       .filter(({ atNs }) => atNs >= countsFromNs)
       .flatMap(({ state, atNs }) => statusChange(name, state, atNs));
+  };
+
+  /** The file of visitors counts a crash as a restart at this start. Pages learn of it only from a report. */
+  const restartAfterCrash = (name: string, { standing }: WithRuntime["runtime"]): SyncEvent[] => {
+    const life = standing.storedLifeOf(name);
+    const hasCrashed =
+      life !== undefined && life.restarts > 0 && life.lastRestartS >= secondsOf(startedNs);
+    return hasCrashed ? restart(name, life) : [];
   };
 
   const changesForSleep = (
@@ -170,7 +174,11 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
       for (const { name, id, publicKey } of returning) runtime.keyring.pin(name, id, publicKey);
       await remember(returning.flatMap(({ checkpoint }) => checkpoint ?? []));
       // One list for each resident, because a nara reads only a limited number of events from one list.
-      for (const resident of returning) await remember(changesOfEarlierRuns(resident, runtime));
+      for (const resident of returning)
+        await remember([
+          ...changesOfEarlierRuns(resident, runtime),
+          ...restartAfterCrash(resident.name, runtime),
+        ]);
     },
     async reportSleep(joined) {
       const [sinceNs, toNs] = [awakeNs, clock.nowNs()];

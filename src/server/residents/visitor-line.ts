@@ -8,6 +8,8 @@ export interface Visitor {
   readonly event: SyncEvent;
   /** Without it, residents must believe what others say about its life. */
   readonly life: LifeFacts | undefined;
+  /** When the line was written, Unix seconds. Undefined if that is unknown. */
+  readonly savedAtS?: number;
 }
 
 /**
@@ -45,5 +47,8 @@ export function readVisitor(
     nowS - savedAtS <= maxDowntimeS || isValidAfterAnyDowntime(event.value.emitter);
   const life =
     figures !== undefined && isStillTrue ? { startTimeS, restarts, lastRestartS } : undefined;
-  return [event.value.emitter, { onlineMinutes: Number(minutes), event: event.value, life }];
+  return [
+    event.value.emitter,
+    { onlineMinutes: Number(minutes), event: event.value, life, ...(life && { savedAtS }) },
+  ];
 }

@@ -10,6 +10,7 @@ import { secondsOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock, Log } from "../../nara/base/ports.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import { oldestFirst } from "../../nara/events/time-order.ts";
+import { missingAfterNs } from "../../nara/projections/online-status.ts";
 import type { LifeFacts } from "../../nara/projections/opinion.ts";
 import { isBackdated } from "../../nara/services/presence/backdated.ts";
 import type { AskedResident } from "./embedded-naras.ts";
@@ -53,8 +54,18 @@ export function createVisitors(parts: VisitorsParts): Visitors {
   // Residents do not run without their server, and neither do the visitors of its own plaza.
   const isValidAfterAnyDowntime = (name: string): boolean =>
     hasOwnPlaza || residentNames.includes(name);
+  /** A resident that crashed has left no chau. After a long silence, its return is a restart all the same. */
+  const withCrashCounted = (name: string, visitor: Visitor): Visitor => {
+    const { event, life, savedAtS = startedS } = visitor;
+    const hasCrashed = residentNames.includes(name) && event.kind !== "chau";
+    if (!hasCrashed || life === undefined || startedS - savedAtS <= secondsOf(missingAfterNs))
+      return visitor;
+    return { ...visitor, life: { ...life, restarts: life.restarts + 1, lastRestartS: startedS } };
+  };
   const stored: ReadonlyMap<string, Visitor> = new Map(
-    lineFile.read((line) => readVisitor(line, startedS, isValidAfterAnyDowntime)),
+    lineFile
+      .read((line) => readVisitor(line, startedS, isValidAfterAnyDowntime))
+      .map(([name, visitor]) => [name, withCrashCounted(name, visitor)]),
   );
   const visitors = new Map(stored);
 

@@ -96,18 +96,20 @@ export function createRecovery(parts: RecoveryParts): Recovery {
     const reachableNames = (): readonly string[] =>
       reachableNeighbours(nara, parts.neighbours).map(({ name }) => name);
 
-    /** Guides come first, because they do not sleep. The others follow, the most recently seen first. */
-    const bestInformed = (seenSinceS = 0): readonly string[] => {
-      const isGuide = (name: string) => nara.mesh.guides().some((guide) => guide.name === name);
-      return reachableNeighbours(nara, parts.neighbours)
+    const isGuide = (name: string) => nara.mesh.guides().some((guide) => guide.name === name);
+    /** Guides do not sleep or leave, so nobody has to wait for them. */
+    const guidesFirst = (one: string, other: string): number =>
+      Number(isGuide(other)) - Number(isGuide(one));
+
+    /** After the guides, the most recently seen come first. */
+    const bestInformed = (seenSinceS = 0): readonly string[] =>
+      reachableNeighbours(nara, parts.neighbours)
         .filter(({ life }) => life.lastSeenS >= seenSinceS)
         .sort(
           (one, other) =>
-            Number(isGuide(other.name)) - Number(isGuide(one.name)) ||
-            other.life.lastSeenS - one.life.lastSeenS,
+            guidesFirst(one.name, other.name) || other.life.lastSeenS - one.life.lastSeenS,
         )
         .map(({ name }) => name);
-    };
 
     const catchUp = createCatchUp({
       nara,
@@ -143,7 +145,7 @@ export function createRecovery(parts: RecoveryParts): Recovery {
       const askForCheckpoints = () =>
         fetchCheckpoints({
           nara,
-          names: shuffled(honestNames(), nara.random),
+          names: shuffled(honestNames(), nara.random).toSorted(guidesFirst),
           onTaken: steps.onTaken,
           onGivenUp: steps.onGivenUp,
         });

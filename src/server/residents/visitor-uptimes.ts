@@ -1,0 +1,150 @@
+/**
+ * Remembers when visitors came and left, in a file beside the souls of the residents. After a restart, pages
+ * have only some of the old reports. If the residents got only the report that a visitor came, they would count
+ * its absence as uptime (docs/decisions/reports.md).
+ */
+import type { Clock, Crypto, Log } from "../../nara/base/ports.ts";
+import type { SyncEvent } from "../../nara/events/sync-event.ts";
+import { newestFirst } from "../../nara/events/time-order.ts";
+import type { Identity } from "../../nara/identity/identity.ts";
+import { maxObservationsPerPair } from "../../nara/ledger/retention.ts";
+import { missingAfterNs } from "../../nara/projections/online-status.ts";
+import { createLineFile } from "./line-file.ts";
+import { createReportSigner, type RememberingResident, type WithRuntime } from "./report-signer.ts";
+
+export interface VisitorUptimes {
+  /** Tells a resident about the earlier visits. To be called before it joins. Never rejects. */
+  introduceTo(resident: RememberingResident): Promise<void>;
+  /**
+   * Reports visitors that have not come back after the restart. Then writes the visits that these residents
+   * know, and the earlier ones. Never rejects.
+   */
+  write(residents: readonly RememberingResident[]): Promise<void>;
+}
+
+export interface VisitorUptimesParts {
+  readonly file: string;
+  /** True unless `--plaza` is given. If true, no visitor is in the network while the server is down. */
+  readonly hasOwnPlaza: boolean;
+  readonly clock: Pick<Clock, "nowNs">;
+  readonly crypto: Pick<Crypto, "keyPair">;
+  readonly log: Log;
+  readonly residents: readonly Identity[];
+}
+
+/** `STAYED`: the visitor was still online when the file was written. */
+const states = ["ONLINE", "OFFLINE", "MISSING", "STAYED"] as const;
+
+interface Change {
+  readonly name: string;
+  readonly state: (typeof states)[number];
+  readonly tsNs: bigint;
+}
+
+/** A ledger keeps only so many reports of one observer about a nara. Some room remains for new ones. */
+const maxChangesOfVisitor = maxObservationsPerPair - 4;
+/** Each resident verifies this many signatures before it joins. */
+const maxChanges = 1000;
+/** After a restart of the plaza, all naras that still run have connected again within this time. */
+const reconnectedWithinNs = 120_000_000_000n;
+
+export function createVisitorUptimes(parts: VisitorUptimesParts): VisitorUptimes {
+  const { clock, residents, hasOwnPlaza } = parts;
+  const startedNs = clock.nowNs();
+  const lineFile = createLineFile(parts.file, parts.log);
+  const { statusChange } = createReportSigner(residents, parts.crypto);
+  const residentNames = new Set(residents.map(({ name }) => name));
+
+  /**
+   * A visitor that was online when the server stopped counts as missing, if the server has its own plaza and
+   * was down for more than five minutes. Naras do not report shorter silences either.
+   */
+  const withDowntime = ({ name, state, tsNs }: Change) => {
+    if (state !== "STAYED") return [{ name, state, tsNs }];
+    const wasCutOff = hasOwnPlaza && startedNs - tsNs > missingAfterNs;
+    return wasCutOff ? [{ name, state: "MISSING" as const, tsNs }] : [];
+  };
+  const stored = lineFile.read(readChange).flatMap(withDowntime);
+  let changes: readonly Change[] = stored;
+
+  const visitorsOf = ({ runtime }: WithRuntime): readonly string[] =>
+    runtime.projections.online.names().filter((name) => !residentNames.has(name));
+
+  /** Only the reports from which the resident computes uptimes. */
+  const changesKnownTo = ({ runtime }: WithRuntime, name: string): readonly Change[] =>
+    runtime.projections.uptimes.why(name).flatMap(({ id, status }) => {
+      const event = runtime.ledger.get(id);
+      if (status !== "kept" || event?.kind !== "observation") return [];
+      const state = stateOf(event.payload.online_state);
+      return state === undefined ? [] : [{ name, state, tsNs: event.tsNs }];
+    });
+
+  /** A resident reports only neighbours that it has heard in this run. The uptime of others would never end. */
+  const reportsOfLostVisitors = (resident: WithRuntime): readonly SyncEvent[] => {
+    const { online, uptimes } = resident.runtime.projections;
+    const nowNs = clock.nowNs();
+    if (nowNs - startedNs < (hasOwnPlaza ? reconnectedWithinNs : missingAfterNs)) return [];
+    return visitorsOf(resident).flatMap((name) => {
+      const heardNs = online.latestPresenceOf(name)?.tsNs ?? startedNs;
+      const missingNs = heardNs + missingAfterNs;
+      if (!uptimes.isUp(name) || heardNs >= startedNs || missingNs > nowNs) return [];
+      const wasCutOff = hasOwnPlaza && startedNs < missingNs;
+      return statusChange(name, "MISSING", wasCutOff ? startedNs : missingNs);
+    });
+  };
+
+  return {
+    async introduceTo({ remember, runtime }) {
+      const known = stored.filter(({ name }) => runtime.keyring.keyOf(name) !== undefined);
+      await remember(known.flatMap(({ name, state, tsNs }) => statusChange(name, state, tsNs)));
+    },
+    async write(joined) {
+      const [witness] = joined;
+      if (witness === undefined) return;
+      const reports = joined.flatMap(reportsOfLostVisitors);
+      if (reports.length > 0) await Promise.all(joined.map(({ remember }) => remember(reports)));
+      const { projections, standing } = witness.runtime;
+      const visitors = visitorsOf(witness);
+      const stayed = visitors
+        .filter(projections.uptimes.isUp)
+        .map((name): Change => ({ name, state: "STAYED", tsNs: clock.nowNs() }));
+      const kept = mostImportant(
+        [...changes, ...visitors.flatMap((name) => changesKnownTo(witness, name)), ...stayed],
+        (name) => standing.acquaintanceWith(name).onlineMinutes,
+      );
+      changes = kept.filter(({ state }) => state !== "STAYED");
+      await lineFile.write(kept.map(lineOf));
+    },
+  };
+}
+
+/**
+ * The latest changes of the visitors that were online for longest, so that invented naras cannot replace them.
+ * Only the oldest changes of a visitor are left out, because a missing departure would become uptime.
+ */
+function mostImportant(
+  changes: readonly Change[],
+  onlineMinutesOf: (name: string) => number,
+): readonly Change[] {
+  const byName = new Map<string, Map<bigint, Change>>();
+  for (const change of newestFirst(changes)) {
+    const byTime = byName.get(change.name) ?? new Map<bigint, Change>();
+    byName.set(change.name, byTime.set(change.tsNs, change));
+  }
+  return [...byName]
+    .sort(([one], [other]) => onlineMinutesOf(other) - onlineMinutesOf(one))
+    .flatMap(([, byTime]) => [...byTime.values()].slice(0, maxChangesOfVisitor))
+    .slice(0, maxChanges);
+}
+
+const stateOf = (text: string | undefined) => states.find((state) => state === text);
+
+/** `TIME STATE NAME`, with the time in Unix nanoseconds. */
+const lineOf = ({ tsNs, state, name }: Change): string => `${tsNs} ${state} ${name}`;
+
+/** @returns undefined if the line is damaged */
+function readChange(line: string): Change | undefined {
+  const [, time, text, name] = /^(\d{19}) (\S+) (.+)$/.exec(line) ?? [];
+  const state = stateOf(text);
+  return state && time && name ? { name, state, tsNs: BigInt(time) } : undefined;
+}
