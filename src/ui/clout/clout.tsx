@@ -44,6 +44,11 @@ export const Clout = () => {
     key: "name",
   });
   const stepsIn = (view: CloutView) => shownSteps(view, client.view.me.name, judge());
+  const hasLadder = (view: CloutView): boolean => hasClout(stepsIn(view).map(pointsFor(judge())));
+  const statusOf = (view: CloutView): string =>
+    client.view.me.booting && !hasLadder(view)
+      ? texts.catchingUp
+      : ownPlaceText(texts, view, client.view.me.name, judge());
   return (
     <Dialog id="clout" class="clout" title={texts.title}>
       <p class="story-line">{texts.introduction}</p>
@@ -60,11 +65,11 @@ export const Clout = () => {
       <Show when={clout.value()}>
         {(found) => (
           <>
-            <p role="status">{ownPlaceText(texts, found(), client.view.me.name, judge())}</p>
+            <p role="status">{statusOf(found())}</p>
             <Show when={judge() === "neighbours" && found().opinionsOfMe.length > 0}>
               <p class="help">{sourceText(texts, found())}</p>
             </Show>
-            <Show when={hasClout(stepsIn(found()).map(pointsFor(judge())))}>
+            <Show when={hasLadder(found())}>
               <Ladder steps={stepsIn(found())} judge={judge()} />
             </Show>
             <Show when={!found().isRoughGuess}>

@@ -51,13 +51,19 @@ export const Beliefs = (props: { readonly neighbour: NeighbourView }) => {
         <output>{texts.moments[moment().key]}</output>
       </label>
       <Show when={answer.trouble()}>{(why) => <p class="help trouble">{why()}</p>}</Show>
-      <Show when={!remembersNothing()} fallback={<p class="soft">{texts.nothingFromThen}</p>}>
-        <For each={answer.value()}>
-          {(belief) => (
-            <Belief belief={belief} neighbour={step() === 0 ? props.neighbour : undefined} />
-          )}
-        </For>
-      </Show>
+      <div class="belief-rows">
+        <Show when={remembersNothing()}>
+          <p class="soft">{texts.nothingFromThen}</p>
+        </Show>
+        {/* Hidden rows keep their height, so that the slider stays under the finger. */}
+        <div style={{ visibility: remembersNothing() ? "hidden" : undefined }}>
+          <For each={answer.value()}>
+            {(belief) => (
+              <Belief belief={belief} neighbour={step() === 0 ? props.neighbour : undefined} />
+            )}
+          </For>
+        </div>
+      </div>
     </section>
   );
 };

@@ -24,6 +24,7 @@ export const cloutTexts = {
   nobodyToAsk: "No neighbour is online to ask.",
   roughGuess:
     "The neighbours count your teases and postcards, but your nara does not remember enough of them to guess its own place. For the others, this is a rough guess.",
+  catchingUp: "Your nara has just started, and is still catching up.",
   nobodyHasClout: "Nobody has clout yet.",
   noOpinion: {
     mine: "Your nara has no opinion of itself yet.",
@@ -45,7 +46,7 @@ export const cloutTexts = {
     return `${places > 0 ? "up" : "down"} ${count} in the last hour`;
   },
   noChanges: "Nothing has changed its clout yet.",
-  changes: "What changed the opinion of your nara most:",
+  changes: "Why your nara thinks so:",
   reportsAddUp:
     "Each report that your nara hears counts. So something weighs more once neighbours have told of it.",
   estimated: "Your nara guesses this from its own memories and the characters of its neighbours.",

@@ -18,6 +18,7 @@ export const clout: typeof cloutTexts = {
   nobodyToAsk: "No hay ningún vecino en línea a quien preguntar.",
   roughGuess:
     "Los vecinos cuentan tus bromas y postales, pero tu nara no recuerda suficientes para estimar su propio puesto. Para los demás, es una estimación aproximada.",
+  catchingUp: "Tu nara acaba de empezar y aún se está poniendo al día.",
   nobodyHasClout: "Nadie tiene fama todavía.",
   noOpinion: {
     mine: "Tu nara aún no tiene una opinión de sí mismo.",
@@ -36,7 +37,7 @@ export const clout: typeof cloutTexts = {
     return `${places > 0 ? "subió" : "bajó"} ${count} en la última hora`;
   },
   noChanges: "Nada ha cambiado su fama todavía.",
-  changes: "Lo que más cambió la opinión de tu nara:",
+  changes: "Por qué lo piensa tu nara:",
   reportsAddUp:
     "Cuenta cada testimonio que tu nara oye. Por eso algo pesa más cuando los vecinos hablan de ello.",
   estimated: "Tu nara lo calcula con sus propios recuerdos y el carácter de sus vecinos.",

@@ -73,7 +73,7 @@ export const profile: typeof profileTexts = {
   onlineButNotMet: "Está en línea, pero tu nara todavía no lo conoce. Si dice hola, lo verás aquí.",
   asleep: (name) => `${name} está dormido. Cuando despierte, tu nara podrá conocerlo.`,
   believes: "Lo que cree tu nara",
-  believed: "Lo que creía tu nara",
+  believed: "Lo que tu nara sabe de ese momento",
   moment: "Desliza para ver el pasado",
   moments: {
     now: "ahora",
@@ -85,7 +85,7 @@ export const profile: typeof profileTexts = {
   why: "¿Por qué?",
   noReasons:
     "Ningún evento recordado lo dice. Viene de un periódico, de un hola o de un evento olvidado.",
-  nothingFromThen: "Tu nara aún no lo conocía, o ha olvidado ese momento.",
+  nothingFromThen: "Tu nara no recuerda ningún evento sobre este nara de ese momento.",
   noReasonsThen: "Tu nara no recuerda ningún evento de ese momento que lo pruebe.",
   whyUnknown:
     "Tu nara no tiene ningún informe confiable sobre esto. Lo aprende de los vecinos que conoce desde hace un tiempo.",
