@@ -5,6 +5,7 @@
 import type { Clock } from "../../nara/base/ports.ts";
 import type { Bus } from "../bus/bus.ts";
 import { closeWebSocket } from "../entry/close-web-socket.ts";
+import { widestNetworkOf } from "../entry/sources.ts";
 import { closeCode } from "../plaza/client-connection.ts";
 import type { Addresses } from "./addresses.ts";
 import { createSourceBudgets } from "./budgets.ts";
@@ -52,6 +53,7 @@ export interface Admission {
     name: string,
     key: string,
     open: () => Tunnel | undefined,
+    network?: string,
   ): Promise<TunnelRefusal | undefined>;
   /** The same for a nara that connects from outside. Its name may belong to a nara elsewhere. */
   admitVisitor(nara: ProvenNara, open: () => Tunnel | undefined): Promise<void>;
@@ -62,9 +64,13 @@ export function createAdmission(parts: AdmissionParts): Admission {
   const newNameBudgets = createSourceBudgets(newNames, () => clock.monotonicMs());
 
   /** Claims a name for a key, here and at other relays. Undefined when the claim succeeds. */
-  const claim = async (name: string, key: string): Promise<TunnelRefusal | undefined> => {
+  const claim = async (
+    name: string,
+    key: string,
+    network: string | undefined,
+  ): Promise<TunnelRefusal | undefined> => {
     const isNew = names.isNew(name);
-    const claimed = names.claim(name, key);
+    const claimed = names.claim(name, key, network);
     if (claimed === "no room") return tryLater("this relay has no room for new names");
     if (claimed === "another's") return nameOfAnotherKey(name);
     const elsewhere = await bus?.claim(name, key, () => {
@@ -109,8 +115,8 @@ export function createAdmission(parts: AdmissionParts): Admission {
     tunnel.close(retry ? closeCode.tryLater : closeCode.policy, why);
   };
 
-  const admit: Admission["admit"] = async (name, key, open) => {
-    const refusal = await claim(name, key);
+  const admit: Admission["admit"] = async (name, key, open, network) => {
+    const refusal = await claim(name, key, network);
     if (refusal !== undefined) return refusal;
     const earlier = tunnels.get(name);
     if (earlier !== undefined) {
@@ -146,7 +152,7 @@ export function createAdmission(parts: AdmissionParts): Admission {
     admitVisitor: async (nara, open) => {
       const refusal =
         (names.isNew(nara.name) ? await whyNotNewHere(nara) : undefined) ??
-        (await admit(nara.name, nara.key, open));
+        (await admit(nara.name, nara.key, open, widestNetworkOf(nara.source)));
       if (refusal === undefined) return;
       metrics.refuse(refusal.counted);
       closeWebSocket(nara.socket, refusal.code, refusal.reason);

@@ -69,3 +69,16 @@ test("when names run out, the last naras that came only briefly lose theirs, and
   }
   expect(names.count()).toBeLessThanOrEqual(maxNames);
 });
+
+test("when names run out, the network that has claimed most loses them, also if its flood came first", () => {
+  const { now, names } = createTestNames();
+  const visit = (name: string, network: string): void => {
+    expect(names.claim(name, "theirs", network)).toBe("granted");
+    now.ms += 1;
+    names.markAbsent(name);
+  };
+  for (let count = 1; count < maxNames; count++) visit(`minted-${count}`, "flood");
+  visit("alice", "her home");
+  visit("one more", "flood");
+  expect(names.claim("alice", "another")).toBe("another's");
+});

@@ -16,7 +16,8 @@ import {
 export type ClaimResult = "granted" | "another's" | "no room";
 
 export interface Names {
-  claim(name: string, key: string): ClaimResult;
+  /** @param network from which a new name is claimed. Without it, all such names count as one network */
+  claim(name: string, key: string, network?: string): ClaimResult;
   /** The key, base64, that a name belongs to. */
   keyOf(name: string): string | undefined;
   /** Whether the name is not remembered yet. */
@@ -37,6 +38,8 @@ interface NameRecord {
   readonly key: string;
   /** When the key claimed the name for the first time. */
   readonly claimedAtMs: number;
+  /** From where it did so. */
+  readonly network: string;
   seenAtMs: number;
   /** Since when its tunnel has been open or opening. Undefined while there is none. */
   arrivedAtMs: number | undefined;
@@ -91,21 +94,28 @@ export function createNames(
     }
   };
   /**
-   * Removes names of naras that are gone and were connected only briefly, the newest names
-   * first. So the names of a flood make room for each other, and older names stay. Runs rarely,
+   * Removes names of naras that are gone and were connected only briefly: the newest ones of the networks
+   * that have claimed most. So the names of a flood make room for each other, and others stay. Runs rarely,
    * because it checks all names.
    */
   const evictBriefNaras = (): void => {
     if (nowMs() < nextEvictionMs) return;
     nextEvictionMs = nowMs() + evictNamesEveryMs;
+    const counts = new Map<string, number>();
     const brief = [...records]
       .filter(([name, record]) => isGoneAndWasBrief(name, record, shortPresenceMs))
-      .sort(([, one], [, other]) => one.claimedAtMs - other.claimedAtMs);
-    for (const [name] of brief.slice(-namesEvictedAtOnce)) remove(name);
+      .sort(([, one], [, other]) => one.claimedAtMs - other.claimedAtMs)
+      .map(([name, { network }]) => {
+        const numberInNetwork = (counts.get(network) ?? 0) + 1;
+        counts.set(network, numberInNetwork);
+        return { name, numberInNetwork };
+      })
+      .sort((one, other) => one.numberInNetwork - other.numberInNetwork);
+    for (const { name } of brief.slice(-namesEvictedAtOnce)) remove(name);
   };
 
   return {
-    claim: (name, key) => {
+    claim: (name, key, network = "") => {
       dropExpired();
       const record = records.get(name);
       if (record !== undefined && record.key !== key) return "another's";
@@ -115,6 +125,7 @@ export function createNames(
       store(name, {
         key,
         claimedAtMs: record?.claimedAtMs ?? nowMs(),
+        network: record?.network ?? network,
         seenAtMs: nowMs(),
         arrivedAtMs: record?.arrivedAtMs ?? nowMs(),
         earlierPresenceMs: record?.earlierPresenceMs ?? 0,
