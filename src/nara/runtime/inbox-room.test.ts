@@ -62,3 +62,9 @@ test("a quarter of the room becomes free, by number and by size", () => {
   expect(large.length - dropped.size).toBeGreaterThan(0);
   expect((large.length - dropped.size) * (large[0]?.text.length ?? 0)).toBeLessThanOrEqual(375);
 });
+
+test("long messages that name this nara do not displace short ones", () => {
+  const short = many(8, (n) => from("alice", n));
+  const long = many(40, (n) => from("alice", String(n).padEnd(50_000)));
+  expect(keptOf([...long, ...short], 5_000)).toEqual(expect.arrayContaining(short));
+});

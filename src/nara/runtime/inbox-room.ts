@@ -2,9 +2,10 @@
  * Selects the waiting messages that are dropped when a nara cannot keep up.
  *
  * Outdated and repeated messages are dropped first. The others are divided into groups: by kind, by
- * whether the author's key is known, and by whether they name this nara. The largest group loses
- * every other message, until there is enough room. Messages of strangers count double, and those
- * that name this nara count a quarter, so these are dropped last.
+ * whether the author's key is known, by whether they name this nara, and into long and short ones.
+ * The largest group loses every other message, until there is enough room. Messages of strangers
+ * count double. Those that name this nara count a quarter, so they are dropped only if their group
+ * is much larger than all others.
  *
  * Anybody can write any name into a message, and there is no time to verify it here. So a flood of
  * messages mostly displaces messages of its own group, whatever names it contains.
@@ -77,6 +78,8 @@ interface Group {
   characters: number;
 }
 
+/** Events, and the howdys of this program, are not longer. */
+const shortCharacters = 4096;
 /** Memory that a message needs besides its text. */
 const overheadCharacters = 100;
 const sizeOf = ({ weight, positions, characters }: Group): number =>
@@ -105,7 +108,7 @@ function divideIntoGroups(
     const author = claimedAuthorOf(text);
     const isOfStranger = author === undefined || !isKnown(author);
     const namesMe = text.includes(myQuotedName);
-    const key = `${kind} ${isOfStranger} ${namesMe}`;
+    const key = `${kind} ${isOfStranger} ${namesMe} ${text.length > shortCharacters}`;
     const weight = (isOfStranger ? 2 : 1) * (namesMe ? 1 / 4 : 1);
     const group = groups.get(key) ?? { weight, positions: [], characters: 0 };
     group.positions.push(position);
