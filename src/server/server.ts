@@ -266,7 +266,14 @@ async function startWith(
 
   storeNewSouls();
   const hasOwnPlaza = options.plaza === undefined;
-  const fileParts = { clock, crypto, log: parts.log, residents: identities, hasOwnPlaza };
+  const fileParts = {
+    startedNs: clock.nowNs(),
+    clock,
+    crypto,
+    log: parts.log,
+    residents: identities,
+    hasOwnPlaza,
+  };
   const uptimes = createResidentUptimes({
     ...fileParts,
     // A page depends on this server only if it uses both its tunnel and its plaza proxy. Only the tunnel

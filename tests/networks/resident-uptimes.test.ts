@@ -32,7 +32,14 @@ function createServer({ hasGuides = true } = {}) {
   const nowS = (): number => secondsOf(clock.nowNs());
   const openFiles = (isNewborn: boolean) => {
     const residents = identities.map((identity) => ({ ...identity, isNewborn }));
-    const parts = { clock, crypto, residents, hasOwnPlaza: hasGuides, log: () => {} };
+    const parts = {
+      startedNs: clock.nowNs(),
+      clock,
+      crypto,
+      residents,
+      hasOwnPlaza: hasGuides,
+      log: () => {},
+    };
     return [
       createVisitors({ ...parts, file: join(folder, "visitors") }),
       createResidentUptimes({
@@ -69,7 +76,6 @@ function createServer({ hasGuides = true } = {}) {
   return {
     clock,
     write,
-    residents: () => residents,
     async start(): Promise<readonly Nara[]> {
       files = openFiles(files.length === 0);
       residents = names.map((name, at) =>
@@ -266,29 +272,23 @@ test("an earlier absence of a page is no uptime after a restart, also if no page
   expect(new Set(minutesUp)).toEqual(new Set([3 + 2]));
 });
 
-test("the uptime of a page that is closed during a short restart ends", async () => {
+test("a page that is closed during a short restart keeps its uptime, which then ends", async () => {
   const server = createServer();
   await server.start();
-  server.openPage("ivan");
-  await server.clock.pass({ minutes: 6 });
   const page = server.openPage("heidi");
-  await server.clock.pass({ minutes: 1 });
-  const [alice] = server.residents();
-  const reports = (alice?.memories() ?? []).filter(({ kind }) => kind === "observation");
+  await server.clock.pass({ minutes: 12 });
   await server.stop();
   await Promise.all([page.stopWithoutChau(), server.clock.pass({ seconds: 10 })]);
   const residents = await server.start();
-  for (const { remember } of residents)
-    await Promise.all([remember(reports), server.clock.pass({ seconds: 1 })]);
-  for (let minute = 0; minute < 10; minute++) {
+  for (let minute = 0; minute < 8; minute++) {
     await server.clock.pass({ seconds: 59 });
     await Promise.all([server.write(), server.clock.pass({ seconds: 1 })]);
   }
   const nowS = secondsOf(server.clock.nowNs());
-  for (const { runtime } of residents) {
-    expect(runtime.projections.uptimes.uptimeOf("heidi", nowS)).toBeLessThan(100);
-    expect(runtime.projections.uptimes.isUp("ivan")).toBe(true);
-  }
+  const minutes = residents.map(
+    ({ runtime }) => runtime.projections.uptimes.uptimeOf("heidi", nowS) / 60,
+  );
+  expect(new Set(minutes.map(Math.round))).toEqual(new Set([12]));
 });
 
 test("a long downtime is no uptime of a page that stays open, in its own eyes either", async () => {

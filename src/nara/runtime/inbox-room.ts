@@ -78,7 +78,7 @@ interface Group {
   characters: number;
 }
 
-/** Events, and the howdys of this program, are not longer. */
+/** Usual events and our own howdys are shorter than this. */
 const shortCharacters = 4096;
 /** Memory that a message needs besides its text. */
 const overheadCharacters = 100;

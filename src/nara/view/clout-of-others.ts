@@ -26,7 +26,7 @@ const maxWaitMs = 1500;
 
 /**
  * Returns a function that asks the guides among the given names. It resolves with the latest answer of
- * each guide
+ * each guide.
  */
 export function createGuideOpinions({ clock, mesh }: GuideOpinionsParts) {
   const answers = new Map<string, Scores>();

@@ -1,6 +1,6 @@
 /**
  * Limits how many long requests or messages may be incomplete at the same time, because the server or a
- * nara keeps what has arrived of each. When all sources have equally many, the one that has made no progress
+ * nara keeps what has arrived of each. When all sources have the same number of transfers, the one that has made no progress
  * for longest loses its place.
  */
 

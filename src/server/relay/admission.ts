@@ -48,6 +48,7 @@ export interface Admission {
    *
    * @param key base64
    * @param open returns undefined if the nara has left in the meantime
+   * @param network of a visitor. When names run out, the network that has claimed most loses some
    */
   admit(
     name: string,

@@ -45,6 +45,8 @@ export interface ResidentUptimesParts {
   readonly hasOwnPlaza: boolean;
   /** The naras that reach a remote plaza and the mesh through this server now. Its sleep cuts them off. */
   dependentNames(): readonly string[];
+  /** When the server started, Unix nanoseconds. It is not later than the start that visitors.ts uses. */
+  readonly startedNs: bigint;
   readonly clock: Pick<Clock, "nowNs">;
   readonly crypto: Pick<Crypto, "keyPair">;
   readonly log: Log;
@@ -76,8 +78,7 @@ const maxRuns = 50;
 const crashedWithinNs = nsOfMs(stateFilesWrittenEveryMs + 5_000);
 
 export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUptimes {
-  const { clock, crypto, residents } = parts;
-  const startedNs = clock.nowNs();
+  const { clock, crypto, residents, startedNs } = parts;
   const lineFile = parts.file === undefined ? undefined : createLineFile(parts.file, parts.log);
   /** By id, because a name can get another soul. */
   const stored: ReadonlyMap<string, History> = new Map(lineFile?.read(readHistory));
@@ -124,7 +125,10 @@ export function createResidentUptimes(parts: ResidentUptimesParts): ResidentUpti
       .flatMap(({ state, atNs }) => statusChange(name, state, atNs));
   };
 
-  /** The file of visitors counts a crash as a restart at this start. Pages learn of it only from a report. */
+  /**
+   * After a long crash, visitors.ts sets `lastRestartS` to this start. Report that restart, because pages cannot
+   * learn of it otherwise.
+   */
   const restartAfterCrash = (name: string, { standing }: WithRuntime["runtime"]): SyncEvent[] => {
     const life = standing.storedLifeOf(name);
     const hasCrashed =

@@ -61,10 +61,14 @@ export function createVisitorUptimes(parts: VisitorUptimesParts): VisitorUptimes
    */
   const withDowntime = ({ name, state, tsNs }: Change) => {
     if (state !== "STAYED") return [{ name, state, tsNs }];
-    const wasCutOff = hasOwnPlaza && startedNs - tsNs > missingAfterNs;
-    return wasCutOff ? [{ name, state: "MISSING" as const, tsNs }] : [];
+    const wasDownForLong = startedNs - tsNs > missingAfterNs;
+    return hasOwnPlaza && wasDownForLong ? [{ name, state: "MISSING" as const, tsNs }] : [];
   };
-  const stored = lineFile.read(readChange).flatMap(withDowntime);
+  const lines = lineFile.read(readChange);
+  const stored = lines.flatMap(withDowntime);
+  const stayedUntilNs = new Map(
+    lines.filter(({ state }) => state === "STAYED").map(({ name, tsNs }) => [name, tsNs]),
+  );
   let changes: readonly Change[] = stored;
 
   const visitorsOf = ({ runtime }: WithRuntime): readonly string[] =>
@@ -79,17 +83,21 @@ export function createVisitorUptimes(parts: VisitorUptimesParts): VisitorUptimes
       return state === undefined ? [] : [{ name, state, tsNs: event.tsNs }];
     });
 
-  /** A resident reports only neighbours that it has heard in this run. The uptime of others would never end. */
+  /**
+   * Residents report only neighbours that they have heard in this run. So the server reports the others, or their
+   * uptime would never end.
+   */
   const reportsOfLostVisitors = (resident: WithRuntime): readonly SyncEvent[] => {
     const { online, uptimes } = resident.runtime.projections;
     const nowNs = clock.nowNs();
     if (nowNs - startedNs < (hasOwnPlaza ? reconnectedWithinNs : missingAfterNs)) return [];
     return visitorsOf(resident).flatMap((name) => {
       const heardNs = online.latestPresenceOf(name)?.tsNs ?? startedNs;
-      const missingNs = heardNs + missingAfterNs;
+      const stayedNs = stayedUntilNs.get(name) ?? 0n;
+      const missingNs = (stayedNs > heardNs ? stayedNs : heardNs) + missingAfterNs;
       if (!uptimes.isUp(name) || heardNs >= startedNs || missingNs > nowNs) return [];
-      const wasCutOff = hasOwnPlaza && startedNs < missingNs;
-      return statusChange(name, "MISSING", wasCutOff ? startedNs : missingNs);
+      const wasHereUntilRestart = hasOwnPlaza && startedNs < missingNs;
+      return statusChange(name, "MISSING", wasHereUntilRestart ? startedNs : missingNs);
     });
   };
 

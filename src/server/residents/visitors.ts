@@ -54,7 +54,7 @@ export function createVisitors(parts: VisitorsParts): Visitors {
   // Residents do not run without their server, and neither do the visitors of its own plaza.
   const isValidAfterAnyDowntime = (name: string): boolean =>
     hasOwnPlaza || residentNames.includes(name);
-  /** A resident that crashed has left no chau. After a long silence, its return is a restart all the same. */
+  /** A crashed resident has sent no chau. Count a restart if the file is more than five minutes old. */
   const withCrashCounted = (name: string, visitor: Visitor): Visitor => {
     const { event, life, savedAtS = startedS } = visitor;
     const hasCrashed = residentNames.includes(name) && event.kind !== "chau";

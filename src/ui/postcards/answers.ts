@@ -17,7 +17,7 @@ export const answersAfter = (
 ): readonly Answer[] =>
   timeline.filter((answer) => answeredCardId(answer, cards, myName) === cardId);
 
-/** The id of the postcard of my nara that a stamp answers: the last one that its sender signed before it. Undefined if there is none. */
+/** Finds the postcard that a stamp answers: my last one that the sender of the stamp had signed. Undefined if there is none. */
 export const answeredCardId = (
   { action, actor, target, atMs }: Answer,
   cards: readonly Pick<PostcardHome, "id" | "hops">[],

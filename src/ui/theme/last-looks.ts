@@ -22,6 +22,6 @@ export const writeLastLooks = (page: Window, looks: LastLooks): void => {
   try {
     page.localStorage.setItem(key, JSON.stringify(looks));
   } catch {
-    // The next start has the colours of the first one.
+    // Storage is blocked or full. The next start then shows the default colours.
   }
 };

@@ -176,7 +176,7 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
       parts.schedule === "early" && nara.mesh.guides().length > votesNeeded;
 
     /**
-     * Zines may not bring a nara the report of its own start. All guides are reported at the same time, so it is
+     * A nara might never receive the report of its own start. All guides are reported at the same time, so it is
      * enough to know the starts of the others.
      */
     const knowsStartsOfGuides = (): boolean =>

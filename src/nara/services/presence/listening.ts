@@ -24,8 +24,8 @@ export interface Listening {
   /** This nara has not listened for long enough yet, so the silence of others means nothing. */
   isPaused(): boolean;
   /**
-   * Everybody who is here has sent evidence since, unless it was lost. So somebody who is silent and
-   * does not answer a call either is missing.
+   * Every online nara has had time to send evidence. So a silent nara that does not answer a call is
+   * missing.
    */
   mayCallSilent(): boolean;
 }

@@ -97,7 +97,7 @@ export function createRecovery(parts: RecoveryParts): Recovery {
       reachableNeighbours(nara, parts.neighbours).map(({ name }) => name);
 
     const isGuide = (name: string) => nara.mesh.guides().some((guide) => guide.name === name);
-    /** Guides do not sleep or leave, so nobody has to wait for them. */
+    /** Ask guides first, because they are always online and answer quickly. */
     const guidesFirst = (one: string, other: string): number =>
       Number(isGuide(other)) - Number(isGuide(one));
 

@@ -52,7 +52,8 @@ export const cloutTexts = {
   estimated: "Your nara guesses this from its own memories and the characters of its neighbours.",
   asked: (answered: number, guessed: number) =>
     `${answered === 1 ? "One neighbour has" : `${answered} neighbours have`} told your nara what they think.${guessed > 0 ? ` It guesses what ${guessed} more would say.` : ""}`,
-  average: "This is an average, in which neighbours without an opinion count as 0. These have one:",
+  average:
+    "This is an average, in which neighbours without an opinion count as 0. These neighbours have an opinion:",
   noOpinions: "No neighbour has an opinion of it yet.",
   guess: "(a guess)",
   changedWhen: (times: number, ago: string) =>
