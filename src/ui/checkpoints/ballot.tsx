@@ -24,8 +24,10 @@ export const Ballot = (props: { readonly chain: readonly CheckpointView[] }) => 
   const isOpen = (): boolean => ballot() !== null && ballot()?.outcome === null;
   const minutesLeft = (atMs: number): number => minutesUntil(atMs, now());
   const isTooSoon = (): boolean => minutesLeft(nextVoteAtMs(props.chain)) > 0;
+  /** After the first vote, the start no longer makes anybody wait. */
+  const startAtMs = (): number => (ballot() === null ? client.view.me.lastStartAtMs : 0);
   const wait = (): string =>
-    isOpen() ? "" : waitText(texts, props.chain, client.view.me.lastStartAtMs, minutesLeft);
+    isOpen() ? "" : waitText(texts, props.chain, startAtMs(), minutesLeft);
   const ask = async (): Promise<void> => {
     const result = await answer.waitFor(client.ask("propose-checkpoint", {}));
     if (result.ok) answer.show(texts.asked);

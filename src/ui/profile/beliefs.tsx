@@ -85,7 +85,12 @@ const Belief = (props: BeliefProps) => {
       shownValueText(opinions, common, props.belief.belief, props.neighbour, now())) ??
     eventsValue();
   const isUnknown = (): boolean => shownValue() === opinions.unknown;
-  const withoutReasonsText = (): string => (isUnknown() ? texts.whyUnknown : texts.noReasons);
+  const withoutReasonsText = (): string => {
+    if (props.neighbour === undefined) return texts.noReasonsThen;
+    // Clout follows only from remembered events.
+    if (props.belief.belief === "clout") return texts.noCloutReasons;
+    return isUnknown() ? texts.whyUnknown : texts.noReasons;
+  };
   const listed = () => props.belief.reasons.filter(({ status }) => status !== "superseded");
   const replacedCount = (): number => props.belief.reasons.length - listed().length;
   const hiddenCount = (): number => props.belief.total - props.belief.reasons.length;
@@ -97,9 +102,7 @@ const Belief = (props: BeliefProps) => {
         <span class="belief-why">{texts.why}</span>
       </summary>
       <Show when={isUnknown() || props.belief.reasons.length === 0}>
-        <p class="soft">
-          {props.neighbour === undefined ? texts.noReasonsThen : withoutReasonsText()}
-        </p>
+        <p class="soft">{withoutReasonsText()}</p>
       </Show>
       <Show when={props.belief.reasons.length > 0}>
         <Show when={shownValue() !== eventsValue()}>

@@ -28,7 +28,7 @@ export const cloutTexts = {
   nobodyHasClout: "Nobody has clout yet.",
   noOpinion: {
     mine: "Your nara has no opinion of itself yet.",
-    neighbours: "Its neighbours have no opinion of it yet.",
+    neighbours: "Its neighbours give it no clout yet.",
     guessed: "Its neighbours probably have no opinion of it yet.",
   },
   ownPlace: {
@@ -46,7 +46,7 @@ export const cloutTexts = {
     return `${places > 0 ? "up" : "down"} ${count} in the last hour`;
   },
   noChanges: "Nothing has changed its clout yet.",
-  changes: "Why your nara thinks so:",
+  changes: "The main reasons of your nara:",
   reportsAddUp:
     "Each report that your nara hears counts. So something weighs more once neighbours have told of it.",
   estimated: "Your nara guesses this from its own memories and the characters of its neighbours.",

@@ -79,7 +79,7 @@ export const profileTexts = {
     "It is online, but your nara has not met it yet. If it says howdy, you will see it here.",
   asleep: (name: string) => `${name} is asleep now. When it wakes up, your nara can meet it.`,
   believes: "What your nara believes",
-  believed: "What your nara knows about that time",
+  believed: "Your nara looks back",
   moment: "Slide to look back in time",
   moments: {
     now: "now",
@@ -90,7 +90,8 @@ export const profileTexts = {
   },
   why: "Why?",
   noReasons:
-    "No remembered event says this. It comes from a newspaper, a howdy or a forgotten event.",
+    "No remembered event says this. It may come from a newspaper, a howdy or a forgotten event.",
+  noCloutReasons: "Your nara remembers nothing that changes this.",
   nothingFromThen: "Your nara remembers no event about this nara from that time.",
   noReasonsThen: "Your nara remembers no event from that time that proves this.",
   whyUnknown:

@@ -22,7 +22,7 @@ export const clout: typeof cloutTexts = {
   nobodyHasClout: "Nadie tiene fama todavía.",
   noOpinion: {
     mine: "Tu nara aún no tiene una opinión de sí mismo.",
-    neighbours: "Sus vecinos aún no tienen una opinión de él.",
+    neighbours: "Sus vecinos aún no le dan fama.",
     guessed: "Sus vecinos probablemente aún no tienen una opinión de él.",
   },
   ownPlace: {
@@ -37,7 +37,7 @@ export const clout: typeof cloutTexts = {
     return `${places > 0 ? "subió" : "bajó"} ${count} en la última hora`;
   },
   noChanges: "Nada ha cambiado su fama todavía.",
-  changes: "Por qué lo piensa tu nara:",
+  changes: "Los principales motivos de tu nara:",
   reportsAddUp:
     "Cuenta cada testimonio que tu nara oye. Por eso algo pesa más cuando los vecinos hablan de ello.",
   estimated: "Tu nara lo calcula con sus propios recuerdos y el carácter de sus vecinos.",

@@ -73,7 +73,7 @@ export const profile: typeof profileTexts = {
   onlineButNotMet: "Está en línea, pero tu nara todavía no lo conoce. Si dice hola, lo verás aquí.",
   asleep: (name) => `${name} está dormido. Cuando despierte, tu nara podrá conocerlo.`,
   believes: "Lo que cree tu nara",
-  believed: "Lo que tu nara sabe de ese momento",
+  believed: "Tu nara mira atrás",
   moment: "Desliza para ver el pasado",
   moments: {
     now: "ahora",
@@ -84,7 +84,8 @@ export const profile: typeof profileTexts = {
   },
   why: "¿Por qué?",
   noReasons:
-    "Ningún evento recordado lo dice. Viene de un periódico, de un hola o de un evento olvidado.",
+    "Ningún evento recordado lo dice. Puede venir de un periódico, de un hola o de un evento olvidado.",
+  noCloutReasons: "Tu nara no recuerda nada que lo cambie.",
   nothingFromThen: "Tu nara no recuerda ningún evento sobre este nara de ese momento.",
   noReasonsThen: "Tu nara no recuerda ningún evento de ese momento que lo pruebe.",
   whyUnknown:
