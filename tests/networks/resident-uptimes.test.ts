@@ -291,6 +291,23 @@ test("a page that is closed during a short restart keeps its uptime, which then 
   expect(new Set(minutes.map(Math.round))).toEqual(new Set([12]));
 });
 
+test("a page that says chau just before the server stops is offline from then on", async () => {
+  const server = createServer();
+  await server.start();
+  const page = server.openPage("heidi");
+  await server.clock.pass({ seconds: 181 });
+  await Promise.all([page.stop(), server.clock.pass({ ms: 100 })]);
+  await server.write();
+  await server.crash();
+  const residents = await server.start();
+  await server.clock.pass({ minutes: 3 });
+  const nowNs = server.clock.nowNs();
+  for (const { online, uptimes } of residents.map(({ runtime }) => runtime.projections)) {
+    expect(online.statusOf("heidi", nowNs)).toBe("OFFLINE");
+    expect(Math.round(uptimes.uptimeOf("heidi", secondsOf(nowNs)) / 60)).toBe(3);
+  }
+});
+
 test("a long downtime is no uptime of a page that stays open, in its own eyes either", async () => {
   const server = createServer();
   await server.start();

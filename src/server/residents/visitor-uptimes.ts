@@ -92,10 +92,12 @@ export function createVisitorUptimes(parts: VisitorUptimesParts): VisitorUptimes
     const nowNs = clock.nowNs();
     if (nowNs - startedNs < (hasOwnPlaza ? reconnectedWithinNs : missingAfterNs)) return [];
     return visitorsOf(resident).flatMap((name) => {
-      const heardNs = online.latestPresenceOf(name)?.tsNs ?? startedNs;
+      const { tsNs: heardNs = startedNs, state } = online.latestPresenceOf(name) ?? {};
+      if (!uptimes.isUp(name) || heardNs >= startedNs) return [];
+      if (state === "OFFLINE") return statusChange(name, state, heardNs);
       const stayedNs = stayedUntilNs.get(name) ?? 0n;
       const missingNs = (stayedNs > heardNs ? stayedNs : heardNs) + missingAfterNs;
-      if (!uptimes.isUp(name) || heardNs >= startedNs || missingNs > nowNs) return [];
+      if (missingNs > nowNs) return [];
       const wasHereUntilRestart = hasOwnPlaza && startedNs < missingNs;
       return statusChange(name, "MISSING", wasHereUntilRestart ? startedNs : missingNs);
     });
@@ -113,11 +115,15 @@ export function createVisitorUptimes(parts: VisitorUptimesParts): VisitorUptimes
       if (reports.length > 0) await Promise.all(joined.map(({ remember }) => remember(reports)));
       const { projections, standing } = witness.runtime;
       const visitors = visitorsOf(witness);
-      const stayed = visitors
-        .filter(projections.uptimes.isUp)
-        .map((name): Change => ({ name, state: "STAYED", tsNs: clock.nowNs() }));
+      const unreported = visitors.filter(projections.uptimes.isUp).map((name): Change => {
+        const latest = projections.online.latestPresenceOf(name);
+        // Residents report a chau only some seconds after it.
+        return latest?.state === "OFFLINE"
+          ? { name, state: "OFFLINE", tsNs: latest.tsNs }
+          : { name, state: "STAYED", tsNs: clock.nowNs() };
+      });
       const kept = mostImportant(
-        [...changes, ...visitors.flatMap((name) => changesKnownTo(witness, name)), ...stayed],
+        [...changes, ...visitors.flatMap((name) => changesKnownTo(witness, name)), ...unreported],
         (name) => standing.acquaintanceWith(name).onlineMinutes,
       );
       changes = kept.filter(({ state }) => state !== "STAYED");
