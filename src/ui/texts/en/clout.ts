@@ -46,7 +46,7 @@ export const cloutTexts = {
     return `${places > 0 ? "up" : "down"} ${count} in the last hour`;
   },
   noChanges: "Nothing has changed its clout yet.",
-  changes: "The main reasons of your nara:",
+  changes: "Why your nara thinks so, mainly:",
   reportsAddUp:
     "Each report that your nara hears counts. So something weighs more once neighbours have told of it.",
   estimated: "Your nara guesses this from its own memories and the characters of its neighbours.",
