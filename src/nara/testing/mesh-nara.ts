@@ -95,6 +95,7 @@ export function createMeshNara(settings: MeshNaraSettings): MeshNara {
     neighbours: () => neighbours,
     guideEntries: () => [],
     clout: { scores: () => new Map() },
+    tellsClout: true,
     zineContents: () => zineContentsAt(clock.nowNs()),
     lookUpKey: async () => {},
     onSignOfLife: (name, atS) => void heardFrom.push(`${name} ${atS}`),

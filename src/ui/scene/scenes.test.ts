@@ -188,7 +188,7 @@ test("the sentence about a checkpoint says the age that was agreed", () => {
     "los vecinos acuerdan: fox ha estado despierto 12 min",
   ]);
   expect(sentences("me", 0n)).toEqual([
-    "the neighbours agree: your nara has been awake for under 1 min",
+    "the neighbours agree: your nara was awake for under 1 min",
     "los vecinos acuerdan: tu nara estuvo despierto menos de 1 min",
   ]);
 });

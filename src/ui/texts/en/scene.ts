@@ -69,7 +69,7 @@ export const sceneTexts = {
     wakes: ({ target }) => `${target ?? "your nara"} wakes up from a nap`,
     isMissing: ({ target }) => `nobody has heard of ${target ?? "your nara"} for a while`,
     checkpoint: ({ target, ageMs }) =>
-      `the neighbours agree: ${target ?? "your nara"} has been awake for ${age(ageMs)}`,
+      `the neighbours agree: ${target === null ? "your nara was" : `${target} has been`} awake for ${age(ageMs)}`,
     gameBegins: ({ actor }) => `your nara and ${named(actor)} play rock-paper-scissors…`,
     gameWon: ({ actor }) => `your nara wins rock-paper-scissors against ${named(actor)}`,
     gameLost: ({ actor }) => `${says(actor, "win")} rock-paper-scissors against your nara`,

@@ -57,7 +57,7 @@ export const scene: typeof sceneTexts = {
     wakes: ({ target }) => `${target ?? "tu nara"} despierta de la siesta`,
     isMissing: ({ target }) => `hace rato que nadie sabe de ${target ?? "tu nara"}`,
     checkpoint: ({ target, ageMs }) =>
-      `los vecinos acuerdan: ${target ?? "tu nara"} ha estado despierto ${age(ageMs)}`,
+      `los vecinos acuerdan: ${target === null ? "tu nara estuvo" : `${target} ha estado`} despierto ${age(ageMs)}`,
     gameBegins: ({ actor }) => `tu nara y ${actor ?? "otro"} juegan piedra, papel o tijera…`,
     gameWon: ({ actor }) => `tu nara vence a ${actor ?? "otro"} en piedra, papel o tijera`,
     gameLost: ({ actor }) => `${says(actor, "vence")} a tu nara en piedra, papel o tijera`,
