@@ -38,7 +38,7 @@ interface NameRecord {
   readonly key: string;
   /** When the key claimed the name for the first time. */
   readonly claimedAtMs: number;
-  /** From where it did so. */
+  /** The network from which the name was first claimed. */
   readonly network: string;
   seenAtMs: number;
   /** Since when its tunnel has been open or opening. Undefined while there is none. */

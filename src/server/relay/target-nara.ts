@@ -42,7 +42,7 @@ export function takeChannel(
   const unread = targetNara.unreadRequests?.();
   if (unread?.hasRoomFor(source) === false) return refuse("too many requests from one source");
   const tellingSource = withSourceHeader(channel, budgets.codeOf(source));
-  // Bodies that wait for a slow page count as long requests too, so the exchange is reserved first.
+  // `reserveExchange` must see the bytes that wait for a slow page, so that long requests are counted.
   const limited = unread?.limit(tellingSource, source) ?? tellingSource;
   return reserveExchange(limited, budgets.exchangesOf(targetNara.name), source);
 }

@@ -24,7 +24,7 @@ export const Ballot = (props: { readonly chain: readonly CheckpointView[] }) => 
   const isOpen = (): boolean => ballot() !== null && ballot()?.outcome === null;
   const minutesLeft = (atMs: number): number => minutesUntil(atMs, now());
   const isTooSoon = (): boolean => minutesLeft(nextVoteAtMs(props.chain)) > 0;
-  /** After the first vote, the start no longer makes anybody wait. */
+  /** After the first vote, the page no longer shows the wait that follows a start. */
   const startAtMs = (): number => (ballot() === null ? client.view.me.lastStartAtMs : 0);
   const wait = (): string =>
     isOpen() ? "" : waitText(texts, props.chain, startAtMs(), minutesLeft);

@@ -2,7 +2,7 @@
 
 /**
  * After nearly eight minutes, neighbours have reported when a new nara started, so they can vote. A nara
- * that knows no such report does not ask earlier.
+ * that knows no such report does not ask earlier, unless it is a resident with enough guides.
  */
 export const maxWaitForFirstReportMs = 470_000;
 /**

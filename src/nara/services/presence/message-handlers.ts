@@ -75,7 +75,7 @@ export function createMessageHandlers(
   const startedAtNs = clock.nowNs();
 
   /**
-   * A stranger may have run for long, unless it arrives with a hey_there. Without a mesh, this nara cannot ask others
+   * A stranger may have started long ago, unless it arrives with a hey_there. Without a mesh, this nara cannot ask others
    * about it. So it assumes no start time, as while it is booting.
    */
   const cannotKnowAgeOf = (name: string): boolean =>
