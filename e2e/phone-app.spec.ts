@@ -126,11 +126,19 @@ test("a waiting update is installed when the only page starts", async () => {
   const { page, name, stop } = await openBeforeUpdate();
   let loads = 0;
   page.on("domcontentloaded", () => loads++);
+  await page.addInitScript(storeFilesLoadedAtTakeOver);
   await page.reload();
+  // Chromium delays the update by minutes if the page loads a file while the old service worker stops.
+  // Settings is the view that is loaded last.
+  const loadedFiles = () =>
+    page
+      .evaluate(() => sessionStorage.getItem("loaded at take-over"))
+      // A reload interrupts the question.
+      .catch(() => null);
+  await expect.poll(loadedFiles, { timeout: 60_000 }).toContain("/settings-");
   const isWaiting = (): Promise<boolean> =>
     page
       .evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null)
-      // A reload interrupts the question.
       .catch(() => true);
   await expect.poll(isWaiting, { timeout: 60_000 }).toBe(false);
   // The page has the old version until it reloads itself.
@@ -139,6 +147,19 @@ test("a waiting update is installed when the only page starts", async () => {
   await expect(page.getByText(notice)).toHaveCount(0);
   await stop();
 });
+
+/** Runs in the page. */
+function storeFilesLoadedAtTakeOver(): void {
+  ServiceWorker.prototype.postMessage = new Proxy(ServiceWorker.prototype.postMessage, {
+    apply(post, worker, parameters) {
+      if (parameters[0].type === "take-over") {
+        const files = performance.getEntriesByType("resource").map(({ name }) => name);
+        sessionStorage.setItem("loaded at take-over", files.join(" "));
+      }
+      return Reflect.apply(post, worker, parameters);
+    },
+  });
+}
 
 /** Waits until the browser has stored what the nara knows: after 10 s, or a minute later (src/worker/visits.ts). */
 async function visitIsStored(page: Page): Promise<void> {

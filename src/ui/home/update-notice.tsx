@@ -9,7 +9,8 @@ import { Notice } from "../notice.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { noticesTexts } from "../texts/en/notices.ts";
 
-export const UpdateNotice = () => {
+/** @param props.loadAllViews resolves when the page has the code of all its views. */
+export const UpdateNotice = (props: { readonly loadAllViews: () => Promise<void> }) => {
   const { client } = usePage();
   const texts = useTexts(noticesTexts);
   const [waiting, setWaiting] = createSignal<WaitingVersion>();
@@ -18,6 +19,9 @@ export const UpdateNotice = () => {
   onCleanup(() => mounted.abort());
 
   const update = async (version: WaitingVersion, onlyIfAlone: boolean): Promise<void> => {
+    // If the page loads a file while the old service worker stops, Chromium starts that one again, and
+    // the new version has to wait.
+    await props.loadAllViews();
     const exported = await client.ask("export-events", {});
     version.takeOver({ memories: exported.ok ? exported.value.dump : undefined, onlyIfAlone });
   };
