@@ -35,6 +35,13 @@ test("messages of strangers are dropped before those of known naras, and those t
   expect(kept.filter(({ text }) => text.includes("eve"))).toHaveLength(3);
 });
 
+test("messages that name this nara are never dropped while they need at most half of the room", () => {
+  const aboutMe = many(500, (n) => ({ ...from("eve", 0), text: `{"From":"eve","alice":${n}}` }));
+  // Each of these kinds has few messages.
+  const ofOthers = many(600, (n) => from("bob", n, `kind ${n % 20}`));
+  expect(keptOf([...aboutMe, ...ofOthers], 1_000)).toEqual(expect.arrayContaining(aboutMe));
+});
+
 test("a flood mostly displaces its own group, whatever names it contains", () => {
   const newcomer = from("carol", 0, "hey-there");
   const ofBob = from("bob", 0, "newspaper");

@@ -4,11 +4,11 @@
  * Outdated and repeated messages are dropped first. The others are divided into groups: by kind, by
  * whether the author's key is known, by whether they name this nara, and into long and short ones.
  * The largest group loses every other message, until there is enough room. Messages of strangers
- * count double. Those that name this nara count a quarter, so they are dropped only if their group
- * is much larger than all others.
+ * count double.
  *
- * Anybody can write any name into a message, and there is no time to verify it here. So a flood of
- * messages mostly displaces messages of its own group, whatever names it contains.
+ * Messages that name this nara are never dropped, unless they alone need more than half of the room.
+ * Anybody can write any name into a message, so without this exception the inbox would have no limit.
+ * A flood mostly displaces messages of its own group, whatever names it contains.
  */
 import { maxFrameBytes } from "../base/limits.ts";
 
@@ -29,6 +29,8 @@ export const inboxLimits: InboxLimits = { messages: 5_000, characters: 2 * maxFr
  * selection.
  */
 const freedShare = 1 / 4;
+/** Messages that name this nara may keep this share of the room. */
+const shareOfOwnMessages = 1 / 2;
 
 export interface WaitingMessage {
   readonly kind: string;
@@ -51,14 +53,16 @@ export function findLeastUseful(
 ): ReadonlySet<number> {
   const dropped = findOutdated(waiting);
   const groups = divideIntoGroups(waiting, dropped, knownNames);
-  const hasRoom = (): boolean => {
-    const messages = groups.reduce((sum, { positions }) => sum + positions.length, 0);
-    const characters = groups.reduce((sum, group) => sum + group.characters, 0);
-    const share = 1 - freedShare;
+  const own = groups.filter(({ namesMe }) => namesMe);
+  const others = groups.filter(({ namesMe }) => !namesMe);
+  const fitInto = (share: number, some: readonly Group[]): boolean => {
+    const messages = some.reduce((sum, { positions }) => sum + positions.length, 0);
+    const characters = some.reduce((sum, group) => sum + group.characters, 0);
     return messages <= limits.messages * share && characters <= limits.characters * share;
   };
-  while (!hasRoom()) {
-    const largest = groups.reduce((one, other) => (sizeOf(other) > sizeOf(one) ? other : one));
+  while (!fitInto(1 - freedShare, groups)) {
+    const candidates = fitInto(shareOfOwnMessages, own) ? others : own;
+    const largest = candidates.reduce((one, other) => (sizeOf(other) > sizeOf(one) ? other : one));
     const { positions } = largest;
     for (const [index, position] of positions.entries()) if (index % 2 === 0) dropped.add(position);
     largest.positions = positions.filter((_, index) => index % 2 === 1);
@@ -71,6 +75,7 @@ export function findLeastUseful(
 }
 
 interface Group {
+  readonly namesMe: boolean;
   readonly weight: number;
   /** Positions of its messages in `waiting`. */
   positions: number[];
@@ -109,8 +114,8 @@ function divideIntoGroups(
     const isOfStranger = author === undefined || !isKnown(author);
     const namesMe = text.includes(myQuotedName);
     const key = `${kind} ${isOfStranger} ${namesMe} ${text.length > shortCharacters}`;
-    const weight = (isOfStranger ? 2 : 1) * (namesMe ? 1 / 4 : 1);
-    const group = groups.get(key) ?? { weight, positions: [], characters: 0 };
+    const weight = isOfStranger ? 2 : 1;
+    const group = groups.get(key) ?? { namesMe, weight, positions: [], characters: 0 };
     group.positions.push(position);
     group.characters += text.length;
     groups.set(key, group);
