@@ -123,6 +123,6 @@ function unlimited() {
   return {
     retryAfterS: () => undefined,
     spend: () => {},
-    measure: <Result>(_caller: string, work: () => Result): Result => work(),
+    measure: <Result>(_caller: unknown, work: () => Result): Result => work(),
   };
 }

@@ -3,7 +3,7 @@
  */
 import type { MeshHandler } from "./base/mesh-transport.ts";
 import type { KeyPair, Ports } from "./base/ports.ts";
-import type { MeshNeighbour } from "./mesh/endpoints/endpoint.ts";
+import type { CreateEndpoint, MeshNeighbour } from "./mesh/endpoints/endpoint.ts";
 import { createWorkBudget } from "./mesh/endpoints/work-budget.ts";
 import { createMeshRouter } from "./mesh/router.ts";
 import type { ChangeableSettings, NaraServices } from "./nara-services.ts";
@@ -26,7 +26,7 @@ export interface NaraRequestsParts {
   readonly services: NaraServices;
   readonly settings: ChangeableSettings;
   /** See `NaraParts`. */
-  readonly tellsClout: boolean | undefined;
+  readonly extraEndpoints: readonly CreateEndpoint[] | undefined;
   /** Looks up the key of a nara, if it is unknown. */
   lookUpKey(name: string): Promise<unknown>;
 }
@@ -58,7 +58,7 @@ export function createNaraRequests(parts: NaraRequestsParts): NaraRequests {
     keyring,
     ledger,
     clout: projections.clout,
-    tellsClout: parts.tellsClout,
+    extraEndpoints: parts.extraEndpoints,
     intake,
     meshIp: mesh.address,
     hasSaidChau: () => presence.own.life().online === "OFFLINE",

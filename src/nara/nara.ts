@@ -20,6 +20,7 @@ import { type Manners, openManners } from "./identity/manners.ts";
 import { type MemoryProfile, memoryProfile } from "./identity/memory-mode.ts";
 import { createVault } from "./identity/seal.ts";
 import { trimInSteps } from "./ledger/trim-in-steps.ts";
+import type { CreateEndpoint } from "./mesh/endpoints/endpoint.ts";
 import { createKeyLookup } from "./mesh/key-lookup.ts";
 import { createTransport } from "./mesh/transport-mode.ts";
 import { createNaraRequests, type WebApiFactory } from "./nara-requests.ts";
@@ -59,8 +60,8 @@ export interface NaraParts {
   readonly transport?: TransportChoice;
   /** When the nara proposes checkpoints about itself. The default is `daily`. */
   readonly checkpointSchedule?: CheckpointSchedule;
-  /** Whether the nara tells others what it thinks of naras, as residents do. By default, it does not. */
-  readonly tellsClout?: boolean;
+  /** Mesh endpoints that not every nara has, such as `/clout` of residents. Pages do not load their code. */
+  readonly extraEndpoints?: readonly CreateEndpoint[];
   /**
    * Whether other naras may keep a note for this one (services/stash/stash.ts). By default, this is
    * true unless its soul is new.
@@ -239,7 +240,7 @@ export function createNara(parts: NaraParts): Nara {
     runtime,
     services,
     settings,
-    tellsClout: parts.tellsClout,
+    extraEndpoints: parts.extraEndpoints,
     lookUpKey,
   });
   requests.setWebApi(parts.webApi);

@@ -62,10 +62,11 @@ const post = (target: string, headers: MeshHeaders, body: Uint8Array): Promise<M
 
 const sampleFor = ({ name }: Person): Uint8Array => utf8(`{"from":"${name}","mode":"sample"}`);
 
-/** Requests a sample of events, a millisecond after the last request. */
-const askForEvents = async (person: Person): Promise<MeshResponse> => {
+/** Requests a sample of events, a millisecond after the last request. By default, each nara has its own source. */
+const askForEvents = async (person: Person, source = person.name): Promise<MeshResponse> => {
   await clock.pass({ ms: 1 });
-  return post("/events/sync", signedHeaders(person, "/events/sync"), sampleFor(person));
+  const headers = new Map([...signedHeaders(person, "/events/sync"), [sourceHeader, source]]);
+  return post("/events/sync", headers, sampleFor(person));
 };
 
 /** Sends requests until the nara refuses one. */
@@ -107,6 +108,43 @@ test("requests of many new keys are refused before those of a nara that is known
   expect((await get("/api/checkpoints/all")).status).toBe(429);
   expect((await askForEvents(alice)).status).toBe(200);
   expect((await get("/ping")).status).toBe(200);
+});
+
+test("one source with 900 keys cannot stop a nara from starting that is as new as they are", async () => {
+  const carol = person("carol");
+  const invented = Array.from({ length: 900 }, (_, count) => person(`invented-${count}`));
+  [carol, ...invented].forEach(pinKeyOf);
+  let asked = 0;
+  const flood = async (): Promise<void> => {
+    let status = 200;
+    while (status === 200) {
+      ({ status } = await askForEvents(invented[asked++ % invented.length] ?? mallory, "attacker"));
+    }
+  };
+  const expectAnswersDuringFlood = async (answers: number): Promise<void> => {
+    for (let count = 0; count < answers; count++) {
+      await flood();
+      expect((await askForEvents(carol)).status).toBe(200);
+    }
+  };
+  await expectAnswersDuringFlood(wakingRequests / 2);
+  // A source must leave more to others the longer it floods.
+  for (let second = 0; second < 600; second++) {
+    await flood();
+    await clock.pass({ seconds: 1 });
+  }
+  await expectAnswersDuringFlood(wakingRequests);
+});
+
+test("new keys cannot use up the answers for an older nara at the same source", async () => {
+  for (let count = 0; count < 300; count++) {
+    const newcomer = person(`new-${count}`);
+    pinKeyOf(newcomer);
+    await askForEvents(newcomer, "office");
+  }
+  for (let count = 0; count < wakingRequests; count++) {
+    expect((await askForEvents(alice, "office")).status).toBe(200);
+  }
 });
 
 test("a nara that crashes and restarts within a minute gets all its answers", async () => {
@@ -178,7 +216,7 @@ test("a nara that is busy with unknown callers refuses more of them, but answers
   const workBudget = createWorkBudget({ clock, knownSinceMs: () => undefined });
   const scene = createWebApiFixture({ more: { workBudget } });
   expect((await scene.get("/narae.json")).status).toBe(200);
-  workBudget.spend("", maxAnsweringBurstMs / 2);
+  workBudget.spend({ name: "", source: "" }, maxAnsweringBurstMs / 2);
   expect((await scene.get("/narae.json")).status).toBe(429);
   expect(scene.drops).toEqual(["rate_limited"]);
   expect((await scene.get("/api/stash/status", scene.alice)).status).toBe(501);
@@ -206,7 +244,7 @@ test("a checkpoint without votes costs its sender as much as any other event", a
   const spentMs: number[] = [];
   const workBudget = {
     ...createWorkBudget({ clock, knownSinceMs: () => undefined }),
-    spend: (_: string, workMs: number) => void spentMs.push(workMs),
+    spend: (_: unknown, workMs: number) => void spentMs.push(workMs),
   };
   nara = createMeshNara({ me: bob, ...bob, clock, crypto, known: [mallory], more: { workBudget } });
   const junk = newSyncEvent("checkpoint", clock.nowNs(), { subject: "alice" });

@@ -9,6 +9,7 @@ import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { openManners } from "../../src/nara/identity/manners.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
+import { cloutEndpoint } from "../../src/nara/mesh/endpoints/clout.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { encodeStatus, zeroStatus } from "../../src/nara/neighbours/status.ts";
 import { encodeNewspaper } from "../../src/nara/services/presence/newspaper.ts";
@@ -346,7 +347,11 @@ test("a page learns the true opinions of its guides, and asks nobody else", asyn
   const publicKey = encodeBase64(realCrypto.keyPair(seedOf("ana of the seed")).publicKey);
   const guides = [{ name: "ana", publicKey }];
   const [ana, , page] = ["ana", "bob", "page"].map((name, at) =>
-    join(name, { meshIp: `100.64.0.${at + 1}`, guides, tellsClout: name !== "page" }),
+    join(name, {
+      meshIp: `100.64.0.${at + 1}`,
+      guides,
+      extraEndpoints: name === "page" ? [] : [cloutEndpoint],
+    }),
   ) as [Nara, Nara, Nara];
   await clock.pass({ minutes: 1 });
   // The page knows nothing of this event, so it could not guess it.

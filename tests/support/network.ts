@@ -8,6 +8,7 @@ import { createIdentity } from "../../src/nara/identity/identity.ts";
 import type { Manners } from "../../src/nara/identity/manners.ts";
 import type { MemoryProfile } from "../../src/nara/identity/memory-mode.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
+import type { CreateEndpoint } from "../../src/nara/mesh/endpoints/endpoint.ts";
 import { createNara, type Nara, type NaraParts } from "../../src/nara/nara.ts";
 import type { CheckpointSchedule } from "../../src/nara/services/checkpoints/checkpoints.ts";
 import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
@@ -46,7 +47,7 @@ export interface Network {
       readonly manners?: Manners;
       readonly guides?: readonly Guide[];
       readonly checkpointSchedule?: CheckpointSchedule;
-      readonly tellsClout?: boolean;
+      readonly extraEndpoints?: readonly CreateEndpoint[];
       readonly mayHaveNote?: boolean;
       /** Tells the devices apart if the same nara runs on several. */
       readonly device?: string;

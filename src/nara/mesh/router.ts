@@ -7,7 +7,6 @@ import { maxFrameBytes } from "../base/limits.ts";
 import type { MeshHandler, MeshRequest, MeshResponse } from "../base/mesh-transport.ts";
 import { fromUtf8 } from "../codec/utf8.ts";
 import { checkpointsAllEndpoint } from "./endpoints/checkpoints-all.ts";
-import { cloutEndpoint } from "./endpoints/clout.ts";
 import { coordinatesEndpoint } from "./endpoints/coordinates.ts";
 import { dmEndpoint } from "./endpoints/dm.ts";
 import type { Endpoint, EndpointParts, EndpointRequest } from "./endpoints/endpoint.ts";
@@ -19,11 +18,12 @@ import { lookUpKeys } from "./endpoints/missing-keys.ts";
 import { peerQueryEndpoint } from "./endpoints/peer-query.ts";
 import { pingEndpoint } from "./endpoints/ping.ts";
 import { standingEndpoint } from "./endpoints/standing.ts";
+import type { Caller } from "./endpoints/work-budget.ts";
 import { worldRelayEndpoint } from "./endpoints/world-relay.ts";
 import { createReplayGuard } from "./replays.ts";
 import { bodyTooLarge, emptyAnswer, notFound, textAnswer, tooBusy } from "./wire/answers.ts";
 import { dropReasons, nameHeader, signResponse, verifyRequest } from "./wire/auth.ts";
-import { unnamedCaller } from "./wire/source.ts";
+import { sourceCodeOf } from "./wire/source.ts";
 import { cleanPath, parseTarget, type Target } from "./wire/target.ts";
 
 /** @returns a function that answers all requests of the mesh protocol */
@@ -40,7 +40,7 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
     request: MeshRequest,
     { rawQuery }: Target,
     sender: string,
-    payer: string,
+    payer: Caller,
   ): Promise<MeshResponse> => {
     const credit = { workMs: 0 };
     if (typeof cost === "function") {
@@ -65,7 +65,7 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
    * time, too.
    */
   const refusalFor = (
-    caller: string,
+    caller: Caller,
     { cost }: Endpoint,
     body: Uint8Array,
   ): MeshResponse | undefined => {
@@ -96,9 +96,12 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
   ): Promise<MeshResponse> => {
     const { method, headers, body } = request;
     const claimed = headers.get(nameHeader) ?? "";
+    const source = sourceCodeOf(headers);
     // Check the budget before verifying the signature, which takes time.
     const isKnown = keyring.keyOf(claimed) !== undefined;
-    const earlyRefusal = isKnown ? refusalFor(claimed, endpoint, body) : undefined;
+    const earlyRefusal = isKnown
+      ? refusalFor({ name: claimed, source }, endpoint, body)
+      : undefined;
     if (earlyRefusal !== undefined) return earlyRefusal;
     const proof = await verifyCaller(request, target);
     if (!proof.ok) {
@@ -114,7 +117,7 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
     }
     // Somebody else may have sent the same headers again, so the sender only pays for the first
     // use.
-    const payer = use === "first" ? sender : "";
+    const payer = { name: use === "first" ? sender : "", source };
     if (readsList(endpoint)) await request.waitForReadPermit?.();
     // Otherwise all answers would be made in one turn of the event loop, and block everything else.
     await clock.yieldToEventLoop();
@@ -142,7 +145,7 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
     if (isTooLarge(endpoint, request.body)) return bodyTooLarge();
     if (readsList(endpoint)) await request.waitForReadPermit?.();
     if (endpoint.cost !== "free") await clock.yieldToEventLoop();
-    const payer = unnamedCaller(request.headers);
+    const payer = { name: "", source: sourceCodeOf(request.headers) };
     const refusal = refusalFor(payer, endpoint, request.body);
     if (refusal !== undefined) return refusal;
     return runEndpoint(endpoint, request, target, "", payer);
@@ -161,7 +164,7 @@ const endpointsOf = (parts: EndpointParts): readonly Endpoint[] => [
   checkpointsAllEndpoint(parts),
   standingEndpoint(parts),
   eventsImportEndpoint(parts),
-  ...(parts.tellsClout ? [cloutEndpoint(parts)] : []),
+  ...(parts.extraEndpoints ?? []).map((create) => create(parts)),
 ];
 
 const unauthorised = (why: string): MeshResponse =>

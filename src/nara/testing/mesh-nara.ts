@@ -12,6 +12,7 @@ import type { Coordinate } from "../identity/barrio.ts";
 import { createIdentity } from "../identity/identity.ts";
 import type { Personality } from "../identity/looks.ts";
 import { createLedger, type Ledger } from "../ledger/ledger.ts";
+import { cloutEndpoint } from "../mesh/endpoints/clout.ts";
 import type { EndpointParts, MeshNeighbour } from "../mesh/endpoints/endpoint.ts";
 import { createWorkBudget } from "../mesh/endpoints/work-budget.ts";
 import { createMeshRouter } from "../mesh/router.ts";
@@ -95,7 +96,7 @@ export function createMeshNara(settings: MeshNaraSettings): MeshNara {
     neighbours: () => neighbours,
     guideEntries: () => [],
     clout: { scores: () => new Map() },
-    tellsClout: true,
+    extraEndpoints: [cloutEndpoint],
     zineContents: () => zineContentsAt(clock.nowNs()),
     lookUpKey: async () => {},
     onSignOfLife: (name, atS) => void heardFrom.push(`${name} ${atS}`),

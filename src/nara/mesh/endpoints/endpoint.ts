@@ -14,7 +14,9 @@ import type { Keyring } from "../../trust/keyring.ts";
 import type { GuideReport } from "../../trust/standing.ts";
 import type { Postcard } from "../wire/postcard.ts";
 import type { MeshPath } from "../wire/requests.ts";
-import type { WorkBudget } from "./work-budget.ts";
+import type { Caller, WorkBudget } from "./work-budget.ts";
+
+export type CreateEndpoint = (parts: EndpointParts) => Endpoint;
 
 export interface Endpoint {
   readonly path: MeshPath;
@@ -46,11 +48,8 @@ export interface EndpointRequest
   readonly body: string;
   /** The verified name of the sender; "" if the endpoint needs none. */
   readonly sender: string;
-  /**
-   * The caller whose work budget pays for the answer: the sender, or the source of a request without
-   * a sender (wire/source.ts). "" if the signature was used before.
-   */
-  readonly payer: string;
+  /** Who pays for the answer. It has the name of the sender, unless the signature was used before. */
+  readonly payer: Caller;
   /** Runs a later part of the answer, and counts its time. The first part is always measured. */
   measure<Result>(work: () => Result): Result;
 }
@@ -101,8 +100,8 @@ export interface EndpointParts {
     | "vouchedCount"
   >;
   readonly clout: Pick<Clout, "scores">;
-  /** Whether this nara answers `/clout`. */
-  readonly tellsClout?: boolean | undefined;
+  /** Endpoints that not every nara has. */
+  readonly extraEndpoints?: readonly CreateEndpoint[] | undefined;
   readonly intake: Intake;
   readonly workBudget: WorkBudget;
   /** The `MeshIP` of this nara; "" for none. */
@@ -136,7 +135,7 @@ export interface EndpointParts {
    * sender. Undefined if this nara carries no postcards at the moment.
    *
    * @param sender the nara that has sent the postcard
-   * @param payer see {@link EndpointRequest}
+   * @param payer the name of {@link EndpointRequest.payer}
    */
   readonly carryPostcard?:
     | ((postcard: Postcard, sender: string, payer: string) => Promise<Outcome<void>>)

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from "vitest";
 import { maxAnsweringBurstMs } from "../../base/limits.ts";
 import { createVirtualClock, type VirtualClock } from "../../testing/virtual-clock.ts";
-import { createWorkBudget, type WorkBudget } from "./work-budget.ts";
+import { type Caller, createWorkBudget, type WorkBudget } from "./work-budget.ts";
 
 const hourMs = 3_600_000;
 /** One answer. */
@@ -20,14 +20,17 @@ beforeEach(() => {
   budget = createWorkBudget({ clock, knownSinceMs: (name) => known.get(name) });
 });
 
+/** Each caller has its own source. */
+const callerNamed = (name: string): Caller => ({ name, source: name });
+
 const meet = (name: string, hoursAgo = 0): void =>
   void known.set(name, clock.monotonicMs() - hoursAgo * hourMs);
 
 /** Sends requests until the budget refuses. @returns the number of answers */
 function askUntilRefused(caller: string, most = 1000): number {
   for (let answers = 0; answers < most; answers++) {
-    if (budget.retryAfterS(caller) !== undefined) return answers;
-    budget.spend(caller, answerMs);
+    if (budget.retryAfterS(callerNamed(caller)) !== undefined) return answers;
+    budget.spend(callerNamed(caller), answerMs);
   }
   return most;
 }
@@ -46,7 +49,7 @@ test("a thousand new naras leave enough for older naras that start", () => {
   meet("veteran", 24 * 7);
   askAsCrowd(0);
   expect(askUntilRefused("one of a crowd 0")).toBe(0);
-  expect(budget.retryAfterS("regular")).toBeUndefined();
+  expect(budget.retryAfterS(callerNamed("regular"))).toBeUndefined();
   expect(askUntilRefused("veteran", wakingAnswers)).toBe(wakingAnswers);
 });
 
@@ -81,29 +84,29 @@ test("all callers without a proven name share one budget, and cannot use the one
   meet("newcomer");
   meet("regular", 24);
   askUntilRefused("");
-  expect(budget.retryAfterS("")).toBeGreaterThan(0);
-  expect(budget.retryAfterS("newcomer")).toBeUndefined();
+  expect(budget.retryAfterS(callerNamed(""))).toBeGreaterThan(0);
+  expect(budget.retryAfterS(callerNamed("newcomer"))).toBeUndefined();
   expect(askUntilRefused("regular", 30)).toBe(30);
 });
 
 test("work is refused if it takes more time than is left for this caller", () => {
   meet("newcomer");
   meet("regular", 24);
-  expect(budget.retryAfterS("newcomer", 0.4 * maxAnsweringBurstMs)).toBeUndefined();
-  expect(budget.retryAfterS("newcomer", 0.6 * maxAnsweringBurstMs)).toBeGreaterThan(0);
+  expect(budget.retryAfterS(callerNamed("newcomer"), 0.4 * maxAnsweringBurstMs)).toBeUndefined();
+  expect(budget.retryAfterS(callerNamed("newcomer"), 0.6 * maxAnsweringBurstMs)).toBeGreaterThan(0);
   askAsCrowd(0);
-  expect(budget.retryAfterS("regular", 0.2 * maxAnsweringBurstMs)).toBeUndefined();
-  expect(budget.retryAfterS("regular", 0.4 * maxAnsweringBurstMs)).toBeGreaterThan(0);
+  expect(budget.retryAfterS(callerNamed("regular"), 0.2 * maxAnsweringBurstMs)).toBeUndefined();
+  expect(budget.retryAfterS(callerNamed("regular"), 0.4 * maxAnsweringBurstMs)).toBeGreaterThan(0);
 });
 
 test("a caller that waits for the given number of seconds gets an answer", async () => {
   meet("newcomer");
   for (const caller of ["newcomer", ""]) {
     askUntilRefused(caller);
-    const seconds = budget.retryAfterS(caller) ?? 0;
+    const seconds = budget.retryAfterS(callerNamed(caller)) ?? 0;
     expect(seconds).toBeGreaterThan(0);
     await clock.pass({ seconds });
-    expect(budget.retryAfterS(caller)).toBeUndefined();
+    expect(budget.retryAfterS(callerNamed(caller))).toBeUndefined();
   }
 });
 
@@ -117,8 +120,8 @@ test("work that fails is measured, too", () => {
     nowMs += maxAnsweringBurstMs;
     throw new Error("no");
   };
-  expect(() => slow.measure("alice", fail)).toThrow("no");
-  expect(slow.retryAfterS("alice")).toBeGreaterThan(0);
+  expect(() => slow.measure(callerNamed("alice"), fail)).toThrow("no");
+  expect(slow.retryAfterS(callerNamed("alice"))).toBeGreaterThan(0);
 });
 
 test("measured time is taken from a credit first, and the rest is counted", () => {
@@ -126,10 +129,11 @@ test("measured time is taken from a credit first, and the rest is counted", () =
   const clock = { monotonicMs: () => nowMs };
   const timed = createWorkBudget({ clock, knownSinceMs: () => undefined });
   const credit = { workMs: 10_000 };
-  const workFor = (workMs: number) => timed.measure("alice", () => (nowMs += workMs), credit);
+  const workFor = (workMs: number) =>
+    timed.measure(callerNamed("alice"), () => (nowMs += workMs), credit);
   workFor(9_000);
-  expect(timed.retryAfterS("alice")).toBeUndefined();
+  expect(timed.retryAfterS(callerNamed("alice"))).toBeUndefined();
   workFor(6_000);
-  expect(timed.retryAfterS("alice")).toBeDefined();
+  expect(timed.retryAfterS(callerNamed("alice"))).toBeDefined();
   expect(credit.workMs).toBe(0);
 });

@@ -9,36 +9,44 @@
  * | the supply for acquaintances | a nara known for an hour may use 23 % of it, for a day 60 %, for a week 83 %, for a month all |
  *
  * A caller gets an answer if one of the supplies has enough for the work and for a reserve. The
- * reserve is a quarter of what this caller used in the last minutes. So:
+ * reserve is a quarter of what its key used in the last minutes. In the open supply, a quarter of what
+ * its source used of that supply is added. So:
  *
  * - A few callers that send requests without end always leave a part of both supplies to others.
- * - A thousand new keys can empty the open supply, but not the supply for acquaintances.
+ * - A thousand keys at one source leave a part of the open supply to other sources.
+ * - A thousand new keys at many sources can empty the open supply, but not the supply for acquaintances.
  * - Naras that have been known for long cannot use up the open supply, which new naras need.
  *
- * Callers without a proven name count as one caller if they come from the same source
- * (wire/source.ts).
+ * A reserve limits how much is answered at once. It hardly lowers the rate, so many honest naras can
+ * share a source.
  */
 import { setNewest } from "../../base/bounded-map.ts";
 import { answeringMsPerS, maxAnsweringBurstMs, maxCallers, newForMs } from "../../base/limits.ts";
 import type { Clock } from "../../base/ports.ts";
+
+export interface Caller {
+  /** "" unless it is proven. */
+  readonly name: string;
+  /** See wire/source.ts. */
+  readonly source: string;
+}
 
 export interface WorkBudget {
   /**
    * Undefined if this caller may get an answer now. Otherwise the number of seconds after which it
    * should ask again.
    *
-   * @param caller a proven name, or the result of `unnamedCaller`
    * @param expectedMs how long the work will take, if known
    */
-  retryAfterS(caller: string, expectedMs?: number): number | undefined;
+  retryAfterS(caller: Caller, expectedMs?: number): number | undefined;
   /** Counts work for this caller, before or after it is done. */
-  spend(caller: string, workMs: number): void;
+  spend(caller: Caller, workMs: number): void;
   /**
    * Runs `work` for a caller, and counts the time until it returns.
    *
    * @param credit what the caller has paid in advance. The time is taken from it first
    */
-  measure<Result>(caller: string, work: () => Result, credit?: { workMs: number }): Result;
+  measure<Result>(caller: Caller, work: () => Result, credit?: { workMs: number }): Result;
 }
 
 export interface WorkBudgetParts {
@@ -79,32 +87,40 @@ const longestWaitS = 512;
 export function createWorkBudget({ clock, knownSinceMs }: WorkBudgetParts): WorkBudget {
   const full: Amount = { workMs: supplyMs, atMs: clock.monotonicMs() };
   const supplies = { open: full, acquaintances: full };
-  /** The recent use of each caller, in order of last use. */
-  const uses = new Map<string, Amount>();
+  /** The recent use of each name, in order of last use. */
+  const usesOfNames = new Map<string, Amount>();
+  /** The same for each source. Only the open supply counts. */
+  const usesOfSources = new Map<string, Amount>();
 
   /** What each supply has for this caller. */
-  const availableMs = (caller: string, nowMs: number) => {
-    const sinceMs = caller === "" ? undefined : knownSinceMs(caller);
+  const availableMs = ({ name, source }: Caller, nowMs: number) => {
+    const sinceMs = knownSinceMs(name);
     const reserveMs = sinceMs === undefined ? supplyMs : reservedForOlderMs(nowMs - sinceMs);
     return {
-      open: leftMs(supplies.open, nowMs),
+      open:
+        leftMs(supplies.open, nowMs) - partToLeave * recentUseMs(usesOfSources.get(source), nowMs),
       acquaintances: leftMs(supplies.acquaintances, nowMs) - reserveMs,
     };
   };
 
-  const mayAnswer = (caller: string, expectedMs: number, nowMs: number): boolean => {
+  const mayAnswer = (caller: Caller, expectedMs: number, nowMs: number): boolean => {
     const { open, acquaintances } = availableMs(caller, nowMs);
-    const toLeaveMs = partToLeave * recentUseMs(uses.get(caller), nowMs);
+    const toLeaveMs = partToLeave * recentUseMs(usesOfNames.get(caller.name), nowMs);
     return Math.max(open, acquaintances) > expectedMs + toLeaveMs;
   };
 
-  const spend = (caller: string, workMs: number): void => {
+  const spend = (caller: Caller, workMs: number): void => {
     const nowMs = clock.monotonicMs();
     const { open, acquaintances } = availableMs(caller, nowMs);
-    const payer = acquaintances > open ? "acquaintances" : "open";
-    supplies[payer] = { workMs: leftMs(supplies[payer], nowMs) - workMs, atMs: nowMs };
-    const usedMs = recentUseMs(uses.get(caller), nowMs) + workMs;
-    setNewest(uses, caller, { workMs: usedMs, atMs: nowMs }, maxCallers);
+    // Callers that may use nothing of the supply for acquaintances always pay from the open one.
+    const supply = acquaintances > Math.max(0, open) ? "acquaintances" : "open";
+    supplies[supply] = { workMs: leftMs(supplies[supply], nowMs) - workMs, atMs: nowMs };
+    const addUse = (uses: Map<string, Amount>, user: string): void => {
+      const usedMs = recentUseMs(uses.get(user), nowMs) + workMs;
+      setNewest(uses, user, { workMs: usedMs, atMs: nowMs }, maxCallers);
+    };
+    if (caller.name !== "") addUse(usesOfNames, caller.name);
+    if (supply === "open") addUse(usesOfSources, caller.source);
   };
 
   return {

@@ -1,15 +1,10 @@
 /**
- * Tells callers without a proven name apart. The relay, or the server of the web API, adds a header that
- * says from which source a request comes. Callers cannot choose its value.
+ * Tells from which source a request comes. The relay, or the server of the web API, adds a header that
+ * says so. Callers cannot choose its value.
  */
 import type { MeshHeaders } from "../../base/mesh-transport.ts";
 
 /** Its value is a code, so that naras do not learn the addresses of callers. */
 export const sourceHeader = "x-nara-source";
 
-/** The caller to whom an answer without a proven name is counted (work-budget.ts). */
-export function unnamedCaller(headers: MeshHeaders): string {
-  const source = headers.get(sourceHeader);
-  // No name contains a space.
-  return source === undefined ? "" : `from ${source}`;
-}
+export const sourceCodeOf = (headers: MeshHeaders): string => headers.get(sourceHeader) ?? "";
