@@ -106,8 +106,6 @@ test("an update reloads all tabs, and the nara keeps its memories", async () => 
   const other = await browser.newPage();
   await visit(other, update.url);
   await expect(other.getByText(notice)).toBeVisible();
-  // A request that reaches the old service worker while it stops can delay the update by minutes.
-  await other.waitForLoadState("networkidle");
   const reloaded = other.waitForEvent("load");
   await page.getByRole("button", { name: "Update" }).click();
   await reloaded;

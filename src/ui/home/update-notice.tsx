@@ -19,9 +19,6 @@ export const UpdateNotice = (props: { readonly loadAllViews: () => Promise<void>
   onCleanup(() => mounted.abort());
 
   const update = async (version: WaitingVersion, onlyIfAlone: boolean): Promise<void> => {
-    // If the page loads a file while the old service worker stops, Chromium starts that one again, and
-    // the new version has to wait.
-    await props.loadAllViews();
     const exported = await client.ask("export-events", {});
     version.takeOver({ memories: exported.ok ? exported.value.dump : undefined, onlyIfAlone });
   };
@@ -32,7 +29,10 @@ export const UpdateNotice = (props: { readonly loadAllViews: () => Promise<void>
   };
 
   onMount(async () => {
-    installServiceWorker((version) => {
+    installServiceWorker(async (version) => {
+      // If a tab loads a file while the old service worker stops, Chromium starts that one again, and
+      // the new version has to wait.
+      await props.loadAllViews();
       setWaiting(version);
       if (version.isFoundAtStart) void update(version, true);
     }, mounted.signal);
