@@ -8,11 +8,17 @@ export interface LastLooks {
 
 const key = "nara-tab:looks";
 
-/** Undefined at the first start, and if the browser forbids storage. */
-export const readLastLooks = (page: Window): LastLooks | undefined => {
+/** Undefined at the first start, if the stored text is damaged, and if the browser forbids storage. */
+export const readLastLooks = (page: {
+  readonly localStorage: Pick<Storage, "getItem">;
+}): LastLooks | undefined => {
   try {
-    const stored = page.localStorage.getItem(key);
-    return stored === null ? undefined : JSON.parse(stored);
+    // Checked by hand, because valibot does not fit into the budget of the first paint.
+    const { name, aura } = JSON.parse(page.localStorage.getItem(key) ?? "{}");
+    const isValid = [name, aura?.primary, aura?.secondary].every(
+      (text) => typeof text === "string",
+    );
+    return isValid ? { name, aura } : undefined;
   } catch {
     return undefined;
   }
