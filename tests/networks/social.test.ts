@@ -358,10 +358,10 @@ test("a page learns the true opinions of its guides, and asks nobody else", asyn
   const timeout = { type: "observation", actor: "ana", target: "page", reason: "journey-timeout" };
   addEvent(ana.runtime.ledger, newSyncEvent("social", clock.nowNs(), timeout));
   const details = await page.recall.details();
-  const { opinionsOfMe, answeredCount } = await waitFor(clock, details.clout());
+  const { opinionsOfMe } = await waitFor(clock, details.clout());
   const points = ana.runtime.projections.clout.scoreOf("page", secondsOf(clock.nowNs()));
   expect(points).not.toBe(0);
-  expect(answeredCount).toBe(1);
+  expect(opinionsOfMe.filter(({ isGuess }) => !isGuess)).toMatchObject([{ name: "ana" }]);
   expect(opinionsOfMe.find(({ name }) => name === "ana")?.points).toBeCloseTo(points, 3);
   expect((await waitFor(clock, details.acquaintance("ana"))).opinionOfMe).toBeCloseTo(points, 3);
   // The opinions of a page are private.

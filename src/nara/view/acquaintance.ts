@@ -41,7 +41,7 @@ export function acquaintance(
   );
   const personality = parts.neighbours().find((one) => one.name === name)?.status.personality;
   const nowS = secondsOf(clock.nowNs());
-  const guessed =
+  const guess = () =>
     personality && canGuessOpinions(parts.giver.personality)
       ? cloutAccordingTo(personality, proven.about(myName), nowS)
       : undefined;
@@ -52,7 +52,7 @@ export function acquaintance(
       ofMe: teases.filter(({ target }) => target === myName).length,
     },
     postcardsPassedOn: shared.filter((event) => isPassedOn(event, name, myName)).length,
-    opinionOfMe: (answers.get(name) ?? guessed)?.get(myName) ?? 0,
+    opinionOfMe: (answers.get(name) ?? guess())?.get(myName) ?? 0,
   };
 }
 

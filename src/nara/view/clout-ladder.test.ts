@@ -92,7 +92,7 @@ test("the answer of a guide replaces the guess of its opinion", () => {
   const ladder = ladderAfter((nowNs) => [postcard(nowNs, "ann", "complete")], ["bob", "dave"], {
     answers,
   });
-  expect(ladder).toMatchObject({ answeredCount: 1, isRoughGuess: false });
+  expect(ladder.isRoughGuess).toBe(false);
   expect(ladder.opinionsOfMe).toMatchObject([
     { name: "dave", isGuess: true },
     { name: "bob", points: -2, isGuess: false },

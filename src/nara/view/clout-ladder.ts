@@ -79,7 +79,7 @@ export function cloutLadder(
       changes: strongest(changes.get(name)),
     }));
   const isRoughGuess = !canGuess && answered.length === 0;
-  return { steps, opinionsOfMe: opinionsOf(myName), answeredCount: answered.length, isRoughGuess };
+  return { steps, opinionsOfMe: opinionsOf(myName), isRoughGuess };
 }
 
 const withAverage = (opinions: readonly CloutOpinion[]) => ({

@@ -328,8 +328,6 @@ export interface CloutView {
   readonly steps: readonly CloutStep[];
   /** What online neighbours think of this nara, the highest first. */
   readonly opinionsOfMe: readonly CloutOpinion[];
-  /** How many of them have answered. The opinions of the others are guessed. */
-  readonly answeredCount: number;
   /** Nobody has answered, and this nara remembers too few teases or postcards for a good guess. */
   readonly isRoughGuess: boolean;
 }

@@ -20,7 +20,7 @@ const step = (name: string, points: number, byNeighbours: number) => ({
 });
 
 const cloutOf = (view: Partial<CloutView>): CloutView => ({
-  ...{ steps: [], opinionsOfMe: [], answeredCount: 0, isRoughGuess: false },
+  ...{ steps: [], opinionsOfMe: [], isRoughGuess: false },
   ...view,
 });
 
@@ -45,9 +45,10 @@ test("after a rough guess, my nara has no place in the opinion of others", () =>
 });
 
 test("the page says how many neighbours have answered", () => {
-  const opinionsOfMe = ["bob", "cy", "di"].map((name) => ({ name, points: 1, isGuess: false }));
-  const views = [0, 1, 3].map((answeredCount) =>
-    cloutOf({ steps: [step("ann", 0, 1)], opinionsOfMe, answeredCount }),
+  const opinionsWith = (answers: number) =>
+    ["bob", "cy", "di"].map((name, at) => ({ name, points: 1, isGuess: at >= answers }));
+  const views = [0, 1, 3].map((answers) =>
+    cloutOf({ steps: [step("ann", 0, 1)], opinionsOfMe: opinionsWith(answers) }),
   );
   expect(views.map((view) => sourceText(cloutTexts, view))).toEqual([
     cloutTexts.estimated,

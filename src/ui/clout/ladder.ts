@@ -72,17 +72,14 @@ export const shownSteps = (
 ): readonly CloutStep[] =>
   judge === "neighbours" && isRoughGuess ? steps.filter(({ name }) => name !== myName) : steps;
 
-export const hasGuesses = ({ opinionsOfMe, answeredCount }: CloutView): boolean =>
-  answeredCount < opinionsOfMe.length;
+export const hasGuesses = ({ opinionsOfMe }: CloutView): boolean =>
+  opinionsOfMe.some(({ isGuess }) => isGuess);
 
 /** How my nara knows what its neighbours think. */
-export const sourceText = (
-  texts: typeof cloutTexts,
-  { opinionsOfMe, answeredCount }: CloutView,
-): string =>
-  answeredCount === 0
-    ? texts.estimated
-    : texts.asked(answeredCount, opinionsOfMe.length - answeredCount);
+export const sourceText = (texts: typeof cloutTexts, { opinionsOfMe }: CloutView): string => {
+  const answers = opinionsOfMe.filter(({ isGuess }) => !isGuess).length;
+  return answers === 0 ? texts.estimated : texts.asked(answers, opinionsOfMe.length - answers);
+};
 
 /** Where my nara is, in one sentence for each opinion. */
 export const ownPlaceText = (

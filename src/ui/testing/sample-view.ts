@@ -339,7 +339,6 @@ export const sampleClout = (
       points: 3.4 - at * 0.4,
       isGuess: at >= 7,
     })),
-    answeredCount: Math.min(7, neighbours.length),
     isRoughGuess: false,
   };
 };

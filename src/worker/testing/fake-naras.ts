@@ -107,7 +107,7 @@ function createFakeNara(
         life: () => ({ bestFriends: { from: undefined, to: undefined }, place: 0, online: [] }),
         distances: () => [],
         checkpoints: (name) => (name === "nobody" ? [] : [{ ...oneCheckpoint, id: `of ${name}` }]),
-        clout: async () => ({ steps: [], opinionsOfMe: [], answeredCount: 0, isRoughGuess: false }),
+        clout: async () => ({ steps: [], opinionsOfMe: [], isRoughGuess: false }),
       }),
       memory: () => view.memory,
       whileAway: async () => [],
