@@ -136,6 +136,24 @@ test("one source with 900 keys cannot stop a nara from starting that is as new a
   await expectAnswersDuringFlood(wakingRequests);
 });
 
+test("twenty keys at twenty sources cannot keep out a nara that came a minute before them and has had answers", async () => {
+  const carol = person("carol");
+  pinKeyOf(carol);
+  for (let count = 0; count < 20; count++) await askForEvents(carol);
+  await clock.pass({ minutes: 1 });
+  const invented = Array.from({ length: 20 }, (_, count) => person(`invented-${count}`));
+  invented.forEach(pinKeyOf);
+  const statuses: number[] = [];
+  for (let second = 0; second < 40; second++) {
+    for (let round = 0; round < 2; round++) {
+      for (const attacker of invented) await askForEvents(attacker);
+    }
+    if (second >= 20) statuses.push((await askForEvents(carol)).status);
+    await clock.pass({ seconds: 1 });
+  }
+  expect(statuses).toEqual(Array(20).fill(200));
+});
+
 test("new keys cannot use up the answers for an older nara at the same source", async () => {
   for (let count = 0; count < 300; count++) {
     const newcomer = person(`new-${count}`);

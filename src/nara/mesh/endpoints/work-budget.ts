@@ -6,22 +6,23 @@
  * | supply | who may use it |
  * |---|---|
  * | the open supply | everybody |
- * | the supply for acquaintances | a nara known for an hour may use 23 % of it, for a day 60 %, for a week 83 %, for a month all |
+ * | the supply for acquaintances | a nara known for a minute may use 7 % of it, for an hour 40 %, for a day 70 %, for a week 89 %, for a month all |
  *
  * A caller gets an answer if one of the supplies has enough for the work and for a reserve. The
  * reserve is a quarter of what its key used in the last minutes. In the open supply, a quarter of what
- * its source used of that supply is added. So:
+ * its source used of that supply is added. In the other supply, the work for one start does not count. So:
  *
  * - A few callers that send requests without end always leave a part of both supplies to others.
  * - A thousand keys at one source leave a part of the open supply to other sources.
  * - A thousand new keys at many sources can empty the open supply, but not the supply for acquaintances.
+ * - A nara that starts is served before keys that came later, also if it has just had answers.
  * - Naras that have been known for long cannot use up the open supply, which new naras need.
  *
  * A reserve limits how much is answered at once. It hardly lowers the rate, so many honest naras can
  * share a source.
  */
 import { setNewest } from "../../base/bounded-map.ts";
-import { answeringMsPerS, maxAnsweringBurstMs, maxCallers, newForMs } from "../../base/limits.ts";
+import { answeringMsPerS, maxAnsweringBurstMs, maxCallers } from "../../base/limits.ts";
 import type { Clock } from "../../base/ports.ts";
 
 export interface Caller {
@@ -76,11 +77,13 @@ const useHalvesInMs = 300_000;
  * maxAnsweringBurstMs}.
  */
 const partToLeave = 0.25;
+/** Work for a nara with the longest memory that starts. */
+const workForStartMs = 1_000;
 /**
  * A nara may use more each time the time for which it is known has doubled. After so many doublings
- * of {@link newForMs}, which is about a month, it may use all.
+ * of a minute, which is about three weeks, it may use all.
  */
-const doublingsToAll = 12;
+const doublingsToAll = 15;
 /** Longest time that a caller is told to wait. By then the supplies are full again. */
 const longestWaitS = 512;
 
@@ -96,17 +99,20 @@ export function createWorkBudget({ clock, knownSinceMs }: WorkBudgetParts): Work
   const availableMs = ({ name, source }: Caller, nowMs: number) => {
     const sinceMs = knownSinceMs(name);
     const reserveMs = sinceMs === undefined ? supplyMs : reservedForOlderMs(nowMs - sinceMs);
+    const ofNameMs = recentUseMs(usesOfNames.get(name), nowMs);
+    const ofSourceMs = recentUseMs(usesOfSources.get(source), nowMs);
     return {
-      open:
-        leftMs(supplies.open, nowMs) - partToLeave * recentUseMs(usesOfSources.get(source), nowMs),
-      acquaintances: leftMs(supplies.acquaintances, nowMs) - reserveMs,
+      open: leftMs(supplies.open, nowMs) - partToLeave * (ofNameMs + ofSourceMs),
+      acquaintances:
+        leftMs(supplies.acquaintances, nowMs) -
+        reserveMs -
+        partToLeave * Math.max(0, ofNameMs - workForStartMs),
     };
   };
 
   const mayAnswer = (caller: Caller, expectedMs: number, nowMs: number): boolean => {
     const { open, acquaintances } = availableMs(caller, nowMs);
-    const toLeaveMs = partToLeave * recentUseMs(usesOfNames.get(caller.name), nowMs);
-    return Math.max(open, acquaintances) > expectedMs + toLeaveMs;
+    return Math.max(open, acquaintances) > expectedMs;
   };
 
   const spend = (caller: Caller, workMs: number): void => {
@@ -154,7 +160,7 @@ export function createWorkBudget({ clock, knownSinceMs }: WorkBudgetParts): Work
  * longer.
  */
 const reservedForOlderMs = (knownMs: number): number =>
-  supplyMs * Math.max(0, 1 - Math.log2(1 + knownMs / newForMs) / doublingsToAll);
+  supplyMs * Math.max(0, 1 - Math.log2(1 + knownMs / 60_000) / doublingsToAll);
 
 const leftMs = ({ workMs, atMs }: Amount, nowMs: number): number =>
   Math.min(supplyMs, workMs + ((nowMs - atMs) / 1000) * supplyMsPerS);
