@@ -2,6 +2,7 @@
 import { type Server, type ServerResponse, STATUS_CODES } from "node:http";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
+import { dataOnlyHeaderLines } from "./data-only.ts";
 import { limitSmallPieces } from "./small-pieces.ts";
 import { tcpConnectionOf } from "./tls-handshakes.ts";
 
@@ -37,7 +38,8 @@ export function resetConnection(connection: Duplex): void {
 /** Refuses a request for which Node has no `ServerResponse`. */
 export function endWithStatus(connection: Duplex, status: number): void {
   const line = `HTTP/1.1 ${status} ${STATUS_CODES[status] ?? ""}`;
-  endConnection(connection, `${line}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
+  const headers = `Connection: close\r\nContent-Length: 0\r\n${dataOnlyHeaderLines}`;
+  endConnection(connection, `${line}\r\n${headers}\r\n`);
 }
 
 /**

@@ -22,7 +22,6 @@ import { rememberResults, setNewest } from "../../nara/base/bounded-map.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { clientWarnings, maxLoggedOnce } from "../limits.ts";
-import { dataOnlyHeaders } from "../relay/answer-rules.ts";
 import { createSourceBudgets, sourceFor } from "../relay/budgets.ts";
 import { createIsPublic, type IpRange } from "../relay/ip-ranges.ts";
 import {
@@ -30,6 +29,7 @@ import {
   createConnectionLimit,
   createRefusalLogger,
 } from "./connections.ts";
+import { dataOnlyHeaders } from "./data-only.ts";
 import { limitParser } from "./http-parser-limits.ts";
 import { createOwnHosts, readHost } from "./own-hosts.ts";
 import { createReadingTurns, type TakeTurns } from "./reading-turns.ts";

@@ -3,21 +3,8 @@
  * under the operator's host name. So a browser must not run them, show them as a page, follow their
  * redirects or store them. (docs/server.md, The mesh)
  */
-import type { ServerResponse } from "node:http";
 import type { HeadFields, ResponseHead } from "../../tunnel/frames.ts";
-
-/** With these headers, browsers treat an answer as data. */
-export const dataOnlyHeaders = {
-  "content-security-policy": "sandbox; default-src 'none'",
-  "x-content-type-options": "nosniff",
-  "cross-origin-resource-policy": "same-origin",
-  "cache-control": "no-store",
-} as const;
-
-/** For servers that send texts of strangers. Call it before anything is sent. */
-export function forbidRendering(response: ServerResponse): void {
-  for (const [name, value] of Object.entries(dataOnlyHeaders)) response.setHeader(name, value);
-}
+import { dataOnlyHeaders } from "../entry/data-only.ts";
 
 /** Used when a nara sends no content type. Otherwise browsers would guess one. */
 const plainText = "text/plain; charset=utf-8";

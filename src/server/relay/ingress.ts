@@ -8,11 +8,12 @@ import type { Duplex } from "node:stream";
 import { type CancelReason, faultOfHead, type RequestHead } from "../../tunnel/frames.ts";
 import { streamLimits } from "../../tunnel/streams.ts";
 import { createBodyFlow } from "../entry/body-flow.ts";
+import { dataOnlyHeaderLines, dataOnlyHeaders } from "../entry/data-only.ts";
 import { closeWaitingAnswers, endConnection } from "../entry/end-connection.ts";
 import { type EntryRules, sendRefusal } from "../entry/entry-rules.ts";
 import { readAheadOfPausedBytes } from "../limits.ts";
 import { createBatchingWriter } from "../plaza/batching-writer.ts";
-import { answerHeaders, dataOnlyHeaders, faultOfAnswer } from "./answer-rules.ts";
+import { answerHeaders, faultOfAnswer } from "./answer-rules.ts";
 import { fieldsFromRaw, occurrences, promisedLength } from "./fields.ts";
 import { callerKeepAliveMs, callersCheckedEveryMs, type MeshLimits } from "./limits.ts";
 import type { Metrics } from "./metrics.ts";
@@ -72,8 +73,7 @@ export function createIngress(parts: IngressParts): Server {
     if (answer?.headersSent && !answer.shouldKeepAlive && answer.writableEnded) return;
     const isMidway = answer?.headersSent === true && !answer.writableFinished;
     if (!socket.writable || isMidway) return void socket.destroy();
-    const headers = Object.entries(dataOnlyHeaders).map(([name, value]) => `${name}: ${value}\r\n`);
-    endConnection(socket, `HTTP/1.1 ${line}\r\nConnection: close\r\n${headers.join("")}\r\n`);
+    endConnection(socket, `HTTP/1.1 ${line}\r\nConnection: close\r\n${dataOnlyHeaderLines}\r\n`);
   });
   return server;
 }

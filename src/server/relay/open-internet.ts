@@ -9,6 +9,7 @@ import { parseAuthority } from "./authority.ts";
 import { createIsPublic, createRanges, type IpRange, readIpRange } from "./ip-ranges.ts";
 import { ownNetworksReadEveryMs } from "./limits.ts";
 import type { Resolve } from "./resolve.ts";
+import { ipv4Text } from "./slots.ts";
 
 /** Resolves with a function that tells whether an address is allowed now. Never rejects. */
 export type OpenInternet = () => Promise<(address: string) => boolean>;
@@ -20,6 +21,8 @@ export interface OpenInternetParts {
    * its public address, so only these names lead to it.
    */
   readonly publicHosts: readonly string[];
+  /** With `--mesh-cidr`, a whole range leads to this machine, although no network interface has it. */
+  readonly addressing?: Addressing;
   readonly resolve: Resolve;
   /** Networks of this machine's interfaces, like `192.0.2.7/24`. Tests replace it. */
   readonly interfaceNetworks?: () => readonly string[];
@@ -46,6 +49,7 @@ export function createOpenInternet(parts: OpenInternetParts): OpenInternet {
     const ownAddresses = [...addressesOfHosts.values()].flat();
     const isOwn = createRanges([
       ...interfaceNetworks().flatMap(rangesOf),
+      ...meshRangesOf(parts.addressing),
       ...ownAddresses.map((address) => ({ address, bits: isIPv4(address) ? 32 : 128 })),
     ]);
     return (address) => isPublic(address) && !isOwn(address);
@@ -76,6 +80,12 @@ export function publicHostsOf({
     ...(addressing.mode === "hosts" ? [addressing.domain, `nara.${addressing.domain}`] : []),
   ];
 }
+
+const meshRangesOf = (addressing: Addressing | undefined): readonly IpRange[] => {
+  if (addressing?.mode !== "prefix") return [];
+  const { first, count } = addressing.prefix;
+  return [{ address: ipv4Text(first), bits: 32 - Math.log2(count) }];
+};
 
 const rangesOf = (text: string): readonly IpRange[] => {
   const read = readIpRange(text);

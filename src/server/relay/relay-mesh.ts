@@ -300,7 +300,12 @@ function createOutgoing(
     announced,
     openInternet:
       parts.openInternet ??
-      createOpenInternet({ nowMs, resolve, publicHosts: publicHostsOf(parts) }),
+      createOpenInternet({
+        nowMs,
+        resolve,
+        publicHosts: publicHostsOf(parts),
+        addressing: parts.addressing,
+      }),
     resolve,
     hint: createEgressHint(parts.log, parts.addressing),
   });

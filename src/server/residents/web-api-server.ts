@@ -11,6 +11,7 @@ import { maxListeners } from "../../nara/web-api/stream.ts";
 import { streamPath, type WebApi } from "../../nara/web-api/web-api.ts";
 import { shortRequestBytes } from "../../tunnel/whole-bodies.ts";
 import { type ClientCounter, createClientCounter, sharedPlaces } from "../entry/client-counter.ts";
+import { forbidRendering } from "../entry/data-only.ts";
 import {
   closeConnectionOf,
   closeWaitingAnswers,
@@ -30,7 +31,6 @@ import {
   tcpProbeAfterMs,
   webApiRequests,
 } from "../limits.ts";
-import { forbidRendering } from "../relay/answer-rules.ts";
 
 export interface WebApiServer {
   readonly port: number;

@@ -295,7 +295,9 @@ test("a body in chunks is refused at every entry, and what follows it is not rea
   });
   const head = "POST / HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n";
   for (const address of [web, api, mesh]) {
-    expect(statusOf(await sendRaw(address, head))).toBe("411");
+    const refusal = await sendRaw(address, head);
+    expect(statusOf(refusal)).toBe("411");
+    expect(refusal).toContain("content-security-policy: sandbox");
     const hidden = "GET / HTTP/1.1\r\nHost: a\r\n\r\n";
     await sendRaw(address, `${head}${"1\r\nx\r\n".repeat(10_000)}0\r\n\r\n${hidden}`);
   }
