@@ -42,6 +42,12 @@ test("messages that name this nara are never dropped while they need at most hal
   expect(keptOf([...aboutMe, ...ofOthers], 1_000)).toEqual(expect.arrayContaining(aboutMe));
 });
 
+test("if messages that name this nara need more than half of the room, others are still dropped first", () => {
+  const aboutMe = many(510, (n) => from("alice", n));
+  const ofOthers = many(480, (n) => from("eve", n));
+  expect(keptOf([...aboutMe, ...ofOthers], 1_000)).toEqual(expect.arrayContaining(aboutMe));
+});
+
 test("a flood mostly displaces its own group, whatever names it contains", () => {
   const newcomer = from("carol", 0, "hey-there");
   const ofBob = from("bob", 0, "newspaper");

@@ -6,8 +6,8 @@
  * The largest group loses every other message, until there is enough room. Messages of strangers
  * count double.
  *
- * Messages that name this nara are never dropped, unless they alone need more than half of the room.
- * Anybody can write any name into a message, so without this exception the inbox would have no limit.
+ * Messages that name this nara are dropped last, and only if they alone need more than half of the room.
+ * Anybody can write any name into a message, so an inbox that kept all of them would have no limit.
  * A flood mostly displaces messages of its own group, whatever names it contains.
  */
 import { maxFrameBytes } from "../base/limits.ts";
@@ -29,8 +29,8 @@ export const inboxLimits: InboxLimits = { messages: 5_000, characters: 2 * maxFr
  * selection.
  */
 const freedShare = 1 / 4;
-/** Messages that name this nara may keep this share of the room. */
-const shareOfOwnMessages = 1 / 2;
+/** Messages that do not name this nara keep this share of the room, so that a flood cannot displace all of them. */
+const shareForOthers = 1 / 4;
 
 export interface WaitingMessage {
   readonly kind: string;
@@ -53,7 +53,7 @@ export function findLeastUseful(
 ): ReadonlySet<number> {
   const dropped = findOutdated(waiting);
   const groups = divideIntoGroups(waiting, dropped, knownNames);
-  const own = groups.filter(({ namesMe }) => namesMe);
+  const aboutMe = groups.filter(({ namesMe }) => namesMe);
   const others = groups.filter(({ namesMe }) => !namesMe);
   const fitInto = (share: number, some: readonly Group[]): boolean => {
     const messages = some.reduce((sum, { positions }) => sum + positions.length, 0);
@@ -61,7 +61,7 @@ export function findLeastUseful(
     return messages <= limits.messages * share && characters <= limits.characters * share;
   };
   while (!fitInto(1 - freedShare, groups)) {
-    const candidates = fitInto(shareOfOwnMessages, own) ? others : own;
+    const candidates = fitInto(shareForOthers, others) ? aboutMe : others;
     const largest = candidates.reduce((one, other) => (sizeOf(other) > sizeOf(one) ? other : one));
     const { positions } = largest;
     for (const [index, position] of positions.entries()) if (index % 2 === 0) dropped.add(position);
