@@ -9,8 +9,8 @@ import { Notice } from "../notice.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { noticesTexts } from "../texts/en/notices.ts";
 
-/** @param props.loadAllViews resolves when the page has the code of all its views. */
-export const UpdateNotice = (props: { readonly loadAllViews: () => Promise<void> }) => {
+/** @param props.preloadViews resolves when the page has the code of all its views. */
+export const UpdateNotice = (props: { readonly preloadViews: () => Promise<void> }) => {
   const { client } = usePage();
   const texts = useTexts(noticesTexts);
   const [waiting, setWaiting] = createSignal<WaitingVersion>();
@@ -32,7 +32,8 @@ export const UpdateNotice = (props: { readonly loadAllViews: () => Promise<void>
     installServiceWorker(async (version) => {
       // If a tab loads a file while the old service worker stops, Chromium starts that one again, and
       // the new version has to wait.
-      await props.loadAllViews();
+      await props.preloadViews();
+      if (mounted.signal.aborted) return;
       setWaiting(version);
       if (version.isFoundAtStart) void update(version, true);
     }, mounted.signal);

@@ -8,17 +8,19 @@ export interface LastLooks {
 
 const key = "nara-tab:looks";
 
+/** Checked by hand, because valibot does not fit into the budget of the first paint. */
+const isLastLooks = (value: unknown): value is LastLooks => {
+  const { name, aura } = (value ?? {}) as Partial<LastLooks>;
+  return [name, aura?.primary, aura?.secondary].every((text) => typeof text === "string");
+};
+
 /** Undefined at the first start, if the stored text is damaged, and if the browser forbids storage. */
 export const readLastLooks = (page: {
   readonly localStorage: Pick<Storage, "getItem">;
 }): LastLooks | undefined => {
   try {
-    // Checked by hand, because valibot does not fit into the budget of the first paint.
-    const { name, aura } = JSON.parse(page.localStorage.getItem(key) ?? "{}");
-    const isValid = [name, aura?.primary, aura?.secondary].every(
-      (text) => typeof text === "string",
-    );
-    return isValid ? { name, aura } : undefined;
+    const stored: unknown = JSON.parse(page.localStorage.getItem(key) ?? "null");
+    return isLastLooks(stored) ? stored : undefined;
   } catch {
     return undefined;
   }

@@ -142,7 +142,7 @@ const PageWithSheet = (props: RouteSectionProps) => {
       <div class="dock">
         <div class="announcements">
           <InTurn>
-            <Announcements loadAllViews={preloadViews} />
+            <Announcements preloadViews={preloadViews} />
           </InTurn>
         </div>
         <InTurn>
