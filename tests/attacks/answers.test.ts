@@ -110,7 +110,7 @@ test("requests of many new keys are refused before those of a nara that is known
   expect((await get("/ping")).status).toBe(200);
 });
 
-test("one source with 900 keys cannot stop a nara from starting that is as new as they are", async () => {
+test("one source with 900 keys cannot block the start of an equally new nara", async () => {
   const carol = person("carol");
   const invented = Array.from({ length: 900 }, (_, count) => person(`invented-${count}`));
   [carol, ...invented].forEach(pinKeyOf);

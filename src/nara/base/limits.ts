@@ -65,12 +65,12 @@ export const maxCoordinateMs = 100_000;
 export const answeringMsPerS = 50;
 /**
  * How many milliseconds of such work a nara does without a pause after a quiet time. Four naras
- * with the longest memory that start at the same time, and find only this neighbour, need half of
- * it: 16 samples and 32 pages of 20 ms each. Go naras do not ask again after a refusal, so it must
- * be enough for them. The other half is reserved for naras that have been known for long
+ * with the longest memory that start at the same time, and find only this neighbour, need 4 s:
+ * 16 samples and 32 pages of 20 ms each. Go naras do not ask again after a refusal, so half of it must
+ * be enough for them and for what they must leave to others. The other half is reserved for naras that have been known for long
  * (mesh/endpoints/work-budget.ts).
  */
-export const maxAnsweringBurstMs = 8_000;
+export const maxAnsweringBurstMs = 10_000;
 /**
  * Callers whose share of that work is counted. A caller that is forgotten starts again at zero, but
  * the sum over all callers stays limited.

@@ -18,12 +18,11 @@ import { lookUpKeys } from "./endpoints/missing-keys.ts";
 import { peerQueryEndpoint } from "./endpoints/peer-query.ts";
 import { pingEndpoint } from "./endpoints/ping.ts";
 import { standingEndpoint } from "./endpoints/standing.ts";
-import type { Caller } from "./endpoints/work-budget.ts";
+import { type Caller, unnamedCaller } from "./endpoints/work-budget.ts";
 import { worldRelayEndpoint } from "./endpoints/world-relay.ts";
 import { createReplayGuard } from "./replays.ts";
 import { bodyTooLarge, emptyAnswer, notFound, textAnswer, tooBusy } from "./wire/answers.ts";
 import { dropReasons, nameHeader, signResponse, verifyRequest } from "./wire/auth.ts";
-import { sourceCodeOf } from "./wire/source.ts";
 import { cleanPath, parseTarget, type Target } from "./wire/target.ts";
 
 /** @returns a function that answers all requests of the mesh protocol */
@@ -96,7 +95,7 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
   ): Promise<MeshResponse> => {
     const { method, headers, body } = request;
     const claimed = headers.get(nameHeader) ?? "";
-    const source = sourceCodeOf(headers);
+    const { source } = unnamedCaller(headers);
     // Check the budget before verifying the signature, which takes time.
     const isKnown = keyring.keyOf(claimed) !== undefined;
     const earlyRefusal = isKnown
@@ -145,7 +144,7 @@ export function createMeshRouter(parts: EndpointParts): MeshHandler {
     if (isTooLarge(endpoint, request.body)) return bodyTooLarge();
     if (readsList(endpoint)) await request.waitForReadPermit?.();
     if (endpoint.cost !== "free") await clock.yieldToEventLoop();
-    const payer = { name: "", source: sourceCodeOf(request.headers) };
+    const payer = unnamedCaller(request.headers);
     const refusal = refusalFor(payer, endpoint, request.body);
     if (refusal !== undefined) return refusal;
     return runEndpoint(endpoint, request, target, "", payer);

@@ -16,8 +16,8 @@
 
 import type { MeshHandler } from "../base/mesh-transport.ts";
 import { goString } from "../codec/go-json.ts";
+import { unnamedCaller } from "../mesh/endpoints/work-budget.ts";
 import { jsonText, textAnswer, tooBusy } from "../mesh/wire/answers.ts";
-import { sourceCodeOf } from "../mesh/wire/source.ts";
 import { cleanPath, parseTarget } from "../mesh/wire/target.ts";
 import { inspectedBeliefRoutes } from "./inspected-beliefs.ts";
 import { inspectedEventRoutes } from "./inspected-events.ts";
@@ -72,7 +72,7 @@ export function createWebApi(parts: WebApiParts, otherwise: MeshHandler): WebApi
       const rest = path.slice(route.path.length);
       await parts.clock.yieldToEventLoop();
       // The route itself verifies the owner. All others need no name.
-      const caller = { name: "", source: sourceCodeOf(request.headers) };
+      const caller = unnamedCaller(request.headers);
       const retryAfterS = route.isForOwner === true ? undefined : workBudget.retryAfterS(caller);
       if (retryAfterS !== undefined) {
         parts.countDrop("rate_limited");

@@ -135,9 +135,9 @@ export interface EndpointParts {
    * sender. Undefined if this nara carries no postcards at the moment.
    *
    * @param sender the nara that has sent the postcard
-   * @param payer the name of {@link EndpointRequest.payer}
+   * @param payerName the name of {@link EndpointRequest.payer}
    */
   readonly carryPostcard?:
-    | ((postcard: Postcard, sender: string, payer: string) => Promise<Outcome<void>>)
+    | ((postcard: Postcard, sender: string, payerName: string) => Promise<Outcome<void>>)
     | undefined;
 }

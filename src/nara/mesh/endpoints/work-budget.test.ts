@@ -80,13 +80,39 @@ test.each([0, 24 * 7])(
   },
 );
 
-test("all callers without a proven name share one budget, and cannot use the one of known naras", () => {
+test("callers without a proven name share the budget of their source, and cannot use the one of known naras", () => {
   meet("newcomer");
   meet("regular", 24);
   askUntilRefused("");
   expect(budget.retryAfterS(callerNamed(""))).toBeGreaterThan(0);
   expect(budget.retryAfterS(callerNamed("newcomer"))).toBeUndefined();
   expect(askUntilRefused("regular", 30)).toBe(30);
+});
+
+test("four new naras at one source that start together get all their answers", () => {
+  const callers = ["a", "b", "c", "d"].map((name) => ({ name, source: "one machine" }));
+  // Go naras begin to ask half a minute after their hey_there.
+  for (const { name } of callers) meet(name, 0.5 / 60);
+  for (let count = 0; count < wakingAnswers; count++) {
+    for (const caller of callers) {
+      expect(budget.retryAfterS(caller)).toBeUndefined();
+      budget.spend(caller, answerMs);
+    }
+  }
+});
+
+test("answers that are paid in several parts leave no debt for others", async () => {
+  const keys = Array.from({ length: 100 }, (_, count) => `key ${count}`);
+  for (const name of keys) meet(name, 0.1);
+  for (let count = 0; count < 30_000; count++) {
+    const caller = { name: keys[count % keys.length] ?? "", source: "attacker" };
+    for (let asked = 0; asked < 3 && budget.retryAfterS(caller) === undefined; asked++) {
+      budget.spend(caller, 0.1);
+      budget.spend(caller, 1);
+    }
+    await clock.pass({ ms: 5 });
+  }
+  expect(budget.retryAfterS(callerNamed(""))).toBeUndefined();
 });
 
 test("work is refused if it takes more time than is left for this caller", () => {

@@ -6,16 +6,17 @@
  * | supply | who may use it |
  * |---|---|
  * | the open supply | everybody |
- * | the supply for acquaintances | a nara known for a minute may use 7 % of it, for an hour 40 %, for a day 70 %, for a week 89 %, for a month all |
+ * | the supply for acquaintances | a nara known for a minute may use 7 % of it, for an hour 40 %, for a day 70 %, for a week 89 %, for three weeks all |
  *
  * A caller gets an answer if one of the supplies has enough for the work and for a reserve. The
  * reserve is a quarter of what its key used in the last minutes. In the open supply, a quarter of what
- * its source used of that supply is added. In the other supply, the work for one start does not count. So:
+ * its source used of that supply is added. In the supply for acquaintances, a key's first second of work
+ * needs no reserve. So:
  *
  * - A few callers that send requests without end always leave a part of both supplies to others.
  * - A thousand keys at one source leave a part of the open supply to other sources.
  * - A thousand new keys at many sources can empty the open supply, but not the supply for acquaintances.
- * - A nara that starts is served before keys that came later, also if it has just had answers.
+ * - A nara gets that first second before keys that came later.
  * - Naras that have been known for long cannot use up the open supply, which new naras need.
  *
  * A reserve limits how much is answered at once. It hardly lowers the rate, so many honest naras can
@@ -23,7 +24,9 @@
  */
 import { setNewest } from "../../base/bounded-map.ts";
 import { answeringMsPerS, maxAnsweringBurstMs, maxCallers } from "../../base/limits.ts";
+import type { MeshHeaders } from "../../base/mesh-transport.ts";
 import type { Clock } from "../../base/ports.ts";
+import { sourceCodeOf } from "../wire/source.ts";
 
 export interface Caller {
   /** "" unless it is proven. */
@@ -31,6 +34,11 @@ export interface Caller {
   /** See wire/source.ts. */
   readonly source: string;
 }
+
+export const unnamedCaller = (headers: MeshHeaders): Caller => ({
+  name: "",
+  source: sourceCodeOf(headers),
+});
 
 export interface WorkBudget {
   /**
@@ -92,20 +100,20 @@ export function createWorkBudget({ clock, knownSinceMs }: WorkBudgetParts): Work
   const supplies = { open: full, acquaintances: full };
   /** The recent use of each name, in order of last use. */
   const usesOfNames = new Map<string, Amount>();
-  /** The same for each source. Only the open supply counts. */
+  /** The same for each source. It counts only work that the open supply has paid for. */
   const usesOfSources = new Map<string, Amount>();
 
   /** What each supply has for this caller. */
   const availableMs = ({ name, source }: Caller, nowMs: number) => {
     const sinceMs = knownSinceMs(name);
-    const reserveMs = sinceMs === undefined ? supplyMs : reservedForOlderMs(nowMs - sinceMs);
+    const keptForOlderMs = sinceMs === undefined ? supplyMs : reservedForOlderMs(nowMs - sinceMs);
     const ofNameMs = recentUseMs(usesOfNames.get(name), nowMs);
     const ofSourceMs = recentUseMs(usesOfSources.get(source), nowMs);
     return {
       open: leftMs(supplies.open, nowMs) - partToLeave * (ofNameMs + ofSourceMs),
       acquaintances:
         leftMs(supplies.acquaintances, nowMs) -
-        reserveMs -
+        keptForOlderMs -
         partToLeave * Math.max(0, ofNameMs - workForStartMs),
     };
   };
@@ -118,8 +126,7 @@ export function createWorkBudget({ clock, knownSinceMs }: WorkBudgetParts): Work
   const spend = (caller: Caller, workMs: number): void => {
     const nowMs = clock.monotonicMs();
     const { open, acquaintances } = availableMs(caller, nowMs);
-    // Callers that may use nothing of the supply for acquaintances always pay from the open one.
-    const supply = acquaintances > Math.max(0, open) ? "acquaintances" : "open";
+    const supply = acquaintances > open ? "acquaintances" : "open";
     supplies[supply] = { workMs: leftMs(supplies[supply], nowMs) - workMs, atMs: nowMs };
     const addUse = (uses: Map<string, Amount>, user: string): void => {
       const usedMs = recentUseMs(uses.get(user), nowMs) + workMs;

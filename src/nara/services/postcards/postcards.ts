@@ -76,10 +76,10 @@ export interface Postcards {
    * Receives a postcard from a peer (`EndpointParts.carryPostcard`).
    *
    * @param sender the nara that has sent the postcard
-   * @param payer the nara whose limit of postcards in a minute applies: the sender, or "" if
+   * @param payerName the nara whose limit of postcards in a minute applies: the sender, or "" if
    * somebody else may have sent the sender's signed headers again
    */
-  carry(card: Postcard, sender: string, payer: string): Promise<Outcome<void>>;
+  carry(card: Postcard, sender: string, payerName: string): Promise<Outcome<void>>;
   /**
    * Writes a postcard and sends it to its first carrier, because the owner asks for it. The
    * postcard may have come home before this resolves. A refusal is a sentence for people. Then the
@@ -196,19 +196,19 @@ export function createPostcards(parts: PostcardsParts): Postcards {
     const isWithinRate = createRateLimit(clock, maxSenders);
     const isWithinGroupRate = createRateLimit(clock, standingGroupCount);
 
-    const hasRoomFor = (card: Postcard, sender: string, payer: string): boolean => {
+    const hasRoomFor = (card: Postcard, sender: string, payerName: string): boolean => {
       // The originator signs nothing, so the first carrier may have invented the postcard.
       const firstSigner = hopsOf(card)[0]?.nara ?? sender;
       const group = standingGroupOf(nara.standing, [card.originator, firstSigner, sender]);
       // A sender has a limit for each group, so that free keys cannot use up that of an honest carrier.
-      if (!isWithinRate(`${group} ${payer}`, maxPostcardsOfSenderPerMinute)) return false;
+      if (!isWithinRate(`${group} ${payerName}`, maxPostcardsOfSenderPerMinute)) return false;
       return (
         card.originator === me || isWithinGroupRate(group, maxPostcardsOfGroupPerMinute[group])
       );
     };
 
-    const carry: Postcards["carry"] = async (card, sender, payer) => {
-      if (!hasRoomFor(card, sender, payer)) return refuse("too many postcards at once");
+    const carry: Postcards["carry"] = async (card, sender, payerName) => {
+      if (!hasRoomFor(card, sender, payerName)) return refuse("too many postcards at once");
       const arrived: Outcome<ReceivedPostcard> = await receive(nara, card, sender);
       if (!arrived.ok) return arrived;
       const signed = arrived.value.card;
