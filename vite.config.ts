@@ -30,6 +30,7 @@ const terse: Plugin = {
         booleans: false,
         sequences: false,
         conditionals: false,
+        if_return: false,
         lhs_constants: false,
       },
     });

@@ -17,7 +17,7 @@ import { recentEvents } from "../../src/nara/sync/recent.ts";
 import { eventSlice } from "../../src/nara/sync/slices.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { isImportantEnough, keepsSocial } from "../../src/nara/trust/personality-filter.ts";
-import { createSubjectLimiter } from "../../src/nara/trust/subject-limiter.ts";
+import { createSubjectLimiter, observationLimits } from "../../src/nara/trust/subject-limiter.ts";
 import {
   firstSeenOf,
   latestPingTo,
@@ -173,7 +173,7 @@ function repeat(
   isExact: boolean,
   expected?: readonly StepResult[],
 ): StepResult[] {
-  const limiter = createSubjectLimiter();
+  const limiter = createSubjectLimiter(observationLimits);
   const steps: StepResult[] = [];
   for (const op of ops) {
     const result = apply(op, told, model, limiter);

@@ -15,10 +15,11 @@ test("the limit applies to each subject, and starts again after the window", () 
 });
 
 test("only a limited number of subjects is remembered, the latest ones", () => {
-  const limiter = createSubjectLimiter(limits);
+  const counted = new Map<string, readonly number[]>();
+  const limiter = createSubjectLimiter(limits, counted);
   limiter.allow("bob", 0);
   limiter.allow("bob", 0);
   for (let index = 0; index < 1000; index++) limiter.allow(`ghost-${index}`, 0);
-  expect(limiter.size).toBe(3);
+  expect(counted.size).toBe(3);
   expect(limiter.allow("bob", 0)).toBe(true);
 });

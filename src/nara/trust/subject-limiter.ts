@@ -10,13 +10,6 @@ export interface SubjectLimiter {
    * it, if there are too many.
    */
   allow(subject: string, tS: number): boolean;
-  /**
-   * Forgets events that are older than `windowS` at `nowS`. Only the vectors need it, because a nara
-   * has a limit on subjects.
-   */
-  tidy(nowS: number): void;
-  /** Number of subjects for which events are counted. */
-  readonly size: number;
 }
 
 export interface SubjectLimits {
@@ -32,10 +25,11 @@ export interface SubjectLimits {
 /** Limits of the reference, which never applies them. The limit on subjects is an addition. */
 export const observationLimits: SubjectLimits = { events: 10, windowS: 300, subjects: 2000 };
 
-export function createSubjectLimiter(limits: SubjectLimits = observationLimits): SubjectLimiter {
-  const { events, windowS, subjects } = limits;
-  const counted = new Map<string, readonly number[]>();
-
+/** @param counted where it keeps the times of the counted events of each subject */
+export function createSubjectLimiter(
+  { events, windowS, subjects }: SubjectLimits,
+  counted = new Map<string, readonly number[]>(),
+): SubjectLimiter {
   return {
     allow(subject, tS) {
       // Later events count too. Otherwise a sender could avoid the limit with old dates.
@@ -43,16 +37,6 @@ export function createSubjectLimiter(limits: SubjectLimits = observationLimits):
       if (within.length >= events) return false;
       setNewest(counted, subject, [...within, tS], subjects);
       return true;
-    },
-    tidy(nowS) {
-      for (const [subject, times] of counted) {
-        const within = times.filter((tS) => tS >= nowS - windowS);
-        if (within.length === 0) counted.delete(subject);
-        else counted.set(subject, within);
-      }
-    },
-    get size() {
-      return counted.size;
     },
   };
 }

@@ -96,7 +96,7 @@ export function createRecovery(parts: RecoveryParts): Recovery {
     const reachableNames = (): readonly string[] =>
       reachableNeighbours(nara, parts.neighbours).map(({ name }) => name);
 
-    const isGuide = (name: string) => nara.mesh.guides().some((guide) => guide.name === name);
+    const { isGuide } = nara.standing;
     /** Ask guides first, because they are always online and answer quickly. */
     const guidesFirst = (one: string, other: string): number =>
       Number(isGuide(other)) - Number(isGuide(one));
