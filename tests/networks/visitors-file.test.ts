@@ -296,3 +296,31 @@ test("a resident with an old soul gets no stored life from a short run, because 
   const [alice] = await start();
   expect(alice?.runtime.standing.storedLifeOf("alice")).toBeUndefined();
 });
+
+test("a visitor that only connects again gets no time of a restart", async () => {
+  const { network, start, stop } = createServer();
+  const { clock, broker, crypto } = network;
+  const gopher = inventedNara("gopher", crypto);
+  const stayForMinutes = async (minutes: number): Promise<void> => {
+    await clock.pass({ seconds: 10 });
+    broker.inject("nara/plaza/hey_there", gopher.heyThere(clock.nowNs()));
+    for (let minute = 0; minute < minutes; minute++) {
+      await clock.pass({ minutes: 1 });
+      broker.inject("nara/plaza/social", gopher.signOfLife(clock.nowNs()));
+    }
+  };
+  await start();
+  await stayForMinutes(12);
+  await stop();
+  const secondRunS = Number(clock.nowNs() / 1_000_000_000n);
+  await start();
+  await stayForMinutes(2);
+  await stop();
+  const residents = await start();
+  await stayForMinutes(2);
+  for (const resident of residents) {
+    const life = resident.neighbour("gopher")?.life;
+    expect(life?.restarts).toBe(0);
+    expect(life?.lastRestartS).toBeLessThan(secondRunS);
+  }
+});

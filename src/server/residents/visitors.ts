@@ -152,9 +152,10 @@ export function createVisitors(parts: VisitorsParts): Visitors {
       for (const [name, visitor] of visitors) {
         const { event } = visitor;
         const lives = residents.flatMap((resident) => lifeWatchedBy(resident, visitor) ?? []);
+        const chaus = residents.flatMap(({ runtime }) => runtime.ledger.targeting("chau", name));
         visitors.set(name, {
           ...visitor,
-          life: lifeWithMostRestarts(visitor, lives) ?? visitor.life,
+          life: lifeWithMostRestarts(visitor, lives, chaus) ?? visitor.life,
         });
         const isHere = residents.some((resident) => resident.neighbour(name) !== undefined);
         if (event.tsNs < oldestNs && !isHere) visitors.delete(name);
@@ -172,11 +173,15 @@ export function createVisitors(parts: VisitorsParts): Visitors {
 function lifeWithMostRestarts(
   { event, life: earlier }: Visitor,
   lives: readonly LifeFacts[],
+  chaus: readonly SyncEvent[],
 ): LifeFacts | undefined {
   const [life] = lives.toSorted((one, other) => other.restarts - one.restarts);
   if (life === undefined || life.restarts < (earlier?.restarts ?? 0)) return undefined;
-  // `lastRestartS` moves to the latest hey_there, so that older chaus are not counted again.
-  const countedS = event.kind === "hey-there" ? secondsOf(event.tsNs) : 0;
-  const { startTimeS, restarts, lastRestartS } = life;
-  return { startTimeS, restarts, lastRestartS: Math.max(lastRestartS, countedS) };
+  const { startTimeS, restarts } = life;
+  const lastRestartS = Math.max(life.lastRestartS, earlier?.lastRestartS ?? 0);
+  // After a chau, `lastRestartS` moves to the latest hey_there, so that this chau is not counted again.
+  const hasReturned =
+    event.kind === "hey-there" &&
+    chaus.some(({ tsNs }) => secondsOf(tsNs) >= lastRestartS && tsNs < event.tsNs);
+  return { startTimeS, restarts, lastRestartS: hasReturned ? secondsOf(event.tsNs) : lastRestartS };
 }
