@@ -1,7 +1,14 @@
 import { expect, test } from "vitest";
 import { mistakesIn } from "./belief-mistakes.ts";
 
-const right = { Name: "ana", Online: "ONLINE", StartTime: 1000, LastRestart: 1000, Restarts: 0 };
+const right = {
+  Name: "ana",
+  Online: "ONLINE",
+  StartTime: 1000,
+  LastRestart: 1000,
+  Restarts: 0,
+  uptimeS: 1000,
+};
 const here = { sinceS: 1000, untilS: undefined };
 const gone = { sinceS: 1000, untilS: 1100 };
 
@@ -20,8 +27,9 @@ test("each mistake is found", () => {
   expect(mistakesIn(undefined, here, 1700)).toEqual([
     "not online, but it is here",
     "unknown start after ten minutes",
+    "wrong uptime (by more than a minute)",
   ]);
-  expect(mistakesIn({ ...right, Restarts: 1, StartTime: 1100 }, here, 1700)).toEqual([
+  expect(mistakesIn({ ...right, Restarts: 1, StartTime: 1100 }, here, 2000)).toEqual([
     "restarts that never happened",
     "wrong start (by more than a minute)",
   ]);

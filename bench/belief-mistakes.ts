@@ -21,6 +21,7 @@ export interface Mistakes {
     "missed restarts": number;
     "unknown start after ten minutes": number;
     "wrong start (by more than a minute)": number;
+    "wrong uptime (by more than a minute)": number;
   };
   /** `alice about bob: online, but it has left`, with the number of minutes. */
   readonly examples: Map<string, number>;
@@ -36,6 +37,7 @@ export const noMistakes = (): Mistakes => ({
     "missed restarts": 0,
     "unknown start after ten minutes": 0,
     "wrong start (by more than a minute)": 0,
+    "wrong uptime (by more than a minute)": 0,
   },
   examples: new Map(),
 });
@@ -57,7 +59,20 @@ const answer = v.object({
     }),
   ),
 });
-type Belief = v.InferOutput<typeof answer>["naras"][number];
+const uptimeAnswer = v.object({ total_uptime: v.number() });
+type Belief = v.InferOutput<typeof answer>["naras"][number] & { readonly uptimeS: number };
+
+/** What one nara believes about each nara that it lists. */
+async function fetchBeliefs(api: string): Promise<{ server: string; naras: readonly Belief[] }> {
+  const get = async (path: string): Promise<unknown> => (await fetch(`${api}${path}`)).json();
+  const { server, naras } = v.parse(answer, await get("/narae.json"));
+  const beliefs: Belief[] = [];
+  for (const listed of naras) {
+    const uptime = await get(`/api/inspector/uptime/${encodeURIComponent(listed.Name)}`);
+    beliefs.push({ ...listed, uptimeS: v.parse(uptimeAnswer, uptime).total_uptime });
+  }
+  return { server, naras: beliefs };
+}
 
 /**
  * Asks all naras with these web APIs, and counts their mistakes. They are present themselves since
@@ -68,9 +83,7 @@ export async function compareBeliefs(
   presences: Map<string, Presence>,
   mistakes: Mistakes,
 ): Promise<void> {
-  const answers = await Promise.all(
-    apis.map(async (api) => v.parse(answer, await (await fetch(`${api}/narae.json`)).json())),
-  );
+  const answers = await Promise.all(apis.map(fetchBeliefs));
   for (const { server, naras } of answers) {
     const own = naras.find(({ Name }) => Name === server);
     if (own !== undefined) presences.set(server, { sinceS: own.LastRestart, untilS: undefined });
@@ -111,6 +124,9 @@ export function mistakesIn(
     if (startS === 0) found.push("unknown start after ten minutes");
     else if (Math.abs(startS - bornS) > toleranceS)
       found.push("wrong start (by more than a minute)");
+    // The earlier stays of a nara that came back are not recorded.
+    if (earlier === undefined && Math.abs((belief?.uptimeS ?? 0) - (nowS - sinceS)) > toleranceS)
+      found.push("wrong uptime (by more than a minute)");
   }
   return found;
 }
