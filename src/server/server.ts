@@ -49,6 +49,7 @@ import { createEmbeddedNaras } from "./residents/embedded-naras.ts";
 import { createHeapGuard, watchHeap } from "./residents/heap-guard.ts";
 import { createLineFile } from "./residents/line-file.ts";
 import { createMemories } from "./residents/memories.ts";
+import { sendReportsOfEarlierNaras } from "./residents/old-reports.ts";
 import { withOutageLog } from "./residents/outage-log.ts";
 import { type ChosenResidents, chooseResidents } from "./residents/resident-souls.ts";
 import { createResidentUptimes } from "./residents/resident-uptimes.ts";
@@ -340,6 +341,9 @@ async function startWith(
     residents: residents.joined,
     reportSleep: () => uptimes.reportSleep(residents.joined()),
   });
+  const stopReportsOfEarlierNaras = hasOwnPlaza
+    ? undefined
+    : sendReportsOfEarlierNaras(clock, residents.joined);
   const writeStateFiles = async (): Promise<void> => {
     await sleepWatch.check();
     await Promise.all(
@@ -361,6 +365,7 @@ async function startWith(
     dump: () => memories.write(residents.joined()),
     stop: async () => {
       sleepWatch.stop();
+      stopReportsOfEarlierNaras?.();
       clearTimeout(firstWriteTimer);
       clearInterval(stateFilesTimer);
       await sleepWatch.check();

@@ -1,5 +1,6 @@
 /** What naras report about each other is true (docs/decisions/reports.md). */
 import { expect, test } from "vitest";
+import { nsOfS } from "../../src/nara/base/nanoseconds.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { decodeSyncEvent, newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
@@ -176,4 +177,35 @@ test("a nara does not count a restart from before its own start, which others ha
     if (event.ok) await alice.runtime.intake.take([event.value], { path: "zine", from: "carol" });
   }
   expect(recordOf(alice, "bob")).toMatchObject({ online: "ONLINE", restarts: 0 });
+});
+
+/**
+ * Alice joins a plaza where a nara of the reference has been for an hour, about which nobody has reported anything.
+ *
+ * @param heyThereAgesS how old its hey_theres are when Alice recovers them
+ * @returns the uptime that Alice believes after ten minutes
+ */
+async function uptimeOfEarlierNara(heyThereAgesS: readonly number[]): Promise<number> {
+  const crypto = createSimulatedCrypto();
+  const network = createNetwork({ crypto });
+  const { clock, broker } = network;
+  const old = inventedNara("old", crypto);
+  const recovered = heyThereAgesS.flatMap((ageS) => {
+    const event = decodeSyncEvent(fromUtf8(old.heyThere(clock.nowNs() - nsOfS(BigInt(ageS)))));
+    return event.ok ? [event.value] : [];
+  });
+  const alice = network.join("alice", { meshIp: "100.64.0.1" });
+  await Promise.all([alice.remember(recovered), clock.pass({ ms: 10 })]);
+  for (let minute = 0; minute < 10; minute++) {
+    broker.inject("nara/newspaper/old", old.newspaper("", 3600 + 60 * minute));
+    broker.inject("nara/plaza/social", old.signOfLife(clock.nowNs()));
+    await clock.pass({ minutes: 1 });
+  }
+  return alice.runtime.projections.uptimes.uptimeOf("old", nowS(network));
+}
+
+test("the uptime of a nara that was here first begins with its latest hey_there", async () => {
+  expect(await uptimeOfEarlierNara([3600])).toBe(3600 + 600);
+  // It may have been away before its second hey_there.
+  expect(await uptimeOfEarlierNara([86_400, 3600])).toBe(3600 + 600);
 });

@@ -7,18 +7,13 @@
 
 import { maxSyncEvents } from "../../nara/base/limits.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
-import { encodeSyncEvent } from "../../nara/events/sync-event.ts";
-import { oldestFirst } from "../../nara/events/time-order.ts";
-import type { Nara } from "../../nara/nara.ts";
-import { reachableNeighbours } from "../../nara/neighbours/reachable.ts";
 import {
   catchUpSourceCount,
   kindsFetchedAfterSleep,
 } from "../../nara/services/recovery/catch-up.ts";
 import { zineSpanNs } from "../../nara/sync/zine.ts";
 import { sleepCheckedEveryMs } from "../limits.ts";
-
-type SleepingResident = Pick<Nara, "name" | "runtime" | "neighbours">;
+import { outsidersOf, type ReportingResident, sendOldReports } from "./old-reports.ts";
 
 export interface SleepWatch {
   /** Checks now, so that no file is written with a sleep that nobody has noticed. Never rejects. */
@@ -30,7 +25,7 @@ export interface SleepWatchParts {
   readonly clock: Pick<Clock, "after">;
   /** True unless `--plaza` is given. If true, the whole network sleeps with the server. */
   readonly hasOwnPlaza: boolean;
-  residents(): readonly SleepingResident[];
+  residents(): readonly ReportingResident[];
   /** @returns when the sleep began, Unix nanoseconds; undefined if there was none since the last call */
   reportSleep(): Promise<bigint | undefined>;
 }
@@ -39,10 +34,6 @@ export interface SleepWatchParts {
 const askAfterSleepMs = 45_000;
 /** By then the residents have reported who came and left while they slept. */
 const tellAfterSleepMs = 180_000;
-/** Number of residents that send the reports. One is enough; the second covers a failed request. */
-const reportSenderCount = 2;
-const maxToldNaras = 100;
-const maxToldReports = 1000;
 
 export function watchForSleep({
   clock,
@@ -65,7 +56,7 @@ export function watchForSleep({
       clock.after(askAfterSleepMs, () => void askOthers(residents(), fromNs)),
       clock.after(tellAfterSleepMs, () => {
         missedFromNs = undefined;
-        void tellOthers(residents(), fromNs);
+        void sendOldReports(residents(), ({ tsNs }) => tsNs >= fromNs);
       }),
     ];
   };
@@ -86,20 +77,8 @@ export function watchForSleep({
   };
 }
 
-/** The naras outside of the server that a resident can call. The most recently seen come first. */
-function outsidersOf(
-  resident: SleepingResident,
-  residents: readonly SleepingResident[],
-): readonly string[] {
-  const residentNames = new Set(residents.map(({ name }) => name));
-  return reachableNeighbours(resident.runtime, resident)
-    .filter(({ name }) => !residentNames.has(name))
-    .sort((one, other) => other.life.lastSeenS - one.life.lastSeenS)
-    .map(({ name }) => name);
-}
-
 /** Never rejects. */
-async function askOthers(residents: readonly SleepingResident[], sinceNs: bigint): Promise<void> {
+async function askOthers(residents: readonly ReportingResident[], sinceNs: bigint): Promise<void> {
   for (const resident of residents) {
     const { mesh, intake } = resident.runtime;
     for (const name of outsidersOf(resident, residents).slice(0, catchUpSourceCount)) {
@@ -109,28 +88,6 @@ async function askOthers(residents: readonly SleepingResident[], sinceNs: bigint
         maxEvents: maxSyncEvents,
       });
       if (answer.ok) await intake.take(answer.value.events, { path: "sync", from: name });
-    }
-  }
-}
-
-/** Go naras never report that somebody came or left, so their uptimes depend on these reports. Never rejects. */
-async function tellOthers(residents: readonly SleepingResident[], sinceNs: bigint): Promise<void> {
-  const residentNames = new Set(residents.map(({ name }) => name));
-  for (const resident of residents.slice(0, reportSenderCount)) {
-    const { mesh, ledger } = resident.runtime;
-    const changes = [...ledger.ofKind("observation")].filter(
-      ({ id, tsNs, emitter, payload }) =>
-        tsNs >= sinceNs &&
-        payload.type === "status-change" &&
-        residentNames.has(emitter) &&
-        ledger.isTrusted(id),
-    );
-    const zine = oldestFirst(changes)
-      .slice(-maxToldReports)
-      .map((event) => ({ event, text: encodeSyncEvent(event) }));
-    if (zine.length === 0) continue;
-    for (const name of outsidersOf(resident, residents).slice(0, maxToldNaras)) {
-      await mesh.client.exchangeZine(name, zine);
     }
   }
 }

@@ -53,6 +53,8 @@ const zinesArrivedMs = 300_000;
 const startTogetherNs = 60_000_000_000n;
 /** No message is on its way for longer than this, and clocks differ less. */
 const maxTransitMs = 5_000;
+/** Others notice a restart at most this long after its hey_there. */
+const restartNoticedWithinS = 60;
 /** The reports of many naras are spread over this time. */
 const spreadMs = 30_000;
 /** In a new network, everybody reports about everybody without waiting. A crowd needs more time for that. */
@@ -223,6 +225,23 @@ export function createReports(
     )?.tsNs;
   };
 
+  /**
+   * Since when a nara has run that was here before this one, and about which nobody has reported a change:
+   * since its latest hey_there, or since its checkpoint. Undefined if the ledger lacks the start of this run.
+   */
+  const runningSinceNs = (name: string, { lastRestartS }: LifeRecord): bigint | undefined => {
+    const greetedNs = latestEventNs(state, "hey-there", name);
+    const firstS = firstEventS(name);
+    const isStartOfRun =
+      firstS > 0 &&
+      secondsOf(greetedNs) >= Math.max(firstS, lastRestartS - restartNoticedWithinS) &&
+      greetedNs > latestEventNs(state, "chau", name);
+    if (!isStartOfRun) return undefined;
+    // A checkpoint contains the whole second of its time.
+    const checkpointNs = checkpointNsOf(name);
+    return secondsOf(greetedNs) > secondsOf(checkpointNs) ? greetedNs : checkpointNs + nsPerS;
+  };
+
   const emitChange = (name: string, presence: OnlineState, atNs: bigint): void => {
     setNewest(reportedNs, name, atNs, maxNeighbours);
     emitObservation(
@@ -284,7 +303,8 @@ export function createReports(
     }
   };
 
-  const reportIfItCameOrLeft = ({ name, life: { online: presence } }: Neighbour): void => {
+  const reportIfItCameOrLeft = ({ name, life }: Neighbour): void => {
+    const presence = life.online;
     const latest = online.latestPresenceOf(name);
     // The missing detector reports naras that are missing.
     if (presence === "MISSING" || latest?.state !== presence) return;
@@ -301,7 +321,9 @@ export function createReports(
     // An old event does not prove that the neighbour has been online since then. It may have crashed.
     const isOld = clock.nowNs() - latest.tsNs > missingAfterNs;
     if (presence === "ONLINE" && isOld && !isSinceCheckpoint) return;
-    const atNs = isSinceCheckpoint ? checkpointNs + nsPerS : (returnedNs ?? latest.tsNs);
+    const sinceNs =
+      returnedNs ?? (changedNs === undefined ? runningSinceNs(name, life) : undefined);
+    const atNs = isSinceCheckpoint ? checkpointNs + nsPerS : (sinceNs ?? latest.tsNs);
     reportChange(name, presence, atNs);
   };
 
