@@ -30,7 +30,6 @@ const terse: Plugin = {
         booleans: false,
         sequences: false,
         conditionals: false,
-        if_return: false,
         lhs_constants: false,
       },
     });
