@@ -14,7 +14,7 @@ test("the first key for a name is pinned, and any other is refused and recorded"
   expect(keyring.pin("alice", "", "key-a")).toBe("known");
   expect(keyring.pin("alice", "", "key-m")).toBe("key_conflict");
   expect(keyring.keyOf("alice")).toBe("key-a");
-  expect(conflicts).toEqual([{ name: "alice", id: "", refusedKey: "key-m", times: 1 }]);
+  expect(conflicts).toEqual([{ name: "alice", times: 1 }]);
 });
 
 test("an id can be added later, and then belongs to its name and key", () => {

@@ -13,9 +13,6 @@ import { createClaimedIds, type IdOwner, maxIdLength } from "./claimed-ids.ts";
 
 export interface KeyConflict {
   readonly name: string;
-  readonly id: string;
-  /** The last refused key, base64. */
-  readonly refusedKey: string;
   readonly times: number;
 }
 
@@ -135,7 +132,8 @@ export function createKeyring(
 ): Keyring {
   const byName = new Map<string, PinnedKey>();
   const nameOfId = new Map<string, string>();
-  const conflicts = new Map<string, KeyConflict>();
+  /** The number of conflicts for each name. */
+  const conflicts = new Map<string, number>();
   const claimedIds = createClaimedIds(hasStanding);
   const voters = createClaimedIds(hasStanding);
   let guideNames: ReadonlySet<string> = new Set();
@@ -190,12 +188,11 @@ export function createKeyring(
     if (pin.id !== "") nameOfId.delete(pin.id);
   };
 
-  const noteConflict = (name: string, id: string, refusedKey: string): void => {
-    const earlier = conflicts.get(name);
-    if (earlier === undefined && conflicts.size >= maxConflicts) return;
-    const conflict = { name, id, refusedKey, times: (earlier?.times ?? 0) + 1 };
-    conflicts.set(name, conflict);
-    onConflict(conflict);
+  const noteConflict = (name: string): void => {
+    if (!conflicts.has(name) && conflicts.size >= maxConflicts) return;
+    const times = (conflicts.get(name) ?? 0) + 1;
+    conflicts.set(name, times);
+    onConflict({ name, times });
   };
 
   return {
@@ -224,7 +221,7 @@ export function createKeyring(
       const verdict = judge(name, id, publicKey, nameIsSigned);
       if (verdict === "too_many_neighbours") return verdict;
       if (verdict !== "pinned" && verdict !== "known") {
-        noteConflict(name, id, publicKey);
+        noteConflict(name);
         return verdict;
       }
       // Nobody has proved that the name belongs to its earlier key.
@@ -244,7 +241,7 @@ export function createKeyring(
       byName.set(name, pin);
       if (id === "" || id === pin.id) return verdict;
       if (pin.id !== "" || !winsId(id, publicKey)) {
-        noteConflict(name, id, publicKey);
+        noteConflict(name);
         return verdict;
       }
       const earlier = ownerOf(id);
@@ -255,7 +252,7 @@ export function createKeyring(
     },
     pinIntroduced(name, publicKey, introducer) {
       const verdict = judge(name, "", publicKey);
-      if (verdict === "key_conflict") noteConflict(name, "", publicKey);
+      if (verdict === "key_conflict") noteConflict(name);
       if (verdict === "known") {
         const pin = byName.get(name);
         if (pin !== undefined) pin.isNameProven = true;
@@ -287,7 +284,7 @@ export function createKeyring(
       if (pin?.publicKey === publicKey) pin.isNameProven = true;
     },
     isProven: (name) => byName.get(name)?.isNameProven === true,
-    conflictsOf: (name) => conflicts.get(name)?.times ?? 0,
+    conflictsOf: (name) => conflicts.get(name) ?? 0,
     forget,
     makeRoom(isNeeded) {
       if (byName.size < nearlyFullPins) return;
