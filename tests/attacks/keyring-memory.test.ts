@@ -1,22 +1,26 @@
 /** Messages that make the keyring keep more than its limits intend. */
 import { expect, test } from "vitest";
-import { createKeyring, maxIntroducedByOne } from "../../src/nara/trust/keyring.ts";
+import {
+  createKeyring,
+  type KeyConflict,
+  maxIntroducedByOne,
+} from "../../src/nara/trust/keyring.ts";
 import { alice, mallory } from "./attacked-nara.ts";
 
 const longId = "a".repeat(4000);
 
 test("a keyring keeps no long id, whether it is pinned or only claimed", () => {
-  const conflictIds: string[] = [];
+  const conflicts: KeyConflict[] = [];
   const keyring = createKeyring(
     alice,
     () => 0,
-    ({ id }) => conflictIds.push(id),
+    (conflict) => conflicts.push(conflict),
   );
   keyring.claimId(longId, mallory);
   keyring.pin(mallory.name, longId, mallory.publicKey);
   keyring.pin(alice.name, longId, mallory.publicKey);
   expect(keyring.ownersOfId(longId)).toEqual([]);
-  expect(conflictIds).toEqual([""]);
+  expect(conflicts).toEqual([{ name: alice.name, times: 1 }]);
 });
 
 test("a message that does not sign the name of its author frees no place for introduced names", () => {

@@ -183,9 +183,13 @@ test("a nara does not count a restart from before its own start, which others ha
  * Alice joins a plaza where a nara of the reference has been for an hour, about which nobody has reported anything.
  *
  * @param heyThereAgesS how old its hey_theres are when Alice recovers them
- * @returns the uptime that Alice believes after ten minutes
+ * @param aloneMinutes how long Alice has run when she first hears of it
+ * @returns the uptime that Alice believes ten minutes later
  */
-async function uptimeOfEarlierNara(heyThereAgesS: readonly number[]): Promise<number> {
+async function uptimeOfEarlierNara(
+  heyThereAgesS: readonly number[],
+  aloneMinutes = 0,
+): Promise<number> {
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto });
   const { clock, broker } = network;
@@ -195,6 +199,7 @@ async function uptimeOfEarlierNara(heyThereAgesS: readonly number[]): Promise<nu
     return event.ok ? [event.value] : [];
   });
   const alice = network.join("alice", { meshIp: "100.64.0.1" });
+  await clock.pass({ minutes: aloneMinutes });
   await Promise.all([alice.remember(recovered), clock.pass({ ms: 10 })]);
   for (let minute = 0; minute < 10; minute++) {
     broker.inject("nara/newspaper/old", old.newspaper("", 3600 + 60 * minute));
@@ -208,4 +213,10 @@ test("the uptime of a nara that was here first begins with its latest hey_there"
   expect(await uptimeOfEarlierNara([3600])).toBe(3600 + 600);
   // It may have been away before its second hey_there.
   expect(await uptimeOfEarlierNara([86_400, 3600])).toBe(3600 + 600);
+});
+
+test("a new key gets no uptime by dating its hey_there back", async () => {
+  const uptimeS = await uptimeOfEarlierNara([86_400], 6);
+  expect(uptimeS).toBeGreaterThan(0);
+  expect(uptimeS).toBeLessThanOrEqual(600);
 });

@@ -8,7 +8,7 @@
  *
  * Messages that name this nara are dropped last, and only if they alone need more than half of the room.
  * Anybody can write any name into a message, so an inbox that kept all of them would have no limit.
- * A flood mostly displaces messages of its own group, whatever names it contains.
+ * A flood mostly displaces messages of its own group. If it names this nara, all others keep a quarter of the room.
  */
 import { maxFrameBytes } from "../base/limits.ts";
 
