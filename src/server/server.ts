@@ -343,7 +343,7 @@ async function startWith(
   });
   const stopReportsOfEarlierNaras = hasOwnPlaza
     ? undefined
-    : sendReportsOfEarlierNaras(clock, residents.joined);
+    : sendReportsOfEarlierNaras({ ...fileParts, joined: residents.joined });
   const writeStateFiles = async (): Promise<void> => {
     await sleepWatch.check();
     await Promise.all(

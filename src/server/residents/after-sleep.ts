@@ -56,7 +56,10 @@ export function watchForSleep({
       clock.after(askAfterSleepMs, () => void askOthers(residents(), fromNs)),
       clock.after(tellAfterSleepMs, () => {
         missedFromNs = undefined;
-        void sendOldReports(residents(), ({ tsNs }) => tsNs >= fromNs);
+        void sendOldReports(
+          residents(),
+          ({ tsNs, payload }) => tsNs >= fromNs && payload.type === "status-change",
+        );
       }),
     ];
   };

@@ -9,6 +9,8 @@ import { encodeSyncEvent, type SyncEventOf } from "../../nara/events/sync-event.
 import { oldestFirst } from "../../nara/events/time-order.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { reachableNeighbours } from "../../nara/neighbours/reachable.ts";
+import { createEarlierRuns, type EarlierRunsParts } from "./earlier-runs.ts";
+import type { RememberingResident } from "./report-signer.ts";
 
 export type ReportingResident = Pick<Nara, "name" | "runtime" | "neighbours">;
 
@@ -22,25 +24,33 @@ const maxToldReports = 1000;
  */
 const earlierNarasSentAfterMs = [390_000, 900_000];
 
-/** Tells others since when the naras have been online that were on a remote plaza before the residents. */
-export function sendReportsOfEarlierNaras(
-  clock: Pick<Clock, "after" | "nowNs">,
-  residents: () => readonly ReportingResident[],
-): Cancel {
-  const startedNs = clock.nowNs();
-  // An earlier ONLINE is left out. Without the departure after it, others would count an absence as uptime.
-  const send = () =>
-    sendOldReports(residents(), ({ tsNs, payload: { subject } }, { runtime }) => {
+export interface EarlierNarasParts extends EarlierRunsParts {
+  readonly clock: Pick<Clock, "after">;
+  joined(): readonly (ReportingResident & RememberingResident)[];
+}
+
+/** Tells others about the lives of the naras that were on a remote plaza before the residents. */
+export function sendReportsOfEarlierNaras(parts: EarlierNarasParts): Cancel {
+  const { clock, startedNs, joined } = parts;
+  const signEarlierRuns = createEarlierRuns(parts);
+  const send = async (): Promise<void> => {
+    const [witness] = joined();
+    if (witness === undefined) return;
+    const reports = signEarlierRuns(witness);
+    await Promise.all(joined().map(({ remember }) => remember(reports)));
+    // Others know already of naras that have come or left since the start.
+    await sendOldReports(joined(), ({ payload: { subject } }, { runtime }) => {
       const { uptimes } = runtime.projections;
-      return tsNs < startedNs && uptimes.isUp(subject) && tsNs === uptimes.lastChangeNs(subject);
+      return uptimes.isUp(subject) && (uptimes.lastChangeNs(subject) ?? startedNs) < startedNs;
     });
+  };
   const timers = earlierNarasSentAfterMs.map((delayMs) => clock.after(delayMs, () => void send()));
   return () => {
     for (const cancel of timers) cancel();
   };
 }
 
-/** Sends the wanted status changes that residents have signed. Never rejects. */
+/** Sends the wanted reports that residents have signed. Never rejects. */
 export async function sendOldReports(
   residents: readonly ReportingResident[],
   isWanted: (report: SyncEventOf<"observation">, sender: ReportingResident) => boolean,
@@ -48,14 +58,13 @@ export async function sendOldReports(
   const residentNames = new Set(residents.map(({ name }) => name));
   for (const resident of residents.slice(0, reportSenderCount)) {
     const { mesh, ledger } = resident.runtime;
-    const changes = [...ledger.ofKind("observation")].filter(
+    const reports = [...ledger.ofKind("observation")].filter(
       (report) =>
-        report.payload.type === "status-change" &&
         residentNames.has(report.emitter) &&
         ledger.isTrusted(report.id) &&
         isWanted(report, resident),
     );
-    const zine = oldestFirst(changes)
+    const zine = oldestFirst(reports)
       .slice(-maxToldReports)
       .map((event) => ({ event, text: encodeSyncEvent(event) }));
     if (zine.length === 0) continue;
