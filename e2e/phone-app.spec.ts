@@ -133,7 +133,7 @@ test("a waiting update is installed when the only page starts", async () => {
       .evaluate(() => sessionStorage.getItem("loaded at take-over"))
       // A reload interrupts the question.
       .catch(() => null);
-  await expect.poll(loadedFiles, { timeout: 60_000 }).toContain("/settings-");
+  await expect.poll(loadedFiles, { timeout: 60_000 }).toMatch(/\/settings-\S+\.js/);
   const isWaiting = (): Promise<boolean> =>
     page
       .evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null)

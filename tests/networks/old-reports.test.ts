@@ -46,32 +46,42 @@ test("naras outside of the server learn since when earlier naras are online, but
   expect(received()).toEqual([true, false, false]);
 });
 
-/**
- * Three residents join a nara that ran for 200 s, was away for 100 s, and came back 300 s before them.
- *
- * @param reported what another nara had reported about it
- * @returns what they and a later outsider believe about it after twenty minutes
- */
-async function beliefsAboutRestartedNara(reported?: { readonly restart_num: bigint }) {
+interface EarlierLife {
+  /** The ages of its hey_theres and chaus in turns, when the residents start. It begins and ends with a hey_there. */
+  readonly agesS: readonly bigint[];
+  /** When the others first hear of it. */
+  readonly metInMinute?: number;
+  /** Whether the nara outside has reported 47 restarts of it. */
+  readonly isReported?: boolean;
+}
+
+/** @returns what three residents and a nara outside believe about a nara, twenty minutes after their start */
+async function beliefsAbout({ agesS, metInMinute = 1, isReported = false }: EarlierLife) {
   const crypto = createSimulatedCrypto();
   const { clock, broker, join } = createNetwork({ crypto });
   const startedNs = clock.nowNs();
-  const agoNs = (ageS: bigint): bigint => startedNs - nsOfS(ageS);
   const old = inventedNara("old", crypto);
-  const texts = [old.heyThere(agoNs(600n)), old.chau(agoNs(400n)), old.heyThere(agoNs(300n))];
-  const recovered = texts.flatMap((text) => {
+  const eventsOf = (text: Uint8Array) => {
     const event = decodeSyncEvent(fromUtf8(text));
     return event.ok ? [event.value] : [];
-  });
+  };
+  const recovered = agesS.flatMap((ageS, at) =>
+    eventsOf((at % 2 === 0 ? old.heyThere : old.chau)(startedNs - nsOfS(ageS))),
+  );
   const names = ["alice", "bob", "carol"];
   const residents = names.map((name, at) => join(name, { meshIp: `100.64.0.${at + 1}` }));
-  const outsider = join("gopher", { meshIp: "100.64.1.1" });
-  if (reported !== undefined) {
-    const fields = { observer: "gopher", subject: "old", type: "restart", importance: 3n };
-    const event = newSyncEvent("observation", agoNs(300n), {
-      ...fields,
-      ...reported,
+  const naras = [...residents, join("gopher", { meshIp: "100.64.1.1" })];
+  if (isReported) {
+    const fields = {
+      subject: "old",
+      type: "restart",
+      importance: 3n,
+      restart_num: 47n,
       start_time: 1_700_000_000n,
+    };
+    const event = newSyncEvent("observation", startedNs - nsOfS(300n), {
+      ...fields,
+      observer: "gopher",
     });
     recovered.push(signSyncEvent(event, "gopher", crypto.keyPair(seedOf("gopher of the seed"))));
   }
@@ -82,34 +92,41 @@ async function beliefsAboutRestartedNara(reported?: { readonly restart_num: bigi
     residents: names.map(identityOf),
     joined: () => residents,
   });
-  const naras = [...residents, outsider];
-  await clock.pass({ seconds: 30 });
-  await Promise.all([
-    ...naras.map((nara) => nara.remember(recovered)),
-    clock.pass({ seconds: 30 }),
-  ]);
-  for (let minute = 1; minute < 20; minute++) {
+  await clock.pass({ minutes: metInMinute });
+  const remembering = naras.map((nara) => nara.remember(recovered));
+  for (let minute = metInMinute; minute < 20; minute++) {
     broker.inject("nara/newspaper/old", old.newspaper("", 300 + 60 * minute));
     broker.inject("nara/plaza/social", old.signOfLife(clock.nowNs()));
-    await clock.pass({ minutes: 1 });
+    await Promise.all([...remembering, clock.pass({ minutes: 1 })]);
   }
+  const nowS = secondsOf(clock.nowNs());
   return naras.map((nara) => {
-    const { projections } = nara.runtime;
-    const { restarts, totalUptimeS } = projections.opinions.opinionOf(
-      "old",
-      secondsOf(clock.nowNs()),
-    );
+    const { restarts, totalUptimeS } = nara.runtime.projections.opinions.opinionOf("old", nowS);
     return { restarts, shownRestarts: nara.neighbour("old")?.life.restarts, totalUptimeS };
   });
 }
 
 test("a run that ended before the residents joined counts as uptime and as a restart", async () => {
   const truth = { restarts: 1, shownRestarts: 1, totalUptimeS: 200 + 300 + 1200 };
-  expect(await beliefsAboutRestartedNara()).toEqual(Array(4).fill(truth));
+  expect(await beliefsAbout({ agesS: [600n, 400n, 300n] })).toEqual(Array(4).fill(truth));
 });
 
-test("the residents report no restarts if others have counted them", async () => {
-  for (const belief of await beliefsAboutRestartedNara({ restart_num: 47n })) {
+test("of several short runs, all count as restarts and the last two as uptime", async () => {
+  const beliefs = await beliefsAbout({ agesS: [190n, 180n, 170n, 160n, 150n, 140n, 100n] });
+  const expected = { restarts: 3, shownRestarts: 3, totalUptimeS: 10 + 10 + 100 + 1200 };
+  expect(beliefs).toEqual(Array(4).fill(expected));
+});
+
+test("the residents report no restarts if a nara with standing has counted them", async () => {
+  for (const belief of await beliefsAbout({ agesS: [600n, 400n, 300n], isReported: true })) {
     expect(belief).toMatchObject({ restarts: 47, totalUptimeS: 200 + 300 + 1200 });
+  }
+});
+
+test("a key that comes late gets no earlier runs", async () => {
+  const beliefs = await beliefsAbout({ agesS: [30_000_000n, 200n, 60n], metInMinute: 7 });
+  for (const { restarts, totalUptimeS } of beliefs) {
+    expect(restarts).toBe(0);
+    expect(totalUptimeS).toBeLessThanOrEqual(60 + 1200);
   }
 });

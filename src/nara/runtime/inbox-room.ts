@@ -8,7 +8,7 @@
  *
  * Messages that name this nara are dropped last, and only if they alone need more than half of the room.
  * Anybody can write any name into a message, so an inbox that kept all of them would have no limit.
- * A flood mostly displaces messages of its own group. If it names this nara, all others keep a quarter of the room.
+ * A flood mostly displaces messages of its own group. If it names this nara, all others keep at most a quarter of the room.
  */
 import { maxFrameBytes } from "../base/limits.ts";
 
@@ -29,7 +29,7 @@ export const inboxLimits: InboxLimits = { messages: 5_000, characters: 2 * maxFr
  * selection.
  */
 const freedShare = 1 / 4;
-/** Messages that do not name this nara keep this share of the room, so that a flood cannot displace all of them. */
+/** Messages that do not name this nara are dropped only while they need more than this share of the room, so that a flood cannot displace all of them. */
 const shareForOthers = 1 / 4;
 
 export interface WaitingMessage {

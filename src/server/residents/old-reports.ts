@@ -9,7 +9,7 @@ import { encodeSyncEvent, type SyncEventOf } from "../../nara/events/sync-event.
 import { oldestFirst } from "../../nara/events/time-order.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { reachableNeighbours } from "../../nara/neighbours/reachable.ts";
-import { createEarlierRuns, type EarlierRunsParts } from "./earlier-runs.ts";
+import { createEarlierRuns, type EarlierRunsParts, upSinceBefore } from "./earlier-runs.ts";
 import type { RememberingResident } from "./report-signer.ts";
 
 export type ReportingResident = Pick<Nara, "name" | "runtime" | "neighbours">;
@@ -22,10 +22,10 @@ const maxToldReports = 1000;
  * Residents report the naras that were here before them after five minutes, and propose their first checkpoints
  * after eight. The second time is for reports that had to wait for their limit, or for a sign of life.
  */
-const earlierNarasSentAfterMs = [390_000, 900_000];
+const reportDelaysMs = [390_000, 900_000];
 
 export interface EarlierNarasParts extends EarlierRunsParts {
-  readonly clock: Pick<Clock, "after">;
+  readonly clock: Pick<Clock, "after" | "monotonicMs">;
   joined(): readonly (ReportingResident & RememberingResident)[];
 }
 
@@ -38,13 +38,12 @@ export function sendReportsOfEarlierNaras(parts: EarlierNarasParts): Cancel {
     if (witness === undefined) return;
     const reports = signEarlierRuns(witness);
     await Promise.all(joined().map(({ remember }) => remember(reports)));
-    // Others know already of naras that have come or left since the start.
-    await sendOldReports(joined(), ({ payload: { subject } }, { runtime }) => {
-      const { uptimes } = runtime.projections;
-      return uptimes.isUp(subject) && (uptimes.lastChangeNs(subject) ?? startedNs) < startedNs;
-    });
+    await sendOldReports(
+      joined(),
+      ({ payload }, sender) => upSinceBefore(startedNs, payload.subject, sender) !== undefined,
+    );
   };
-  const timers = earlierNarasSentAfterMs.map((delayMs) => clock.after(delayMs, () => void send()));
+  const timers = reportDelaysMs.map((delayMs) => clock.after(delayMs, () => void send()));
   return () => {
     for (const cancel of timers) cancel();
   };

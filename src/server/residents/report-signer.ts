@@ -16,8 +16,8 @@ export type RememberingResident = Pick<Nara, "remember" | "runtime">;
 /** Each function returns one event, or none if the server has no residents. */
 export interface ReportSigner {
   statusChange(subject: string, state: OnlineState, atNs: bigint): SyncEvent[];
-  /** Reports the last restart of this life. */
-  restart(subject: string, life: LifeFacts): SyncEvent[];
+  /** Reports the last restart of this life. By default, the event has the time of that restart. */
+  restart(subject: string, life: LifeFacts, atNs?: bigint): SyncEvent[];
 }
 
 /** @param residents the first one signs, because it is a guide if there are any */
@@ -40,8 +40,12 @@ export function createReportSigner(
   return {
     statusChange: (subject, state, atNs) =>
       sign(atNs, { subject, type: "status-change", importance: 2n, online_state: state }),
-    restart: (subject, { startTimeS, restarts, lastRestartS }) =>
-      sign(nsOfS(BigInt(lastRestartS)), {
+    restart: (
+      subject,
+      { startTimeS, restarts, lastRestartS },
+      atNs = nsOfS(BigInt(lastRestartS)),
+    ) =>
+      sign(atNs, {
         subject,
         type: "restart",
         importance: 3n,

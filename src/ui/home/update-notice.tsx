@@ -9,7 +9,7 @@ import { Notice } from "../notice.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { noticesTexts } from "../texts/en/notices.ts";
 
-/** @param props.preloadViews resolves when the page has the code of all its views. */
+/** @param props.preloadViews resolves when the page has tried to load the code of the views behind its first screen. */
 export const UpdateNotice = (props: { readonly preloadViews: () => Promise<void> }) => {
   const { client } = usePage();
   const texts = useTexts(noticesTexts);

@@ -226,8 +226,8 @@ export function createReports(
   };
 
   /**
-   * Since when a nara has run that was here before this one, and about which nobody has reported a change:
-   * since its latest hey_there, or since its checkpoint. Undefined if the ledger lacks the start of this run.
+   * The start of the present run of a nara that was here first: its latest hey_there, or the second after its
+   * checkpoint. It is used if nobody has reported a change. Undefined if the ledger lacks this start.
    */
   const runningSinceNs = (name: string, { lastRestartS }: LifeRecord): bigint | undefined => {
     const greetedNs = latestEventNs(state, "hey-there", name);
