@@ -47,8 +47,10 @@ test("naras outside of the server learn since when earlier naras are online, but
 });
 
 interface EarlierLife {
-  /** The ages of its hey_theres and chaus in turns, when the residents start. It begins and ends with a hey_there. */
+  /** The ages of its hey_theres and chaus in turns, when the residents start. */
   readonly agesS: readonly bigint[];
+  /** When it says hey_there again, if it was away. */
+  readonly returnsInMinute?: number;
   /** When the others first hear of it. */
   readonly metInMinute?: number;
   /** Whether the nara outside has reported 47 restarts of it. */
@@ -56,7 +58,12 @@ interface EarlierLife {
 }
 
 /** @returns what three residents and a nara outside believe about a nara, twenty minutes after their start */
-async function beliefsAbout({ agesS, metInMinute = 1, isReported = false }: EarlierLife) {
+async function beliefsAbout({
+  agesS,
+  metInMinute = 1,
+  returnsInMinute,
+  isReported = false,
+}: EarlierLife) {
   const crypto = createSimulatedCrypto();
   const { clock, broker, join } = createNetwork({ crypto });
   const startedNs = clock.nowNs();
@@ -95,8 +102,12 @@ async function beliefsAbout({ agesS, metInMinute = 1, isReported = false }: Earl
   await clock.pass({ minutes: metInMinute });
   const remembering = naras.map((nara) => nara.remember(recovered));
   for (let minute = metInMinute; minute < 20; minute++) {
-    broker.inject("nara/newspaper/old", old.newspaper("", 300 + 60 * minute));
-    broker.inject("nara/plaza/social", old.signOfLife(clock.nowNs()));
+    if (minute === returnsInMinute)
+      broker.inject("nara/plaza/hey_there", old.heyThere(clock.nowNs()));
+    if (minute >= (returnsInMinute ?? 0)) {
+      broker.inject("nara/newspaper/old", old.newspaper("", 300 + 60 * minute));
+      broker.inject("nara/plaza/social", old.signOfLife(clock.nowNs()));
+    }
     await Promise.all([...remembering, clock.pass({ minutes: 1 })]);
   }
   const nowS = secondsOf(clock.nowNs());
@@ -129,4 +140,10 @@ test("a key that comes late gets no earlier runs", async () => {
     expect(restarts).toBe(0);
     expect(totalUptimeS).toBeLessThanOrEqual(60 + 1200);
   }
+});
+
+test("a nara that is away when the residents join keeps its earlier run, and its return is a restart", async () => {
+  const truth = { restarts: 1, shownRestarts: 1, totalUptimeS: 200 + 1200 - 180 };
+  const beliefs = await beliefsAbout({ agesS: [300n, 100n], returnsInMinute: 3 });
+  expect(beliefs).toEqual(Array(4).fill(truth));
 });

@@ -1,11 +1,11 @@
 /**
- * Reports the runs of other naras that ended before the residents joined a remote plaza. Go naras report no
+ * Reports the runs of other naras that began before the residents joined a remote plaza. Go naras report no
  * departures, and no restarts of a nara whose start they do not know. But its own hey_theres and chaus show
  * both (docs/decisions/reports.md).
  */
 import { secondsOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock, Crypto } from "../../nara/base/ports.ts";
-import type { SyncEvent } from "../../nara/events/sync-event.ts";
+import type { SyncEvent, SyncEventOf } from "../../nara/events/sync-event.ts";
 import { oldestFirst } from "../../nara/events/time-order.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { createReportSigner, type WithRuntime } from "./report-signer.ts";
@@ -27,79 +27,106 @@ const maxNaras = 100;
 /** Start times that differ by less are the same (docs/protocol/events-and-ledger.md, consensus.go). */
 const sameStartWithinS = 60;
 
-/** Since when a nara has been online, by the reports that a resident has; undefined unless that is before `limitNs`. */
-export function upSinceBefore(
-  limitNs: bigint,
-  name: string,
-  { runtime }: WithRuntime,
-): bigint | undefined {
-  const { uptimes } = runtime.projections;
-  const sinceNs = uptimes.isUp(name) ? uptimes.lastChangeNs(name) : undefined;
-  return sinceNs !== undefined && sinceNs < limitNs ? sinceNs : undefined;
+export interface EarlierRuns {
+  /** Signs the reports that the ledger of a resident lacks. */
+  sign(witness: WithRuntime): readonly SyncEvent[];
+  /** Whether `sign` has returned reports about this nara. */
+  hasReported(name: string): boolean;
 }
 
-/** @returns a function that signs the reports which the ledger of a resident lacks */
-export function createEarlierRuns({
-  residents,
-  clock,
-  crypto,
-  startedNs,
-}: EarlierRunsParts): (witness: WithRuntime) => readonly SyncEvent[] {
+export function createEarlierRuns(parts: EarlierRunsParts): EarlierRuns {
+  const { residents, clock, crypto, startedNs } = parts;
   const signer = createReportSigner(residents, crypto);
   // Naras believe a number of restarts if two others report it.
   const restartSigners = residents
     .slice(-2)
     .map((resident) => createReportSigner([resident], crypto));
   const metAllAtMs = clock.monotonicMs() + metAllAfterMs;
+  const reportedNames = new Set<string>();
 
-  const reportsAbout = (name: string, { runtime }: WithRuntime): readonly SyncEvent[] => {
-    const { ledger, keyring, projections } = runtime;
-    const sinceNs = upSinceBefore(startedNs, name, { runtime });
-    if (sinceNs === undefined || (keyring.pinnedAtMs(name) ?? Infinity) > metAllAtMs) return [];
-    const observations = ledger
-      .targeting("observation", name)
-      .filter(({ id }) => ledger.isTrusted(id));
-    const hasEarlierChange = observations.some(
-      ({ tsNs, payload }) => payload.type === "status-change" && tsNs < sinceNs,
+  /** The runs that ended with a chau before the first change that anybody has reported. */
+  const reportsOfRuns = ({ name, presence, observations }: PastOfNara): readonly SyncEvent[] => {
+    const firstChange = observations.find(({ payload }) => payload.type === "status-change");
+    const unreported = presence.filter(
+      ({ tsNs }) => firstChange === undefined || tsNs < firstChange.tsNs,
     );
-    if (hasEarlierChange || projections.uptimes.checkpointOf(name) !== undefined) return [];
-
-    const events = oldestFirst([
-      ...ledger.targeting("hey-there", name),
-      ...ledger.targeting("chau", name),
-    ]).filter(({ tsNs }) => tsNs < sinceNs);
-    const runs = events.flatMap(({ kind, tsNs }, at) => {
-      const next = events[at + 1];
-      return kind === "hey-there" && next?.kind === "chau" ? [[tsNs, next.tsNs] as const] : [];
-    });
-    const changes = runs
+    return pairsIn(unreported, "hey-there", "chau")
       .slice(-maxRuns)
-      .flatMap(([fromNs, toNs]) => [
-        ...signer.statusChange(name, "ONLINE", fromNs),
-        ...signer.statusChange(name, "OFFLINE", toNs),
+      .flatMap(([heyThere, chau]) => [
+        ...signer.statusChange(name, "ONLINE", heyThere.tsNs),
+        ...signer.statusChange(name, "OFFLINE", chau.tsNs),
       ]);
+  };
 
-    const startTimeS = secondsOf(events[0]?.tsNs ?? sinceNs);
+  const reportsOfRestarts = ({
+    name,
+    presence,
+    observations,
+  }: PastOfNara): readonly SyncEvent[] => {
+    const [first] = presence;
+    const returns = pairsIn(presence, "chau", "hey-there");
+    const returnedNs = returns.at(-1)?.[1].tsNs;
+    if (first?.kind !== "hey-there" || returnedNs === undefined) return [];
+    const startTimeS = secondsOf(first.tsNs);
     const othersKnowMore = observations.some(
       ({ payload: { type, start_time } }) =>
         type === "restart" || (start_time > 0n && start_time < startTimeS - sameStartWithinS),
     );
-    if (runs.length === 0 || othersKnowMore) return changes;
-    const life = { startTimeS, restarts: runs.length, lastRestartS: secondsOf(sinceNs) };
+    if (othersKnowMore) return [];
+    const life = { startTimeS, restarts: returns.length, lastRestartS: secondsOf(returnedNs) };
     // With the same time, the two reports would be one event.
-    const restarts = restartSigners.flatMap(({ restart }, at) =>
-      restart(name, life, sinceNs + BigInt(at)),
+    return restartSigners.flatMap(({ restart }, at) =>
+      restart(name, life, returnedNs + BigInt(at)),
     );
-    return [...changes, ...restarts];
   };
 
-  return (witness) => {
-    const reports: (readonly SyncEvent[])[] = [];
-    for (const name of witness.runtime.projections.online.names()) {
-      if (reports.length === maxNaras) break;
-      const about = reportsAbout(name, witness);
-      if (about.length > 0) reports.push(about);
-    }
-    return reports.flat();
+  /** Undefined unless the nara was here first, and neither a checkpoint nor a file of the server has its past. */
+  const pastOf = (name: string, { runtime }: WithRuntime): PastOfNara | undefined => {
+    const { ledger, keyring, projections, standing } = runtime;
+    const isKnown =
+      residents.some((resident) => resident.name === name) ||
+      standing.storedLifeOf(name) !== undefined ||
+      projections.uptimes.checkpointOf(name) !== undefined;
+    if (isKnown || (keyring.pinnedAtMs(name) ?? Infinity) > metAllAtMs) return undefined;
+    const presence = oldestFirst([
+      ...ledger.targeting("hey-there", name),
+      ...ledger.targeting("chau", name),
+    ]);
+    if ((presence[0]?.tsNs ?? startedNs) >= startedNs) return undefined;
+    const trusted = ledger.targeting("observation", name).filter(({ id }) => ledger.isTrusted(id));
+    return { name, presence, observations: oldestFirst(trusted) };
+  };
+
+  return {
+    hasReported: (name) => reportedNames.has(name),
+    sign: (witness) =>
+      witness.runtime.projections.online.names().flatMap((name) => {
+        const isNew = !reportedNames.has(name);
+        const past = isNew && reportedNames.size >= maxNaras ? undefined : pastOf(name, witness);
+        if (past === undefined) return [];
+        const reports = [...(isNew ? reportsOfRuns(past) : []), ...reportsOfRestarts(past)];
+        if (reports.length > 0) reportedNames.add(name);
+        return reports;
+      }),
   };
 }
+
+/** The lists have the oldest event first. */
+interface PastOfNara {
+  readonly name: string;
+  /** Its own hey_theres and chaus. */
+  readonly presence: readonly SyncEvent[];
+  /** The trusted reports about it. */
+  readonly observations: readonly SyncEventOf<"observation">[];
+}
+
+/** Each event of one kind that is directly followed by one of the other kind, together with that one. */
+const pairsIn = (
+  events: readonly SyncEvent[],
+  kind: SyncEvent["kind"],
+  nextKind: SyncEvent["kind"],
+) =>
+  events.flatMap((event, at) => {
+    const next = events[at + 1];
+    return event.kind === kind && next?.kind === nextKind ? [[event, next] as const] : [];
+  });

@@ -9,7 +9,7 @@ import { encodeSyncEvent, type SyncEventOf } from "../../nara/events/sync-event.
 import { oldestFirst } from "../../nara/events/time-order.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { reachableNeighbours } from "../../nara/neighbours/reachable.ts";
-import { createEarlierRuns, type EarlierRunsParts, upSinceBefore } from "./earlier-runs.ts";
+import { createEarlierRuns, type EarlierRunsParts } from "./earlier-runs.ts";
 import type { RememberingResident } from "./report-signer.ts";
 
 export type ReportingResident = Pick<Nara, "name" | "runtime" | "neighbours">;
@@ -20,9 +20,9 @@ const maxToldNaras = 100;
 const maxToldReports = 1000;
 /**
  * Residents report the naras that were here before them after five minutes, and propose their first checkpoints
- * after eight. The second time is for reports that had to wait for their limit, or for a sign of life.
+ * after eight. After nine they have reported start times. The last time is for reports that had to wait.
  */
-const reportDelaysMs = [390_000, 900_000];
+const reportDelaysMs = [390_000, 570_000, 900_000];
 
 export interface EarlierNarasParts extends EarlierRunsParts {
   readonly clock: Pick<Clock, "after" | "monotonicMs">;
@@ -32,16 +32,18 @@ export interface EarlierNarasParts extends EarlierRunsParts {
 /** Tells others about the lives of the naras that were on a remote plaza before the residents. */
 export function sendReportsOfEarlierNaras(parts: EarlierNarasParts): Cancel {
   const { clock, startedNs, joined } = parts;
-  const signEarlierRuns = createEarlierRuns(parts);
+  const earlierRuns = createEarlierRuns(parts);
   const send = async (): Promise<void> => {
     const [witness] = joined();
     if (witness === undefined) return;
-    const reports = signEarlierRuns(witness);
+    const reports = earlierRuns.sign(witness);
     await Promise.all(joined().map(({ remember }) => remember(reports)));
-    await sendOldReports(
-      joined(),
-      ({ payload }, sender) => upSinceBefore(startedNs, payload.subject, sender) !== undefined,
-    );
+    await sendOldReports(joined(), ({ payload: { type, subject } }, { runtime }) => {
+      const { uptimes } = runtime.projections;
+      const isUpSinceBefore =
+        uptimes.isUp(subject) && (uptimes.lastChangeNs(subject) ?? startedNs) < startedNs;
+      return type === "first-seen" || isUpSinceBefore || earlierRuns.hasReported(subject);
+    });
   };
   const timers = reportDelaysMs.map((delayMs) => clock.after(delayMs, () => void send()));
   return () => {
