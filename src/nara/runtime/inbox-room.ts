@@ -29,7 +29,10 @@ export const inboxLimits: InboxLimits = { messages: 5_000, characters: 2 * maxFr
  * selection.
  */
 const freedShare = 1 / 4;
-/** Messages that do not name this nara are dropped only while they need more than this share of the room, so that a flood cannot displace all of them. */
+/**
+ * Messages that do not name this nara are dropped only while they need more than this share of the room.
+ * So a flood that names this nara cannot displace all of them.
+ */
 const shareForOthers = 1 / 4;
 
 export interface WaitingMessage {
