@@ -81,7 +81,13 @@ export function seenAlive(
     booting: receiver.booting,
     opinion: receiver.opinion,
   });
-  const noticedRestarts = isAbsent(author.life) ? marked.life.restarts : author.noticedRestarts;
+  // The count before this return may come from a howdy. Reports must still be able to correct that part.
+  const noticedRestarts = isAbsent(author.life)
+    ? Math.min(
+        marked.life.restarts,
+        Math.max(receiver.opinion.restarts, author.noticedRestarts) + 1,
+      )
+    : author.noticedRestarts;
   return {
     neighbour: marked.isKnown ? { ...author, life: marked.life, noticedRestarts } : undefined,
     buzz: marked.buzz,
