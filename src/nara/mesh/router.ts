@@ -18,11 +18,11 @@ import { lookUpKeys } from "./endpoints/missing-keys.ts";
 import { peerQueryEndpoint } from "./endpoints/peer-query.ts";
 import { pingEndpoint } from "./endpoints/ping.ts";
 import { standingEndpoint } from "./endpoints/standing.ts";
-import { type Caller, unnamedCaller } from "./endpoints/work-budget.ts";
 import { worldRelayEndpoint } from "./endpoints/world-relay.ts";
 import { createReplayGuard } from "./replays.ts";
 import { bodyTooLarge, emptyAnswer, notFound, textAnswer, tooBusy } from "./wire/answers.ts";
 import { dropReasons, nameHeader, signResponse, verifyRequest } from "./wire/auth.ts";
+import { type Caller, unnamedCaller } from "./wire/source.ts";
 import { cleanPath, parseTarget, type Target } from "./wire/target.ts";
 
 /** @returns a function that answers all requests of the mesh protocol */

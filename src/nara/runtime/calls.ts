@@ -7,7 +7,7 @@ import type { Cancel, Clock } from "../base/ports.ts";
 import type { Message } from "./message.ts";
 
 export type CallRefusal =
-  | { readonly type: "timed-out"; readonly afterMs: number }
+  | { readonly type: "timed-out" }
   | { readonly type: "not-sent"; readonly why: string }
   | { readonly type: "stopped" };
 
@@ -44,9 +44,7 @@ export function createCalls(clock: Clock): Calls {
   return {
     expect: (id, toId, timeoutMs) =>
       new Promise((resolve) => {
-        const stopTimer = clock.after(timeoutMs, () =>
-          settle(id, refuse({ type: "timed-out", afterMs: timeoutMs })),
-        );
+        const stopTimer = clock.after(timeoutMs, () => settle(id, refuse({ type: "timed-out" })));
         pending.set(id, { toId, settle: resolve, stopTimer });
       }),
     answer(message) {

@@ -140,7 +140,7 @@ test("a call without an answer times out, and one that cannot be sent contains t
   };
   await calling().clock.advance(30_000);
   calling({ send: async () => "no address" });
-  expect(await asked[0]).toEqual({ ok: false, refusal: { type: "timed-out", afterMs: 30_000 } });
+  expect(await asked[0]).toEqual({ ok: false, refusal: { type: "timed-out" } });
   expect(await asked[1]).toEqual({ ok: false, refusal: { type: "not-sent", why: "no address" } });
 });
 

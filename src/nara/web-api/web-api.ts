@@ -16,8 +16,8 @@
 
 import type { MeshHandler } from "../base/mesh-transport.ts";
 import { goString } from "../codec/go-json.ts";
-import { unnamedCaller } from "../mesh/endpoints/work-budget.ts";
 import { jsonText, textAnswer, tooBusy } from "../mesh/wire/answers.ts";
+import { unnamedCaller } from "../mesh/wire/source.ts";
 import { cleanPath, parseTarget } from "../mesh/wire/target.ts";
 import { inspectedBeliefRoutes } from "./inspected-beliefs.ts";
 import { inspectedEventRoutes } from "./inspected-events.ts";

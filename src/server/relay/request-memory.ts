@@ -7,7 +7,7 @@ import type { MeshHandler, MeshRequest } from "../../nara/base/mesh-transport.ts
 import type { Clock } from "../../nara/base/ports.ts";
 import { createRateLimit } from "../../nara/base/rate-limit.ts";
 import { textAnswer } from "../../nara/mesh/wire/answers.ts";
-import { sourceCodeOf } from "../../nara/mesh/wire/source.ts";
+import { unnamedCaller } from "../../nara/mesh/wire/source.ts";
 import { createByteLimit } from "./byte-limit.ts";
 import type { ResidentMemoryLimits } from "./limits.ts";
 import { createReadPermitsOfSource, type TakeReadPermit } from "./read-permits.ts";
@@ -60,7 +60,7 @@ export function createRequestLimit(
 
   return (handler, isCancelled = () => false) =>
     async (request) => {
-      const source = sourceCodeOf(request.headers);
+      const { source } = unnamedCaller(request.headers);
       const use = sources.get(source) ?? {
         bytes: 0,
         takeReadPermit: createReadPermitsOfSource(limits),

@@ -14,7 +14,8 @@ import type { Keyring } from "../../trust/keyring.ts";
 import type { GuideReport } from "../../trust/standing.ts";
 import type { Postcard } from "../wire/postcard.ts";
 import type { MeshPath } from "../wire/requests.ts";
-import type { Caller, WorkBudget } from "./work-budget.ts";
+import type { Caller } from "../wire/source.ts";
+import type { WorkBudget } from "./work-budget.ts";
 
 export type CreateEndpoint = (parts: EndpointParts) => Endpoint;
 

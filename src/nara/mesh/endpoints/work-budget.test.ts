@@ -1,7 +1,8 @@
 import { beforeEach, expect, test } from "vitest";
 import { maxAnsweringBurstMs } from "../../base/limits.ts";
 import { createVirtualClock, type VirtualClock } from "../../testing/virtual-clock.ts";
-import { type Caller, createWorkBudget, type WorkBudget } from "./work-budget.ts";
+import type { Caller } from "../wire/source.ts";
+import { createWorkBudget, type WorkBudget } from "./work-budget.ts";
 
 const hourMs = 3_600_000;
 /** One answer. */

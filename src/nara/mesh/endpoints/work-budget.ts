@@ -24,21 +24,8 @@
  */
 import { setNewest } from "../../base/bounded-map.ts";
 import { answeringMsPerS, maxAnsweringBurstMs, maxCallers } from "../../base/limits.ts";
-import type { MeshHeaders } from "../../base/mesh-transport.ts";
 import type { Clock } from "../../base/ports.ts";
-import { sourceCodeOf } from "../wire/source.ts";
-
-export interface Caller {
-  /** "" unless it is proven. */
-  readonly name: string;
-  /** See wire/source.ts. */
-  readonly source: string;
-}
-
-export const unnamedCaller = (headers: MeshHeaders): Caller => ({
-  name: "",
-  source: sourceCodeOf(headers),
-});
+import type { Caller } from "../wire/source.ts";
 
 export interface WorkBudget {
   /**

@@ -7,4 +7,15 @@ import type { MeshHeaders } from "../../base/mesh-transport.ts";
 /** Its value is a code, so that naras do not learn the addresses of callers. */
 export const sourceHeader = "x-nara-source";
 
-export const sourceCodeOf = (headers: MeshHeaders): string => headers.get(sourceHeader) ?? "";
+/** To whom the work for an answer is counted (endpoints/work-budget.ts). */
+export interface Caller {
+  /** "" unless it is proven. */
+  readonly name: string;
+  /** The value of the header; "" if there is none. */
+  readonly source: string;
+}
+
+export const unnamedCaller = (headers: MeshHeaders): Caller => ({
+  name: "",
+  source: headers.get(sourceHeader) ?? "",
+});
