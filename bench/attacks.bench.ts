@@ -55,10 +55,12 @@ try {
     meshPorts: [...addresses.values()].map((address) => Number(address.split(":").at(-1))),
   });
   const pageLoadMs: number[] = [];
-  const endMs = performance.now() + minutes * 60_000;
+  const beganMs = performance.now();
+  const endMs = beganMs + minutes * 60_000;
   for (let round = 1; performance.now() < endMs; round++) {
     pageLoadMs.push(await measurePageLoadMs());
-    if (round % 30 === 0) printProcessState(`after ${Math.round(round / 30)} half minutes`, server);
+    const elapsedS = Math.round((performance.now() - beganMs) / 1000);
+    if (round % 30 === 0) printProcessState(`after ${elapsedS} s`, server);
     await pause(1_000);
   }
   attacks.stop();
