@@ -25,7 +25,7 @@ export interface SubjectLimits {
 /** Limits of the reference, which never applies them. The limit on subjects is an addition. */
 export const observationLimits: SubjectLimits = { events: 10, windowS: 300, subjects: 2000 };
 
-/** @param counted where it keeps the times of the counted events of each subject */
+/** @param counted stores the times of the counted events, by subject */
 export function createSubjectLimiter(
   { events, windowS, subjects }: SubjectLimits,
   counted = new Map<string, readonly number[]>(),

@@ -80,7 +80,7 @@ export function createEarlierRuns(parts: EarlierRunsParts): EarlierRuns {
     );
   };
 
-  /** Undefined unless the nara was here first, and neither a checkpoint nor a file of the server has its past. */
+  /** Undefined if the nara came after the server, or if a checkpoint or a file of the server has its past. */
   const pastOf = (name: string, { runtime }: WithRuntime): PastOfNara | undefined => {
     const { ledger, keyring, projections, standing } = runtime;
     const isKnown =

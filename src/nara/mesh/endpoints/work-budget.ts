@@ -16,7 +16,7 @@
  * - A few callers that send requests without end always leave a part of both supplies to others.
  * - A thousand keys at one source leave a part of the open supply to other sources.
  * - A thousand new keys at many sources can empty the open supply, but not the supply for acquaintances.
- * - A nara gets some answers that keys which came a minute later cannot take, and more the older it is.
+ * - Newer keys cannot take all answers from a nara. The older it is, the more is kept for it.
  * - Naras that have been known for long cannot use up the open supply, which new naras need.
  *
  * A reserve limits how much is answered at once. It hardly lowers the rate, so many honest naras can

@@ -7,7 +7,7 @@ import type { MeshHeaders } from "../../base/mesh-transport.ts";
 /** Its value is a code, so that naras do not learn the addresses of callers. */
 export const sourceHeader = "x-nara-source";
 
-/** To whom the work for an answer is counted (endpoints/work-budget.ts). */
+/** The caller that pays for an answer (endpoints/work-budget.ts). */
 export interface Caller {
   /** "" unless it is proven. */
   readonly name: string;
