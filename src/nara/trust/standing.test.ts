@@ -89,7 +89,9 @@ test("the longest acquaintance counts, be it the own one or that of a guide", ()
 
 test("a nara that was online for long, and came back for a short time, was online for long", () => {
   const { standing, keyOf, passMinutes } = createStandingOfAlice();
-  standing.setEarlierAcquaintances([{ publicKey: keyOf("bob"), onlineMinutes: 100 }]);
+  standing.setEarlierAcquaintances(
+    new Map([[keyOf("bob"), { knownMinutes: 100, onlineMinutes: 100 }]]),
+  );
   passMinutes(2, "bob");
   for (let minute = 0; minute < 200; minute++) {
     standing.minutePassed([{ name: "bob", isOnline: false }]);

@@ -23,9 +23,7 @@ export interface GuideReport extends Acquaintance {
   readonly name?: string;
 }
 
-export interface EarlierAcquaintance extends Pick<Acquaintance, "onlineMinutes"> {
-  /** Base64. */
-  readonly publicKey: string;
+export interface EarlierAcquaintance extends Acquaintance {
   /** What this nara knew about its life. Undefined if that may be out of date. */
   readonly life?: LifeFacts | undefined;
 }
@@ -61,7 +59,7 @@ export interface Standing {
    * Tells for how long others were online before this nara started. They do not get standing for it,
    * but are more important than newcomers.
    */
-  setEarlierAcquaintances(earlier: readonly EarlierAcquaintance[]): void;
+  setEarlierAcquaintances(byKey: ReadonlyMap<string, EarlierAcquaintance>): void;
   /** Replaces the guides. Reports of earlier guides no longer count. */
   setGuides(publicKeys: readonly string[]): void;
   /** Replaces what a guide has reported before. */
@@ -98,8 +96,7 @@ export function createStanding({ me, keyOf }: StandingParts): Standing {
   let minutesWithNeighbours = 0;
   const admittedByAge = new Set<string>();
   let acquaintances: ReadonlyMap<string, Acquaintance> = new Map();
-  let earlierAcquaintances: ReadonlyMap<string, Acquaintance & Pick<EarlierAcquaintance, "life">> =
-    new Map();
+  let earlierAcquaintances: ReadonlyMap<string, EarlierAcquaintance> = new Map();
   /** Grows by the number of naras with standing each minute. */
   let sponsoredMinutes = 0;
   let version = 0;
@@ -185,13 +182,8 @@ export function createStanding({ me, keyOf }: StandingParts): Standing {
     acquaintanceWithKey,
     hasStayed: (name) => has(name) || acquaintanceWith(name).onlineMinutes >= minutesToStay,
     ownKeys,
-    setEarlierAcquaintances(earlier) {
-      earlierAcquaintances = new Map(
-        earlier.map(({ publicKey, onlineMinutes, life }) => [
-          publicKey,
-          { knownMinutes: onlineMinutes, onlineMinutes, life },
-        ]),
-      );
+    setEarlierAcquaintances(byKey) {
+      earlierAcquaintances = byKey;
     },
     setGuides(publicKeys) {
       guides = new Set(publicKeys.filter((publicKey) => publicKey !== me));

@@ -4,6 +4,7 @@
  * left. Each line contains for how many minutes a visitor was online, its life, and its latest hey_there or
  * chau, which it has signed together with its key. The residents have such lines, too.
  */
+
 import type { MemoryOwner } from "../../nara/backup/restore.ts";
 import { newForMs } from "../../nara/base/limits.ts";
 import { secondsOf } from "../../nara/base/nanoseconds.ts";
@@ -13,6 +14,7 @@ import { oldestFirst } from "../../nara/events/time-order.ts";
 import { missingAfterNs } from "../../nara/projections/online-status.ts";
 import type { LifeFacts } from "../../nara/projections/opinion.ts";
 import { isBackdated } from "../../nara/services/presence/backdated.ts";
+import type { EarlierAcquaintance } from "../../nara/trust/standing.ts";
 import type { AskedResident } from "./embedded-naras.ts";
 import { createLineFile } from "./line-file.ts";
 import { lineOf, readVisitor, type Visitor } from "./visitor-line.ts";
@@ -130,13 +132,14 @@ export function createVisitors(parts: VisitorsParts): Visitors {
   return {
     async introduceTo({ remember, runtime }) {
       await remember([...visitors.values()].map(({ event }) => event));
-      runtime.standing.setEarlierAcquaintances(
-        [...visitors].flatMap(([name, { onlineMinutes, life }]) => {
-          // The key is unknown if the resident has refused the event of this line.
-          const publicKey = runtime.keyring.keyOf(name);
-          return publicKey === undefined ? [] : [{ publicKey, onlineMinutes, life }];
-        }),
-      );
+      const byKey = new Map<string, EarlierAcquaintance>();
+      for (const [name, { onlineMinutes, life }] of visitors) {
+        // The key is unknown if the resident has refused the event of this line.
+        const publicKey = runtime.keyring.keyOf(name);
+        if (publicKey === undefined) continue;
+        byKey.set(publicKey, { knownMinutes: onlineMinutes, onlineMinutes, life });
+      }
+      runtime.standing.setEarlierAcquaintances(byKey);
     },
     async write(residents) {
       if (residents.length < residentNames.length) return;

@@ -82,11 +82,9 @@ export function seenAlive(
     opinion: receiver.opinion,
   });
   // The count before this return may come from a howdy. Reports must still be able to correct that part.
+  const certainRestarts = Math.max(receiver.opinion.restarts, author.noticedRestarts);
   const noticedRestarts = isAbsent(author.life)
-    ? Math.min(
-        marked.life.restarts,
-        Math.max(receiver.opinion.restarts, author.noticedRestarts) + 1,
-      )
+    ? Math.min(marked.life.restarts, certainRestarts + 1)
     : author.noticedRestarts;
   return {
     neighbour: marked.isKnown ? { ...author, life: marked.life, noticedRestarts } : undefined,
