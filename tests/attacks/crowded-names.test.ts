@@ -75,7 +75,7 @@ async function pausesBefore(texts: readonly string[]): Promise<readonly number[]
       },
     },
     keyring: createKeyring(alice, clock.monotonicMs),
-    knownNames: { myName: alice.name, isKnown: () => true },
+    myName: alice.name,
     isNeedless: () => false,
     open({ kind }) {
       counts.push(pauses);

@@ -283,6 +283,23 @@ test("messages that arrive faster than a nara reads them are limited by number a
   expect(network.errors).toEqual([]);
 });
 
+test("messages that name a nara have their own room in its inbox", async () => {
+  const { hostilePlaza, victim } = await createScene();
+  const droppedBy = (count: number, name: string, firstNumber: number): number => {
+    const before = victim.runtime.drops.of("inbox_full");
+    for (let index = 0; index < count; index++)
+      hostilePlaza.deliver("nara/plaza/chau", utf8(`["${name}",${firstNumber + index}]`));
+    return victim.runtime.drops.of("inbox_full") - before;
+  };
+  expect(droppedBy(5000, victim.name, 0)).toBe(0);
+  expect(droppedBy(5000, "somebody", 0)).toBe(0);
+  // A full room loses half of its own messages. The other room stays full.
+  expect(droppedBy(1, "somebody", 5000)).toBe(2501);
+  expect(droppedBy(1, victim.name, 5000)).toBe(2501);
+  expect(droppedBy(2500, "somebody", 5001)).toBe(0);
+  expect(droppedBy(1, "somebody", 7501)).toBe(2501);
+});
+
 test("remembering a part of a message does not keep the whole message in memory", async () => {
   const { hostilePlaza, network, victim } = await createScene();
   const count = 300;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { findLeastUseful, type WaitingMessage } from "./inbox-room.ts";
 
-const knownNames = { myName: "alice", isKnown: (name: string) => name === "bob" };
+const isKnown = (name: string) => name === "bob";
 
 const from = (name: string, words: string | number, kind = "howdy"): WaitingMessage => ({
   kind,
@@ -16,7 +16,7 @@ const keptOf = (
   waiting: readonly WaitingMessage[],
   messages: number,
 ): readonly WaitingMessage[] => {
-  const dropped = findLeastUseful(waiting, { messages, characters: 1_000_000 }, knownNames);
+  const dropped = findLeastUseful(waiting, { messages, characters: 1_000_000 }, isKnown);
   return waiting.filter((_, position) => !dropped.has(position));
 };
 
@@ -26,26 +26,11 @@ test("messages without news and copies of other messages are dropped first", () 
   expect(keptOf(waiting, 3)).toEqual([from("eve", 1), from("bob", 2)]);
 });
 
-test("messages of strangers are dropped before those of known naras, and those that name this nara last", () => {
-  const toMe = { ...from("eve", 0), text: '{"From":"eve","To":"alice"}' };
-  const waiting = [toMe, ...many(10, (n) => from("eve", n)), ...many(10, (n) => from("bob", n))];
+test("messages of strangers are dropped before those of known naras", () => {
+  const waiting = [...many(11, (n) => from("eve", n)), ...many(10, (n) => from("bob", n))];
   const kept = keptOf(waiting, 20);
-  expect(kept).toContainEqual(toMe);
   expect(kept.filter(({ text }) => text.includes("bob"))).toHaveLength(10);
-  expect(kept.filter(({ text }) => text.includes("eve"))).toHaveLength(3);
-});
-
-test("messages that name this nara are never dropped while they need at most half of the room", () => {
-  const aboutMe = many(500, (n) => ({ ...from("eve", 0), text: `{"From":"eve","alice":${n}}` }));
-  // Each of these kinds has few messages.
-  const ofOthers = many(600, (n) => from("bob", n, `kind ${n % 20}`));
-  expect(keptOf([...aboutMe, ...ofOthers], 1_000)).toEqual(expect.arrayContaining(aboutMe));
-});
-
-test("if messages that name this nara need more than half of the room, others are still dropped first", () => {
-  const aboutMe = many(510, (n) => from("alice", n));
-  const ofOthers = many(480, (n) => from("eve", n));
-  expect(keptOf([...aboutMe, ...ofOthers], 1_000)).toEqual(expect.arrayContaining(aboutMe));
+  expect(kept.filter(({ text }) => text.includes("eve"))).toHaveLength(5);
 });
 
 test("a flood mostly displaces its own group, whatever names it contains", () => {
@@ -71,12 +56,12 @@ test("a quarter of the room becomes free, by number and by size", () => {
     ).length,
   ).toBeLessThanOrEqual(75);
   const large = many(5, (n) => from("eve", `${n}${"x".repeat(99)}`));
-  const dropped = findLeastUseful(large, { messages: 100, characters: 500 }, knownNames);
+  const dropped = findLeastUseful(large, { messages: 100, characters: 500 }, isKnown);
   expect(large.length - dropped.size).toBeGreaterThan(0);
   expect((large.length - dropped.size) * (large[0]?.text.length ?? 0)).toBeLessThanOrEqual(375);
 });
 
-test("long messages that name this nara do not displace short ones", () => {
+test("long messages do not displace short ones", () => {
   const short = many(8, (n) => from("alice", n));
   const long = many(40, (n) => from("alice", String(n).padEnd(50_000)));
   expect(keptOf([...long, ...short], 5_000)).toEqual(expect.arrayContaining(short));

@@ -2,13 +2,9 @@
  * Selects the waiting messages that are dropped when a nara cannot keep up.
  *
  * Outdated and repeated messages are dropped first. The others are divided into groups: by kind, by
- * whether the author's key is known, by whether they name this nara, and into long and short ones.
- * The largest group loses every other message, until there is enough room. Messages of strangers
- * count double.
- *
- * Messages that name this nara are dropped last, and only if they alone need more than half of the room.
- * Anybody can write any name into a message, so an inbox that kept all of them would have no limit.
- * A flood mostly displaces messages of its own group. If it names this nara, all others keep at most a quarter of the room.
+ * whether the author's key is known, and into long and short ones. The largest group loses every other
+ * message, until there is enough room. Messages of strangers count double. So a flood mostly displaces
+ * messages of its own group.
  */
 import { maxFrameBytes } from "../base/limits.ts";
 
@@ -19,8 +15,8 @@ export interface InboxLimits {
 }
 
 /**
- * Several connections may send 2000 messages at the same time (src/server/limits.ts), and a message
- * may have 256 KB. One process may have two hundred naras, each with its own inbox.
+ * The limits of each of the two rooms of an inbox. Several connections may send 2000 messages at the same time
+ * (src/server/limits.ts), and a message may have 256 KB. One process may have two hundred naras, each with its own inbox.
  */
 export const inboxLimits: InboxLimits = { messages: 5_000, characters: 2 * maxFrameBytes };
 
@@ -29,11 +25,6 @@ export const inboxLimits: InboxLimits = { messages: 5_000, characters: 2 * maxFr
  * selection.
  */
 const freedShare = 1 / 4;
-/**
- * Messages that do not name this nara are dropped only while they need more than this share of the room.
- * So a flood that names this nara cannot displace all of them.
- */
-const shareForOthers = 1 / 4;
 
 export interface WaitingMessage {
   readonly kind: string;
@@ -42,30 +33,23 @@ export interface WaitingMessage {
   readonly isNeedless: boolean;
 }
 
-export interface KnownNames {
-  readonly myName: string;
-  /** Whether a name's key is known. */
-  isKnown(name: string): boolean;
-}
+/** Whether the key of a name is known. */
+export type IsKnownName = (name: string) => boolean;
 
 /** @returns positions in `waiting` of the messages to drop */
 export function findLeastUseful(
   waiting: readonly WaitingMessage[],
   limits: InboxLimits,
-  knownNames: KnownNames,
+  isKnown: IsKnownName,
 ): ReadonlySet<number> {
   const dropped = findOutdated(waiting);
-  const groups = divideIntoGroups(waiting, dropped, knownNames);
-  const aboutMe = groups.filter(({ namesMe }) => namesMe);
-  const others = groups.filter(({ namesMe }) => !namesMe);
-  const fitInto = (share: number, some: readonly Group[]): boolean => {
-    const messages = some.reduce((sum, { positions }) => sum + positions.length, 0);
-    const characters = some.reduce((sum, group) => sum + group.characters, 0);
-    return messages <= limits.messages * share && characters <= limits.characters * share;
-  };
-  while (!fitInto(1 - freedShare, groups)) {
-    const candidates = fitInto(shareForOthers, others) ? aboutMe : others;
-    const largest = candidates.reduce((one, other) => (sizeOf(other) > sizeOf(one) ? other : one));
+  const groups = divideIntoGroups(waiting, dropped, isKnown);
+  const keptShare = 1 - freedShare;
+  const isTooFull = (): boolean =>
+    waiting.length - dropped.size > limits.messages * keptShare ||
+    groups.reduce((sum, group) => sum + group.characters, 0) > limits.characters * keptShare;
+  while (isTooFull()) {
+    const largest = groups.reduce((one, other) => (sizeOf(other) > sizeOf(one) ? other : one));
     const { positions } = largest;
     for (const [index, position] of positions.entries()) if (index % 2 === 0) dropped.add(position);
     largest.positions = positions.filter((_, index) => index % 2 === 1);
@@ -78,7 +62,6 @@ export function findLeastUseful(
 }
 
 interface Group {
-  readonly namesMe: boolean;
   readonly weight: number;
   /** Positions of its messages in `waiting`. */
   positions: number[];
@@ -107,18 +90,16 @@ function findOutdated(waiting: readonly WaitingMessage[]): Set<number> {
 function divideIntoGroups(
   waiting: readonly WaitingMessage[],
   outdated: ReadonlySet<number>,
-  { myName, isKnown }: KnownNames,
+  isKnown: IsKnownName,
 ): readonly Group[] {
   const groups = new Map<string, Group>();
-  const myQuotedName = JSON.stringify(myName);
   for (const [position, { kind, text }] of waiting.entries()) {
     if (outdated.has(position)) continue;
     const author = claimedAuthorOf(text);
     const isOfStranger = author === undefined || !isKnown(author);
-    const namesMe = text.includes(myQuotedName);
-    const key = `${kind} ${isOfStranger} ${namesMe} ${text.length > shortCharacters}`;
+    const key = `${kind} ${isOfStranger} ${text.length > shortCharacters}`;
     const weight = isOfStranger ? 2 : 1;
-    const group = groups.get(key) ?? { namesMe, weight, positions: [], characters: 0 };
+    const group = groups.get(key) ?? { weight, positions: [], characters: 0 };
     group.positions.push(position);
     group.characters += text.length;
     groups.set(key, group);

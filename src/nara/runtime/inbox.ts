@@ -2,16 +2,19 @@
  * The inbox keeps received texts until they are decoded, verified in batches, and handled in order
  * of arrival.
  *
- * If more messages arrive than this nara can handle, the least useful ones are dropped first
- * (inbox-room.ts). A message from the plaza that names an unknown id waits until the id is known
- * (postponed.ts).
+ * The inbox has two rooms: one for messages that name this nara, and one for all others. If a room is
+ * full, its least useful messages are dropped (inbox-room.ts). So a message about this nara is never
+ * dropped to make room for others. Its room needs a limit too, because anybody can write any name into
+ * a message.
+ *
+ * A message from the plaza that names an unknown id waits until the id is known (postponed.ts).
  */
 
 import type { DropReason } from "../base/drops.ts";
 import { errorMessage } from "../base/error-message.ts";
 import type { Clock } from "../base/ports.ts";
 import type { Keyring } from "../trust/keyring.ts";
-import { findLeastUseful, inboxLimits, type KnownNames } from "./inbox-room.ts";
+import { findLeastUseful, inboxLimits } from "./inbox-room.ts";
 import type { Arrival } from "./message.ts";
 import type { Refused, Verdict } from "./pipelines.ts";
 import { createPostponed, type PostponedMessage } from "./postponed.ts";
@@ -43,7 +46,7 @@ export type OpenResult = OpenedText | Refused;
 export interface InboxParts {
   readonly clock: Pick<Clock, "monotonicMs" | "yieldToEventLoop">;
   readonly keyring: Keyring;
-  readonly knownNames: KnownNames;
+  readonly myName: string;
   /** Whether a message contains nothing new. */
   isNeedless(behaviour: AnyBehaviour, text: string): boolean;
   /** Decodes a text and starts its verification. */
@@ -60,7 +63,15 @@ const batchSize = 64;
  */
 const batchCharacters = 32_000;
 
+/** What waits in one room. */
+interface InboxRoom {
+  messages: number;
+  /** UTF-16 units. */
+  characters: number;
+}
+
 interface Waiting {
+  readonly room: InboxRoom;
   readonly behaviour: AnyBehaviour;
   readonly text: string;
   readonly arrival: Arrival;
@@ -74,13 +85,32 @@ interface Waiting {
 type WaitingForId = Waiting & PostponedMessage;
 
 export function createInbox(parts: InboxParts): Inbox {
-  const { clock, knownNames, isNeedless } = parts;
+  const { clock, isNeedless, keyring } = parts;
+  const isKnown = (name: string): boolean => keyring.keyOf(name) !== undefined;
   const waiting: Waiting[] = [];
-  let waitingCharacters = 0;
+  const roomAboutMe: InboxRoom = { messages: 0, characters: 0 };
+  const roomAboutOthers: InboxRoom = { messages: 0, characters: 0 };
+  const myQuotedName = JSON.stringify(parts.myName);
   let received = 0;
   let processing: Promise<void> | undefined;
-  const postponed = createPostponed<WaitingForId>(parts.keyring);
+  const postponed = createPostponed<WaitingForId>(keyring);
   let waiters: readonly { readonly number: number; readonly resolve: () => void }[] = [];
+
+  const enqueue = (entry: Waiting): void => {
+    waiting.push(entry);
+    entry.room.messages += 1;
+    entry.room.characters += entry.text.length;
+  };
+
+  /** Removes the oldest messages from the queue. */
+  const dequeue = (count: number): readonly Waiting[] => {
+    const entries = waiting.splice(0, count);
+    for (const { room, text } of entries) {
+      room.messages -= 1;
+      room.characters -= text.length;
+    }
+    return entries;
+  };
 
   const open = ({ behaviour, text, arrival }: Waiting): OpenResult => {
     const { kind } = behaviour;
@@ -128,20 +158,15 @@ export function createInbox(parts: InboxParts): Inbox {
   const releasePostponed = (): void => {
     const { ready, expired } = postponed.release(clock.monotonicMs());
     dropAll(expired);
-    for (const entry of ready) {
-      waiting.push(entry);
-      waitingCharacters += entry.text.length;
-    }
+    for (const entry of ready) enqueue(entry);
   };
 
   const processAll = async (): Promise<void> => {
     while (waiting.length > 0) {
-      const needsSeveralBatches = waiting.length > batchSize || waitingCharacters > batchCharacters;
+      const characters = roomAboutMe.characters + roomAboutOthers.characters;
+      const needsSeveralBatches = waiting.length > batchSize || characters > batchCharacters;
       if (needsSeveralBatches) await clock.yieldToEventLoop();
-      const batch = waiting
-        .splice(0, batchLength(waiting))
-        .map((entry) => ({ entry, opened: open(entry) }));
-      waitingCharacters = charactersOf(waiting);
+      const batch = dequeue(batchLength(waiting)).map((entry) => ({ entry, opened: open(entry) }));
       for (const { entry, opened } of batch) {
         const verdict = opened.type === "opened" ? await opened.finish() : opened;
         if (opened.type !== "opened" || !postpone(entry, opened, verdict)) finish(entry, verdict);
@@ -153,21 +178,22 @@ export function createInbox(parts: InboxParts): Inbox {
     resolveWaiters(received);
   };
 
-  const makeRoom = (): void => {
-    const candidates = waiting.map((entry) => ({
+  const makeRoom = (room: InboxRoom): void => {
+    const inRoom = waiting.filter((entry) => entry.room === room);
+    const candidates = inRoom.map((entry) => ({
       // A separate group for messages from the mesh. There are few, and their senders paid for them
       // (mesh/endpoints/work-budget.ts).
       kind: `${entry.arrival.path} ${entry.behaviour.kind}`,
       text: entry.text,
       isNeedless: isNeedless(entry.behaviour, entry.text),
     }));
-    const dropped = findLeastUseful(candidates, inboxLimits, knownNames);
-    for (const [position, entry] of waiting.splice(0).entries()) {
+    const dropped = findLeastUseful(candidates, inboxLimits, isKnown);
+    let position = 0;
+    for (const entry of dequeue(waiting.length)) {
       const { kind } = entry.behaviour;
-      if (!dropped.has(position)) waiting.push(entry);
+      if (entry.room !== room || !dropped.has(position++)) enqueue(entry);
       else finish(entry, { type: "dropped", reason: "inbox_full", kind });
     }
-    waitingCharacters = charactersOf(waiting);
   };
 
   return {
@@ -179,10 +205,10 @@ export function createInbox(parts: InboxParts): Inbox {
         }
         received += 1;
         const arrivedAtMs = clock.monotonicMs();
-        waiting.push({ behaviour, text, arrival, number: received, arrivedAtMs, settle });
-        waitingCharacters += text.length;
-        if (waiting.length > inboxLimits.messages || waitingCharacters > inboxLimits.characters)
-          makeRoom();
+        const room = text.includes(myQuotedName) ? roomAboutMe : roomAboutOthers;
+        enqueue({ room, behaviour, text, arrival, number: received, arrivedAtMs, settle });
+        if (room.messages > inboxLimits.messages || room.characters > inboxLimits.characters)
+          makeRoom(room);
         processing ??= Promise.resolve().then(processAll);
       }),
     handled: () =>
@@ -204,6 +230,3 @@ function batchLength(waiting: readonly Waiting[]): number {
   });
   return last < 0 ? waiting.length : last + 1;
 }
-
-const charactersOf = (waiting: readonly Waiting[]): number =>
-  waiting.reduce((sum, { text }) => sum + text.length, 0);

@@ -261,7 +261,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
   const inbox = createInbox({
     clock,
     keyring,
-    knownNames: { myName: me.name, isKnown: (name) => keyring.keyOf(name) !== undefined },
+    myName: me.name,
     isNeedless: ({ kind }, text) => previews.get(kind)?.isNeedless(text) === true,
     open: (behaviour, text, arrival) =>
       behaviour.type === "event"
