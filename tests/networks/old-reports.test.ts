@@ -138,6 +138,7 @@ test("a key that comes late gets no earlier runs", async () => {
   const beliefs = await beliefsAbout({ agesS: [30_000_000n, 200n, 60n], metInMinute: 7 });
   for (const { restarts, totalUptimeS } of beliefs) {
     expect(restarts).toBe(0);
+    expect(totalUptimeS).toBeGreaterThan(0);
     expect(totalUptimeS).toBeLessThanOrEqual(60 + 1200);
   }
 });

@@ -13,7 +13,8 @@ import {
 } from "../../nara/services/recovery/catch-up.ts";
 import { zineSpanNs } from "../../nara/sync/zine.ts";
 import { sleepCheckedEveryMs } from "../limits.ts";
-import { outsidersOf, type ReportingResident, sendOldReports } from "./old-reports.ts";
+import { sendOldReports } from "./old-reports.ts";
+import { outsidersOf, type ReportingResident } from "./outsiders.ts";
 
 export interface SleepWatch {
   /** Checks now, so that no file is written with a sleep that nobody has noticed. Never rejects. */

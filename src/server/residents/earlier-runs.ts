@@ -8,6 +8,14 @@ import type { Clock, Crypto } from "../../nara/base/ports.ts";
 import type { SyncEvent, SyncEventOf } from "../../nara/events/sync-event.ts";
 import { oldestFirst } from "../../nara/events/time-order.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
+import { askAbout } from "../../nara/services/recovery/ask-about.ts";
+import { inParallel } from "../../nara/services/recovery/in-parallel.ts";
+import {
+  mostTrustedFirst,
+  outsidersOf,
+  parallelRequests,
+  type ReportingResident,
+} from "./outsiders.ts";
 import { createReportSigner, type WithRuntime } from "./report-signer.ts";
 
 export interface EarlierRunsParts {
@@ -28,8 +36,8 @@ const maxNaras = 100;
 const sameStartWithinS = 60;
 
 export interface EarlierRuns {
-  /** Signs the reports that the ledger of a resident lacks. */
-  sign(witness: WithRuntime): readonly SyncEvent[];
+  /** Signs the reports that the ledger of a resident lacks. Never rejects. */
+  sign(witness: ReportingResident): Promise<readonly SyncEvent[]>;
   /** Whether `sign` has returned reports about this nara. */
   hasReported(name: string): boolean;
 }
@@ -50,7 +58,7 @@ export function createEarlierRuns(parts: EarlierRunsParts): EarlierRuns {
     const unreported = presence.filter(
       ({ tsNs }) => firstChange === undefined || tsNs < firstChange.tsNs,
     );
-    return pairsIn(unreported, "hey-there", "chau")
+    return adjacentPairs(unreported, "hey-there", "chau")
       .slice(-maxRuns)
       .flatMap(([heyThere, chau]) => [
         ...signer.statusChange(name, "ONLINE", heyThere.tsNs),
@@ -64,7 +72,7 @@ export function createEarlierRuns(parts: EarlierRunsParts): EarlierRuns {
     observations,
   }: PastOfNara): readonly SyncEvent[] => {
     const [first] = presence;
-    const returns = pairsIn(presence, "chau", "hey-there");
+    const returns = adjacentPairs(presence, "chau", "hey-there");
     const returnedNs = returns.at(-1)?.[1].tsNs;
     if (first?.kind !== "hey-there" || returnedNs === undefined) return [];
     const startTimeS = secondsOf(first.tsNs);
@@ -83,32 +91,66 @@ export function createEarlierRuns(parts: EarlierRunsParts): EarlierRuns {
   /** Undefined if the nara came after the server, or if a checkpoint or a file of the server has its past. */
   const pastOf = (name: string, { runtime }: WithRuntime): PastOfNara | undefined => {
     const { ledger, keyring, projections, standing } = runtime;
-    const isKnown =
+    const hasRecordedPast =
       residents.some((resident) => resident.name === name) ||
       standing.storedLifeOf(name) !== undefined ||
       projections.uptimes.checkpointOf(name) !== undefined;
-    if (isKnown || (keyring.pinnedAtMs(name) ?? Infinity) > metAllAtMs) return undefined;
+    if (hasRecordedPast || (keyring.pinnedAtMs(name) ?? Infinity) > metAllAtMs) return undefined;
     const presence = oldestFirst([
       ...ledger.targeting("hey-there", name),
       ...ledger.targeting("chau", name),
     ]);
-    if ((presence[0]?.tsNs ?? startedNs) >= startedNs) return undefined;
+    const [first] = presence;
+    if (first === undefined || first.tsNs >= startedNs) return undefined;
     const trusted = ledger.targeting("observation", name).filter(({ id }) => ledger.isTrusted(id));
     return { name, presence, observations: oldestFirst(trusted) };
   };
 
+  /** The reports that the ledger of the witness lacks. Runs are reported only once for each nara. */
+  const reportsAbout = (name: string, witness: WithRuntime): readonly SyncEvent[] => {
+    const past = pastOf(name, witness);
+    if (past === undefined) return [];
+    return [...(reportedNames.has(name) ? [] : reportsOfRuns(past)), ...reportsOfRestarts(past)];
+  };
+
   return {
     hasReported: (name) => reportedNames.has(name),
-    sign: (witness) =>
-      witness.runtime.projections.online.names().flatMap((name) => {
-        const isNew = !reportedNames.has(name);
-        const past = isNew && reportedNames.size >= maxNaras ? undefined : pastOf(name, witness);
-        if (past === undefined) return [];
-        const reports = [...(isNew ? reportsOfRuns(past) : []), ...reportsOfRestarts(past)];
+    async sign(witness) {
+      const hasLeftOnce = (name: string): boolean =>
+        pastOf(name, witness)?.presence.some(({ kind }) => kind === "chau") === true;
+      const candidates = witness.runtime.projections.online.names().filter(hasLeftOnce);
+      const subjects = mostTrustedFirst(witness, candidates).slice(0, maxNaras);
+      const outsiders = outsidersOf(witness, residents);
+      const reportsBySubject = await inParallel(subjects, parallelRequests, async (name) => {
+        if (!reportedNames.has(name)) await fetchPresenceOf(name, witness, outsiders);
+        const reports = reportsAbout(name, witness);
         if (reports.length > 0) reportedNames.add(name);
         return reports;
-      }),
+      });
+      return reportsBySubject.flat();
+    },
   };
+}
+
+/**
+ * Asks a nara and the most trusted outsiders for its hey_theres and chaus. Anybody can send an old hey_there and a much
+ * later chau again. Without the events between them, they would look like one run.
+ */
+function fetchPresenceOf(
+  subject: string,
+  { runtime: { mesh, intake } }: WithRuntime,
+  outsiders: readonly string[],
+): Promise<void> {
+  return askAbout({
+    nara: { mesh, take: intake.take },
+    names: [
+      ...outsiders.filter((name) => name === subject),
+      ...outsiders.filter((name) => name !== subject),
+    ],
+    subject,
+    kinds: ["hey-there", "chau"],
+    isEnough: () => false,
+  });
 }
 
 /** The lists have the oldest event first. */
@@ -121,7 +163,7 @@ interface PastOfNara {
 }
 
 /** Each event of one kind that is directly followed by one of the other kind, together with that one. */
-const pairsIn = (
+const adjacentPairs = (
   events: readonly SyncEvent[],
   kind: SyncEvent["kind"],
   nextKind: SyncEvent["kind"],

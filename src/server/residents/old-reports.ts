@@ -5,38 +5,44 @@
  */
 
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
-import { encodeSyncEvent, type SyncEventOf } from "../../nara/events/sync-event.ts";
+import { encodeSyncEvent, type SyncEvent, type SyncEventOf } from "../../nara/events/sync-event.ts";
 import { oldestFirst } from "../../nara/events/time-order.ts";
-import type { Nara } from "../../nara/nara.ts";
-import { reachableNeighbours } from "../../nara/neighbours/reachable.ts";
+import { inParallel } from "../../nara/services/recovery/in-parallel.ts";
 import { createEarlierRuns, type EarlierRunsParts } from "./earlier-runs.ts";
+import {
+  mostTrustedFirst,
+  outsidersOf,
+  parallelRequests,
+  type ReportingResident,
+} from "./outsiders.ts";
 import type { RememberingResident } from "./report-signer.ts";
-
-export type ReportingResident = Pick<Nara, "name" | "runtime" | "neighbours">;
 
 /** Number of residents that send the reports. One is enough; the second covers a failed request. */
 const reportSenderCount = 2;
 const maxToldNaras = 100;
 const maxToldReports = 1000;
-/**
- * Residents report the naras that were here before them after five minutes, and propose their first checkpoints
- * after eight. After nine they have reported start times. The last time is for reports that had to wait.
- */
-const reportDelaysMs = [390_000, 570_000, 900_000];
+const reportDelaysMs = [
+  // After five minutes, the residents have reported the naras that were here before them.
+  390_000,
+  // After nine minutes, they have reported start times.
+  570_000,
+  // For reports that had to wait.
+  900_000,
+];
 
 export interface EarlierNarasParts extends EarlierRunsParts {
   readonly clock: Pick<Clock, "after" | "monotonicMs">;
   joined(): readonly (ReportingResident & RememberingResident)[];
 }
 
-/** Tells others about the lives of the naras that were on a remote plaza before the residents. */
+/** Tells others the start times of all naras, and the runs of those that were on a remote plaza before the residents. */
 export function sendReportsOfEarlierNaras(parts: EarlierNarasParts): Cancel {
   const { clock, startedNs, joined } = parts;
   const earlierRuns = createEarlierRuns(parts);
   const send = async (): Promise<void> => {
     const [witness] = joined();
     if (witness === undefined) return;
-    const reports = earlierRuns.sign(witness);
+    const reports = await earlierRuns.sign(witness);
     await Promise.all(joined().map(({ remember }) => remember(reports)));
     await sendOldReports(joined(), ({ payload: { type, subject } }, { runtime }) => {
       const { uptimes } = runtime.projections;
@@ -65,24 +71,28 @@ export async function sendOldReports(
         ledger.isTrusted(report.id) &&
         isWanted(report, resident),
     );
-    const zine = oldestFirst(reports)
-      .slice(-maxToldReports)
-      .map((event) => ({ event, text: encodeSyncEvent(event) }));
+    const zine = chooseReports(resident, reports).map((event) => ({
+      event,
+      text: encodeSyncEvent(event),
+    }));
     if (zine.length === 0) continue;
-    for (const name of outsidersOf(resident, residents).slice(0, maxToldNaras)) {
-      await mesh.client.exchangeZine(name, zine);
-    }
+    const receivers = outsidersOf(resident, residents).slice(0, maxToldNaras);
+    await inParallel(receivers, parallelRequests, (name) => mesh.client.exchangeZine(name, zine));
   }
 }
 
-/** The naras outside of the server that a resident can call. The most recently seen come first. */
-export function outsidersOf(
-  resident: ReportingResident,
-  residents: readonly ReportingResident[],
-): readonly string[] {
-  const residentNames = new Set(residents.map(({ name }) => name));
-  return reachableNeighbours(resident.runtime, resident)
-    .filter(({ name }) => !residentNames.has(name))
-    .sort((one, other) => other.life.lastSeenS - one.life.lastSeenS)
-    .map(({ name }) => name);
+/** The reports about the most trusted subjects, the oldest first. If only some about a subject fit, the newest stay. */
+function chooseReports(
+  sender: ReportingResident,
+  reports: readonly SyncEventOf<"observation">[],
+): readonly SyncEvent[] {
+  const bySubject = new Map<string, SyncEvent[]>();
+  for (const report of oldestFirst(reports)) {
+    const aboutSubject = bySubject.get(report.payload.subject) ?? [];
+    aboutSubject.push(report);
+    bySubject.set(report.payload.subject, aboutSubject);
+  }
+  const leastTrustedFirst = mostTrustedFirst(sender, bySubject.keys()).toReversed();
+  const ordered = leastTrustedFirst.flatMap((subject) => bySubject.get(subject) ?? []);
+  return oldestFirst(ordered.slice(-maxToldReports));
 }

@@ -1,0 +1,134 @@
+/** Free keys against the reports about naras that were on a remote plaza before the residents. */
+import { expect, test } from "vitest";
+import { nsOfS, secondsOf } from "../../src/nara/base/nanoseconds.ts";
+import { encodeBase64 } from "../../src/nara/codec/base64.ts";
+import { utf8 } from "../../src/nara/codec/utf8.ts";
+import {
+  encodeSyncEvent,
+  newSyncEvent,
+  type SyncEvent,
+  signSyncEvent,
+} from "../../src/nara/events/sync-event.ts";
+import { createIdentity } from "../../src/nara/identity/identity.ts";
+import { bindSoul } from "../../src/nara/identity/soul.ts";
+import type { Nara } from "../../src/nara/nara.ts";
+import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import {
+  sendOldReports,
+  sendReportsOfEarlierNaras,
+} from "../../src/server/residents/old-reports.ts";
+import { outsidersOf } from "../../src/server/residents/outsiders.ts";
+import { createNetwork, seedOf } from "../support/network.ts";
+
+function createScene() {
+  const crypto = createSimulatedCrypto();
+  const { clock, broker, join } = createNetwork({ crypto });
+  const startedNs = clock.nowNs();
+  const alice = join("alice", { meshIp: "100.64.0.1" });
+  const gopher = join("gopher", { meshIp: "100.64.1.1" });
+  const keysOf = (name: string) => crypto.keyPair(seedOf(`${name} of the seed`));
+  const publicKeyOf = (name: string) => encodeBase64(keysOf(name).publicKey);
+
+  /** @param ageS seconds before the start of the server */
+  const presence = (name: string, kind: "hey-there" | "chau", ageS: bigint, MeshIP = "") => {
+    const payload = { From: name, PublicKey: publicKeyOf(name), MeshIP };
+    return signSyncEvent(newSyncEvent(kind, startedNs - nsOfS(ageS), payload), name, keysOf(name));
+  };
+  /** @param agesS of its hey_theres and chaus in turns */
+  const runs = (name: string, agesS: readonly bigint[]) =>
+    agesS.map((ageS, at) => presence(name, at % 2 === 0 ? "hey-there" : "chau", ageS));
+  const firstSeenByAlice = (subject: string, ageS: bigint) => {
+    const fields = { observer: "alice", subject, type: "first-seen", importance: 3n };
+    const atNs = startedNs - nsOfS(ageS);
+    const event = newSyncEvent("observation", atNs, {
+      ...fields,
+      start_time: BigInt(secondsOf(atNs)),
+    });
+    return signSyncEvent(event, "alice", keysOf("alice"));
+  };
+  const give = (nara: Nara, events: readonly SyncEvent[]) =>
+    Promise.all([nara.remember(events), clock.pass({ seconds: 1 })]);
+  const startReports = () =>
+    sendReportsOfEarlierNaras({
+      clock,
+      crypto,
+      startedNs,
+      residents: [createIdentity(bindSoul(seedOf("alice of the seed"), "alice"), "alice")],
+      joined: () => [alice],
+    });
+  const sendNow = (reports: readonly SyncEvent[]) => {
+    const ids = new Set(reports.map(({ id }) => id));
+    const sending = sendOldReports([alice], ({ id }) => ids.has(id));
+    return Promise.all([sending, clock.pass({ minutes: 1 })]);
+  };
+  /** The status changes that alice has reported from before the start, as state and age in seconds. */
+  const earlierChangesOf = (name: string) =>
+    alice.runtime.ledger
+      .targeting("observation", name)
+      .filter(({ tsNs, payload }) => tsNs < startedNs && payload.type === "status-change")
+      .map(({ tsNs, payload }) => `${payload.online_state} ${(startedNs - tsNs) / nsOfS(1n)}`)
+      .sort();
+  const scene = { clock, broker, alice, gopher, presence, runs, firstSeenByAlice, give };
+  return { ...scene, publicKeyOf, startReports, sendNow, earlierChangesOf };
+}
+
+const freeNames = (count: number) => Array.from({ length: count }, (_, at) => `free-${at}`);
+
+test("free keys that were seen last do not displace the receivers of old reports", async () => {
+  const { clock, broker, alice, gopher, presence, firstSeenByAlice, give, sendNow } = createScene();
+  await clock.pass({ seconds: 380 });
+  const report = firstSeenByAlice("old", 3600n);
+  const greetings = freeNames(120).map((name, at) =>
+    presence(name, "hey-there", -380n, `100.64.2.${at + 1}`),
+  );
+  await give(alice, [report]);
+  for (const greeting of greetings)
+    broker.inject("nara/plaza/hey_there", utf8(encodeSyncEvent(greeting)));
+  await clock.pass({ seconds: 1 });
+  expect(outsidersOf(alice, [alice])).toHaveLength(121);
+  await sendNow([report]);
+  expect(gopher.runtime.ledger.has(report.id)).toBe(true);
+});
+
+test("reports about free keys do not displace those about naras that were known before", async () => {
+  const { clock, alice, gopher, presence, firstSeenByAlice, give, sendNow } = createScene();
+  await clock.pass({ minutes: 1 });
+  await give(alice, [presence("old", "hey-there", 3600n)]);
+  await clock.pass({ minutes: 5 });
+  const report = firstSeenByAlice("old", 3600n);
+  const reports = [report, ...freeNames(1000).map((name) => firstSeenByAlice(name, 1000n))];
+  await give(alice, reports);
+  await sendNow(reports);
+  expect(gopher.runtime.ledger.has(report.id)).toBe(true);
+});
+
+test("free keys with invented runs do not displace the runs of a nara that was known before", async () => {
+  const { clock, alice, publicKeyOf, runs, give, startReports, earlierChangesOf } = createScene();
+  startReports();
+  await clock.pass({ minutes: 1 });
+  // The resident learns only its key now, and its runs after those of the free keys.
+  alice.runtime.keyring.pin("old", "", publicKeyOf("old"));
+  await clock.pass({ minutes: 1 });
+  await give(
+    alice,
+    freeNames(120).flatMap((name) => runs(name, [9000n, 8000n])),
+  );
+  await give(alice, runs("old", [600n, 400n]));
+  await clock.pass({ minutes: 5 });
+  expect(earlierChangesOf("old")).toEqual(["OFFLINE 400", "ONLINE 600"]);
+});
+
+test("an old hey_there and a much later chau do not turn the absence between them into uptime", async () => {
+  const { clock, alice, gopher, runs, give, startReports, earlierChangesOf } = createScene();
+  startReports();
+  await clock.pass({ minutes: 4 });
+  await give(gopher, runs("old", [9000n, 8900n, 1100n, 1000n]));
+  await give(alice, runs("old", [9000n, 1000n]));
+  await clock.pass({ minutes: 3 });
+  expect(earlierChangesOf("old")).toEqual([
+    "OFFLINE 1000",
+    "OFFLINE 8900",
+    "ONLINE 1100",
+    "ONLINE 9000",
+  ]);
+});
