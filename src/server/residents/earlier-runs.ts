@@ -36,9 +36,9 @@ const maxNaras = 100;
 const sameStartWithinS = 60;
 
 export interface EarlierRuns {
-  /** Signs the reports that the ledger of a resident lacks. Never rejects. */
-  sign(witness: ReportingResident): Promise<readonly SyncEvent[]>;
-  /** Whether `sign` has returned reports about this nara. */
+  /** Asks outsiders about the earlier naras, and signs the reports that the witness lacks. Never rejects. */
+  fetchAndSign(witness: ReportingResident): Promise<readonly SyncEvent[]>;
+  /** Whether `fetchAndSign` has returned reports about this nara. */
   hasReported(name: string): boolean;
 }
 
@@ -115,10 +115,10 @@ export function createEarlierRuns(parts: EarlierRunsParts): EarlierRuns {
 
   return {
     hasReported: (name) => reportedNames.has(name),
-    async sign(witness) {
-      const hasLeftOnce = (name: string): boolean =>
+    async fetchAndSign(witness) {
+      const hasSaidChau = (name: string): boolean =>
         pastOf(name, witness)?.presence.some(({ kind }) => kind === "chau") === true;
-      const candidates = witness.runtime.projections.online.names().filter(hasLeftOnce);
+      const candidates = witness.runtime.projections.online.names().filter(hasSaidChau);
       const subjects = mostTrustedFirst(witness, candidates).slice(0, maxNaras);
       const outsiders = outsidersOf(witness, residents);
       const reportsBySubject = await inParallel(subjects, parallelRequests, async (name) => {

@@ -19,8 +19,8 @@ import type { RememberingResident } from "./report-signer.ts";
 
 /** Number of residents that send the reports. One is enough; the second covers a failed request. */
 const reportSenderCount = 2;
-const maxToldNaras = 100;
-const maxToldReports = 1000;
+const maxReceivers = 100;
+const maxSentReports = 1000;
 const reportDelaysMs = [
   // After five minutes, the residents have reported the naras that were here before them.
   390_000,
@@ -42,7 +42,7 @@ export function sendReportsOfEarlierNaras(parts: EarlierNarasParts): Cancel {
   const send = async (): Promise<void> => {
     const [witness] = joined();
     if (witness === undefined) return;
-    const reports = await earlierRuns.sign(witness);
+    const reports = await earlierRuns.fetchAndSign(witness);
     await Promise.all(joined().map(({ remember }) => remember(reports)));
     await sendOldReports(joined(), ({ payload: { type, subject } }, { runtime }) => {
       const { uptimes } = runtime.projections;
@@ -76,7 +76,7 @@ export async function sendOldReports(
       text: encodeSyncEvent(event),
     }));
     if (zine.length === 0) continue;
-    const receivers = outsidersOf(resident, residents).slice(0, maxToldNaras);
+    const receivers = outsidersOf(resident, residents).slice(0, maxReceivers);
     await inParallel(receivers, parallelRequests, (name) => mesh.client.exchangeZine(name, zine));
   }
 }
@@ -87,12 +87,12 @@ function chooseReports(
   reports: readonly SyncEventOf<"observation">[],
 ): readonly SyncEvent[] {
   const bySubject = new Map<string, SyncEvent[]>();
-  for (const report of oldestFirst(reports)) {
+  for (const report of oldestFirst(reports).toReversed()) {
     const aboutSubject = bySubject.get(report.payload.subject) ?? [];
     aboutSubject.push(report);
     bySubject.set(report.payload.subject, aboutSubject);
   }
-  const leastTrustedFirst = mostTrustedFirst(sender, bySubject.keys()).toReversed();
-  const ordered = leastTrustedFirst.flatMap((subject) => bySubject.get(subject) ?? []);
-  return oldestFirst(ordered.slice(-maxToldReports));
+  const subjects = mostTrustedFirst(sender, bySubject.keys());
+  const ranked = subjects.flatMap((subject) => bySubject.get(subject) ?? []);
+  return oldestFirst(ranked.slice(0, maxSentReports));
 }
