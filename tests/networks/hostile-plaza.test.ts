@@ -300,6 +300,20 @@ test("messages that name a nara have their own room in its inbox", async () => {
   expect(droppedBy(1, "somebody", 7501)).toBe(2501);
 });
 
+test("howdys to others do not displace the howdys to a nara, even if they mention it", async () => {
+  const { hostilePlaza, victim } = await createScene();
+  const deliver = (to: string, number: number) => {
+    const howdy = { From: "somebody", To: to, Seq: number, Observations: { [victim.name]: {} } };
+    hostilePlaza.deliver("nara/plaza/howdy", utf8(JSON.stringify(howdy).padEnd(28_000)));
+  };
+  // Each half fits into one room.
+  for (let number = 0; number < 18; number++) {
+    deliver(victim.name, number);
+    deliver("zed", number);
+  }
+  expect(victim.runtime.drops.of("inbox_full")).toBe(0);
+});
+
 test("remembering a part of a message does not keep the whole message in memory", async () => {
   const { hostilePlaza, network, victim } = await createScene();
   const count = 300;

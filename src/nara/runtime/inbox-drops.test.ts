@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { findLeastUseful, type WaitingMessage } from "./inbox-room.ts";
+import { findLeastUseful, type WaitingMessage } from "./inbox-drops.ts";
 
 const isKnown = (name: string) => name === "bob";
 
@@ -27,16 +27,16 @@ test("messages without news and copies of other messages are dropped first", () 
 });
 
 test("messages of strangers are dropped before those of known naras", () => {
-  const waiting = [...many(11, (n) => from("eve", n)), ...many(10, (n) => from("bob", n))];
-  const kept = keptOf(waiting, 20);
-  expect(kept.filter(({ text }) => text.includes("bob"))).toHaveLength(10);
-  expect(kept.filter(({ text }) => text.includes("eve"))).toHaveLength(5);
+  const waiting = [...many(80, (n) => from("eve", n)), ...many(140, (n) => from("bob", n))];
+  const kept = keptOf(waiting, 200);
+  expect(kept.filter(({ text }) => text.includes("bob"))).toHaveLength(140);
+  expect(kept.filter(({ text }) => text.includes("eve"))).toHaveLength(10);
 });
 
 test("a flood mostly displaces its own group, whatever names it contains", () => {
   const newcomer = from("carol", 0, "hey-there");
   const ofBob = from("bob", 0, "newspaper");
-  for (const pretended of ['"alice"', '{"From":"bob"}', '{"From":"eve"}']) {
+  for (const pretended of ["no author", '{"From":"bob"}', '{"From":"eve"}']) {
     const flood = many(5_000, (n) => ({ ...from("", 0, "chau"), text: `${pretended}${n}` }));
     const kept = keptOf([...flood, newcomer, ofBob, ...flood.map(longer)], 1_000);
     expect(kept).toContainEqual(newcomer);

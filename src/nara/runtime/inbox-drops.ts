@@ -3,8 +3,8 @@
  *
  * Outdated and repeated messages are dropped first. The others are divided into groups: by kind, by
  * whether the author's key is known, and into long and short ones. The largest group loses every other
- * message, until there is enough room. Messages of strangers count double. So a flood mostly displaces
- * messages of its own group.
+ * message, until enough is free. So a flood mostly displaces messages of its own group. Messages of
+ * strangers are dropped first, except for a small rest (`strangerWeight`).
  */
 import { maxFrameBytes } from "../base/limits.ts";
 
@@ -25,6 +25,11 @@ export const inboxLimits: InboxLimits = { messages: 5_000, characters: 2 * maxFr
  * selection.
  */
 const freedShare = 1 / 4;
+/**
+ * A group of strangers counts as this many times its size. If all of them were dropped first, a flood
+ * in the name of a known nara could keep out the hey_there of every newcomer.
+ */
+const strangerWeight = 16;
 
 export interface WaitingMessage {
   readonly kind: string;
@@ -35,6 +40,10 @@ export interface WaitingMessage {
 
 /** Whether the key of a name is known. */
 export type IsKnownName = (name: string) => boolean;
+
+/** Whether a message names this nara. A howdy lists many naras, so there only its receiver counts. */
+export const isAbout = (name: string, text: string): boolean =>
+  text.includes((text.includes('"To":') ? '"To":' : "") + JSON.stringify(name));
 
 /** @returns positions in `waiting` of the messages to drop */
 export function findLeastUseful(
@@ -98,7 +107,7 @@ function divideIntoGroups(
     const author = claimedAuthorOf(text);
     const isOfStranger = author === undefined || !isKnown(author);
     const key = `${kind} ${isOfStranger} ${text.length > shortCharacters}`;
-    const weight = isOfStranger ? 2 : 1;
+    const weight = isOfStranger ? strangerWeight : 1;
     const group = groups.get(key) ?? { weight, positions: [], characters: 0 };
     group.positions.push(position);
     group.characters += text.length;

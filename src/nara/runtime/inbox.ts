@@ -3,7 +3,7 @@
  * of arrival.
  *
  * The inbox has two rooms: one for messages that name this nara, and one for all others. If a room is
- * full, its least useful messages are dropped (inbox-room.ts). So a message about this nara is never
+ * full, its least useful messages are dropped (inbox-drops.ts). So a message about this nara is never
  * dropped to make room for others. Its room needs a limit too, because anybody can write any name into
  * a message.
  *
@@ -14,7 +14,7 @@ import type { DropReason } from "../base/drops.ts";
 import { errorMessage } from "../base/error-message.ts";
 import type { Clock } from "../base/ports.ts";
 import type { Keyring } from "../trust/keyring.ts";
-import { findLeastUseful, inboxLimits } from "./inbox-room.ts";
+import { findLeastUseful, inboxLimits, isAbout } from "./inbox-drops.ts";
 import type { Arrival } from "./message.ts";
 import type { Refused, Verdict } from "./pipelines.ts";
 import { createPostponed, type PostponedMessage } from "./postponed.ts";
@@ -90,7 +90,6 @@ export function createInbox(parts: InboxParts): Inbox {
   const waiting: Waiting[] = [];
   const roomAboutMe: InboxRoom = { messages: 0, characters: 0 };
   const roomAboutOthers: InboxRoom = { messages: 0, characters: 0 };
-  const myQuotedName = JSON.stringify(parts.myName);
   let received = 0;
   let processing: Promise<void> | undefined;
   const postponed = createPostponed<WaitingForId>(keyring);
@@ -181,17 +180,17 @@ export function createInbox(parts: InboxParts): Inbox {
   const makeRoom = (room: InboxRoom): void => {
     const inRoom = waiting.filter((entry) => entry.room === room);
     const candidates = inRoom.map((entry) => ({
-      // A separate group for messages from the mesh. There are few, and their senders paid for them
+      // A separate group for messages from the mesh. There are few, because each sender has a budget
       // (mesh/endpoints/work-budget.ts).
       kind: `${entry.arrival.path} ${entry.behaviour.kind}`,
       text: entry.text,
       isNeedless: isNeedless(entry.behaviour, entry.text),
     }));
     const dropped = findLeastUseful(candidates, inboxLimits, isKnown);
-    let position = 0;
+    const droppedEntries = new Set(inRoom.filter((_, position) => dropped.has(position)));
     for (const entry of dequeue(waiting.length)) {
       const { kind } = entry.behaviour;
-      if (entry.room !== room || !dropped.has(position++)) enqueue(entry);
+      if (!droppedEntries.has(entry)) enqueue(entry);
       else finish(entry, { type: "dropped", reason: "inbox_full", kind });
     }
   };
@@ -205,7 +204,7 @@ export function createInbox(parts: InboxParts): Inbox {
         }
         received += 1;
         const arrivedAtMs = clock.monotonicMs();
-        const room = text.includes(myQuotedName) ? roomAboutMe : roomAboutOthers;
+        const room = isAbout(parts.myName, text) ? roomAboutMe : roomAboutOthers;
         enqueue({ room, behaviour, text, arrival, number: received, arrivedAtMs, settle });
         if (room.messages > inboxLimits.messages || room.characters > inboxLimits.characters)
           makeRoom(room);
