@@ -314,6 +314,14 @@ test("howdys to others do not displace the howdys to a nara, even if they mentio
   expect(victim.runtime.drops.of("inbox_full")).toBe(0);
 });
 
+test("messages on the topics of a nara use its own room, also without its name in the text", async () => {
+  const { hostilePlaza, victim } = await createScene();
+  for (let number = 0; number < 5000; number++)
+    hostilePlaza.deliver("nara/plaza/chau", utf8(`[${number}]`));
+  hostilePlaza.deliver(`nara/ledger/${victim.name}/request`, utf8('{"from":"somebody"}'));
+  expect(victim.runtime.drops.of("inbox_full")).toBe(0);
+});
+
 test("remembering a part of a message does not keep the whole message in memory", async () => {
   const { hostilePlaza, network, victim } = await createScene();
   const count = 300;

@@ -7,6 +7,7 @@
  * strangers are dropped first, except for a small rest (`strangerWeight`).
  */
 import { maxFrameBytes } from "../base/limits.ts";
+import type { Arrival } from "./message.ts";
 
 export interface InboxLimits {
   readonly messages: number;
@@ -41,8 +42,10 @@ export interface WaitingMessage {
 /** Whether the key of a name is known. */
 export type IsKnownName = (name: string) => boolean;
 
-/** Whether a message names this nara. A howdy lists many naras, so there only its receiver counts. */
-export const isAbout = (name: string, text: string): boolean =>
+/** Whether a message was sent to this nara, or names it. A howdy lists many naras, so there only its receiver counts. */
+export const isAbout = (name: string, text: string, arrival: Arrival): boolean =>
+  arrival.path === "mesh" ||
+  arrival.topic.split("/").includes(name) ||
   text.includes((text.includes('"To":') ? '"To":' : "") + JSON.stringify(name));
 
 /** @returns positions in `waiting` of the messages to drop */

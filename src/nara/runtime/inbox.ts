@@ -204,7 +204,7 @@ export function createInbox(parts: InboxParts): Inbox {
         }
         received += 1;
         const arrivedAtMs = clock.monotonicMs();
-        const room = isAbout(parts.myName, text) ? roomAboutMe : roomAboutOthers;
+        const room = isAbout(parts.myName, text, arrival) ? roomAboutMe : roomAboutOthers;
         enqueue({ room, behaviour, text, arrival, number: received, arrivedAtMs, settle });
         if (room.messages > inboxLimits.messages || room.characters > inboxLimits.characters)
           makeRoom(room);
