@@ -20,12 +20,12 @@ import {
 import { outsidersOf } from "../../src/server/residents/outsiders.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 
-function createScene() {
+function createScene({ isGopherLate = false } = {}) {
   const crypto = createSimulatedCrypto();
-  const { clock, broker, join } = createNetwork({ crypto });
+  const { clock, broker, mesh, join } = createNetwork({ crypto });
   const startedNs = clock.nowNs();
   const alice = join("alice", { meshIp: "100.64.0.1" });
-  const gopher = join("gopher", { meshIp: "100.64.1.1" });
+  const gopher = join("gopher", { meshIp: "100.64.1.1", startsLater: isGopherLate });
   const keysOf = (name: string) => crypto.keyPair(seedOf(`${name} of the seed`));
   const publicKeyOf = (name: string) => encodeBase64(keysOf(name).publicKey);
 
@@ -48,6 +48,17 @@ function createScene() {
   };
   const give = (nara: Nara, events: readonly SyncEvent[]) =>
     Promise.all([nara.remember(events), clock.pass({ seconds: 1 })]);
+  let silentCount = 0;
+  /** Free keys greet now, and never answer at their addresses. */
+  const addSilentKeys = (names: readonly string[]) => {
+    for (const name of names) {
+      const meshIp = `100.64.2.${++silentCount}`;
+      mesh.join(meshIp).serve(() => new Promise(() => {}));
+      const greeting = presence(name, "hey-there", (startedNs - clock.nowNs()) / nsOfS(1n), meshIp);
+      broker.inject("nara/plaza/hey_there", utf8(encodeSyncEvent(greeting)));
+    }
+    return clock.pass({ seconds: 1 });
+  };
   const startReports = () =>
     sendReportsOfEarlierNaras({
       clock,
@@ -59,7 +70,7 @@ function createScene() {
   const sendNow = (reports: readonly SyncEvent[]) => {
     const ids = new Set(reports.map(({ id }) => id));
     const sending = sendOldReports([alice], ({ id }) => ids.has(id));
-    return Promise.all([sending, clock.pass({ minutes: 1 })]);
+    return Promise.all([sending, clock.pass({ minutes: 3 })]);
   };
   /** The status changes that alice has reported from before the start, as state and age in seconds. */
   const earlierChangesOf = (name: string) =>
@@ -68,23 +79,18 @@ function createScene() {
       .filter(({ tsNs, payload }) => tsNs < startedNs && payload.type === "status-change")
       .map(({ tsNs, payload }) => `${payload.online_state} ${(startedNs - tsNs) / nsOfS(1n)}`)
       .sort();
-  const scene = { clock, broker, alice, gopher, presence, runs, firstSeenByAlice, give };
+  const scene = { clock, alice, gopher, addSilentKeys, presence, runs, firstSeenByAlice, give };
   return { ...scene, publicKeyOf, startReports, sendNow, earlierChangesOf };
 }
 
 const freeNames = (count: number) => Array.from({ length: count }, (_, at) => `free-${at}`);
 
 test("free keys that were seen last do not displace the receivers of old reports", async () => {
-  const { clock, broker, alice, gopher, presence, firstSeenByAlice, give, sendNow } = createScene();
+  const { clock, alice, gopher, addSilentKeys, firstSeenByAlice, give, sendNow } = createScene();
   await clock.pass({ seconds: 380 });
   const report = firstSeenByAlice("old", 3600n);
-  const greetings = freeNames(120).map((name, at) =>
-    presence(name, "hey-there", -380n, `100.64.2.${at + 1}`),
-  );
   await give(alice, [report]);
-  for (const greeting of greetings)
-    broker.inject("nara/plaza/hey_there", utf8(encodeSyncEvent(greeting)));
-  await clock.pass({ seconds: 1 });
+  await addSilentKeys(freeNames(120));
   expect(outsidersOf(alice, [alice])).toHaveLength(121);
   await sendNow([report]);
   expect(gopher.runtime.ledger.has(report.id)).toBe(true);
@@ -131,4 +137,33 @@ test("an old hey_there and a much later chau do not turn the absence between the
     "ONLINE 1100",
     "ONLINE 9000",
   ]);
+});
+
+test("free keys that never answer do not delay the reports about an earlier nara", async () => {
+  const { clock, alice, addSilentKeys, runs, give, startReports, earlierChangesOf } = createScene();
+  startReports();
+  await clock.pass({ minutes: 3 });
+  await give(alice, runs("old", [600n, 400n]));
+  await give(
+    alice,
+    freeNames(90).flatMap((name) => runs(name, [20n, 10n])),
+  );
+  await addSilentKeys(freeNames(90));
+  await clock.pass({ seconds: 260 });
+  expect(earlierChangesOf("old")).toEqual(["OFFLINE 400", "ONLINE 600"]);
+});
+
+test("three silent keys that greet first do not hide what an honest nara remembers", async () => {
+  const scene = createScene({ isGopherLate: true });
+  const { clock, alice, gopher, addSilentKeys, runs, give, startReports } = scene;
+  startReports();
+  await clock.pass({ seconds: 5 });
+  await addSilentKeys(freeNames(3));
+  gopher.start();
+  await clock.pass({ minutes: 4 });
+  await addSilentKeys(freeNames(3));
+  await give(gopher, runs("old", [9000n, 8900n, 1100n, 1000n]));
+  await give(alice, runs("old", [9000n, 1000n]));
+  await clock.pass({ minutes: 4 });
+  expect(scene.earlierChangesOf("old")).toContain("OFFLINE 8900");
 });

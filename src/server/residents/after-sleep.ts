@@ -7,14 +7,11 @@
 
 import { maxSyncEvents } from "../../nara/base/limits.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
-import {
-  catchUpSourceCount,
-  kindsFetchedAfterSleep,
-} from "../../nara/services/recovery/catch-up.ts";
+import { kindsFetchedAfterSleep } from "../../nara/services/recovery/catch-up.ts";
 import { zineSpanNs } from "../../nara/sync/zine.ts";
 import { sleepCheckedEveryMs } from "../limits.ts";
 import { sendOldReports } from "./old-reports.ts";
-import { outsidersOf, type ReportingResident } from "./outsiders.ts";
+import { askedOutsiderCount, outsidersOf, type ReportingResident } from "./outsiders.ts";
 
 export interface SleepWatch {
   /** Checks now, so that no file is written with a sleep that nobody has noticed. Never rejects. */
@@ -85,13 +82,11 @@ export function watchForSleep({
 async function askOthers(residents: readonly ReportingResident[], sinceNs: bigint): Promise<void> {
   for (const resident of residents) {
     const { mesh, intake } = resident.runtime;
-    for (const name of outsidersOf(resident, residents).slice(0, catchUpSourceCount)) {
-      const answer = await mesh.client.fetchEvents(name, {
-        kinds: kindsFetchedAfterSleep,
-        sinceNs,
-        maxEvents: maxSyncEvents,
-      });
+    const question = { kinds: kindsFetchedAfterSleep, sinceNs, maxEvents: maxSyncEvents };
+    const ask = async (name: string): Promise<void> => {
+      const answer = await mesh.client.fetchEvents(name, question);
       if (answer.ok) await intake.take(answer.value.events, { path: "sync", from: name });
-    }
+    };
+    await Promise.all(outsidersOf(resident, residents).slice(0, askedOutsiderCount).map(ask));
   }
 }

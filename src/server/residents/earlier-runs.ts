@@ -11,6 +11,7 @@ import type { Identity } from "../../nara/identity/identity.ts";
 import { askAbout } from "../../nara/services/recovery/ask-about.ts";
 import { inParallel } from "../../nara/services/recovery/in-parallel.ts";
 import {
+  askedOutsiderCount,
   mostTrustedFirst,
   outsidersOf,
   parallelRequests,
@@ -34,6 +35,11 @@ const metAllAfterMs = 300_000;
 const maxNaras = 100;
 /** Start times that differ by less are the same (docs/protocol/events-and-ledger.md, consensus.go). */
 const sameStartWithinS = 60;
+/**
+ * No request starts after this time. Slow keys must not delay the reports, because residents refuse reports about
+ * earlier runs when they have watched a nara for ten minutes (services/presence/own-record.ts).
+ */
+const maxFetchingMs = 30_000;
 
 export interface EarlierRuns {
   /** Asks outsiders about the earlier naras, and signs the reports that the witness lacks. Never rejects. */
@@ -120,37 +126,49 @@ export function createEarlierRuns(parts: EarlierRunsParts): EarlierRuns {
         pastOf(name, witness)?.presence.some(({ kind }) => kind === "chau") === true;
       const candidates = witness.runtime.projections.online.names().filter(hasSaidChau);
       const subjects = mostTrustedFirst(witness, candidates).slice(0, maxNaras);
-      const outsiders = outsidersOf(witness, residents);
-      const reportsBySubject = await inParallel(subjects, parallelRequests, async (name) => {
-        if (!reportedNames.has(name)) await fetchPresenceOf(name, witness, outsiders);
+      await fetchPresence(
+        parts,
+        witness,
+        subjects.filter((name) => !reportedNames.has(name)),
+      );
+      return subjects.flatMap((name) => {
         const reports = reportsAbout(name, witness);
         if (reports.length > 0) reportedNames.add(name);
         return reports;
       });
-      return reportsBySubject.flat();
     },
   };
 }
 
 /**
- * Asks a nara and the most trusted outsiders for its hey_theres and chaus. Anybody can send an old hey_there and a much
- * later chau again. Without the events between them, they would look like one run.
+ * Asks the subjects and the most trusted outsiders for the hey_theres and chaus of the subjects. Anybody can send an
+ * old hey_there and a much later chau again. Without the events between them, they would look like one run.
  */
-function fetchPresenceOf(
-  subject: string,
-  { runtime: { mesh, intake } }: WithRuntime,
-  outsiders: readonly string[],
+async function fetchPresence(
+  { clock, residents }: EarlierRunsParts,
+  witness: ReportingResident,
+  subjects: readonly string[],
 ): Promise<void> {
-  return askAbout({
-    nara: { mesh, take: intake.take },
-    names: [
-      ...outsiders.filter((name) => name === subject),
-      ...outsiders.filter((name) => name !== subject),
-    ],
-    subject,
-    kinds: ["hey-there", "chau"],
-    isEnough: () => false,
-  });
+  const { mesh, intake } = witness.runtime;
+  const endMs = clock.monotonicMs() + maxFetchingMs;
+  const ask = (name: string, subject: string): Promise<void> =>
+    askAbout({
+      nara: { mesh, take: intake.take },
+      names: [name],
+      subject,
+      kinds: ["hey-there", "chau"],
+      isEnough: () => clock.monotonicMs() >= endMs,
+    });
+  const outsiders = outsidersOf(witness, residents);
+  const asked = outsiders.slice(0, askedOutsiderCount);
+  const otherSubjects = outsiders
+    .slice(askedOutsiderCount)
+    .filter((name) => subjects.includes(name));
+  // Each outsider has its own series of requests, so a slow one delays no other.
+  await Promise.all([
+    ...asked.map((name) => inParallel(subjects, 1, (subject) => ask(name, subject))),
+    inParallel(otherSubjects, parallelRequests, (subject) => ask(subject, subject)),
+  ]);
 }
 
 /** The lists have the oldest event first. */

@@ -6,6 +6,8 @@ export type ReportingResident = Pick<Nara, "name" | "runtime" | "neighbours">;
 
 /** Requests to outsiders that run at the same time, so that a silent one does not delay all others. */
 export const parallelRequests = 10;
+/** Outsiders that are asked for events. One honest answer is enough, so a few silent keys change nothing. */
+export const askedOutsiderCount = 5;
 
 /**
  * Naras with standing come first, and then those that the resident has known for longest. So new keys cannot

@@ -35,7 +35,7 @@ export const kindsFetchedAfterSleep = Object.values(eventKinds)
   .filter(({ isFetchedAfterSleep }) => isFetchedAfterSleep)
   .map(({ kind }) => kind);
 /** Number of neighbours that are asked for pages. */
-export const catchUpSourceCount = 2;
+const catchUpSourceCount = 2;
 /** Number of neighbours that are asked for teases and other social events. */
 const socialSourceCount = 5;
 /** Social events about one nara that are accepted from one neighbour. */
