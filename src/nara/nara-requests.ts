@@ -68,7 +68,9 @@ export function createNaraRequests(parts: NaraRequestsParts): NaraRequests {
       return neighbour === undefined ? undefined : toMeshNeighbour(neighbour);
     },
     neighbours: () => presence.neighbours().map(toMeshNeighbour),
-    guideEntries: services.guides.guideEntries,
+    standing: runtime.standing,
+    lifeOf: (name) =>
+      name === runtime.me.name ? presence.own.life() : presence.neighbour(name)?.life,
     onSignOfLife: presence.signOfLife,
     onZine: gossip.countExchange,
     zineContents: gossip.zineContents,

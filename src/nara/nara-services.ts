@@ -15,7 +15,7 @@ import {
 import { createCoordinates } from "./services/coordinates/coordinates.ts";
 import { createDirectMessages, type DirectMessages } from "./services/gossip/direct.ts";
 import { createGossip, type Gossip } from "./services/gossip/gossip.ts";
-import { createGuides, type Guides } from "./services/guides/guides.ts";
+import { createGuides } from "./services/guides/guides.ts";
 import { createPlazaExchange } from "./services/memories-over-plaza/plaza-exchange.ts";
 import { createOneDevice } from "./services/one-device/one-device.ts";
 import { createPostcards, type Postcards } from "./services/postcards/postcards.ts";
@@ -64,7 +64,6 @@ export interface NaraServices {
   readonly social: Social;
   readonly games: RockPaperScissors;
   readonly recovery: Recovery;
-  readonly guides: Guides;
   readonly coordinates: ReturnType<typeof createCoordinates>;
   /** In the order in which they start. They stop in reverse order. */
   readonly inOrder: readonly Service[];
@@ -107,10 +106,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
       onNote: feed.addNote,
     },
   });
-  const guides = createGuides({
-    neighbours: presence.neighbours,
-    ownLife: () => presence.own.life(),
-  });
+  const guides = createGuides({ neighbours: presence.neighbours });
   const coordinates = createCoordinates({
     neighbours: neighboursToCall.neighbours,
     noteRoundTrip: presence.noteRoundTrip,
@@ -207,11 +203,10 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
     games,
     recovery,
     coordinates,
-    guides,
     // Presence is the last one, so that `stop` sends its chau before it waits for anything.
     inOrder: [
       oneDevice,
-      guides.service,
+      guides,
       gossip.service,
       direct.service,
       social.service,

@@ -60,7 +60,7 @@ export interface NaraParts {
   readonly transport?: TransportChoice;
   /** When the nara proposes checkpoints about itself. The default is `daily`. */
   readonly checkpointSchedule?: CheckpointSchedule;
-  /** Mesh endpoints that not every nara has, such as `/clout` of residents. Pages do not load their code. */
+  /** Mesh endpoints that not every nara has, such as `residentEndpoints`. Pages do not load their code. */
   readonly extraEndpoints?: readonly CreateEndpoint[];
   /**
    * Whether other naras may keep a note for this one (services/stash/stash.ts). By default, this is

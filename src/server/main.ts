@@ -2,7 +2,7 @@
 import { dirname, join } from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
-import { cloutEndpoint } from "../nara/mesh/endpoints/clout.ts";
+import { residentEndpoints } from "../nara/mesh/endpoints/resident-endpoints.ts";
 import { createNara } from "../nara/nara.ts";
 import { createWebApi } from "../nara/web-api/web-api.ts";
 import { defaultSoulsFile } from "./option-table.ts";
@@ -43,7 +43,7 @@ await run(
           ...options.residentSettings,
           memory,
           checkpointSchedule: "early",
-          extraEndpoints: [cloutEndpoint],
+          extraEndpoints: residentEndpoints,
           // Nobody writes notes for souls that the server has made itself.
           mayHaveNote: typeof options.souls === "string" && !identity.isNewborn,
           ...(options.api !== undefined && { webApi: createWebApi }),

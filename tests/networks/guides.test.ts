@@ -47,3 +47,52 @@ test("a newcomer can prove a checkpoint whose voters have all left", {
   expect(checkpointsOf(guidedByKevin, "alice")).toEqual(checkpointsOf(alice, "alice"));
   expect(network.errors).toEqual([]);
 });
+
+test("a newcomer proves checkpoints within a minute, before it has read a newspaper of their subject", {
+  timeout: 120_000,
+}, async () => {
+  const { network, staying } = await createOldCheckpoint();
+  const [alice, bob] = staying as [Nara, Nara];
+  const { plaza } = network.broker;
+  const judy = network.join("judy", {
+    meshIp: "100.64.1.1",
+    guides: [guideOf(bob)],
+    // Answers about a note would contain the ids.
+    mayHaveNote: false,
+    plaza: {
+      ...plaza,
+      connect: (attempt) =>
+        plaza.connect({
+          ...attempt,
+          onFrame(frame) {
+            if (!frame.topic.startsWith("nara/newspaper/")) attempt.onFrame(frame);
+          },
+        }),
+    },
+  });
+  await network.clock.pass({ minutes: 1 });
+  expect(checkpointsOf(judy, "alice")).toEqual(checkpointsOf(alice, "alice"));
+});
+
+test("a newcomer does not take an id that its guide has only heard of", {
+  timeout: 120_000,
+}, async () => {
+  const { network, staying } = await createOldCheckpoint();
+  const [alice] = staying as [Nara];
+  const { keyring, ledger, me } = alice.runtime;
+  const { publicKey } = guideOf(network.join("mute", { startsLater: true }));
+  // Anybody can say that the id of a voter belongs to another nara.
+  keyring.pin("mute", "", publicKey);
+  const voterIds = ledger.ofKind("checkpoint").flatMap(({ payload }) => payload.voter_ids ?? []);
+  const voterId = voterIds.find((id) => id !== me.id) ?? "";
+  keyring.claimId(voterId, { name: "mute", publicKey });
+  const judy = network.join("judy", {
+    meshIp: "100.64.1.1",
+    guides: [guideOf(alice)],
+    mayHaveNote: false,
+  });
+  judy.runtime.keyring.pin("mute", "", publicKey);
+  await network.clock.pass({ seconds: 15 });
+  expect(judy.runtime.keyring.ownersOfId(voterId)).toContainEqual({ name: "mute", publicKey });
+  expect(judy.runtime.keyring.idOf("mute")).toBe("");
+});

@@ -9,7 +9,7 @@ import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { openManners } from "../../src/nara/identity/manners.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
-import { cloutEndpoint } from "../../src/nara/mesh/endpoints/clout.ts";
+import { residentEndpoints } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { encodeStatus, zeroStatus } from "../../src/nara/neighbours/status.ts";
 import { encodeNewspaper } from "../../src/nara/services/presence/newspaper.ts";
@@ -350,7 +350,7 @@ test("a page learns the true opinions of its guides, and asks nobody else", asyn
     join(name, {
       meshIp: `100.64.0.${at + 1}`,
       guides,
-      extraEndpoints: name === "page" ? [] : [cloutEndpoint],
+      extraEndpoints: name === "page" ? [] : residentEndpoints,
     }),
   ) as [Nara, Nara, Nara];
   await clock.pass({ minutes: 1 });

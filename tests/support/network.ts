@@ -9,6 +9,7 @@ import type { Manners } from "../../src/nara/identity/manners.ts";
 import type { MemoryProfile } from "../../src/nara/identity/memory-mode.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import type { CreateEndpoint } from "../../src/nara/mesh/endpoints/endpoint.ts";
+import { standingEndpoint } from "../../src/nara/mesh/endpoints/standing.ts";
 import { createNara, type Nara, type NaraParts } from "../../src/nara/nara.ts";
 import type { CheckpointSchedule } from "../../src/nara/services/checkpoints/checkpoints.ts";
 import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
@@ -109,6 +110,8 @@ export function createNetwork(settings: NetworkSettings = {}): Network {
       const plain = meshIp === undefined ? noMesh : mesh.join(meshIp);
       const transport = wrapMesh?.(plain) ?? plain;
       const nara = createNara({
+        // Any nara of a test may be a guide.
+        extraEndpoints: [standingEndpoint],
         ...ways,
         identity: createIdentity(bindSoul(seedOf(seed), name), name),
         ports: {

@@ -17,7 +17,6 @@ import { meshMessageEndpoint } from "./endpoints/mesh-message.ts";
 import { lookUpKeys } from "./endpoints/missing-keys.ts";
 import { peerQueryEndpoint } from "./endpoints/peer-query.ts";
 import { pingEndpoint } from "./endpoints/ping.ts";
-import { standingEndpoint } from "./endpoints/standing.ts";
 import { worldRelayEndpoint } from "./endpoints/world-relay.ts";
 import { createReplayGuard } from "./replays.ts";
 import { bodyTooLarge, emptyAnswer, notFound, textAnswer, tooBusy } from "./wire/answers.ts";
@@ -161,7 +160,6 @@ const endpointsOf = (parts: EndpointParts): readonly Endpoint[] => [
   worldRelayEndpoint(parts),
   meshMessageEndpoint(parts),
   checkpointsAllEndpoint(parts),
-  standingEndpoint(parts),
   eventsImportEndpoint(parts),
   ...(parts.extraEndpoints ?? []).map((create) => create(parts)),
 ];

@@ -12,8 +12,8 @@ import type { Coordinate } from "../identity/barrio.ts";
 import { createIdentity } from "../identity/identity.ts";
 import type { Personality } from "../identity/looks.ts";
 import { createLedger, type Ledger } from "../ledger/ledger.ts";
-import { cloutEndpoint } from "../mesh/endpoints/clout.ts";
 import type { EndpointParts, MeshNeighbour } from "../mesh/endpoints/endpoint.ts";
+import { residentEndpoints } from "../mesh/endpoints/resident-endpoints.ts";
 import { createWorkBudget } from "../mesh/endpoints/work-budget.ts";
 import { createMeshRouter } from "../mesh/router.ts";
 import { createZineContents } from "../sync/shareable-events.ts";
@@ -94,9 +94,10 @@ export function createMeshNara(settings: MeshNaraSettings): MeshNara {
     coordinates: () => settings.coordinates,
     neighbour: (name) => neighbours.find((one) => one.name === name),
     neighbours: () => neighbours,
-    guideEntries: () => [],
+    standing,
+    lifeOf: () => undefined,
     clout: { scores: () => new Map() },
-    extraEndpoints: [cloutEndpoint],
+    extraEndpoints: residentEndpoints,
     zineContents: () => zineContentsAt(clock.nowNs()),
     lookUpKey: async () => {},
     onSignOfLife: (name, atS) => void heardFrom.push(`${name} ${atS}`),

@@ -7,11 +7,12 @@ import type { Clock, Crypto, KeyPair, Random } from "../../base/ports.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
 import type { Ledger } from "../../ledger/ledger-types.ts";
 import type { Clout } from "../../projections/clout.ts";
+import type { LifeFacts } from "../../projections/opinion.ts";
 import type { PrintedEvent } from "../../sync/zine.ts";
 import type { IdOwner } from "../../trust/claimed-ids.ts";
 import type { Intake } from "../../trust/intake.ts";
 import type { Keyring } from "../../trust/keyring.ts";
-import type { GuideReport } from "../../trust/standing.ts";
+import type { GuideReport, Standing } from "../../trust/standing.ts";
 import type { Postcard } from "../wire/postcard.ts";
 import type { MeshPath } from "../wire/requests.ts";
 import type { Caller } from "../wire/source.ts";
@@ -67,6 +68,8 @@ export interface MeshNeighbour {
 export interface GuideEntry extends Omit<GuideReport, "name">, IdOwner {
   /** "" if it is unknown, like the name. */
   readonly id: string;
+  /** The nara has signed this id, and it belongs to no other. If not, somebody has only claimed it. */
+  readonly isIdProven: boolean;
 }
 
 /** Two naras have given each other a zine. */
@@ -88,7 +91,8 @@ export interface EndpointParts {
   readonly clock: Clock;
   readonly random: Pick<Random, "bytes">;
   readonly crypto: Pick<Crypto, "verify">;
-  readonly keyring: Pick<Keyring, "idOf" | "keyOf" | "nameOfId">;
+  readonly keyring: Pick<Keyring, "idOf" | "keyOf" | "keyOfId" | "nameOfId" | "ownersOfId">;
+  readonly standing: Pick<Standing, "acquaintanceWithKey" | "ownKeys">;
   readonly ledger: Pick<
     Ledger,
     | "ofKind"
@@ -112,8 +116,8 @@ export interface EndpointParts {
   coordinates(): Coordinate | undefined;
   neighbour(name: string): MeshNeighbour | undefined;
   neighbours(): Iterable<MeshNeighbour>;
-  /** What this nara tells newcomers about others. */
-  guideEntries(): readonly GuideEntry[];
+  /** The start time and restarts of a neighbour, or of this nara. */
+  lifeOf(name: string): LifeFacts | undefined;
   /**
    * A nara has sent something of its own, so it is online.
    *

@@ -12,6 +12,7 @@ const guideEntry = convertedType(
   struct({
     name: text,
     id: text,
+    is_id_proven: bool,
     /** Base64. */
     public_key: text,
     has_standing: bool,
@@ -25,6 +26,7 @@ const guideEntry = convertedType(
   (wire): GuideEntry => ({
     name: wire.name,
     id: wire.id,
+    isIdProven: wire.is_id_proven,
     publicKey: wire.public_key,
     hasStanding: wire.has_standing,
     knownMinutes: wire.known_minutes,
@@ -37,6 +39,7 @@ const guideEntry = convertedType(
   (ours) => ({
     name: ours.name,
     id: ours.id,
+    is_id_proven: ours.isIdProven,
     public_key: ours.publicKey,
     has_standing: ours.hasStanding,
     known_minutes: ours.knownMinutes,
@@ -51,16 +54,56 @@ export const standingAnswer = struct({ naras: list(guideEntry) });
 
 /** Naras in one answer. Twice the largest planned network (500 naras), because some have left. */
 export const maxGuideEntries = 1000;
-/** Names and ids have up to 256 bytes. The rest of an entry has 270, and most have less in all. */
+/** Names and ids have up to 256 bytes. The rest of an entry has 290, and most have less in all. */
 export const maxStandingBytes = 512 * 1024;
 
-export const standingEndpoint = ({
-  guideEntries,
-}: Pick<EndpointParts, "guideEntries">): Endpoint => ({
+export const standingEndpoint = (parts: EndpointParts): Endpoint => ({
   path: "/standing",
   isAuthenticated: true,
   onlyReads: true,
   maxBodyBytes: 0,
   cost: "measured",
-  answer: () => jsonAnswer(standingAnswer, { naras: guideEntries().slice(0, maxGuideEntries) }),
+  answer: () =>
+    jsonAnswer(standingAnswer, { naras: guideEntries(parts).slice(0, maxGuideEntries) }),
 });
+
+/**
+ * Those with standing come first, then the voters of all checkpoints, then the neighbours. Voters
+ * may have left, but without their ids and keys nobody could verify the checkpoints.
+ */
+function guideEntries({
+  me,
+  keyring,
+  ledger,
+  standing,
+  neighbours,
+  lifeOf,
+}: EndpointParts): readonly GuideEntry[] {
+  const met = [me, ...neighbours()].flatMap(({ name }) => {
+    const publicKey = keyring.keyOf(name);
+    return publicKey === undefined ? [] : [{ name, id: keyring.idOf(name), publicKey }];
+  });
+  const voterIds = new Set(
+    ledger.ofKind("checkpoint").flatMap(({ payload }) => payload.voter_ids ?? []),
+  );
+  const voters = [...voterIds].flatMap((id) =>
+    keyring.ownersOfId(id).map((owner) => ({ ...owner, id })),
+  );
+  // Ids of neighbours are proven, so they replace those that were only claimed.
+  const withId = met.filter(({ id }) => id !== "");
+  const byKey = new Map([...met, ...voters, ...withId].map((nara) => [nara.publicKey, nara]));
+  const lives = new Map(met.map(({ name, publicKey }) => [publicKey, lifeOf(name)]));
+  const ownKeys = standing.ownKeys();
+  return [...new Set([...ownKeys, ...byKey.keys()])].map((publicKey) => {
+    const { name, id } = byKey.get(publicKey) ?? { name: "", id: "" };
+    return {
+      name,
+      id,
+      publicKey,
+      isIdProven: keyring.keyOfId(id) === publicKey,
+      life: lives.get(publicKey),
+      hasStanding: ownKeys.has(publicKey),
+      ...standing.acquaintanceWithKey(publicKey),
+    };
+  });
+}

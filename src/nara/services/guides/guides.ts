@@ -5,18 +5,9 @@
  */
 import type { Guide } from "../../base/mesh-transport.ts";
 import { accept } from "../../base/outcome.ts";
-import type { GuideEntry } from "../../mesh/endpoints/endpoint.ts";
-import type { LifeRecord } from "../../neighbours/life-record.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import { canCall } from "../../neighbours/reachable.ts";
-import { forward, type Service, service } from "../../runtime/service.ts";
-import { guideEntries } from "./guide-entries.ts";
-
-export interface Guides {
-  readonly service: Service;
-  /** What this nara tells newcomers whose guide it is. */
-  guideEntries(): readonly GuideEntry[];
-}
+import { type Service, service } from "../../runtime/service.ts";
 
 const minuteMs = 60_000;
 /** By then, the guides have received the hey_there, so they know the key of this nara. */
@@ -27,11 +18,8 @@ const firstQuestionMs = 8_000;
  */
 const pauseMs = { first: 30_000, longest: 600_000 };
 
-export function createGuides(parts: {
-  neighbours(): readonly Neighbour[];
-  ownLife(): LifeRecord;
-}): Guides {
-  const guideService = service("guides", [], (nara) => {
+export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Service {
+  return service("guides", [], (nara) => {
     const { mesh, keyring, standing, me } = nara;
     const guides = (): readonly Guide[] => mesh.guides().filter(({ name }) => name !== me.name);
     const adoptGuides = (): void => {
@@ -57,8 +45,13 @@ export function createGuides(parts: {
       if (!canCall(nara, guide.name)) await find(guide);
       const answer = await mesh.client.fetchStanding(guide.name);
       if (!answer.ok) return;
-      for (const { id, name, publicKey } of answer.value) keyring.claimId(id, { name, publicKey });
       standing.setReports(guide.publicKey, answer.value);
+      for (const { id, isIdProven, name, publicKey } of answer.value) {
+        keyring.claimId(id, { name, publicKey });
+        // A checkpoint needs the id of its subject, whose next newspaper may take minutes.
+        if (isIdProven && keyring.keyOf(name) === publicKey)
+          keyring.pin(name, id, publicKey, false);
+      }
     };
 
     const askAll = (untilNextMs: number): void => {
@@ -75,7 +68,6 @@ export function createGuides(parts: {
       );
 
     return {
-      guideEntries: () => guideEntries(nara, parts.neighbours(), parts.ownLife()),
       start() {
         nara.every(() => minuteMs, countMinute);
         nara.after(firstQuestionMs, () => askAll(pauseMs.first));
@@ -84,6 +76,4 @@ export function createGuides(parts: {
       stop: stopListening,
     };
   });
-
-  return { service: guideService, ...forward(guideService, "guideEntries") };
 }
