@@ -8,6 +8,7 @@ import type { Guide } from "../src/nara/base/mesh-transport.ts";
 import type { Clock, Crypto, LogLine, Plaza } from "../src/nara/base/ports.ts";
 import type { Identity } from "../src/nara/identity/identity.ts";
 import type { MemoryProfile } from "../src/nara/identity/memory-mode.ts";
+import { residentEndpoints } from "../src/nara/mesh/endpoints/resident-endpoints.ts";
 import { createNara, type Nara } from "../src/nara/nara.ts";
 import type { CheckpointSchedule } from "../src/nara/services/checkpoints/checkpoints.ts";
 import type { InMemoryMesh } from "../src/nara/testing/in-memory-mesh.ts";
@@ -97,6 +98,8 @@ export function createSimulatedNara(parts: SimulatedNaraParts): SimulatedNara {
       identity,
       memory: parts.memory,
       checkpointSchedule: parts.checkpointSchedule,
+      // Any nara of a simulation may be a guide.
+      extraEndpoints: residentEndpoints,
       ports: {
         clock: machine.clock,
         crypto: parts.crypto,
