@@ -16,6 +16,7 @@ import { memoryProfile } from "../src/nara/identity/memory-mode.ts";
 import { bindSoul } from "../src/nara/identity/soul.ts";
 import { createNara, type Nara } from "../src/nara/nara.ts";
 import { parseOptions } from "../src/server/options.ts";
+import { createResidentNara } from "../src/server/residents/resident-nara.ts";
 import { startServer } from "../src/server/server.ts";
 import { mixWithRealSignatures } from "./event-mix.ts";
 import { serveParent, startProcess } from "./mesh-processes.ts";
@@ -52,7 +53,7 @@ export async function serveResidents(args: readonly string[]): Promise<void> {
     log: () => {},
     pageFolder: "dist/page",
     createResident: (identity, ports) => {
-      const nara = createNara({ identity, ports, memory: residentMemory });
+      const nara = createResidentNara({ identity, ports, memory: residentMemory });
       naras.push(nara);
       return nara;
     },

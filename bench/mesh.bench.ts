@@ -12,9 +12,9 @@ import { createSystemRandom } from "../src/adapters/random.ts";
 import type { MeshHandler } from "../src/nara/base/mesh-transport.ts";
 import { createIdentity } from "../src/nara/identity/identity.ts";
 import { bindSoul } from "../src/nara/identity/soul.ts";
-import { createNara } from "../src/nara/nara.ts";
 import { parseOptions } from "../src/server/options.ts";
 import { meshLimits } from "../src/server/relay/limits.ts";
+import { createResidentNara } from "../src/server/residents/resident-nara.ts";
 import { startServer } from "../src/server/server.ts";
 import { buildIfNeeded } from "./built-server.ts";
 import { reportBoot, serveResidents } from "./mesh-boot.ts";
@@ -95,7 +95,7 @@ async function serveRelay(): Promise<void> {
     options: parsed.value.options,
     log: () => {},
     pageFolder: "dist/page",
-    createResident: (identity, ports) => createNara({ identity, ports }),
+    createResident: (identity, ports) => createResidentNara({ identity, ports }),
   });
   if (!started.ok) throw new Error(started.refusal);
   serveParent(Number(new URL(started.value.url).port), started.value.stop);

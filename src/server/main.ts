@@ -2,11 +2,10 @@
 import { dirname, join } from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
-import { residentEndpoints } from "../nara/mesh/endpoints/resident-endpoints.ts";
-import { createNara } from "../nara/nara.ts";
 import { createWebApi } from "../nara/web-api/web-api.ts";
 import { defaultSoulsFile } from "./option-table.ts";
 import { createNodeHost } from "./residents/node-host.ts";
+import { createResidentNara } from "./residents/resident-nara.ts";
 import { run } from "./run.ts";
 import { startServer } from "./server.ts";
 
@@ -36,14 +35,12 @@ await run(
       pageFolder,
       defaultSoulsFile,
       createResident: (identity, ports, memory = options.residentSettings.memory) =>
-        createNara({
+        createResidentNara({
           identity,
           ports,
           host,
           ...options.residentSettings,
           memory,
-          checkpointSchedule: "early",
-          extraEndpoints: residentEndpoints,
           // Nobody writes notes for souls that the server has made itself.
           mayHaveNote: typeof options.souls === "string" && !identity.isNewborn,
           ...(options.api !== undefined && { webApi: createWebApi }),

@@ -23,12 +23,12 @@ import type { LogLine, Random } from "../nara/base/ports.ts";
 import { createIdentity } from "../nara/identity/identity.ts";
 import { nameFromSeed } from "../nara/identity/names.ts";
 import { formatSoul, mintSoulWithGeneratedName } from "../nara/identity/soul.ts";
-import { createNara } from "../nara/nara.ts";
 import { createWebApi } from "../nara/web-api/web-api.ts";
 import { writeTestCertificate } from "./entry/test-certificate.ts";
 import type { ClientCountLimits } from "./limits.ts";
 import { type Options, parseOptions } from "./options.ts";
 import { freeRange, keyOf } from "./relay/testing.ts";
+import { createResidentNara } from "./residents/resident-nara.ts";
 import { type RunningServer, startServer } from "./server.ts";
 import {
   connectPacket,
@@ -71,7 +71,7 @@ const start = async (
     pageFolder: page.folder,
     createResident(identity, ports) {
       guidesOf.set(identity.name, ports.mesh.guides?.() ?? []);
-      return createNara({
+      return createResidentNara({
         identity,
         ports: { ...ports, random: withoutWaiting(ports.random) },
         webApi: createWebApi,

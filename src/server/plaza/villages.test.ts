@@ -15,6 +15,7 @@ import { createNara } from "../../nara/nara.ts";
 import { createVirtualClock, type VirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { sourceOfAddress } from "../entry/sources.ts";
 import { clientWarnings, plazaClientLimits, villageLimits } from "../limits.ts";
+import { createResidentNara } from "../residents/resident-nara.ts";
 import {
   openJoinedClient,
   openRawClient,
@@ -59,7 +60,7 @@ beforeEach(async () => {
     },
     createResident: (identity, ports) => {
       residents.push(identity);
-      return createNara({ identity, ports });
+      return createResidentNara({ identity, ports });
     },
   });
   server = createServer((socket) => {

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from "vitest";
-import { createNara } from "../../nara/nara.ts";
 import { parseOptions } from "../options.ts";
+import { createResidentNara } from "../residents/resident-nara.ts";
 import { type RunningServer, startServer } from "../server.ts";
 import { createTestPage } from "../testing.ts";
 import { freeRange } from "./testing.ts";
@@ -22,7 +22,10 @@ async function start(residents: number) {
     log: () => {},
     pageFolder: page.folder,
     createResident: (identity, ports) =>
-      createNara({ identity, ports: { ...ports, random: { ...ports.random, fraction: () => 0 } } }),
+      createResidentNara({
+        identity,
+        ports: { ...ports, random: { ...ports.random, fraction: () => 0 } },
+      }),
   });
   if (!started.ok) throw new Error(started.refusal);
   cleanUps.push(page.remove, started.value.stop);

@@ -3,7 +3,6 @@ import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import { WebSocket } from "ws";
-import { createNara } from "../../../src/nara/nara.ts";
 import { createWebApi } from "../../../src/nara/web-api/web-api.ts";
 import { type ConnectionTotals, connectionTotals } from "../../../src/server/entry/connections.ts";
 import { createEntryRules } from "../../../src/server/entry/entry-rules.ts";
@@ -18,6 +17,7 @@ import {
   statusOf,
   waitUntil,
 } from "../../../src/server/relay/testing.ts";
+import { createResidentNara } from "../../../src/server/residents/resident-nara.ts";
 import { startServer } from "../../../src/server/server.ts";
 import { connectPacket, createTestPage, packetBytes } from "../../../src/server/testing.ts";
 
@@ -33,7 +33,8 @@ async function openServer(more = "", connections?: ConnectionTotals) {
     log: ({ service, text }) => void (service === "web" && lines.push(text)),
     pageFolder: page.folder,
     connections,
-    createResident: (identity, ports) => createNara({ identity, ports, webApi: createWebApi }),
+    createResident: (identity, ports) =>
+      createResidentNara({ identity, ports, webApi: createWebApi }),
   });
   if (!started.ok) throw new Error(started.refusal);
   onTestFinished(page.remove);
