@@ -17,7 +17,7 @@ import {
   sendOldReports,
   sendReportsOfEarlierNaras,
 } from "../../src/server/residents/old-reports.ts";
-import { outsidersOf } from "../../src/server/residents/outsiders.ts";
+import { mostTrustedFirst, outsidersOf } from "../../src/server/residents/outsiders.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 
 function createScene({ isGopherLate = false } = {}) {
@@ -84,6 +84,8 @@ function createScene({ isGopherLate = false } = {}) {
 }
 
 const freeNames = (count: number) => Array.from({ length: count }, (_, at) => `free-${at}`);
+const twoRunsAgesS = [9000n, 8900n, 1100n, 1000n];
+const changesOfTwoRuns = ["OFFLINE 1000", "OFFLINE 8900", "ONLINE 1100", "ONLINE 9000"];
 
 test("free keys that were seen last do not displace the receivers of old reports", async () => {
   const { clock, alice, gopher, addSilentKeys, firstSeenByAlice, give, sendNow } = createScene();
@@ -128,15 +130,10 @@ test("an old hey_there and a much later chau do not turn the absence between the
   const { clock, alice, gopher, runs, give, startReports, earlierChangesOf } = createScene();
   startReports();
   await clock.pass({ minutes: 4 });
-  await give(gopher, runs("old", [9000n, 8900n, 1100n, 1000n]));
+  await give(gopher, runs("old", twoRunsAgesS));
   await give(alice, runs("old", [9000n, 1000n]));
   await clock.pass({ minutes: 3 });
-  expect(earlierChangesOf("old")).toEqual([
-    "OFFLINE 1000",
-    "OFFLINE 8900",
-    "ONLINE 1100",
-    "ONLINE 9000",
-  ]);
+  expect(earlierChangesOf("old")).toEqual(changesOfTwoRuns);
 });
 
 test("free keys that never answer do not delay the reports about an earlier nara", async () => {
@@ -162,8 +159,36 @@ test("three silent keys that greet first do not hide what an honest nara remembe
   gopher.start();
   await clock.pass({ minutes: 4 });
   await addSilentKeys(freeNames(3));
-  await give(gopher, runs("old", [9000n, 8900n, 1100n, 1000n]));
+  await give(gopher, runs("old", twoRunsAgesS));
   await give(alice, runs("old", [9000n, 1000n]));
   await clock.pass({ minutes: 4 });
-  expect(scene.earlierChangesOf("old")).toContain("OFFLINE 8900");
+  expect(scene.earlierChangesOf("old")).toEqual(changesOfTwoRuns);
+});
+
+test("five silent keys that greet first do not hide what an earlier nara remembers of itself", async () => {
+  const scene = createScene({ isGopherLate: true });
+  const { clock, alice, gopher, addSilentKeys, runs, give, startReports } = scene;
+  startReports();
+  await clock.pass({ seconds: 5 });
+  await addSilentKeys(freeNames(5));
+  gopher.start();
+  await clock.pass({ minutes: 4 });
+  await addSilentKeys(freeNames(5));
+  await give(gopher, runs("gopher", twoRunsAgesS));
+  await give(alice, runs("gopher", [9000n, 1000n]));
+  await clock.pass({ minutes: 4 });
+  expect(scene.earlierChangesOf("gopher")).toEqual(changesOfTwoRuns);
+});
+
+test("a nara with standing comes before free keys that greeted earlier", async () => {
+  const { clock, alice, gopher, addSilentKeys, publicKeyOf } = createScene({ isGopherLate: true });
+  await clock.pass({ seconds: 5 });
+  await addSilentKeys(freeNames(3));
+  gopher.start();
+  await clock.pass({ minutes: 1 });
+  const names = [...freeNames(3), "gopher"];
+  expect(mostTrustedFirst(alice, names)).toEqual(names);
+  // From now on only gopher has standing.
+  alice.runtime.standing.setGuides([publicKeyOf("gopher")]);
+  expect(mostTrustedFirst(alice, names)).toEqual(["gopher", ...freeNames(3)]);
 });

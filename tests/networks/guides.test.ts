@@ -1,6 +1,8 @@
 /** Newcomers learn from their guides whom they can believe (docs/decisions/standing.md). */
 
 import { expect, test } from "vitest";
+import { standingAnswer, standingEndpoint } from "../../src/nara/mesh/endpoints/standing.ts";
+import { jsonAnswer } from "../../src/nara/mesh/wire/answers.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
@@ -57,7 +59,7 @@ test("a newcomer proves checkpoints within a minute, before it has read a newspa
   const judy = network.join("judy", {
     meshIp: "100.64.1.1",
     guides: [guideOf(bob)],
-    // Answers about a note would contain the ids.
+    // If judy asked for its stash, it would learn the ids from the answers.
     mayHaveNote: false,
     plaza: {
       ...plaza,
@@ -95,4 +97,25 @@ test("a newcomer does not take an id that its guide has only heard of", {
   await network.clock.pass({ seconds: 15 });
   expect(judy.runtime.keyring.ownersOfId(voterId)).toContainEqual({ name: "mute", publicKey });
   expect(judy.runtime.keyring.idOf("mute")).toBe("");
+});
+
+test("a newcomer keeps its key for a name if its guide knows another one", async () => {
+  const { clock, join } = createNetwork({ crypto: createSimulatedCrypto() });
+  const muteWith = (seed: string) => join("mute", { seed, startsLater: true }).runtime.me;
+  const known = muteWith("the key that judy knows");
+  const other = muteWith("the key that alice knows");
+  const entry = { ...other, isIdProven: true, hasStanding: false, life: undefined };
+  const answer = { naras: [{ ...entry, knownMinutes: 1, onlineMinutes: 1 }] };
+  const alice = join("alice", {
+    meshIp: "100.64.0.1",
+    extraEndpoints: [
+      (parts) => ({ ...standingEndpoint(parts), answer: () => jsonAnswer(standingAnswer, answer) }),
+    ],
+  });
+  const judy = join("judy", { meshIp: "100.64.1.1", guides: [guideOf(alice)] });
+  const { keyring } = judy.runtime;
+  keyring.pin("mute", "", known.publicKey, false);
+  await clock.pass({ seconds: 15 });
+  expect(keyring.ownersOfId(other.id)).toHaveLength(1);
+  expect(keyring.keyOf("mute")).toBe(known.publicKey);
 });

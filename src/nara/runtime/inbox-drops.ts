@@ -3,8 +3,8 @@
  *
  * Outdated and repeated messages are dropped first. The others are divided into groups: by kind, by
  * whether the author's key is known, and into long and short ones. The largest group loses every other
- * message, until enough is free. So a flood mostly displaces messages of its own group. Messages of
- * strangers are dropped first, except for a small rest (`strangerWeight`).
+ * message, until enough is free. So a flood mostly displaces messages of its own group. A group of
+ * strangers counts as 16 times its size, so it loses messages long before a group of known naras does.
  */
 import { maxFrameBytes } from "../base/limits.ts";
 import type { Arrival } from "./message.ts";
@@ -42,11 +42,19 @@ export interface WaitingMessage {
 /** Whether the key of a name is known. */
 export type IsKnownName = (name: string) => boolean;
 
-/** Whether a message was sent to this nara, or names it. A howdy lists many naras, so there only its receiver counts. */
-export const isAbout = (name: string, text: string, arrival: Arrival): boolean =>
-  arrival.path === "mesh" ||
-  arrival.topic.split("/").includes(name) ||
-  text.includes((text.includes('"To":') ? '"To":' : "") + JSON.stringify(name));
+/** Precedes the receiver of a howdy. */
+const howdyReceiverKey = '"To":';
+
+/**
+ * Whether a message was sent to this nara, or names it. This only searches the text, so it can be wrong: then the
+ * message waits in the other room.
+ */
+export function isAbout(name: string, text: string, arrival: Arrival): boolean {
+  if (arrival.path === "mesh" || arrival.topic.split("/").includes(name)) return true;
+  // A howdy lists many naras, so there only its receiver counts.
+  const isHowdy = text.includes(howdyReceiverKey);
+  return text.includes((isHowdy ? howdyReceiverKey : "") + JSON.stringify(name));
+}
 
 /** @returns positions in `waiting` of the messages to drop */
 export function findLeastUseful(

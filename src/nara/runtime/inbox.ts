@@ -2,9 +2,9 @@
  * The inbox keeps received texts until they are decoded, verified in batches, and handled in order
  * of arrival.
  *
- * The inbox has two rooms: one for messages that name this nara, and one for all others. If a room is
- * full, its least useful messages are dropped (inbox-drops.ts). So a message about this nara is never
- * dropped to make room for others. Its room needs a limit too, because anybody can write any name into
+ * The inbox has two rooms: one for messages that were sent to this nara or name it, and one for all others.
+ * If a room is full, its least useful messages are dropped (inbox-drops.ts). So a message about this nara is
+ * never dropped to make room for others. Its room needs a limit too, because anybody can write any name into
  * a message.
  *
  * A message from the plaza that names an unknown id waits until the id is known (postponed.ts).
@@ -177,11 +177,10 @@ export function createInbox(parts: InboxParts): Inbox {
     resolveWaiters(received);
   };
 
-  const makeRoom = (room: InboxRoom): void => {
+  const dropLeastUseful = (room: InboxRoom): void => {
     const inRoom = waiting.filter((entry) => entry.room === room);
     const candidates = inRoom.map((entry) => ({
-      // A separate group for messages from the mesh. There are few, because each sender has a budget
-      // (mesh/endpoints/work-budget.ts).
+      // Messages from the mesh have their own groups, so a flood on the plaza hardly displaces them.
       kind: `${entry.arrival.path} ${entry.behaviour.kind}`,
       text: entry.text,
       isNeedless: isNeedless(entry.behaviour, entry.text),
@@ -207,7 +206,7 @@ export function createInbox(parts: InboxParts): Inbox {
         const room = isAbout(parts.myName, text, arrival) ? roomAboutMe : roomAboutOthers;
         enqueue({ room, behaviour, text, arrival, number: received, arrivedAtMs, settle });
         if (room.messages > inboxLimits.messages || room.characters > inboxLimits.characters)
-          makeRoom(room);
+          dropLeastUseful(room);
         processing ??= Promise.resolve().then(processAll);
       }),
     handled: () =>

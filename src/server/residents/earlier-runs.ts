@@ -151,23 +151,27 @@ async function fetchPresence(
 ): Promise<void> {
   const { mesh, intake } = witness.runtime;
   const endMs = clock.monotonicMs() + maxFetchingMs;
-  const ask = (name: string, subject: string): Promise<void> =>
-    askAbout({
-      nara: { mesh, take: intake.take },
-      names: [name],
-      subject,
-      kinds: ["hey-there", "chau"],
-      isEnough: () => clock.monotonicMs() >= endMs,
-    });
+  const ask = async (name: string, askedSubjects: readonly string[]): Promise<void> => {
+    for (const subject of askedSubjects) {
+      if (clock.monotonicMs() >= endMs) return;
+      await askAbout({
+        nara: { mesh, take: intake.take },
+        names: [name],
+        subject,
+        kinds: ["hey-there", "chau"],
+        isEnough: () => false,
+      });
+    }
+  };
   const outsiders = outsidersOf(witness, residents);
-  const asked = outsiders.slice(0, askedOutsiderCount);
-  const otherSubjects = outsiders
+  const askedAboutAll = outsiders.slice(0, askedOutsiderCount);
+  const askedAboutThemselves = outsiders
     .slice(askedOutsiderCount)
     .filter((name) => subjects.includes(name));
   // Each outsider has its own series of requests, so a slow one delays no other.
   await Promise.all([
-    ...asked.map((name) => inParallel(subjects, 1, (subject) => ask(name, subject))),
-    inParallel(otherSubjects, parallelRequests, (subject) => ask(subject, subject)),
+    ...askedAboutAll.map((name) => ask(name, subjects)),
+    inParallel(askedAboutThemselves, parallelRequests, (name) => ask(name, [name])),
   ]);
 }
 

@@ -68,7 +68,7 @@ export interface MeshNeighbour {
 export interface GuideEntry extends Omit<GuideReport, "name">, IdOwner {
   /** "" if it is unknown, like the name. */
   readonly id: string;
-  /** The nara has signed this id, and it belongs to no other. If not, somebody has only claimed it. */
+  /** The guide has pinned this id to this key. If not, somebody has only claimed it. */
   readonly isIdProven: boolean;
 }
 
