@@ -104,7 +104,7 @@ test("a newcomer keeps its key for a name if its guide knows another one", async
   const muteWith = (seed: string) => join("mute", { seed, startsLater: true }).runtime.me;
   const known = muteWith("the key that judy knows");
   const other = muteWith("the key that alice knows");
-  const entry = { ...other, isIdProven: true, hasStanding: false, life: undefined };
+  const entry = { ...other, isIdPinned: true, hasStanding: false, life: undefined };
   const answer = { naras: [{ ...entry, knownMinutes: 1, onlineMinutes: 1 }] };
   const alice = join("alice", {
     meshIp: "100.64.0.1",

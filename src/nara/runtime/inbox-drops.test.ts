@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { findLeastUseful, type WaitingMessage } from "./inbox-drops.ts";
+import { findLeastUseful, isForOrAbout, type WaitingMessage } from "./inbox-drops.ts";
 
 const isKnown = (name: string) => name === "bob";
 
@@ -65,4 +65,11 @@ test("long messages do not displace short ones", () => {
   const short = many(8, (n) => from("alice", n));
   const long = many(40, (n) => from("alice", String(n).padEnd(50_000)));
   expect(keptOf([...long, ...short], 5_000)).toEqual(expect.arrayContaining(short));
+});
+
+test("a message from the mesh is for its receiver, even if it does not name it", () => {
+  const { text } = from("bob", 1);
+  const onPlaza = { path: "plaza", topic: "nara/plaza/social", retained: false } as const;
+  expect(isForOrAbout("alice", text, { path: "mesh" })).toBe(true);
+  expect(isForOrAbout("alice", text, onPlaza)).toBe(false);
 });

@@ -49,7 +49,7 @@ const howdyReceiverKey = '"To":';
  * Whether a message was sent to this nara, or names it. This only searches the text, so it can be wrong: then the
  * message waits in the other room.
  */
-export function isAbout(name: string, text: string, arrival: Arrival): boolean {
+export function isForOrAbout(name: string, text: string, arrival: Arrival): boolean {
   if (arrival.path === "mesh" || arrival.topic.split("/").includes(name)) return true;
   // A howdy lists many naras, so there only its receiver counts.
   const isHowdy = text.includes(howdyReceiverKey);

@@ -14,7 +14,7 @@ import type { DropReason } from "../base/drops.ts";
 import { errorMessage } from "../base/error-message.ts";
 import type { Clock } from "../base/ports.ts";
 import type { Keyring } from "../trust/keyring.ts";
-import { findLeastUseful, inboxLimits, isAbout } from "./inbox-drops.ts";
+import { findLeastUseful, inboxLimits, isForOrAbout } from "./inbox-drops.ts";
 import type { Arrival } from "./message.ts";
 import type { Refused, Verdict } from "./pipelines.ts";
 import { createPostponed, type PostponedMessage } from "./postponed.ts";
@@ -203,7 +203,7 @@ export function createInbox(parts: InboxParts): Inbox {
         }
         received += 1;
         const arrivedAtMs = clock.monotonicMs();
-        const room = isAbout(parts.myName, text, arrival) ? roomAboutMe : roomAboutOthers;
+        const room = isForOrAbout(parts.myName, text, arrival) ? roomAboutMe : roomAboutOthers;
         enqueue({ room, behaviour, text, arrival, number: received, arrivedAtMs, settle });
         if (room.messages > inboxLimits.messages || room.characters > inboxLimits.characters)
           dropLeastUseful(room);

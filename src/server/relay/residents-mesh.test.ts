@@ -37,17 +37,35 @@ const gaugeOf = async (server: RunningServer, name: string): Promise<number> => 
   return Number(new RegExp(`^nara_relay_${name} (.*)$`, "m").exec(text)?.[1]);
 };
 
+/** The answers of all ports of the mesh that are in use. */
+async function askAllPorts(
+  { meshPorts }: Awaited<ReturnType<typeof start>>,
+  path: string,
+): Promise<readonly Response[]> {
+  const answers: Response[] = [];
+  for (let port = meshPorts.first; port <= meshPorts.last; port++) {
+    const answer = await fetch(`http://127.0.0.1:${port}${path}`).catch(() => undefined);
+    if (answer !== undefined) answers.push(answer);
+  }
+  return answers;
+}
+
 test("each resident answers at its own address, which its hey_there announces", async () => {
   const server = await start(2);
   while ((await gaugeOf(server, "addresses")) < 2) await new Promise(setImmediate);
   const names: string[] = [];
-  for (let port = server.meshPorts.first; port <= server.meshPorts.last; port++) {
-    const answer = await fetch(`http://127.0.0.1:${port}/ping`).catch(() => undefined);
-    if (answer === undefined) continue;
+  for (const answer of await askAllPorts(server, "/ping")) {
     const { from } = (await answer.json()) as { from: string };
     names.push(from);
   }
   expect(names.sort()).toEqual([...server.residents].sort());
   while ((await gaugeOf(server, "announcements")) < 2) await new Promise(setImmediate);
   expect(await gaugeOf(server, "plaza_heard")).toBe(1);
+});
+
+test("a resident has the endpoint of a guide, which needs a signature", async () => {
+  const server = await start(1);
+  while ((await gaugeOf(server, "addresses")) < 1) await new Promise(setImmediate);
+  expect(await askAllPorts(server, "/standing")).toMatchObject([{ status: 401 }]);
+  expect(await askAllPorts(server, "/unknown")).toMatchObject([{ status: 404 }]);
 });

@@ -164,14 +164,14 @@ async function fetchPresence(
     }
   };
   const outsiders = outsidersOf(witness, residents);
-  const askedAboutAll = outsiders.slice(0, askedOutsiderCount);
-  const askedAboutThemselves = outsiders
+  const outsidersToAskAboutAll = outsiders.slice(0, askedOutsiderCount);
+  const subjectsToAsk = outsiders
     .slice(askedOutsiderCount)
     .filter((name) => subjects.includes(name));
   // Each outsider has its own series of requests, so a slow one delays no other.
   await Promise.all([
-    ...askedAboutAll.map((name) => ask(name, subjects)),
-    inParallel(askedAboutThemselves, parallelRequests, (name) => ask(name, [name])),
+    ...outsidersToAskAboutAll.map((name) => ask(name, subjects)),
+    inParallel(subjectsToAsk, parallelRequests, (name) => ask(name, [name])),
   ]);
 }
 

@@ -2,5 +2,6 @@ import { residentEndpoints } from "../../nara/mesh/endpoints/resident-endpoints.
 import { createNara, type Nara, type NaraParts } from "../../nara/nara.ts";
 
 /** Creates a nara that lives in a server. It proposes its first checkpoint early, and can be a guide. */
-export const createResidentNara = (parts: NaraParts): Nara =>
-  createNara({ checkpointSchedule: "early", extraEndpoints: residentEndpoints, ...parts });
+export const createResidentNara = (
+  parts: Omit<NaraParts, "checkpointSchedule" | "extraEndpoints">,
+): Nara => createNara({ ...parts, checkpointSchedule: "early", extraEndpoints: residentEndpoints });

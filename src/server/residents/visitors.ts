@@ -137,6 +137,7 @@ export function createVisitors(parts: VisitorsParts): Visitors {
         // The key is unknown if the resident has refused the event of this line.
         const publicKey = runtime.keyring.keyOf(name);
         if (publicKey === undefined) continue;
+        // The file stores only the minutes online. The visitor was known for at least as long.
         byKey.set(publicKey, { knownMinutes: onlineMinutes, onlineMinutes, life });
       }
       runtime.standing.setEarlierAcquaintances(byKey);

@@ -69,7 +69,7 @@ export interface GuideEntry extends Omit<GuideReport, "name">, IdOwner {
   /** "" if it is unknown, like the name. */
   readonly id: string;
   /** The guide has pinned this id to this key. If not, somebody has only claimed it. */
-  readonly isIdProven: boolean;
+  readonly isIdPinned: boolean;
 }
 
 /** Two naras have given each other a zine. */

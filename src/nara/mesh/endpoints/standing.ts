@@ -12,7 +12,7 @@ const guideEntry = convertedType(
   struct({
     name: text,
     id: text,
-    is_id_proven: bool,
+    is_id_pinned: bool,
     /** Base64. */
     public_key: text,
     has_standing: bool,
@@ -26,7 +26,7 @@ const guideEntry = convertedType(
   (wire): GuideEntry => ({
     name: wire.name,
     id: wire.id,
-    isIdProven: wire.is_id_proven,
+    isIdPinned: wire.is_id_pinned,
     publicKey: wire.public_key,
     hasStanding: wire.has_standing,
     knownMinutes: wire.known_minutes,
@@ -39,7 +39,7 @@ const guideEntry = convertedType(
   (ours) => ({
     name: ours.name,
     id: ours.id,
-    is_id_proven: ours.isIdProven,
+    is_id_pinned: ours.isIdPinned,
     public_key: ours.publicKey,
     has_standing: ours.hasStanding,
     known_minutes: ours.knownMinutes,
@@ -100,7 +100,7 @@ function guideEntries({
       name,
       id,
       publicKey,
-      isIdProven: keyring.keyOfId(id) === publicKey,
+      isIdPinned: keyring.keyOfId(id) === publicKey,
       life: lives.get(publicKey),
       hasStanding: ownKeys.has(publicKey),
       ...standing.acquaintanceWithKey(publicKey),

@@ -46,10 +46,11 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
       const answer = await mesh.client.fetchStanding(guide.name);
       if (!answer.ok) return;
       standing.setReports(guide.publicKey, answer.value);
-      for (const { id, isIdProven, name, publicKey } of answer.value) {
+      for (const { id, isIdPinned, name, publicKey } of answer.value) {
         keyring.claimId(id, { name, publicKey });
         // A checkpoint needs the id of its subject, whose next newspaper may take minutes.
-        if (isIdProven && keyring.keyOf(name) === publicKey)
+        // The key is pinned already, so this adds only the id, and does not prove the name.
+        if (isIdPinned && keyring.keyOf(name) === publicKey)
           keyring.pin(name, id, publicKey, false);
       }
     };
