@@ -126,7 +126,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
   const keyring = createKeyring(me, clock.monotonicMs, parts.onConflict, (publicKey) =>
     standing.hasKey(publicKey),
   );
-  const standing = createStanding({ me: me.publicKey, keyOf: keyring.keyOf });
+  const standing = createStanding({ me: me.publicKey, keyOf: keyring.keyOfMainName });
   const ledger = createLedger({
     capacity: parts.capacity,
     isKnown: (name) => keyring.keyOf(name) !== undefined,

@@ -27,6 +27,11 @@ export type PinVerdict =
 export interface Keyring {
   /** Public key that is pinned for a name, base64; undefined if unknown. */
   keyOf(name: string): string | undefined;
+  /**
+   * Like `keyOf`, but undefined for all names of a key except its main name. The first call for a key chooses
+   * that name. It changes only if it is forgotten, or if it is unproven and the call is for a proven name.
+   */
+  keyOfMainName(name: string): string | undefined;
   keyOfId(id: string): string | undefined;
   /** The naras to which the id may belong, the most certain one first. */
   ownersOfId(id: string): readonly IdOwner[];
@@ -132,6 +137,7 @@ export function createKeyring(
 ): Keyring {
   const byName = new Map<string, PinnedKey>();
   const nameOfId = new Map<string, string>();
+  const mainNameOfKey = new Map<string, string>();
   /** The number of conflicts for each name. */
   const conflicts = new Map<string, number>();
   const claimedIds = createClaimedIds(hasStanding);
@@ -184,6 +190,7 @@ export function createKeyring(
     const pin = byName.get(name);
     if (name === self.name || guideNames.has(name) || pin === undefined) return;
     byName.delete(name);
+    if (mainNameOfKey.get(pin.publicKey) === name) mainNameOfKey.delete(pin.publicKey);
     countIntroduced(pin.introducer, -1);
     if (pin.id !== "") nameOfId.delete(pin.id);
   };
@@ -197,6 +204,16 @@ export function createKeyring(
 
   return {
     keyOf: (name) => byName.get(name)?.publicKey,
+    keyOfMainName(name) {
+      const pin = byName.get(name);
+      if (pin === undefined) return undefined;
+      const { publicKey } = pin;
+      const main = byName.get(mainNameOfKey.get(publicKey) ?? "");
+      if (main === undefined || (pin.isNameProven && !main.isNameProven))
+        mainNameOfKey.set(publicKey, name);
+      else if (main !== pin) return undefined;
+      return publicKey;
+    },
     keyOfId: (id) => ownerOf(id)?.publicKey,
     ownersOfId(id) {
       const name = nameOfId.get(id);

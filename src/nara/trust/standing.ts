@@ -82,6 +82,7 @@ const sponsorsPerNewcomer = 5;
 export interface StandingParts {
   /** The key of this nara, base64. */
   readonly me: string;
+  /** Must return each key for one name only. Otherwise all its names would share its standing and minutes. */
   keyOf(name: string): string | undefined;
 }
 

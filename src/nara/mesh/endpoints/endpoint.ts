@@ -91,7 +91,10 @@ export interface EndpointParts {
   readonly clock: Clock;
   readonly random: Pick<Random, "bytes">;
   readonly crypto: Pick<Crypto, "verify">;
-  readonly keyring: Pick<Keyring, "idOf" | "keyOf" | "keyOfId" | "nameOfId" | "ownersOfId">;
+  readonly keyring: Pick<
+    Keyring,
+    "idOf" | "keyOf" | "keyOfMainName" | "keyOfId" | "nameOfId" | "ownersOfId"
+  >;
   readonly standing: Pick<Standing, "acquaintanceWithKey" | "ownKeys">;
   readonly ledger: Pick<
     Ledger,

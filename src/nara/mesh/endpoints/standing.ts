@@ -80,7 +80,7 @@ function guideEntries({
   lifeOf,
 }: EndpointParts): readonly GuideEntry[] {
   const met = [me, ...neighbours()].flatMap(({ name }) => {
-    const publicKey = keyring.keyOf(name);
+    const publicKey = keyring.keyOfMainName(name);
     return publicKey === undefined ? [] : [{ name, id: keyring.idOf(name), publicKey }];
   });
   const voterIds = new Set(
