@@ -119,3 +119,28 @@ test("a newcomer keeps its key for a name if its guide knows another one", async
   expect(keyring.ownersOfId(other.id)).toHaveLength(1);
   expect(keyring.keyOf("mute")).toBe(known.publicKey);
 });
+
+test("a newcomer learns a restart that it has missed, also if the visitor has left again", {
+  timeout: 120_000,
+}, async () => {
+  const { clock, join } = createNetwork({ crypto: createSimulatedCrypto() });
+  const alice = join("alice", { meshIp: "100.64.0.1" });
+  join("bob", { meshIp: "100.64.0.2" });
+  const guides = [guideOf(alice)];
+  const visit = async (seconds: number) => {
+    const visitor = join("visitor", { meshIp: "100.64.1.1", guides });
+    await clock.pass({ seconds });
+    await Promise.all([visitor.stop(), clock.pass({ seconds: 1 })]);
+  };
+  await clock.pass({ minutes: 3 });
+  for (const seconds of [70, 70]) {
+    await visit(seconds);
+    await clock.pass({ minutes: 3 });
+  }
+  const judy = join("judy", { meshIp: "100.64.1.2", guides });
+  await clock.pass({ seconds: 38 });
+  await visit(10);
+  await clock.pass({ minutes: 6 });
+  expect(alice.neighbour("visitor")?.life.restarts).toBe(2);
+  expect(judy.neighbour("visitor")?.life).toMatchObject({ online: "OFFLINE", restarts: 2 });
+});

@@ -41,3 +41,11 @@ test("a restart of an absent nara is not adopted, because its return will be cou
   const bob = neighbour({ startTimeS: 40, online: "MISSING" });
   expect(withOpinion(bob, { startTimeS: 40, restarts: 1, lastRestartS: 300 })).toBe(bob);
 });
+
+test("the restarts of a nara that has left are adopted only if the last one was before its chau", () => {
+  const bob = neighbour({ startTimeS: 40, online: "OFFLINE" });
+  const opinion = { startTimeS: 40, restarts: 1, lastRestartS: 300 };
+  expect(withOpinion(bob, opinion, 370).life.restarts).toBe(1);
+  expect(withOpinion(bob, opinion, 290)).toBe(bob);
+  expect(withOpinion(bob, { ...opinion, lastRestartS: 0 }, 370)).toBe(bob);
+});

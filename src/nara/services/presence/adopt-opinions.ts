@@ -19,7 +19,8 @@ export const adoptOpinionsPeriodMs = 30_000;
 export function adoptOpinions(state: PresenceState): void {
   const { nara, neighbourhood, own } = state;
   for (const neighbour of neighbourhood.all()) {
-    const adopted = withOpinion(neighbour, lifeFactsOf(state, neighbour.name));
+    const lastChauS = secondsOf(latestEventNs(state, "chau", neighbour.name));
+    const adopted = withOpinion(neighbour, lifeFactsOf(state, neighbour.name), lastChauS);
     if (adopted !== neighbour) changeNeighbour(state, adopted);
   }
   const { startTimeS, restarts } = lifeFactsOf(state, nara.me.name);
@@ -87,12 +88,15 @@ function believedRestarts({ nara }: Pick<PresenceState, "nara">, name: string): 
  * of a restart is only adopted with a higher count, and forgotten with a lower one. Otherwise the
  * restart would look counted, and this nara would not ask whether it has missed it
  * (missed-restarts.ts). If nothing changes, the same object is returned.
+ *
+ * @param lastChauS time of its latest chau in Unix seconds; 0 if none is known
  */
-export function withOpinion(neighbour: Neighbour, opinion: LifeFacts): Neighbour {
+export function withOpinion(neighbour: Neighbour, opinion: LifeFacts, lastChauS = 0): Neighbour {
   const { life, noticedRestarts } = neighbour;
   const startTimeS = opinion.startTimeS || life.startTimeS;
   // Others may have reported the return of an absent nara already. This nara will count it itself.
-  const keepsCount = opinion.startTimeS === 0 || isAbsent(life);
+  const isBeforeChau = opinion.lastRestartS > 0 && opinion.lastRestartS < lastChauS;
+  const keepsCount = opinion.startTimeS === 0 || (isAbsent(life) && !isBeforeChau);
   const restarts = keepsCount ? life.restarts : Math.max(opinion.restarts, noticedRestarts);
   if (startTimeS === life.startTimeS && restarts === life.restarts) return neighbour;
   const lastRestartS =
