@@ -54,7 +54,7 @@ export function createKeyLookup(parts: KeyLookupParts): (name: string) => Promis
 
 /**
  * Pings a nara at the address that others have named. If it answers with the expected key, the key
- * is pinned. The address stays a hint until the nara has signed an answer.
+ * is pinned. The answer is not signed, so the name stays unproven, and the address stays a hint.
  *
  * @param introducer who named the key and the address
  * @returns whether the key is pinned
@@ -67,6 +67,6 @@ export async function pinIfConfirmed(
   peers.addHint(name, meshIp);
   const answer = await client.ping(name);
   if (!answer.ok || answer.value.publicKey !== publicKey) return false;
-  const pin = keyring.pinIntroduced(name, publicKey, introducer);
+  const pin = keyring.pinIntroduced(name, publicKey, introducer, false);
   return pin === "pinned" || pin === "known";
 }

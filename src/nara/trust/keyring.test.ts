@@ -237,3 +237,31 @@ test("a signature proves a name only with the pinned key", () => {
   expect(keyring.pin("carol", "", "key-m")).toBe("key_conflict");
   expect(keyring.keyOf("carol")).toBe("key-c");
 });
+
+test("a key keeps its main name if somebody takes over a copy of its newspaper", () => {
+  const keyring = createKeyring(me, () => 0);
+  keyring.pin("alias", "id-a", "key-a", false);
+  expect(keyring.keyOfMainName("alias")).toBe("key-a");
+  keyring.pinIntroduced("alias", "key-m", "mallory");
+  expect(keyring.keyOfId("id-a")).toBeUndefined();
+  keyring.pin("alice", "", "key-a");
+  expect(keyring.keyOfMainName("alice")).toBe("key-a");
+});
+
+test("the name of a guide is the main name of its key", () => {
+  const keyring = createKeyring(me, () => 0);
+  keyring.pin("alias", "", "key-a");
+  expect(keyring.keyOfMainName("alias")).toBe("key-a");
+  keyring.pinGuides([{ name: "alice", publicKey: "key-a" }]);
+  expect(keyring.keyOfMainName("alice")).toBe("key-a");
+  expect(keyring.keyOfMainName("alias")).toBeUndefined();
+});
+
+test("a name that was introduced without a signature does not stay the main name", () => {
+  const keyring = createKeyring(me, () => 0);
+  keyring.pinIntroduced("alias", "key-a", "mallory", false);
+  keyring.pinIntroduced("alias", "key-a", "mallory", false);
+  expect(keyring.keyOfMainName("alias")).toBe("key-a");
+  keyring.pin("alice", "", "key-a");
+  expect(keyring.keyOfMainName("alice")).toBe("key-a");
+});

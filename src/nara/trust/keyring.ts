@@ -68,8 +68,14 @@ export interface Keyring {
    * that sends an event itself no longer counts as introduced.
    *
    * @param introducer name of the nara that sent the event
+   * @param nameIsSigned false if only an answer to `/ping` has named the key. See `pin`
    */
-  pinIntroduced(name: string, publicKey: string, introducer: string): PinVerdict;
+  pinIntroduced(
+    name: string,
+    publicKey: string,
+    introducer: string,
+    nameIsSigned?: boolean,
+  ): PinVerdict;
   /**
    * Pins the keys of the guides, also if their names have other keys already. They are not forgotten
    * while these naras are guides.
@@ -195,6 +201,22 @@ export function createKeyring(
     if (pin.id !== "") nameOfId.delete(pin.id);
   };
 
+  const confirm = (name: string, publicKey: string): void => {
+    const pin = byName.get(name);
+    if (pin?.publicKey === publicKey) pin.isNameProven = true;
+  };
+
+  const keyOfMainName = (name: string): string | undefined => {
+    const pin = byName.get(name);
+    if (pin === undefined) return undefined;
+    const { publicKey } = pin;
+    const main = byName.get(mainNameOfKey.get(publicKey) ?? "");
+    if (main === undefined || (pin.isNameProven && !main.isNameProven))
+      mainNameOfKey.set(publicKey, name);
+    else if (main !== pin) return undefined;
+    return publicKey;
+  };
+
   const noteConflict = (name: string): void => {
     if (!conflicts.has(name) && conflicts.size >= maxConflicts) return;
     const times = (conflicts.get(name) ?? 0) + 1;
@@ -204,16 +226,7 @@ export function createKeyring(
 
   return {
     keyOf: (name) => byName.get(name)?.publicKey,
-    keyOfMainName(name) {
-      const pin = byName.get(name);
-      if (pin === undefined) return undefined;
-      const { publicKey } = pin;
-      const main = byName.get(mainNameOfKey.get(publicKey) ?? "");
-      if (main === undefined || (pin.isNameProven && !main.isNameProven))
-        mainNameOfKey.set(publicKey, name);
-      else if (main !== pin) return undefined;
-      return publicKey;
-    },
+    keyOfMainName,
     keyOfId: (id) => ownerOf(id)?.publicKey,
     ownersOfId(id) {
       const name = nameOfId.get(id);
@@ -267,15 +280,12 @@ export function createKeyring(
       nameOfId.set(id, name);
       return verdict;
     },
-    pinIntroduced(name, publicKey, introducer) {
+    pinIntroduced(name, publicKey, introducer, nameIsSigned = true) {
       const verdict = judge(name, "", publicKey);
       if (verdict === "key_conflict") noteConflict(name);
-      if (verdict === "known") {
-        const pin = byName.get(name);
-        if (pin !== undefined) pin.isNameProven = true;
-      }
+      if (nameIsSigned) confirm(name, publicKey);
       if (verdict !== "pinned") return verdict;
-      const introducerKey = byName.get(introducer)?.publicKey;
+      const introducerKey = keyOfMainName(introducer);
       const hasTrustedIntroducer = introducerKey !== undefined && hasStanding(introducerKey);
       if (
         introducedCount >= (hasTrustedIntroducer ? maxIntroduced : maxIntroducedWithoutStanding) ||
@@ -283,7 +293,14 @@ export function createKeyring(
       ) {
         return "too_many_introduced";
       }
-      byName.set(name, { publicKey, atMs: nowMs(), id: "", isNameProven: true, introducer });
+      forget(name);
+      byName.set(name, {
+        publicKey,
+        atMs: nowMs(),
+        id: "",
+        isNameProven: nameIsSigned,
+        introducer,
+      });
       countIntroduced(introducer, 1);
       return verdict;
     },
@@ -293,13 +310,11 @@ export function createKeyring(
         if (byName.get(name)?.publicKey !== publicKey) forget(name);
         const pin = byName.get(name) ?? { publicKey, atMs: nowMs(), id: "", introducer: "" };
         byName.set(name, { ...pin, isNameProven: true });
+        mainNameOfKey.set(publicKey, name);
       }
       guideNames = new Set(guides.map(({ name }) => name));
     },
-    confirm(name, publicKey) {
-      const pin = byName.get(name);
-      if (pin?.publicKey === publicKey) pin.isNameProven = true;
-    },
+    confirm,
     isProven: (name) => byName.get(name)?.isNameProven === true,
     conflictsOf: (name) => conflicts.get(name) ?? 0,
     forget,

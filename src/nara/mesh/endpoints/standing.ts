@@ -89,7 +89,7 @@ function guideEntries({
   const voters = [...voterIds].flatMap((id) =>
     keyring.ownersOfId(id).map((owner) => ({ ...owner, id })),
   );
-  // Ids of neighbours are proven, so they replace those that were only claimed.
+  // Ids of neighbours are pinned, so they replace those that were only claimed.
   const withId = met.filter(({ id }) => id !== "");
   const byKey = new Map([...met, ...voters, ...withId].map((nara) => [nara.publicKey, nara]));
   const lives = new Map(met.map(({ name, publicKey }) => [publicKey, lifeOf(name)]));

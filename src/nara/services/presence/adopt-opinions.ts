@@ -94,9 +94,9 @@ function believedRestarts({ nara }: Pick<PresenceState, "nara">, name: string): 
 export function withOpinion(neighbour: Neighbour, opinion: LifeFacts, lastChauS = 0): Neighbour {
   const { life, noticedRestarts } = neighbour;
   const startTimeS = opinion.startTimeS || life.startTimeS;
+  const restartedBeforeChau = opinion.lastRestartS > 0 && opinion.lastRestartS < lastChauS;
   // Others may have reported the return of an absent nara already. This nara will count it itself.
-  const isBeforeChau = opinion.lastRestartS > 0 && opinion.lastRestartS < lastChauS;
-  const keepsCount = opinion.startTimeS === 0 || (isAbsent(life) && !isBeforeChau);
+  const keepsCount = opinion.startTimeS === 0 || (isAbsent(life) && !restartedBeforeChau);
   const restarts = keepsCount ? life.restarts : Math.max(opinion.restarts, noticedRestarts);
   if (startTimeS === life.startTimeS && restarts === life.restarts) return neighbour;
   const lastRestartS =
