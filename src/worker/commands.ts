@@ -62,7 +62,7 @@ export const memoryDump = v.pipe(
 export const commands = {
   /** Says how the nara would look under another name, and changes nothing. */
   "preview-rename": takes(nameOfNara).returns<InspectedSoul>(),
-  /** Binds the same soul seed to another name: a new bond. */
+  /** Starts over under another name, with another key. */
   rename: takes(nameOfNara).returns<void>(),
   "export-soul": takes(nothing).returns<NamedSoul>(),
   /** Says what importing a soul would do, and changes nothing. */

@@ -194,15 +194,15 @@ test("no nara runs if the storage cannot be read or written, and the page learns
   expect(host.naras.all).toEqual([]);
 });
 
-test("renaming keeps the seed, makes a new bond, and says chau under the old name", async () => {
+test("renaming makes a new seed and bond, and says chau under the old name", async () => {
   const profile = createProfile({ soul: { soul: zorroSoul, name: "zorro" } });
   const host = createTestHost(profile);
   const page = await visit(host);
   expect(await ask(host, page, "rename", { name: "diego" })).toEqual(accepted);
   const [before, after] = host.naras.all;
   expect(before!.calls).toEqual(["start", "stop"]);
-  expect(after!.identity).toMatchObject({ name: "diego", bondValid: true, soul: { seed } });
-  expect(after!.identity.soulText).not.toBe(zorroSoul);
+  expect(after!.identity).toMatchObject({ name: "diego", bondValid: true });
+  expect(after!.identity.soul.seed).not.toEqual(seed);
   expect(profile.values.stored.get("soul")).toEqual({
     soul: after!.identity.soulText,
     name: "diego",

@@ -1,4 +1,5 @@
 /** Creates identities from souls and names that people give, or says what is wrong with them. */
+import { sha256 } from "#sha256";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import { english, type Texts } from "../texts/texts.ts";
 import { createIdentity, type Identity, identityNamed } from "./identity.ts";
@@ -19,11 +20,17 @@ export function identityOf(
   return identity === undefined ? refuse(nameError(given.name, texts)) : accept(identity);
 }
 
-/** The same seed bound to another name. */
+/**
+ * Each name gets its own seed, because only one name of a key can have standing. The seed is mixed with the hashes
+ * of both names by XOR, so a nara that takes an earlier name again gets its earlier key.
+ */
 export function renamedIdentity(present: Identity, name: string, texts: Texts): Outcome<Identity> {
   if (!isValidOwnName(name)) return refuse(nameError(name, texts));
   if (isGenericName(name)) return refuse(texts.host.genericName(name));
-  return accept(createIdentity(bindSoul(present.soul.seed, name), name));
+  let { seed } = present.soul;
+  for (const hash of [sha256(present.name), sha256(name)])
+    seed = seed.map((byte, at) => byte ^ (hash[at] ?? 0));
+  return accept(createIdentity(bindSoul(seed, name), name));
 }
 
 function soulError(text: string, refusal: "not base58" | "not 40 bytes", { host }: Texts): string {
