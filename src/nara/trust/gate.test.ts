@@ -121,3 +121,11 @@ test("wrong ids, empty ids and malformed events are refused", async () => {
     ["id_mismatch", "id_mismatch", "invalid", "invalid"].map((reason) => ({ reason })),
   );
 });
+
+test("an event is refused if its author's name gets another key during the verification", async () => {
+  const { gate, keyring } = gateOf();
+  keyring.pin("bob", "", key, false);
+  const judging = gate.judge([social("carol")], { path: "direct" });
+  keyring.pin("bob", "", "the key of the real bob");
+  expect(await judging).toMatchObject([{ reason: "key_conflict" }]);
+});

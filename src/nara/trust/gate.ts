@@ -175,8 +175,8 @@ export function createEventGate(parts: EventGateParts): EventGate {
       if (aheadNs < -maxFutureNs) return { reason: "future" };
     }
     if (introduces === undefined) {
-      keyring.confirm(event.emitter, signedWith);
-      return { tier: "proven", event };
+      const hasSameKey = keyring.confirm(event.emitter, signedWith);
+      return hasSameKey ? { tier: "proven", event } : { reason: "key_conflict" };
     }
     const pin = pinIntroducedKey(event.emitter, signedWith, source);
     if (pin !== "pinned" && pin !== "known") return { reason: pin };

@@ -83,9 +83,9 @@ export interface Keyring {
   pinGuides(guides: readonly Guide[]): void;
   /**
    * Records that a signature with this key covers the name. From then on no other key can get the
-   * name.
+   * name. Returns false if the name has got another key, for example while the signature was verified.
    */
-  confirm(name: string, publicKey: string): void;
+  confirm(name: string, publicKey: string): boolean;
   /** Whether a signature covered the name. If not, the name is only known from newspapers. */
   isProven(name: string): boolean;
   /** Returns what `pin` would return, but changes and records nothing. */
@@ -201,9 +201,11 @@ export function createKeyring(
     if (pin.id !== "") nameOfId.delete(pin.id);
   };
 
-  const confirm = (name: string, publicKey: string): void => {
+  const confirm = (name: string, publicKey: string): boolean => {
     const pin = byName.get(name);
-    if (pin?.publicKey === publicKey) pin.isNameProven = true;
+    if (pin?.publicKey !== publicKey) return false;
+    pin.isNameProven = true;
+    return true;
   };
 
   const keyOfMainName = (name: string): string | undefined => {
