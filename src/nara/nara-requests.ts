@@ -4,20 +4,26 @@
 import type { MeshHandler } from "./base/mesh-transport.ts";
 import type { KeyPair, Ports } from "./base/ports.ts";
 import type { CreateEndpoint, MeshNeighbour } from "./mesh/endpoints/endpoint.ts";
-import { createWorkBudget } from "./mesh/endpoints/work-budget.ts";
+import { createWorkBudget, type WorkBudget } from "./mesh/endpoints/work-budget.ts";
 import { createMeshRouter } from "./mesh/router.ts";
 import type { ChangeableSettings, NaraServices } from "./nara-services.ts";
 import type { Neighbour } from "./neighbours/neighbourhood.ts";
 import type { Runtime } from "./runtime/runtime.ts";
-import type { WebApi, WebApiParts } from "./web-api/web-api.ts";
+import type { WebApi } from "./web-api/web-api.ts";
 
 /**
- * `createWebApi` of web-api/web-api.ts. It is passed as an argument, so that programs without a web
+ * `createNaraWebApi` of nara-web-api.ts. It is passed as an argument, so that programs without a web
  * API do not contain its code.
  *
  * @param otherwise answers all requests that are not for the web API
  */
-export type WebApiFactory = (parts: WebApiParts, otherwise: MeshHandler) => WebApi;
+export type WebApiFactory = (nara: ShownNara, otherwise: MeshHandler) => WebApi;
+
+/** The parts of a nara that its web API uses. */
+export interface ShownNara
+  extends Pick<NaraRequestsParts, "ports" | "runtime" | "services" | "settings"> {
+  readonly workBudget: WorkBudget;
+}
 
 export interface NaraRequestsParts {
   readonly ports: Ports;
@@ -41,7 +47,7 @@ export interface NaraRequests {
 
 export function createNaraRequests(parts: NaraRequestsParts): NaraRequests {
   const { ports, keyPair, runtime, services, settings, lookUpKey } = parts;
-  const { presence, postcards, coordinates, gossip, stash } = services;
+  const { presence, postcards, coordinates, gossip } = services;
   const { mesh, keyring, ledger, projections, intake } = runtime;
   const workBudget = createWorkBudget({ clock: ports.clock, knownSinceMs: keyring.pinnedAtMs });
   const toMeshNeighbour = ({ name, life }: Neighbour): MeshNeighbour => ({
@@ -84,34 +90,13 @@ export function createNaraRequests(parts: NaraRequestsParts): NaraRequests {
     },
   });
 
-  const webApiParts: WebApiParts = {
-    ...ports,
-    workBudget,
-    me: runtime.me,
-    keyring,
-    ledger,
-    projections,
-    status: () => presence.own.status(),
-    life: () => presence.own.life(),
-    barrio: () => presence.own.barrio(),
-    barrioOf: (neighbour) => presence.own.barrioOf(neighbour),
-    neighbour: presence.neighbour,
-    neighbours: presence.neighbours,
-    journeys: postcards.home,
-    get startJourney() {
-      return settings.manners.readOnly ? undefined : postcards.send;
-    },
-    isReadOnly: () => settings.manners.readOnly,
-    stash,
-    countDrop: runtime.drops.count,
-  };
   let webApi: WebApi | undefined;
 
   return {
     handle: (request) => (webApi?.handle ?? answerPeers)(request),
     webApi: () => webApi,
     setWebApi(create) {
-      webApi = create?.(webApiParts, answerPeers);
+      webApi = create?.({ ...parts, workBudget }, answerPeers);
     },
   };
 }

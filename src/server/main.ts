@@ -2,7 +2,7 @@
 import { dirname, join } from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
-import { createWebApi } from "../nara/web-api/web-api.ts";
+import { createNaraWebApi } from "../nara/nara-web-api.ts";
 import { defaultSoulsFile } from "./option-table.ts";
 import { createNodeHost } from "./residents/node-host.ts";
 import { createResidentNara } from "./residents/resident-nara.ts";
@@ -43,7 +43,7 @@ await run(
           memory,
           // Nobody writes notes for souls that the server has made itself.
           mayHaveNote: typeof options.souls === "string" && !identity.isNewborn,
-          ...(options.api !== undefined && { webApi: createWebApi }),
+          ...(options.api !== undefined && { webApi: createNaraWebApi }),
         }),
     }),
 );

@@ -23,7 +23,7 @@ import type { LogLine, Random } from "../nara/base/ports.ts";
 import { createIdentity } from "../nara/identity/identity.ts";
 import { nameFromSeed } from "../nara/identity/names.ts";
 import { formatSoul, mintSoulWithGeneratedName } from "../nara/identity/soul.ts";
-import { createWebApi } from "../nara/web-api/web-api.ts";
+import { createNaraWebApi } from "../nara/nara-web-api.ts";
 import { writeTestCertificate } from "./entry/test-certificate.ts";
 import type { ClientCountLimits } from "./limits.ts";
 import { type Options, parseOptions } from "./options.ts";
@@ -74,7 +74,7 @@ const start = async (
       return createResidentNara({
         identity,
         ports: { ...ports, random: withoutWaiting(ports.random) },
-        webApi: createWebApi,
+        webApi: createNaraWebApi,
       });
     },
   });

@@ -19,13 +19,12 @@ export type CommandHandlers = {
   ) => CommandOutcome<CommandResults[Name]>;
 };
 
-/** Loaded on first use, because most naras never move. */
-const loadParcels = () => import("./moving/parcel.ts");
-
 export function createCommandHandlers(
   runner: NaraRunner,
-  { clock, random, store, texts }: Pick<NaraRunnerParts, "clock" | "random" | "store" | "texts">,
+  parts: Pick<NaraRunnerParts, "clock" | "random" | "store" | "texts">,
 ): CommandHandlers {
+  const { clock, random, store, texts } = parts;
+
   /** For commands that change which nara runs, or its settings. They run one after the other. */
   const inTurn =
     <Input, Result>(work: (input: Input) => Promise<Outcome<Result>>) =>
@@ -84,6 +83,10 @@ export function createCommandHandlers(
       return [{ ...replaced, identity: identity.value }];
     });
 
+  /** Loaded on first use, because most naras never move. */
+  const movingCommands = async () =>
+    (await import("./moving/moving-commands.ts")).createMovingCommands(runner, parts, inspected);
+
   return {
     "preview-rename": inTurn(async ({ name }) => {
       const next = renamed(name);
@@ -124,35 +127,9 @@ export function createCommandHandlers(
     }),
     "bring-here": inTurn(runner.bringHere),
     "go-to-village": inTurn(({ village }) => runner.goToVillage(village)),
-    "pack-nara": afterChanges(async (nara, { code, souvenirs }) => {
-      const identity = runner.identity();
-      if (!identity.ok) return identity;
-      const { soulText: soul, name } = identity.value;
-      const settings = await store.readSettings();
-      const moving = { soul, name, settings, life: nara.life(), souvenirs };
-      const { packNara } = await loadParcels();
-      return accept({ parcel: await packNara(moving, nara.memories(), code, { clock, random }) });
-    }),
-    "inspect-parcel": async ({ parcel, code }) => {
-      const { unpackNara } = await loadParcels();
-      const moving = await unpackNara(parcel, code, texts());
-      if (!moving.ok) return moving;
-      const identity = identityOf(moving.value, texts());
-      if (!identity.ok) return identity;
-      return accept({ ...inspected(identity.value), plazaUrl: moving.value.settings.plazaUrl });
-    },
-    "unpack-nara": inTurn(async ({ parcel, code }) => {
-      const { unpackNara } = await loadParcels();
-      const moving = await unpackNara(parcel, code, texts());
-      if (!moving.ok) return moving;
-      const next = identityOf(moving.value, texts());
-      if (!next.ok) return next;
-      // How much a nara can remember depends on the device.
-      const { memory } = await store.readSettings();
-      const settings = { ...moving.value.settings, memory };
-      const changed = await runner.changeIdentity(next.value, { ...moving.value, settings });
-      return changed.ok ? accept(moving.value.souvenirs) : changed;
-    }),
+    "pack-nara": afterChanges(async (nara, input) => (await movingCommands()).pack(nara, input)),
+    "inspect-parcel": async (input) => (await movingCommands()).inspect(input),
+    "unpack-nara": inTurn(async (input) => (await movingCommands()).unpack(input)),
     "change-setting": inTurn(runner.changeSetting),
 
     "write-note": afterChanges(({ stash }, { text }) => stash.write(text)),

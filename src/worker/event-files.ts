@@ -36,31 +36,11 @@ export async function importEvents(
   stillRuns: () => boolean,
   texts: Texts,
 ): Promise<Outcome<RestoreReport>> {
-  const textOf = async function* (): AsyncIterable<string> {
-    const decoder = new TextDecoder();
-    for await (const bytes of chunksOf(dump.stream()))
-      yield decoder.decode(bytes, { stream: true });
-    yield decoder.decode();
-  };
-  const remember: MemoryOwner["remember"] = async (events) => {
-    if (!stillRuns()) throw new Error("another nara runs now");
-    return nara.remember(events);
-  };
   try {
     // Loaded on first use, because most naras never import a file.
-    const { restoreMemories } = await import("../nara/backup/restore.ts");
-    return accept(await restoreMemories(textOf, remember));
+    const { readEventFile } = await import("./read-event-file.ts");
+    return accept(await readEventFile(dump, nara, stillRuns));
   } catch (error) {
     return refuse(texts.host.importStopped(errorMessage(error)));
-  }
-}
-
-/** Not every browser can read a stream with `for await`. */
-export async function* chunksOf(stream: ReadableStream<Uint8Array>): AsyncIterable<Uint8Array> {
-  const reader = stream.getReader();
-  try {
-    for (let next = await reader.read(); !next.done; next = await reader.read()) yield next.value;
-  } finally {
-    reader.releaseLock();
   }
 }

@@ -3,13 +3,13 @@ import { chooseCrypto } from "../adapters/crypto/choose-crypto.ts";
 import { createIdentity } from "../nara/identity/identity.ts";
 import { bindSoul } from "../nara/identity/soul.ts";
 import { createNara, type WebApiFactory } from "../nara/nara.ts";
+import { createNaraWebApi } from "../nara/nara-web-api.ts";
 import { createInMemoryMesh } from "../nara/testing/in-memory-mesh.ts";
 import { createInMemoryPlaza } from "../nara/testing/in-memory-plaza.ts";
 import { textOf } from "../nara/testing/mesh-nara.ts";
 import { createSeededRandom } from "../nara/testing/seeded-random.ts";
 import { createVirtualClock } from "../nara/testing/virtual-clock.ts";
 import { alwaysEnglish } from "../nara/texts/texts.ts";
-import { createWebApi } from "../nara/web-api/web-api.ts";
 import { createWebApiSwitch } from "./public-web-api.ts";
 
 const crypto = await chooseCrypto(globalThis.crypto.subtle);
@@ -80,7 +80,7 @@ test("the view shows whether the web API is public", async () => {
 
 test("the web API stays off if it was switched off while it was loading", async () => {
   const { nara, ask } = alice();
-  let loaded: (module: { readonly createWebApi: WebApiFactory }) => void = () => {};
+  let loaded: (module: { readonly createNaraWebApi: WebApiFactory }) => void = () => {};
   const setPublicWebApi = createWebApiSwitch(
     nara,
     () => {},
@@ -92,7 +92,7 @@ test("the web API stays off if it was switched off while it was loading", async 
   );
   const on = setPublicWebApi(true);
   await setPublicWebApi(false);
-  loaded({ createWebApi });
+  loaded({ createNaraWebApi });
   await on;
   expect((await ask("/narae.json"))[0]).toBe(404);
 });

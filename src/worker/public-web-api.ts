@@ -13,8 +13,8 @@ export function createWebApiSwitch(
   nara: Pick<Nara, "setWebApi">,
   log: Log,
   texts: CurrentTexts,
-  load: () => Promise<{ readonly createWebApi: WebApiFactory }> = () =>
-    import("../nara/web-api/web-api.ts"),
+  load: () => Promise<{ readonly createNaraWebApi: WebApiFactory }> = () =>
+    import("../nara/nara-web-api.ts"),
 ): (publicWebApi: boolean) => Promise<Outcome<void>> {
   let isWanted = false;
   return async (publicWebApi) => {
@@ -24,8 +24,8 @@ export function createWebApiSwitch(
       return accept(undefined);
     }
     try {
-      const { createWebApi } = await load();
-      if (isWanted) nara.setWebApi(createWebApi);
+      const { createNaraWebApi } = await load();
+      if (isWanted) nara.setWebApi(createNaraWebApi);
       return accept(undefined);
     } catch (error) {
       log({ level: "warn", service: "host", text: `the web API was not loaded: ${String(error)}` });

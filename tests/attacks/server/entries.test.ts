@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import { WebSocket } from "ws";
-import { createWebApi } from "../../../src/nara/web-api/web-api.ts";
+import { createNaraWebApi } from "../../../src/nara/nara-web-api.ts";
 import { type ConnectionTotals, connectionTotals } from "../../../src/server/entry/connections.ts";
 import { createEntryRules } from "../../../src/server/entry/entry-rules.ts";
 import { maxUnansweredRequests } from "../../../src/server/limits.ts";
@@ -34,7 +34,7 @@ async function openServer(more = "", connections?: ConnectionTotals) {
     pageFolder: page.folder,
     connections,
     createResident: (identity, ports) =>
-      createResidentNara({ identity, ports, webApi: createWebApi }),
+      createResidentNara({ identity, ports, webApi: createNaraWebApi }),
   });
   if (!started.ok) throw new Error(started.refusal);
   onTestFinished(page.remove);

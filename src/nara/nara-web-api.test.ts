@@ -1,22 +1,22 @@
 import { expect, test } from "vitest";
-import { chooseCrypto } from "../../adapters/crypto/choose-crypto.ts";
-import type { MeshResponse } from "../base/mesh-transport.ts";
-import { secondsOf } from "../base/nanoseconds.ts";
-import { encodeBase64 } from "../codec/base64.ts";
-import { utf8 } from "../codec/utf8.ts";
-import { newSyncEvent, signSyncEvent } from "../events/sync-event.ts";
-import { createIdentity } from "../identity/identity.ts";
-import { openManners } from "../identity/manners.ts";
-import { bindSoul } from "../identity/soul.ts";
-import { signRequest } from "../mesh/wire/auth.ts";
-import { createNara, type Nara } from "../nara.ts";
-import { createAwaitedCrypto } from "../testing/awaited-crypto.ts";
-import { createInMemoryMesh } from "../testing/in-memory-mesh.ts";
-import { createInMemoryPlaza } from "../testing/in-memory-plaza.ts";
-import { textOf } from "../testing/mesh-nara.ts";
-import { createSeededRandom } from "../testing/seeded-random.ts";
-import { createVirtualClock } from "../testing/virtual-clock.ts";
-import { createWebApi } from "./web-api.ts";
+import { chooseCrypto } from "../adapters/crypto/choose-crypto.ts";
+import type { MeshResponse } from "./base/mesh-transport.ts";
+import { secondsOf } from "./base/nanoseconds.ts";
+import { encodeBase64 } from "./codec/base64.ts";
+import { utf8 } from "./codec/utf8.ts";
+import { newSyncEvent, signSyncEvent } from "./events/sync-event.ts";
+import { createIdentity } from "./identity/identity.ts";
+import { openManners } from "./identity/manners.ts";
+import { bindSoul } from "./identity/soul.ts";
+import { signRequest } from "./mesh/wire/auth.ts";
+import { createNara, type Nara } from "./nara.ts";
+import { createNaraWebApi } from "./nara-web-api.ts";
+import { createAwaitedCrypto } from "./testing/awaited-crypto.ts";
+import { createInMemoryMesh } from "./testing/in-memory-mesh.ts";
+import { createInMemoryPlaza } from "./testing/in-memory-plaza.ts";
+import { textOf } from "./testing/mesh-nara.ts";
+import { createSeededRandom } from "./testing/seeded-random.ts";
+import { createVirtualClock } from "./testing/virtual-clock.ts";
 
 const realCrypto = await chooseCrypto(globalThis.crypto.subtle);
 
@@ -39,7 +39,7 @@ async function aliceAndBob() {
         random: createSeededRandom(name),
         log: () => {},
       },
-      ...(shows && { webApi: createWebApi }),
+      ...(shows && { webApi: createNaraWebApi }),
     });
     clock.beforeNext(() => nara.runtime.settled());
     nara.start();

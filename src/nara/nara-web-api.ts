@@ -1,0 +1,31 @@
+/** Connects the web API to the services of a running nara. A page loads this file on first use. */
+import type { WebApiFactory } from "./nara-requests.ts";
+import { createWebApi, type WebApiParts } from "./web-api/web-api.ts";
+
+export const createNaraWebApi: WebApiFactory = (nara, otherwise) => {
+  const { ports, runtime, services, settings, workBudget } = nara;
+  const { keyring, ledger, projections } = runtime;
+  const { presence, postcards, stash } = services;
+  const parts: WebApiParts = {
+    ...ports,
+    workBudget,
+    me: runtime.me,
+    keyring,
+    ledger,
+    projections,
+    status: () => presence.own.status(),
+    life: () => presence.own.life(),
+    barrio: () => presence.own.barrio(),
+    barrioOf: (neighbour) => presence.own.barrioOf(neighbour),
+    neighbour: presence.neighbour,
+    neighbours: presence.neighbours,
+    journeys: postcards.home,
+    get startJourney() {
+      return settings.manners.readOnly ? undefined : postcards.send;
+    },
+    isReadOnly: () => settings.manners.readOnly,
+    stash,
+    countDrop: runtime.drops.count,
+  };
+  return createWebApi(parts, otherwise);
+};

@@ -1,0 +1,31 @@
+/** Reads a file with events piece by piece, and gives them to a nara. */
+import { type MemoryOwner, type RestoreReport, restoreMemories } from "../nara/backup/restore.ts";
+
+/** See `importEvents`. @throws if the file cannot be read, or if the nara was replaced */
+export function readEventFile(
+  dump: Blob,
+  nara: Pick<MemoryOwner, "remember">,
+  stillRuns: () => boolean,
+): Promise<RestoreReport> {
+  const textOf = async function* (): AsyncIterable<string> {
+    const decoder = new TextDecoder();
+    for await (const bytes of chunksOf(dump.stream()))
+      yield decoder.decode(bytes, { stream: true });
+    yield decoder.decode();
+  };
+  const remember: MemoryOwner["remember"] = async (events) => {
+    if (!stillRuns()) throw new Error("another nara runs now");
+    return nara.remember(events);
+  };
+  return restoreMemories(textOf, remember);
+}
+
+/** Not every browser can read a stream with `for await`. */
+export async function* chunksOf(stream: ReadableStream<Uint8Array>): AsyncIterable<Uint8Array> {
+  const reader = stream.getReader();
+  try {
+    for (let next = await reader.read(); !next.done; next = await reader.read()) yield next.value;
+  } finally {
+    reader.releaseLock();
+  }
+}
