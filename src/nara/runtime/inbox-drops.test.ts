@@ -73,3 +73,8 @@ test("a message from the mesh is for its receiver, even if it does not name it",
   expect(isForOrAbout("alice", text, { path: "mesh" })).toBe(true);
   expect(isForOrAbout("alice", text, onPlaza)).toBe(false);
 });
+
+test.each(["plaza", "social"])("a shared topic is not for a nara that is named %s", (name) => {
+  const onPlaza = { path: "plaza", topic: "nara/plaza/social", retained: false } as const;
+  expect(isForOrAbout(name, from("bob", 1).text, onPlaza)).toBe(false);
+});

@@ -50,7 +50,9 @@ const howdyReceiverKey = '"To":';
  * message waits in the other room.
  */
 export function isForOrAbout(name: string, text: string, arrival: Arrival): boolean {
-  if (arrival.path === "mesh" || arrival.topic.split("/").includes(name)) return true;
+  if (arrival.path === "mesh") return true;
+  const [, area, nameInTopic] = arrival.topic.split("/");
+  if (nameInTopic === name && area !== "plaza") return true;
   // A howdy lists many naras, so there only its receiver counts.
   const isHowdy = text.includes(howdyReceiverKey);
   return text.includes((isHowdy ? howdyReceiverKey : "") + JSON.stringify(name));
