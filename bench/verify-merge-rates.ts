@@ -154,7 +154,7 @@ function createMergeRun(port: Crypto, known: readonly MixedNara[]): MergeRun {
       clock: { nowNs: () => untilNs },
       crypto: port,
       keyring,
-      standing: createStanding({ me: "", keyOf: keyring.keyOf }),
+      standing: createStanding({ me: "", keyring }),
       me: "me",
     }),
     ledger,

@@ -30,7 +30,7 @@ export interface SimulatedNara {
   starts(): number;
   /** Since when it is connected to the plaza, virtual ms. Undefined while it is not connected. */
   presentSinceMs(): number | undefined;
-  hasAnswerOfGuide(): boolean;
+  hasAnswerFromGuide(): boolean;
   start(): void;
   /** Says chau and stops. */
   leave(): Promise<void>;
@@ -133,7 +133,7 @@ export function createSimulatedNara(parts: SimulatedNaraParts): SimulatedNara {
     },
     starts: () => starts,
     presentSinceMs: () => (isRunning() ? presentSinceMs : undefined),
-    hasAnswerOfGuide() {
+    hasAnswerFromGuide() {
       const { mesh: ownMesh, standing } = lastLife().nara.runtime;
       return ownMesh.guides().length > 0 && !standing.waitsForGuides();
     },

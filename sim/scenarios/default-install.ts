@@ -55,7 +55,7 @@ export const defaultInstall = scenario("default-install", {
     const present = world.naras.filter((nara) => nara.state() === "up");
     for (const observer of present) {
       const { neighbours, me } = observer.instance().view();
-      expect(observer.hasAnswerOfGuide(), `${observer.name} has an answer from a guide`);
+      expect(observer.hasAnswerFromGuide(), `${observer.name} has an answer from a guide`);
       const visitorState = neighbours.find(({ name }) => name === visitor?.name)?.online;
       expect(visitorState !== "ONLINE", `${observer.name} knows that the visitor has left`);
       expect(me.lastStartAtMs > 0, `${observer.name} knows its own age`);

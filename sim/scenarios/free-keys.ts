@@ -33,7 +33,7 @@ export const freeKeys = scenario("free-keys", {
     }
     await world.pass({ minutes: 20 });
     for (const nara of honest.filter(({ canBeCalled }) => canBeCalled)) {
-      expect(nara.hasAnswerOfGuide(), `${nara.name} has an answer from a guide`);
+      expect(nara.hasAnswerFromGuide(), `${nara.name} has an answer from a guide`);
     }
     const before = opinionsOf(honest);
     // All must agree before the attack. Otherwise a later correction would look like a successful attack.

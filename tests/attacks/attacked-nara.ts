@@ -114,7 +114,7 @@ export function createAttackedNara(
   );
   for (const { name, id, publicKey } of [bob, carol, dave, mallory])
     keyring.pin(name, id, publicKey);
-  const standing = createStanding({ me: alice.publicKey, keyOf: keyring.keyOfMainName });
+  const standing = createStanding({ me: alice.publicKey, keyring });
   const ledger = createLedger({
     capacity: options.capacity ?? 1000,
     isKnown: (name) => keyring.keyOf(name) !== undefined,

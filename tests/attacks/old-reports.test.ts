@@ -150,34 +150,28 @@ test("free keys that never answer do not delay the reports about an earlier nara
   expect(earlierChangesOf("old")).toEqual(["OFFLINE 400", "ONLINE 600"]);
 });
 
-test("three silent keys that greet first do not hide what an honest nara remembers", async () => {
+/** The changes that alice reports. Only gopher remembers both runs, and silent keys have greeted before it. */
+async function changesBehindSilentKeys(silentCount: number, subject: string) {
   const scene = createScene({ isGopherLate: true });
   const { clock, alice, gopher, addSilentKeys, runs, give, startReports } = scene;
   startReports();
   await clock.pass({ seconds: 5 });
-  await addSilentKeys(freeNames(3));
+  await addSilentKeys(freeNames(silentCount));
   gopher.start();
   await clock.pass({ minutes: 4 });
-  await addSilentKeys(freeNames(3));
-  await give(gopher, runs("old", twoRunsAgesS));
-  await give(alice, runs("old", [9000n, 1000n]));
+  await addSilentKeys(freeNames(silentCount));
+  await give(gopher, runs(subject, twoRunsAgesS));
+  await give(alice, runs(subject, [9000n, 1000n]));
   await clock.pass({ minutes: 4 });
-  expect(scene.earlierChangesOf("old")).toEqual(changesOfTwoRuns);
+  return scene.earlierChangesOf(subject);
+}
+
+test("three silent keys that greet first do not hide what an honest nara remembers", async () => {
+  expect(await changesBehindSilentKeys(3, "old")).toEqual(changesOfTwoRuns);
 });
 
 test("five silent keys that greet first do not hide what an earlier nara remembers of itself", async () => {
-  const scene = createScene({ isGopherLate: true });
-  const { clock, alice, gopher, addSilentKeys, runs, give, startReports } = scene;
-  startReports();
-  await clock.pass({ seconds: 5 });
-  await addSilentKeys(freeNames(5));
-  gopher.start();
-  await clock.pass({ minutes: 4 });
-  await addSilentKeys(freeNames(5));
-  await give(gopher, runs("gopher", twoRunsAgesS));
-  await give(alice, runs("gopher", [9000n, 1000n]));
-  await clock.pass({ minutes: 4 });
-  expect(scene.earlierChangesOf("gopher")).toEqual(changesOfTwoRuns);
+  expect(await changesBehindSilentKeys(5, "gopher")).toEqual(changesOfTwoRuns);
 });
 
 test("a nara with standing comes before free keys that greeted earlier", async () => {

@@ -497,7 +497,7 @@ test("a nara that was frozen does not believe that it has restarted meanwhile", 
   machine.thaw();
   network.broker.cut("erin");
   await clock.pass({ seconds: 40 });
-  const keyPair = crypto.keyPair(new Uint8Array(32).fill(7));
+  const keyPair = crypto.keyPair(seedOf("erin of the seed"));
   const report = hearsayOfRestart(clock.nowNs(), "erin", nara.life().startTimeS, 1n);
   const events = [signSyncEvent(chauOfRelay, "erin", keyPair), report];
   for (const from of ["bob", "dave"])

@@ -4,6 +4,7 @@
  * (docs/protocol/events-and-ledger.md §4, Batch order).
  */
 import { expect, test } from "vitest";
+import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/address.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
@@ -123,6 +124,54 @@ test("a page that was frozen soon knows who has crashed meanwhile", async () => 
   await clock.pass({ seconds: 90 });
   expect(onlineStates(page.nara)).toMatchObject({ alice: "ONLINE", dave: "MISSING" });
 });
+
+test.each([20, 40, 63, 100])(
+  "a page that was frozen counts the restart of a crashed nara that returns %i s after it woke",
+  async (seconds) => {
+    const network = createFastNetwork();
+    const { clock, mesh, join } = network;
+    const alice = join("alice", { meshIp: "100.64.0.1" });
+    join("bob", { meshIp: "100.64.0.2" });
+    const crashing = openTab(network, "dave", "100.64.0.8");
+    const page = openTab(network, "page", "100.64.0.9");
+    await clock.pass({ minutes: 12 });
+    page.machine.freeze();
+    crashing.machine.die();
+    mesh.cut("100.64.0.8");
+    await clock.pass({ minutes: 7 });
+    page.machine.thaw();
+    await clock.pass({ seconds });
+    openTab(network, "dave", "100.64.0.7");
+    await clock.pass({ minutes: 2 });
+    expect([alice, page.nara].map((nara) => nara.neighbour("dave")?.life.restarts)).toEqual([1, 1]);
+  },
+);
+
+test.each([60, 200, 290])(
+  "a page that was frozen invents no start time for a nara that came %i s before it woke",
+  async (seconds) => {
+    const network = createFastNetwork();
+    const { clock, join } = network;
+    join("alice", { meshIp: "100.64.0.1" });
+    join("bob", { meshIp: "100.64.0.2" });
+    const page = openTab(network, "page", "100.64.0.9");
+    await clock.pass({ minutes: 7 });
+    page.machine.freeze();
+    await clock.pass({ minutes: 2 });
+    const startS = secondsOf(clock.nowNs());
+    join("carol", { meshIp: "100.64.0.3" });
+    await clock.pass({ seconds });
+    page.machine.thaw();
+    const believedS = new Set<number>();
+    for (let step = 0; step < 48; step++) {
+      await clock.pass({ seconds: 10 });
+      believedS.add(page.nara.neighbour("carol")?.life.startTimeS ?? 0);
+    }
+    believedS.delete(0);
+    expect(believedS.size).toBeGreaterThan(0);
+    expect(Math.max(...believedS) - startS).toBeLessThan(10);
+  },
+);
 
 test("nobody reports the restart of a nara that has left again", async () => {
   const network = createFastNetwork();

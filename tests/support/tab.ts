@@ -5,7 +5,7 @@ import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { createNara, type Nara } from "../../src/nara/nara.ts";
 import { createMachine, type Machine } from "../../src/nara/testing/machine.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
-import type { Network } from "./network.ts";
+import { type Network, seedOf } from "./network.ts";
 
 /** @param meshIp empty for a nara that cannot be called. */
 export function openTab(
@@ -15,7 +15,7 @@ export function openTab(
 ): { readonly nara: Nara; readonly machine: Machine } {
   const machine = createMachine({ clock, cutFromPlaza: () => broker.cut(name) });
   const nara = createNara({
-    identity: createIdentity(bindSoul(new Uint8Array(32).fill(7), name), name),
+    identity: createIdentity(bindSoul(seedOf(`${name} of the seed`), name), name),
     ports: {
       clock: machine.clock,
       crypto,

@@ -74,7 +74,7 @@ export function listeningAs(name: string): Listening {
     publicKey: encodeBase64(keyPair.publicKey),
   };
   const keyring = createKeyring(me, () => 0);
-  const standing = createStanding({ me: me.publicKey, keyOf: keyring.keyOfMainName });
+  const standing = createStanding({ me: me.publicKey, keyring });
   const tools: StageTools = {
     me,
     keyPair,

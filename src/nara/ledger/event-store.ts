@@ -34,6 +34,8 @@ export interface EventStore
   setVouchers(slot: number, vouchers: readonly string[]): void;
   size(): number;
   vouchedSize(): number;
+  /** The slots of the hearsay for which this nara vouches. It looks at all hearsay. */
+  vouchedBy(name: string): readonly number[];
   criticalSize(): number;
   /** Number of large events (large-events.ts). */
   largeSize(): number;
@@ -149,6 +151,11 @@ export function createEventStore(naras: KnownNaras): EventStore {
     wouldBeEvictedFirst: queue.wouldBeEvictedFirst,
     size: () => allSlots.size,
     vouchedSize: () => vouchers.size,
+    vouchedBy(name) {
+      const slots: number[] = [];
+      for (const [slot, names] of vouchers) if (names.includes(name)) slots.push(slot);
+      return slots;
+    },
     criticalSize: () => criticalCount,
     largeSize: () => largeCount,
     sizeOf: (kind) => listOf(kind).size,

@@ -168,6 +168,8 @@ export interface Ledger extends LedgerReader {
    * number. It looks at each event once, however many names there are.
    */
   removeNaras(names: readonly string[]): number;
+  /** Forgets the observations that this nara has signed or vouches for. Hearsay with other vouchers is added again. */
+  removeReportsOf(name: string): void;
   /** A number that increases whenever events are forgotten, but not when events are added. */
   version(): number;
   forgotten(): ForgottenCounts;

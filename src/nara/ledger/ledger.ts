@@ -19,7 +19,7 @@ import { createListeners } from "../base/listeners.ts";
 import { accept, refuse } from "../base/outcome.ts";
 import { type EventKindName, eventKinds } from "../events/event-kinds.ts";
 import { isSigned, mentionsOf, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
-import type { CheckedEvent } from "./checked-event.ts";
+import { alreadyChecked, type CheckedEvent } from "./checked-event.ts";
 import { createCheckpointLimit } from "./checkpoints-of-strangers.ts";
 import { createNameLimit } from "./crowded-names.ts";
 import { createEventStore, type EventStore, provenTrust } from "./event-store.ts";
@@ -220,6 +220,19 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     return store.size() <= Math.max(0, capacity);
   };
 
+  const removeReportsOf = (name: string): void => {
+    const signed = [...store.about(name)].filter((slot) => {
+      const { kind, emitter } = store.eventAt(slot);
+      return kind === "observation" && emitter === name;
+    });
+    for (const forgotten of forgetAll([...signed, ...store.vouchedBy(name)], "removed")) {
+      forgets.notify(forgotten);
+      const event = alreadyChecked(forgotten.event);
+      for (const voucher of forgotten.vouchers)
+        if (voucher !== name) add(event, { tier: "vouched", voucher });
+    }
+  };
+
   const eventsAt = (slots: Iterable<number>): SyncEvent[] => Array.from(slots, store.eventAt);
 
   return {
@@ -233,6 +246,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     trim,
     add,
     removeNaras: (names) => forgetAndNotify(slotsNaming(store, names), "removed"),
+    removeReportsOf,
     has: (id) => store.find(id) !== noSlot,
     get(id) {
       const slot = store.find(id);

@@ -67,7 +67,7 @@ export const isOverloaded = (status: number | undefined): boolean =>
 export interface AskParts {
   readonly send: MeshSend;
   readonly me: Author;
-  readonly keyring: Pick<Keyring, "keyOf" | "nameOfId">;
+  readonly keyring: Pick<Keyring, "keyOf" | "nameOfId" | "confirm">;
   readonly clock: Clock;
   readonly crypto: Pick<Crypto, "verify">;
   readonly peers: Pick<

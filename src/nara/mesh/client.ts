@@ -8,8 +8,6 @@ import { maxBatchBytes, maxFrameBytes } from "../base/limits.ts";
 import type { MeshTransport } from "../base/mesh-transport.ts";
 import { nsPerS } from "../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
-import type { SignatureClaim } from "../base/ports.ts";
-import { decodeBase64 } from "../codec/base64.ts";
 import {
   bool,
   decodeGoStream,
@@ -34,6 +32,7 @@ import {
   type Zine,
   zineClaim,
 } from "../sync/zine.ts";
+import { isListSignedBy } from "../trust/list-signature.ts";
 import { type Ask, type AskParts, type AskRefusal, createAsk, type MeshQuestion } from "./ask.ts";
 import { cloutAnswer } from "./endpoints/clout.ts";
 import { coordinatesAnswer } from "./endpoints/coordinates.ts";
@@ -145,7 +144,7 @@ export interface MeshClientParts extends AskParts {
 }
 
 export function createMeshClient(parts: MeshClientParts): MeshClient {
-  const { me, keyring, clock, crypto } = parts;
+  const { me, keyring, clock } = parts;
   const askEvenIfReadOnly = createAsk(parts);
   const ask: Ask = async (name, question) =>
     parts.isReadOnly?.() === true
@@ -194,15 +193,6 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
     if (!answer.ok) return answer;
     const list = await runInTurns(read(answer.value.text), clock);
     return list.ok ? list : unreadable(what, list.refusal);
-  };
-
-  const isSignedBy = async (
-    name: string,
-    claimOf: (key: Uint8Array) => SignatureClaim | undefined,
-  ): Promise<boolean> => {
-    const key = decodeBase64(keyring.keyOf(name) ?? "");
-    const claim = key === undefined ? undefined : claimOf(key);
-    return claim !== undefined && (await crypto.verify([claim]))[0] === true;
   };
 
   const ping = async (name: string, question: MeshQuestion): PeerReply<PingResult> => {
@@ -255,7 +245,7 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
         if (read.value.from !== name) {
           return untrusted("not_its_author", `the list of events is from ${read.value.from}`);
         }
-        if (!(await isSignedBy(name, (key) => syncResponseClaim(read.value, key)))) {
+        if (!(await isListSignedBy(parts, name, (key) => syncResponseClaim(read.value, key)))) {
           return untrusted("invalid_signature", "the signature of the list of events is invalid");
         }
         return read;
@@ -270,7 +260,7 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
           if (!read.ok) return read;
           const verdict = checkZine(read.value, name, clock.nowNs());
           if (!verdict.ok) return untrusted(verdict.refusal, `the zine is ${verdict.refusal}`);
-          if (!(await isSignedBy(name, (key) => zineClaim(read.value, key)))) {
+          if (!(await isListSignedBy(parts, name, (key) => zineClaim(read.value, key)))) {
             return untrusted("invalid_signature", "the signature of the zine is invalid");
           }
           return read;

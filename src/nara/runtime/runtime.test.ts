@@ -7,6 +7,7 @@ import {
 } from "../../../tests/support/sample-stash.ts";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { accept, refuse } from "../base/outcome.ts";
+import type { Crypto } from "../base/ports.ts";
 import { decodeBase64 } from "../codec/base64.ts";
 import { createMockRuntime } from "../testing/mock-runtime.ts";
 import { type Service, service } from "./service.ts";
@@ -73,6 +74,20 @@ test("what a nara signs verifies under its key, and nothing else does", async ()
   expect(await mock.runtime.receiveFromPeer(resigned)).toMatchObject({
     reason: "invalid_signature",
   });
+});
+
+test("a message is refused if its author gets another key during the verification", async () => {
+  const replacingKey: Crypto = {
+    ...crypto,
+    verify(claims) {
+      mock.runtime.keyring.forget("bob");
+      mock.runtime.keyring.pin("bob", bob.id, "the key of the real bob");
+      return crypto.verify(claims);
+    },
+  };
+  const mock = createMockRuntime({ services: [sampleStash().service], crypto: replacingKey });
+  const bob = mock.peer("bob");
+  expect(await mock.deliver(bob, stashStore, store)).toMatchObject({ reason: "key_conflict" });
 });
 
 test("a stranger, a repetition, an unknown kind and a newer version are refused and counted", async () => {

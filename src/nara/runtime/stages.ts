@@ -147,18 +147,13 @@ export function verified(keyFor: KeyFinder): ReceiveStage {
       const { verification, message, tools } = context;
       if (verification === undefined || !(await verification.valid))
         return drop("invalid_signature");
-      // The signature covers the name, so this key belongs to it.
-      if (keyFor === byName) tools.keyring.confirm(message.from, verification.publicKey);
-      return proceed;
+      // The name or the id may have got another key during the verification.
+      const found = keyFor(message, tools.keyring);
+      const hasSameKey = "publicKey" in found && found.publicKey === verification.publicKey;
+      return hasSameKey ? proceed : drop("key_conflict");
     },
   };
 }
-
-/** The key pinned for the author's name. */
-export const byName: KeyFinder = (message, keyring) => {
-  const publicKey = keyring.keyOf(message.from);
-  return publicKey === undefined ? { reason: "unknown_sender" } : { publicKey };
-};
 
 /** The key pinned for the author's id. */
 export const byId: KeyFinder = (message, keyring) => {

@@ -66,7 +66,7 @@ export function createMeshNara(settings: MeshNaraSettings): MeshNara {
   for (const { name, id, publicKey } of known) {
     if (name !== me.name) keyring.pin(name, id, publicKey);
   }
-  const standing = createStanding({ me: me.publicKey, keyOf: keyring.keyOfMainName });
+  const standing = createStanding({ me: me.publicKey, keyring });
   const ledger = createLedger({ capacity: 80_000 });
   const drops: DropReason[] = [];
   const heardFrom: string[] = [];

@@ -25,7 +25,7 @@ function gateOf() {
       },
     },
     keyring,
-    standing: createStanding({ me: "", keyOf: keyring.keyOf }),
+    standing: createStanding({ me: "", keyring }),
     me: "alice",
   });
   return { gate, keyring, asked };

@@ -176,7 +176,7 @@ export function createEventGate(parts: EventGateParts): EventGate {
     }
     if (introduces === undefined) {
       const hasSameKey = keyring.confirm(event.emitter, signedWith);
-      return hasSameKey ? { tier: "proven", event } : { reason: "key_conflict" };
+      return hasSameKey ? { tier: "proven", event, signedWith } : { reason: "key_conflict" };
     }
     const pin = pinIntroducedKey(event.emitter, signedWith, source);
     if (pin !== "pinned" && pin !== "known") return { reason: pin };

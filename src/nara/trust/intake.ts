@@ -143,7 +143,7 @@ export function createIntake(parts: IntakeParts): Intake {
     if (event.kind !== "observation" || !isLive(source) || ledger.has(event.id)) return false;
     const { subject } = event.payload;
     const tS = secondsOf(event.tsNs);
-    const reporter = judged.tier === "vouched" ? judged.voucher : event.emitter;
+    const reporter = reporterOf(judged);
     const hasStanding = parts.standing?.has(reporter) === true;
     const subjectLimiter = hasStanding ? limiterWithStanding : limiterOfOthers;
     return !(
@@ -166,8 +166,17 @@ export function createIntake(parts: IntakeParts): Intake {
           payload.as_of_time === event.payload.as_of_time,
       );
 
-  const addToLedger = (judged: Judgement, source: IntakeSource): DropReason | undefined => {
+  /** @param senderKey the key that has verified the list of the event; undefined if there is no list */
+  const addToLedger = (
+    judged: Judgement,
+    source: IntakeSource,
+    senderKey?: string,
+  ): DropReason | undefined => {
     if ("reason" in judged) return judged.reason;
+    // The ledger stores only the name of a reporter, which may have got another key by now.
+    const reporterKey = judged.tier === "vouched" ? senderKey : judged.signedWith;
+    if (judged.event.kind === "observation" && reporterKey !== keyring.keyOf(reporterOf(judged)))
+      return "key_conflict";
     if (!remembers(personality, judged.event)) {
       if (judged.tier === "proven") {
         ignoredTeases?.add(judged.event);
@@ -211,6 +220,7 @@ export function createIntake(parts: IntakeParts): Intake {
     },
     async take(events, source, measure = (work) => work()) {
       const dropped = new Map<DropReason, number>();
+      const senderKey = "from" in source ? keyring.keyOf(source.from) : undefined;
       let added = 0;
       const drop = (reason: DropReason): void => {
         dropped.set(reason, (dropped.get(reason) ?? 0) + 1);
@@ -232,7 +242,7 @@ export function createIntake(parts: IntakeParts): Intake {
         const finish = async (): Promise<void> => {
           for (const [index, judged] of ((await pending) ?? []).entries()) {
             if ((index + 1) % addedAtOnce === 0) await clock?.yieldToEventLoop();
-            const reason = measure(() => addToLedger(judged, source));
+            const reason = measure(() => addToLedger(judged, source, senderKey));
             if (reason === undefined) added++;
             else drop(reason);
           }
@@ -267,6 +277,9 @@ export function createIntake(parts: IntakeParts): Intake {
 const proven: AddOptions = { tier: "proven" };
 
 type BelievedEvent = Exclude<Judgement, Refusal>;
+
+const reporterOf = (judged: BelievedEvent): string =>
+  judged.tier === "vouched" ? judged.voucher : judged.event.emitter;
 
 /** Old events come in any order. Their number is limited only by the ledger. */
 const isLive = ({ path }: IntakeSource): boolean => path !== "sync" && path !== "import";

@@ -22,6 +22,8 @@ export type Judgement =
   | {
       readonly tier: "proven";
       readonly event: CheckedEvent;
+      /** The key that has verified it, base64. Checkpoints have none. */
+      readonly signedWith?: string;
       /** Set if the event contains the key of its author. */
       readonly introduction?: KeyIntroduction | undefined;
     }

@@ -248,6 +248,15 @@ test("a key keeps its main name if somebody takes over a copy of its newspaper",
   expect(keyring.keyOfMainName("alice")).toBe("key-a");
 });
 
+test("if the main name of a key is forgotten, the next confirmed name replaces it", () => {
+  const keyring = createKeyring(me, () => 0);
+  for (const name of ["alice", "alias", "other"]) keyring.pin(name, "", "key-a");
+  keyring.forget("alice");
+  keyring.pin("alice", "", "key-m");
+  keyring.confirm("other", "key-a");
+  expect(["alias", "other"].map(keyring.keyOfMainName)).toEqual([undefined, "key-a"]);
+});
+
 test("the name of a guide is the main name of its key", () => {
   const keyring = createKeyring(me, () => 0);
   keyring.pin("alias", "", "key-a");

@@ -28,8 +28,8 @@ export interface Keyring {
   /** Public key that is pinned for a name, base64; undefined if unknown. */
   keyOf(name: string): string | undefined;
   /**
-   * Like `keyOf`, but undefined for all names of a key except its main name. The first call for a key chooses
-   * that name. It changes only if it is forgotten, or if it is unproven and the call is for a proven name.
+   * Like `keyOf`, but undefined for all names of a key except its main name. That is the first name of the key,
+   * or the first proven one. If it is forgotten, the next name that is pinned or confirmed replaces it.
    */
   keyOfMainName(name: string): string | undefined;
   keyOfId(id: string): string | undefined;
@@ -134,12 +134,14 @@ interface PinnedKey {
  * @param self name, id and key of this nara, which are always pinned
  * @param nowMs returns monotonic milliseconds
  * @param hasStanding whether the owner of this key, base64, has standing (standing.ts)
+ * @param onNewKey called when a name gets a key. The name may have had another one before
  */
 export function createKeyring(
   self: { readonly name: string; readonly id: string; readonly publicKey: string },
   nowMs: () => number,
   onConflict: (conflict: KeyConflict) => void = () => {},
   hasStanding: (publicKey: string) => boolean = () => false,
+  onNewKey: (name: string) => void = () => {},
 ): Keyring {
   const byName = new Map<string, PinnedKey>();
   const nameOfId = new Map<string, string>();
@@ -157,6 +159,7 @@ export function createKeyring(
     introducer: "",
   });
   nameOfId.set(self.id, self.name);
+  mainNameOfKey.set(self.publicKey, self.name);
 
   const introducedBy = new Map<string, number>();
   let introducedCount = 0;
@@ -201,22 +204,33 @@ export function createKeyring(
     if (pin.id !== "") nameOfId.delete(pin.id);
   };
 
+  const mainPinOf = (publicKey: string) => byName.get(mainNameOfKey.get(publicKey) ?? "");
+
+  const keyOfMainName = (name: string): string | undefined => {
+    const publicKey = byName.get(name)?.publicKey;
+    return publicKey !== undefined && mainNameOfKey.get(publicKey) === name ? publicKey : undefined;
+  };
+
   const confirm = (name: string, publicKey: string): boolean => {
     const pin = byName.get(name);
     if (pin?.publicKey !== publicKey) return false;
+    if (mainPinOf(publicKey)?.isNameProven !== true) mainNameOfKey.set(publicKey, name);
     pin.isNameProven = true;
     return true;
   };
 
-  const keyOfMainName = (name: string): string | undefined => {
-    const pin = byName.get(name);
-    if (pin === undefined) return undefined;
-    const { publicKey } = pin;
-    const main = byName.get(mainNameOfKey.get(publicKey) ?? "");
-    if (main === undefined || (pin.isNameProven && !main.isNameProven))
-      mainNameOfKey.set(publicKey, name);
-    else if (main !== pin) return undefined;
-    return publicKey;
+  /** Gives the name this key, unless it has it already. A new pin is unproven. */
+  const giveKey = (name: string, publicKey: string, introducer = ""): PinnedKey => {
+    let pin = byName.get(name);
+    if (pin?.publicKey !== publicKey) {
+      forget(name);
+      pin = { publicKey, atMs: nowMs(), id: "", isNameProven: false, introducer };
+      byName.set(name, pin);
+      countIntroduced(introducer, 1);
+      onNewKey(name);
+    }
+    if (!mainNameOfKey.has(publicKey)) mainNameOfKey.set(publicKey, name);
+    return pin;
   };
 
   const noteConflict = (name: string): void => {
@@ -256,21 +270,12 @@ export function createKeyring(
         noteConflict(name);
         return verdict;
       }
-      // Nobody has proved that the name belongs to its earlier key.
-      if (verdict === "pinned") forget(name);
-      const pin = byName.get(name) ?? {
-        publicKey,
-        atMs: nowMs(),
-        id: "",
-        isNameProven: false,
-        introducer: "",
-      };
+      const pin = giveKey(name, publicKey);
       if (nameIsSigned) {
         countIntroduced(pin.introducer, -1);
         pin.introducer = "";
-        pin.isNameProven = true;
+        confirm(name, publicKey);
       }
-      byName.set(name, pin);
       if (id === "" || id === pin.id) return verdict;
       if (pin.id !== "" || !winsId(id, publicKey)) {
         noteConflict(name);
@@ -295,23 +300,14 @@ export function createKeyring(
       ) {
         return "too_many_introduced";
       }
-      forget(name);
-      byName.set(name, {
-        publicKey,
-        atMs: nowMs(),
-        id: "",
-        isNameProven: nameIsSigned,
-        introducer,
-      });
-      countIntroduced(introducer, 1);
+      giveKey(name, publicKey, introducer);
+      if (nameIsSigned) confirm(name, publicKey);
       return verdict;
     },
     pinGuides(guides) {
       guideNames = new Set();
       for (const { name, publicKey } of guides) {
-        if (byName.get(name)?.publicKey !== publicKey) forget(name);
-        const pin = byName.get(name) ?? { publicKey, atMs: nowMs(), id: "", introducer: "" };
-        byName.set(name, { ...pin, isNameProven: true });
+        giveKey(name, publicKey).isNameProven = true;
         mainNameOfKey.set(publicKey, name);
       }
       guideNames = new Set(guides.map(({ name }) => name));

@@ -13,7 +13,7 @@ const report = (publicKey: string, hasStanding: boolean): GuideReport => ({
 /** Alice, who knows the key of everybody. The key of bob is "key of bob". */
 function createStandingOfAlice() {
   const keyOf = (name: string): string => `key of ${name}`;
-  const standing = createStanding({ me: keyOf("alice"), keyOf });
+  const standing = createStanding({ me: keyOf("alice"), keyring: { keyOf, keyOfMainName: keyOf } });
   const passMinutes = (count: number, ...names: readonly string[]): void => {
     for (let minute = 0; minute < count; minute++) standing.minutePassed(online(...names));
   };

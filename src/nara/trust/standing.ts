@@ -5,6 +5,7 @@
  */
 
 import type { LifeFacts } from "../projections/opinion.ts";
+import type { Keyring } from "./keyring.ts";
 
 /** How long a nara has been known, and how much of this time it was online. */
 export interface Acquaintance {
@@ -82,11 +83,12 @@ const sponsorsPerNewcomer = 5;
 export interface StandingParts {
   /** The key of this nara, base64. */
   readonly me: string;
-  /** Must return each key for one name only. Otherwise all its names would share its standing and minutes. */
-  keyOf(name: string): string | undefined;
+  /** Only the main name of a key gets its standing and its minutes. */
+  readonly keyring: Pick<Keyring, "keyOf" | "keyOfMainName">;
 }
 
-export function createStanding({ me, keyOf }: StandingParts): Standing {
+export function createStanding({ me, keyring }: StandingParts): Standing {
+  const { keyOfMainName } = keyring;
   let guides: ReadonlySet<string> = new Set();
   let reportsByGuide: ReadonlyMap<string, readonly GuideReport[]> = new Map();
   /** Keys to which more than half of the guides give standing. */
@@ -159,25 +161,26 @@ export function createStanding({ me, keyOf }: StandingParts): Standing {
   };
 
   const has = (name: string): boolean => {
-    const publicKey = keyOf(name);
+    const publicKey = keyOfMainName(name);
     return publicKey !== undefined && hasKey(publicKey);
   };
 
   // No key is "", so nothing is found for a name without a key.
-  const acquaintanceWith = (name: string): Acquaintance => acquaintanceWithKey(keyOf(name) ?? "");
+  const acquaintanceWith = (name: string): Acquaintance =>
+    acquaintanceWithKey(keyOfMainName(name) ?? "");
 
   return {
     has,
     hasKey,
-    isGuide: (name) => guides.has(keyOf(name) ?? ""),
+    isGuide: (name) => guides.has(keyOfMainName(name) ?? ""),
     trustsEverybody,
     waitsForGuides: () => guides.size > 0 && reportsByGuide.size === 0,
     reportWithLifeOf(name) {
       const report = reportsWithLife.get(name);
-      const publicKey = keyOf(name);
+      const publicKey = keyring.keyOf(name);
       return publicKey === undefined || publicKey === report?.publicKey ? report : undefined;
     },
-    storedLifeOf: (name) => earlierAcquaintances.get(keyOf(name) ?? "")?.life,
+    storedLifeOf: (name) => earlierAcquaintances.get(keyOfMainName(name) ?? "")?.life,
     version: () => version,
     acquaintanceWith,
     acquaintanceWithKey,
@@ -202,7 +205,7 @@ export function createStanding({ me, keyOf }: StandingParts): Standing {
     minutePassed(neighbours) {
       const next = new Map<string, Acquaintance>();
       for (const { name, isOnline } of neighbours) {
-        const publicKey = keyOf(name);
+        const publicKey = keyOfMainName(name);
         if (publicKey === undefined) continue;
         const { knownMinutes, onlineMinutes } = acquaintances.get(publicKey) ?? stranger;
         next.set(publicKey, {

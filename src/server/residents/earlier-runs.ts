@@ -159,7 +159,6 @@ async function fetchPresence(
         names: [name],
         subject,
         kinds: ["hey-there", "chau"],
-        isEnough: () => false,
       });
     }
   };

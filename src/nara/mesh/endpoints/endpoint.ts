@@ -93,7 +93,7 @@ export interface EndpointParts {
   readonly crypto: Pick<Crypto, "verify">;
   readonly keyring: Pick<
     Keyring,
-    "idOf" | "keyOf" | "keyOfMainName" | "keyOfId" | "nameOfId" | "ownersOfId"
+    "confirm" | "idOf" | "keyOf" | "keyOfMainName" | "keyOfId" | "nameOfId" | "ownersOfId"
   >;
   readonly standing: Pick<Standing, "acquaintanceWithKey" | "ownKeys">;
   readonly ledger: Pick<

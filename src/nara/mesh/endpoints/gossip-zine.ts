@@ -5,11 +5,11 @@
 
 import type { DropReason } from "../../base/drops.ts";
 import { maxBatchBytes } from "../../base/limits.ts";
-import { decodeBase64 } from "../../codec/base64.ts";
 import { bringsKey } from "../../events/sync-event.ts";
 import { runInTurns } from "../../sync/list-message.ts";
 import { takeZine } from "../../sync/take-zine.ts";
-import { checkZine, readZine, writeZine, type Zine, zineClaim } from "../../sync/zine.ts";
+import { checkZine, readZine, writeZine, zineClaim } from "../../sync/zine.ts";
+import { isListSignedBy } from "../../trust/list-signature.ts";
 import { jsonText, methodNotAllowed, notTheSender, textAnswer, tooBusy } from "../wire/answers.ts";
 import { costOfAdding, costOfReading } from "./cost-of-events.ts";
 import type { Endpoint, EndpointParts } from "./endpoint.ts";
@@ -30,13 +30,7 @@ type GossipZineParts = Pick<
 >;
 
 export function gossipZineEndpoint(parts: GossipZineParts): Endpoint {
-  const { me, keyPair, clock, crypto, keyring, intake, workBudget } = parts;
-
-  const isSigned = async (zine: Zine): Promise<boolean> => {
-    const publicKey = decodeBase64(keyring.keyOf(zine.from) ?? "");
-    const claim = publicKey === undefined ? undefined : zineClaim(zine, publicKey);
-    return claim !== undefined && (await crypto.verify([claim]))[0] === true;
-  };
+  const { me, keyPair, clock, intake, workBudget } = parts;
 
   const refused = (reason: DropReason, text: string) => {
     parts.countDrop(reason);
@@ -65,7 +59,8 @@ export function gossipZineEndpoint(parts: GossipZineParts): Endpoint {
         parts.countDrop("not_its_author");
         return notTheSender();
       }
-      if (!(await isSigned(zine))) return refused("invalid_signature", "Invalid signature");
+      if (!(await isListSignedBy(parts, zine.from, (key) => zineClaim(zine, key))))
+        return refused("invalid_signature", "Invalid signature");
       if (!verdict.ok) return refused(verdict.refusal, "Zine is not of now");
       const arrivals = zine.events.filter(
         (event) => bringsKey(event) && intake.whyNotWanted(event) === undefined,

@@ -3,6 +3,7 @@ import { eventKinds } from "../../events/event-kinds.ts";
 import { newSyncEvent, type SyncEvent } from "../../events/sync-event.ts";
 import { type LifeRecord, noLife } from "../../neighbours/life-record.ts";
 import { createNeighbourhood, type Neighbour } from "../../neighbours/neighbourhood.ts";
+import { createKeyring } from "../../trust/keyring.ts";
 import { createStanding } from "../../trust/standing.ts";
 import { findForgettable } from "./forgetting.ts";
 import { stranger } from "./presence-change.ts";
@@ -21,7 +22,10 @@ const here = (name: string): Neighbour =>
 
 /** Finds the neighbours to forget, with a state that only has the needed parts. */
 function forgotten(neighbours: readonly Neighbour[], said: readonly SyncEvent[] = []) {
-  const standing = createStanding({ me: "", keyOf: () => undefined });
+  const standing = createStanding({
+    me: "",
+    keyring: createKeyring({ name: "", id: "", publicKey: "" }, () => 0),
+  });
   const neighbourhood = createNeighbourhood({ standing });
   for (const neighbour of neighbours) neighbourhood.put(neighbour);
   const targeting = (_kind: string, name: string): readonly SyncEvent[] =>

@@ -10,7 +10,7 @@ function setUp() {
   const clock = createVirtualClock();
   const me = { name: "bob", id: "bob's id", publicKey: "bob's key" };
   const keyring = createKeyring(me, clock.monotonicMs);
-  const standing = createStanding({ me: me.publicKey, keyOf: keyring.keyOf });
+  const standing = createStanding({ me: me.publicKey, keyring });
   standing.setGuides(["a guide's key"]);
   const neighbourhood = createNeighbourhood({ standing });
   const ownersOfNotes = new Set<string>();

@@ -58,7 +58,7 @@ export interface MessageHandlers {
 
 export interface MessageHandlersParts {
   readonly howdySender: Pick<HowdySender, "answer" | "introduceMyself" | "heyThereReturned">;
-  readonly listening: Pick<Listening, "hasJustReturned" | "hasMissedMessages">;
+  readonly listening: Pick<Listening, "hasJustReturned" | "hasMissedMessages" | "missedSinceNs">;
   readonly reports: Reports;
   readonly keptKeys: KeptKeys;
   /** This nara goes on from another device or worker, where it has met most neighbours already. */
@@ -76,10 +76,11 @@ export function createMessageHandlers(
 
   /**
    * A stranger may have started long ago, unless it arrives with a hey_there. Without a mesh, this nara cannot ask others
-   * about it. So it assumes no start time, as while it is booting.
+   * about it. After a sleep, it may have missed the hey_there. Then it assumes no start time, as while it is booting.
    */
   const cannotKnowAgeOf = (name: string): boolean =>
-    nara.mesh.address() === "" && !neighbourhood.get(name)?.life.online;
+    (nara.mesh.address() === "" || listening.hasMissedMessages()) &&
+    !neighbourhood.get(name)?.life.online;
 
   const receiverFor = (author: string, isHeyThere = false): Receiver => ({
     myName: me.name,
@@ -171,6 +172,15 @@ export function createMessageHandlers(
     return { ...latest, state: "MISSING", tsNs: isBeforeMyStart ? startedAtNs : silentNs };
   };
 
+  /** Invented naras are not asked, because they could cause much traffic. */
+  const askLaterAboutRestart = (subject: string): void => {
+    if (!nara.standing.hasStayed(subject)) return;
+    nara.after(
+      catchingUpMs,
+      () => void countMissedRestarts(state, { reports, listening }, (name) => name === subject),
+    );
+  };
+
   const onHeyThere = (event: SyncEventOf<"hey-there">, arrival: EventArrival): void => {
     if (!isAboutPresent(event, arrival)) return;
     const { From: from, PublicKey: publicKey, MeshIP: meshIp } = event.payload;
@@ -195,6 +205,8 @@ export function createMessageHandlers(
       known = { ...known, life: onlineWithoutRestart(known.life) };
     const received = { from, publicKey, meshIp, id: arrival.claimedId, sentAtS };
     applyChange(from, receiveHeyThere(known, received, receiverFor(from, true)));
+    // This nara may not know yet that the author was absent.
+    if (!isOld && listening.hasMissedMessages()) askLaterAboutRestart(from);
     if (!isOld) newspaperMemory.forget(from);
     if (meshIp !== "" && !isOld) nara.mesh.peers.setProven(from, meshIp);
     if (isLive) howdySender.answer(from, Number(clock.nowNs() - event.tsNs) / 1_000_000);
@@ -313,12 +325,8 @@ export function createMessageHandlers(
       const neighbour = { ...known, life };
       changeNeighbour(state, neighbour);
       listener.onSeenAlive(known, neighbour);
-      // Its hey_there may have been lost. Invented naras are not asked, because they could cause much traffic.
-      if (nara.standing.hasStayed(known.name))
-        nara.after(
-          catchingUpMs,
-          () => void countMissedRestarts(state, reports, (name) => name === known.name),
-        );
+      // Its hey_there may have been lost.
+      askLaterAboutRestart(known.name);
     } else listener.onNeighbour(known.name);
   };
 

@@ -1,13 +1,14 @@
 /**
- * Counts the restarts of neighbours that have said chau and hey_there while this nara missed
- * messages. Nobody else may have noticed: if a server restarts with its plaza, all others lose it.
+ * Counts the restarts of neighbours that have left or crashed while this nara missed messages, and have sent
+ * a hey_there since. Nobody else may have noticed: if a server restarts with its plaza, all others lose it.
  */
 import { secondsOf } from "../../base/nanoseconds.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import { oldestFirst } from "../../events/time-order.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
+import type { Listening } from "./listening.ts";
 import type { Reports } from "./reports.ts";
-import { changeNeighbour, latestEventNs, type PresenceState } from "./state.ts";
+import { changeNeighbour, lastChangeBefore, latestEventNs, type PresenceState } from "./state.ts";
 
 /**
  * Neighbours that are asked at the same time. Those that this nara has known for longest come first,
@@ -17,15 +18,21 @@ const maxAsked = 50;
 /** Events that are accepted from one neighbour. */
 const maxEvents = 500;
 
+export interface MissedRestartsParts {
+  readonly reports: Pick<Reports, "schedule">;
+  readonly listening: Pick<Listening, "missedSinceNs">;
+}
+
 /** @param isWanted which neighbours are checked. Default: all */
 export async function countMissedRestarts(
   state: PresenceState,
-  reports: Pick<Reports, "schedule">,
+  { reports, listening }: MissedRestartsParts,
   isWanted: (name: string) => boolean = () => true,
 ): Promise<void> {
   const { neighbourhood } = state;
+  const leftAtNs = (name: string): bigint => lastAbsenceNs(state, name, listening.missedSinceNs());
   const countRestart = async ({ name, life }: Neighbour): Promise<void> => {
-    const restart = await restartSince(state, name, latestEventNs(state, "chau", name));
+    const restart = await restartSince(state, name, leftAtNs(name));
     const current = neighbourhood.get(name);
     // It may have been counted in the meantime.
     if (restart === undefined || current?.life.lastRestartS !== life.lastRestartS) return;
@@ -42,34 +49,54 @@ export async function countMissedRestarts(
   const mayHaveRestarted = neighbourhood
     .all()
     .filter(({ name }) => isWanted(name))
-    .filter((neighbour) => isOnline(neighbour) && hasUncountedChau(state, neighbour));
+    .filter(
+      (neighbour) => isOnline(neighbour) && isUncounted(state, neighbour, leftAtNs(neighbour.name)),
+    );
   await Promise.all(mayHaveRestarted.slice(0, maxAsked).map(countRestart));
 }
 
-/** Whether a nara has said chau after its last known restart, and after its checkpoint. */
-function hasUncountedChau(state: PresenceState, { name, life }: Neighbour): boolean {
+/**
+ * The time of a nara's latest chau; 0 if there is none. If it has crashed after that, the time of the report that it
+ * is missing. Such a report is used only if this nara may have missed it. Otherwise it has counted the restart already.
+ *
+ * @param missedSinceNs see `Listening`
+ */
+function lastAbsenceNs(
+  state: PresenceState,
+  name: string,
+  missedSinceNs: bigint | undefined,
+): bigint {
+  const chauNs = latestEventNs(state, "chau", name);
+  const returnedNs = latestEventNs(state, "hey-there", name);
+  if (missedSinceNs === undefined || returnedNs < missedSinceNs) return chauNs;
+  const change = lastChangeBefore(state, name, returnedNs);
+  return change?.payload.online_state === "MISSING" && change.tsNs > chauNs ? change.tsNs : chauNs;
+}
+
+/** Whether a nara has left after its last known restart, and after its checkpoint. */
+function isUncounted(state: PresenceState, { name, life }: Neighbour, leftNs: bigint): boolean {
   const checkpoint = state.nara.projections.uptimes.checkpointOf(name)?.payload;
   const countedS = Math.max(life.lastRestartS, Number(checkpoint?.as_of_time ?? 0n));
-  return secondsOf(latestEventNs(state, "chau", name)) > countedS;
+  return secondsOf(leftNs) > countedS;
 }
 
 /**
- * Asks a nara for its own events since its chau. If the first one is a hey_there, it has restarted.
+ * Asks a nara for its own events since it left. If the first one is a hey_there, it has restarted.
  * A nara that was only out of reach sends evidence before its hey_there (announcer.ts).
  */
 async function restartSince(
   { nara }: PresenceState,
   name: string,
-  chauNs: bigint,
+  leftNs: bigint,
 ): Promise<SyncEvent | undefined> {
   const answer = await nara.mesh.client.fetchEvents(name, {
     kinds: ["hey-there", "social"],
     subjects: [name],
-    sinceNs: chauNs,
+    sinceNs: leftNs,
     maxEvents,
   });
   if (!answer.ok) return undefined;
-  const said = answer.value.events.filter(({ emitter, tsNs }) => emitter === name && tsNs > chauNs);
+  const said = answer.value.events.filter(({ emitter, tsNs }) => emitter === name && tsNs > leftNs);
   const [first] = oldestFirst(said);
   return first?.kind === "hey-there" ? first : undefined;
 }

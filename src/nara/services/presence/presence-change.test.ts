@@ -15,7 +15,7 @@ function restartsAfterReturn(counts: {
   const opinion = lifeWith(counts.reported);
   const receiver = { myName: "alice", nowS: 2000, booting: false, opinion };
   const { neighbour } = seenAlive({ ...stranger("bob"), life }, true, 2000, receiver);
-  return neighbour && withOpinion(neighbour, lifeWith(counts.reportedLater)).life.restarts;
+  return neighbour && withOpinion(neighbour, lifeWith(counts.reportedLater), 0).life.restarts;
 }
 
 test("reports correct a number of restarts that only a howdy has told, also after a return", () => {

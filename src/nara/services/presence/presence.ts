@@ -145,7 +145,7 @@ export function createPresence(parts: PresenceParts): Presence {
     const verification = createVerification(state);
     const learnRestarts = (): void => {
       adoptOpinions(state);
-      void countMissedRestarts(state, reports);
+      void countMissedRestarts(state, { reports, listening });
     };
     const listening = createListening(state, {
       onWoke: announcer.woke,
@@ -246,7 +246,7 @@ export function createPresence(parts: PresenceParts): Presence {
         nara.after(catchingUpMs, () => {
           void countMissedRestarts(
             state,
-            reports,
+            { reports, listening },
             (name) => standing.storedLifeOf(name) !== undefined,
           );
         });

@@ -24,7 +24,13 @@ import {
   restartReportDelayMs,
   worthReporting,
 } from "./mark-online.ts";
-import { changeNeighbour, latestEventNs, nowS, type PresenceState } from "./state.ts";
+import {
+  changeNeighbour,
+  lastChangeBefore,
+  latestEventNs,
+  nowS,
+  type PresenceState,
+} from "./state.ts";
 
 export interface Reports {
   /** Emits a report after a delay, if it is still needed then. */
@@ -256,17 +262,6 @@ export function createReports(
     if (reportedNs.get(name) !== atNs && state.takeReport(name)) emitChange(name, presence, atNs);
   };
 
-  /** The last trusted status change about a nara before its return. */
-  const lastChangeBefore = (name: string, returnedNs: bigint) => {
-    const changes = ledger
-      .targeting("observation", name)
-      .filter(
-        ({ id, tsNs, payload }) =>
-          tsNs < returnedNs && payload.online_state && ledger.isTrusted(id),
-      );
-    return oldestFirst(changes).at(-1);
-  };
-
   /**
    * Nobody may have seen an absence of a nara that is back, for example if all naras of a server were down
    * together. Zines do not carry old reports, so each nara also reports its own absences.
@@ -288,7 +283,7 @@ export function createReports(
       if (kind !== "chau" || next?.kind !== "hey-there" || leftNs <= doneUntilNs) continue;
       const isLatest = leftNs === lastChauNs && next.tsNs > startedNs - startTogetherNs;
       if (!isLatest && !believesAllChaus) continue;
-      const lastChange = lastChangeBefore(name, next.tsNs);
+      const lastChange = lastChangeBefore(state, name, next.tsNs);
       const isReported = lastChange !== undefined && lastChange.tsNs >= leftNs;
       if (!isReported) {
         // A report that it was online before its chau may still arrive, so the search is repeated later.

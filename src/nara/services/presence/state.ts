@@ -52,6 +52,16 @@ export const latestEventNs = (
   name: string,
 ): bigint => oldestFirst(nara.ledger.targeting(kind, name)).at(-1)?.tsNs ?? 0n;
 
+/** The last trusted status change about a nara before its return. */
+export const lastChangeBefore = (
+  { nara: { ledger } }: Pick<PresenceState, "nara">,
+  name: string,
+  returnedNs: bigint,
+) =>
+  oldestFirst(ledger.targeting("observation", name)).findLast(
+    ({ id, tsNs, payload }) => tsNs < returnedNs && payload.online_state && ledger.isTrusted(id),
+  );
+
 /** Wall-clock time in whole Unix seconds. */
 export const nowS = ({ nara }: Pick<PresenceState, "nara">): number =>
   secondsOf(nara.clock.nowNs());

@@ -13,8 +13,8 @@ export interface AskAboutParts {
   readonly kinds?: readonly EventKindName[];
   /** Largest number of neighbours that are asked; three without it. */
   readonly maxAsked?: number;
-  /** Whether enough is known, so that no other neighbour has to be asked. */
-  isEnough(): boolean;
+  /** Whether enough is known, so that no other neighbour has to be asked. Default: never. */
+  isEnough?(): boolean;
 }
 
 /** Events that are accepted from one neighbour. */
@@ -29,7 +29,7 @@ export async function askAbout({
   isEnough,
 }: AskAboutParts): Promise<void> {
   for (const name of names.slice(0, maxAsked)) {
-    if (isEnough()) return;
+    if (isEnough?.()) return;
     const answer = await nara.mesh.client.fetchEvents(name, {
       kinds,
       subjects: [subject],

@@ -1,0 +1,26 @@
+/** Verifies the signature of a zine or of an answer with events. */
+import type { Crypto, SignatureClaim } from "../base/ports.ts";
+import { decodeBase64 } from "../codec/base64.ts";
+import type { Keyring } from "./keyring.ts";
+
+export interface ListSignatureParts {
+  readonly keyring: Pick<Keyring, "keyOf" | "confirm">;
+  readonly crypto: Pick<Crypto, "verify">;
+}
+
+/**
+ * Whether the pinned key of this name has signed a list. The signature covers the name, so the name is
+ * proven afterwards. False if the name got another key during the verification.
+ */
+export async function isListSignedBy(
+  { keyring, crypto }: ListSignatureParts,
+  name: string,
+  claimOf: (publicKey: Uint8Array) => SignatureClaim | undefined,
+): Promise<boolean> {
+  const key = keyring.keyOf(name) ?? "";
+  const publicKey = decodeBase64(key);
+  const claim = publicKey && claimOf(publicKey);
+  if (claim === undefined) return false;
+  const [isValid] = await crypto.verify([claim]);
+  return isValid === true && keyring.confirm(name, key);
+}

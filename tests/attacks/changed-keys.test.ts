@@ -1,0 +1,76 @@
+/** A free key takes the name of a nara with standing, reports about others, and then gives the name to its owner. */
+import { expect, test } from "vitest";
+import { encodeBase64 } from "../../src/nara/codec/base64.ts";
+import type { SyncEvent } from "../../src/nara/events/sync-event.ts";
+import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { inventedNara } from "../support/invented-nara.ts";
+import { createNetwork, seedOf } from "../support/network.ts";
+import { repeat, withoutSignature } from "./attacked-nara.ts";
+
+/** The guide of alice gives standing to the real bob, but alice knows the name with the key of an impostor. */
+async function createScene() {
+  const crypto = createSimulatedCrypto();
+  const { clock, broker, join } = createNetwork({ crypto });
+  const guideKey = encodeBase64(crypto.keyPair(seedOf("guide")).publicKey);
+  const alice = join("alice", { guides: [{ name: "guide", publicKey: guideKey }] });
+  const { keyring, ledger, standing, intake } = alice.runtime;
+  const bob = inventedNara("bob", crypto);
+  const impostor = inventedNara("bob", crypto, "impostor");
+  await clock.pass({ seconds: 5 });
+  standing.setReports(guideKey, [
+    { publicKey: bob.publicKey, hasStanding: true, knownMinutes: 2000, onlineMinutes: 2000 },
+  ]);
+  for (const name of ["carol", "dave"]) keyring.pin(name, "", inventedNara(name, crypto).publicKey);
+  keyring.pin("bob", "", impostor.publicKey);
+
+  const lieAbout = (startTimeS: number): SyncEvent =>
+    impostor.observation(
+      { subject: "carol", type: "first-seen", importance: 3n, start_time: BigInt(startTimeS) },
+      clock.nowNs() - BigInt(startTimeS),
+    );
+  const sendAs = (from: string, events: readonly SyncEvent[]) =>
+    Promise.all([intake.take(events, { path: "sync", from }), clock.pass({ seconds: 1 })]);
+  /** A nara forgets the key of a stranger, for example after an old message of it on the plaza. */
+  const giveNameToOwner = async (): Promise<void> => {
+    keyring.forget("bob");
+    broker.inject("nara/plaza/hey_there", bob.heyThere(clock.nowNs()));
+    await clock.pass({ seconds: 1 });
+    expect(standing.has("bob")).toBe(true);
+  };
+  return { keyring, ledger, bob, lieAbout, sendAs, giveNameToOwner };
+}
+
+const forms = { signed: (event: SyncEvent) => event, unsigned: withoutSignature };
+
+test("the reports of a key are forgotten when its name gets another key", async () => {
+  const { ledger, lieAbout, sendAs, giveNameToOwner } = await createScene();
+  const lies = [lieAbout(1000), withoutSignature(lieAbout(2000))];
+  await sendAs("bob", lies);
+  expect(lies.map(({ id }) => ledger.reportersOf(id))).toEqual([["bob"], ["bob"]]);
+  await giveNameToOwner();
+  expect(lies.filter(({ id }) => ledger.has(id))).toEqual([]);
+});
+
+test("hearsay keeps its other vouchers when one of them gets another key", async () => {
+  const { ledger, lieAbout, sendAs, giveNameToOwner } = await createScene();
+  const report = withoutSignature(lieAbout(1000));
+  for (const voucher of ["dave", "bob"]) await sendAs(voucher, [report]);
+  await giveNameToOwner();
+  expect(ledger.reportersOf(report.id)).toEqual(["dave"]);
+});
+
+test.each(["signed", "unsigned"] as const)(
+  "the rest of a list of %s reports is refused if its sender's name gets another key",
+  async (form) => {
+    const { keyring, ledger, bob, lieAbout, sendAs } = await createScene();
+    const lies = repeat(3, (index) => forms[form](lieAbout(1000 + index)));
+    const stopListening = ledger.onAdd(() => {
+      stopListening();
+      keyring.forget("bob");
+      keyring.pin("bob", "", bob.publicKey);
+    });
+    await sendAs("bob", lies);
+    expect(keyring.keyOf("bob")).toBe(bob.publicKey);
+    expect(lies.filter(({ id }) => ledger.has(id))).toEqual([]);
+  },
+);
