@@ -6,6 +6,7 @@ import { jsonAnswer } from "../../src/nara/mesh/wire/answers.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
+import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 
 const guideOf = ({ runtime: { me } }: Nara) => ({ name: me.name, publicKey: me.publicKey });
@@ -143,4 +144,25 @@ test("a newcomer learns a restart that it has missed, also if the visitor has le
   await clock.pass({ minutes: 6 });
   expect(alice.neighbour("visitor")?.life.restarts).toBe(2);
   expect(judy.neighbour("visitor")?.life).toMatchObject({ online: "OFFLINE", restarts: 2 });
+});
+
+test("a guide reports a key under its main name, also if another name of it greets later", async () => {
+  const crypto = createSimulatedCrypto();
+  const { clock, broker, join } = createNetwork({ crypto });
+  const guide = join("alice", { meshIp: "100.64.0.1" });
+  const page = join("judy", { meshIp: "100.64.1.1", guides: [guideOf(guide)] });
+  const withOneKey = (name: string) => inventedNara(name, crypto, "one key");
+  for (const name of ["bob", "alias"]) {
+    await clock.pass({ seconds: 10 });
+    broker.inject("nara/plaza/hey_there", withOneKey(name).heyThere(clock.nowNs()));
+  }
+  await clock.pass({ seconds: 1 });
+  const asking = page.runtime.mesh.client.fetchStanding("alice");
+  await clock.pass({ seconds: 1 });
+  const answer = await asking;
+  expect(answer.ok && answer.value.map(({ name }) => name).sort()).toEqual([
+    "alice",
+    "bob",
+    "judy",
+  ]);
 });
