@@ -5,7 +5,7 @@ import { doAgree } from "../judge.ts";
 import { partOf, scenario } from "../scenario.ts";
 import type { SimulatedNara } from "../simulated-nara.ts";
 
-/** As many as live on a server by default. */
+/** Fewer than the seven of a default install. */
 const residentCount = 5;
 const keysPerNara = 4;
 const victimsPerRound = 4;

@@ -17,10 +17,10 @@ import type { WebApi } from "./web-api/web-api.ts";
  *
  * @param otherwise answers all requests that are not for the web API
  */
-export type WebApiFactory = (nara: ShownNara, otherwise: MeshHandler) => WebApi;
+export type WebApiFactory = (nara: WebApiSources, otherwise: MeshHandler) => WebApi;
 
 /** The parts of a nara that its web API uses. */
-export interface ShownNara
+export interface WebApiSources
   extends Pick<NaraRequestsParts, "ports" | "runtime" | "services" | "settings"> {
   readonly workBudget: WorkBudget;
 }

@@ -54,7 +54,7 @@ export function createCommandHandlers(
   ) =>
     atOnce(async ({ recall }, input: Input) => accept(await read(await recall.details(), input)));
 
-  const inspected = (identity: Identity): InspectedSoul => {
+  const describeSoul = (identity: Identity): InspectedSoul => {
     const { name, id, personality, bondValid } = identity;
     const present = runner.identity();
     const same = present.ok && isSameIdentity(identity, present.value);
@@ -79,18 +79,18 @@ export function createCommandHandlers(
   const replacedNaras = async () =>
     (await recentlyReplaced(store, msOf(clock.nowNs()))).flatMap((replaced) => {
       const identity = identityOf(replaced);
-      if (!identity.ok || inspected(identity.value).same) return [];
+      if (!identity.ok || describeSoul(identity.value).same) return [];
       return [{ ...replaced, identity: identity.value }];
     });
 
   /** Loaded on first use, because most naras never move. */
   const movingCommands = async () =>
-    (await import("./moving/moving-commands.ts")).createMovingCommands(runner, parts, inspected);
+    (await import("./moving/moving-commands.ts")).createMovingCommands(runner, parts, describeSoul);
 
   return {
     "preview-rename": inTurn(async ({ name }) => {
       const next = renamed(name);
-      return next.ok ? accept(inspected(next.value)) : next;
+      return next.ok ? accept(describeSoul(next.value)) : next;
     }),
     rename: inTurn(async ({ name }) => {
       const next = renamed(name);
@@ -103,7 +103,7 @@ export function createCommandHandlers(
     }),
     "inspect-soul": inTurn(async ({ soul, name }) => {
       const identity = identityOf({ soul: soul.trim(), name: name.trim() }, texts());
-      return identity.ok ? accept(inspected(identity.value)) : identity;
+      return identity.ok ? accept(describeSoul(identity.value)) : identity;
     }),
     "import-soul": inTurn(async ({ soul, name }) => {
       const next = identityOf({ soul: soul.trim(), name: name.trim() }, texts());
@@ -113,7 +113,7 @@ export function createCommandHandlers(
     "replaced-naras": inTurn(async () =>
       accept(
         (await replacedNaras()).map(({ identity, replacedAtMs }) => ({
-          ...inspected(identity),
+          ...describeSoul(identity),
           replacedAtMs,
         })),
       ),

@@ -11,5 +11,5 @@ declare const checked: unique symbol;
 /** An event that is well formed, not known to be wrong, and has the correct id. */
 export type CheckedEvent = SyncEvent & { readonly [checked]: true };
 
-/** For events that the gate has checked, that the ledger has had, or that this nara has made itself. */
+/** For events that the gate has checked, that were in the ledger before, or that this nara has made itself. */
 export const alreadyChecked = (event: SyncEvent): CheckedEvent => event as CheckedEvent;

@@ -30,12 +30,12 @@ export interface EventStore
   remove(slot: number): SyncEvent;
   eventAt(slot: number): SyncEvent;
   trustAt(slot: number): EventTrust;
-  /** Changes the vouchers of an event that is hearsay. */
+  /** Changes the vouchers of an event that is hearsay. `vouchers` must contain all earlier ones. */
   setVouchers(slot: number, vouchers: readonly string[]): void;
   size(): number;
   vouchedSize(): number;
-  /** The slots of the hearsay for which this nara vouches. It looks at all hearsay. */
-  vouchedBy(name: string): readonly number[];
+  /** The slots of the hearsay for which the nara with this name vouches. */
+  vouchedBy(name: string): Iterable<number>;
   criticalSize(): number;
   /** Number of large events (large-events.ts). */
   largeSize(): number;
@@ -61,6 +61,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
   const events: (SyncEvent | undefined)[] = [];
   const freeSlots: number[] = [];
   const vouchers = new Map<number, readonly string[]>();
+  const slotsByVoucher = new Map<string, Set<number>>();
   const shareTexts = createTextSharer();
   /** When each event arrived, as a consecutive number. */
   const arrivals = createColumn(Float64Array);
@@ -82,6 +83,12 @@ export function createEventStore(naras: KnownNaras): EventStore {
   const trustAt = (slot: number): EventTrust => {
     const names = vouchers.get(slot);
     return names === undefined ? provenTrust : { tier: "vouched", vouchers: names };
+  };
+
+  const setVouchers = (slot: number, names: readonly string[]): void => {
+    vouchers.set(slot, names);
+    for (const name of names)
+      slotsByVoucher.set(name, (slotsByVoucher.get(name) ?? new Set<number>()).add(slot));
   };
 
   const isBefore = (left: number, right: number): boolean => {
@@ -119,7 +126,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
       arrivals.set(slot, arrivalCount++);
       times.set(slot, Number(event.tsNs));
       importances.set(slot, sampleImportance(event));
-      if (trust.tier === "vouched") vouchers.set(slot, trust.vouchers);
+      if (trust.tier === "vouched") setVouchers(slot, trust.vouchers);
       ids.add(event.id, slot);
       arrivalOrder.append(allSlots, slot);
       kindOrder.append(listOf(event.kind), slot);
@@ -137,6 +144,11 @@ export function createEventStore(naras: KnownNaras): EventStore {
       kindOrder.remove(listOf(event.kind), slot);
       arrivalOrder.remove(allSlots, slot);
       ids.remove(event.id);
+      for (const name of trustAt(slot).vouchers) {
+        const slots = slotsByVoucher.get(name);
+        slots?.delete(slot);
+        if (!slots?.size) slotsByVoucher.delete(name);
+      }
       vouchers.delete(slot);
       if (priorityOf(event) === 0) criticalCount--;
       if (isLarge(event)) largeCount--;
@@ -146,16 +158,12 @@ export function createEventStore(naras: KnownNaras): EventStore {
     },
     eventAt,
     trustAt,
-    setVouchers: (slot, names) => vouchers.set(slot, names),
+    setVouchers,
     nextToEvict: queue.nextToEvict,
     wouldBeEvictedFirst: queue.wouldBeEvictedFirst,
     size: () => allSlots.size,
     vouchedSize: () => vouchers.size,
-    vouchedBy(name) {
-      const slots: number[] = [];
-      for (const [slot, names] of vouchers) if (names.includes(name)) slots.push(slot);
-      return slots;
-    },
+    vouchedBy: (name) => slotsByVoucher.get(name) ?? [],
     criticalSize: () => criticalCount,
     largeSize: () => largeCount,
     sizeOf: (kind) => listOf(kind).size,

@@ -56,7 +56,7 @@ export interface AddedEvent extends EventTrust {
  * | capacity | the ledger was full, or its capacity was reduced |
  * | ping_retention | there was a newer ping to the same target |
  * | compaction | there were too many observations by the same observer about the same subject |
- * | removed | its nara was removed |
+ * | removed | its nara was removed, or the name of its reporter got a key again |
  * | replaced | a more trusted or better proven copy with the same id arrived |
  */
 export type ForgetReason = "capacity" | "ping_retention" | "compaction" | "removed" | "replaced";
@@ -168,7 +168,7 @@ export interface Ledger extends LedgerReader {
    * number. It looks at each event once, however many names there are.
    */
   removeNaras(names: readonly string[]): number;
-  /** Forgets the observations that this nara has signed or vouches for. Hearsay with other vouchers is added again. */
+  /** Forgets the observations that the nara with this name has signed or vouches for. Hearsay with other vouchers is added again. */
   removeReportsOf(name: string): void;
   /** A number that increases whenever events are forgotten, but not when events are added. */
   version(): number;

@@ -221,10 +221,9 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
   };
 
   const removeReportsOf = (name: string): void => {
-    const signed = [...store.about(name)].filter((slot) => {
-      const { kind, emitter } = store.eventAt(slot);
-      return kind === "observation" && emitter === name;
-    });
+    const signed = [...store.about(name)].filter(
+      (slot) => store.eventAt(slot).kind === "observation" && store.eventAt(slot).emitter === name,
+    );
     for (const forgotten of forgetAll([...signed, ...store.vouchedBy(name)], "removed")) {
       forgets.notify(forgotten);
       const event = alreadyChecked(forgotten.event);

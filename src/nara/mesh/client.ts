@@ -32,7 +32,7 @@ import {
   type Zine,
   zineClaim,
 } from "../sync/zine.ts";
-import { isListSignedBy } from "../trust/list-signature.ts";
+import { verifyListAndConfirmName } from "../trust/list-signature.ts";
 import { type Ask, type AskParts, type AskRefusal, createAsk, type MeshQuestion } from "./ask.ts";
 import { cloutAnswer } from "./endpoints/clout.ts";
 import { coordinatesAnswer } from "./endpoints/coordinates.ts";
@@ -245,7 +245,11 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
         if (read.value.from !== name) {
           return untrusted("not_its_author", `the list of events is from ${read.value.from}`);
         }
-        if (!(await isListSignedBy(parts, name, (key) => syncResponseClaim(read.value, key)))) {
+        if (
+          !(await verifyListAndConfirmName(parts, name, (key) =>
+            syncResponseClaim(read.value, key),
+          ))
+        ) {
           return untrusted("invalid_signature", "the signature of the list of events is invalid");
         }
         return read;
@@ -260,7 +264,7 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
           if (!read.ok) return read;
           const verdict = checkZine(read.value, name, clock.nowNs());
           if (!verdict.ok) return untrusted(verdict.refusal, `the zine is ${verdict.refusal}`);
-          if (!(await isListSignedBy(parts, name, (key) => zineClaim(read.value, key)))) {
+          if (!(await verifyListAndConfirmName(parts, name, (key) => zineClaim(read.value, key)))) {
             return untrusted("invalid_signature", "the signature of the zine is invalid");
           }
           return read;

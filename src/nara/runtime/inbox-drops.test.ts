@@ -74,7 +74,11 @@ test("a message from the mesh is for its receiver, even if it does not name it",
   expect(isForOrAbout("alice", text, onPlaza)).toBe(false);
 });
 
-test.each(["plaza", "social"])("a shared topic is not for a nara that is named %s", (name) => {
-  const onPlaza = { path: "plaza", topic: "nara/plaza/social", retained: false } as const;
+test.each([
+  ["plaza", "nara/plaza/social"],
+  ["social", "nara/plaza/social"],
+  ["vote", "nara/checkpoint/vote"],
+])("a shared topic is not for a nara that is named %s", (name, topic) => {
+  const onPlaza = { path: "plaza", topic, retained: false } as const;
   expect(isForOrAbout(name, from("bob", 1).text, onPlaza)).toBe(false);
 });

@@ -42,6 +42,7 @@ export interface WaitingMessage {
 /** Whether the key of a name is known. */
 export type IsKnownName = (name: string) => boolean;
 
+const topicWithName = /^nara\/(?:peer|ledger)\/([^/]+)/;
 /** Precedes the receiver of a howdy. */
 const howdyReceiverKey = '"To":';
 
@@ -51,8 +52,7 @@ const howdyReceiverKey = '"To":';
  */
 export function isForOrAbout(name: string, text: string, arrival: Arrival): boolean {
   if (arrival.path === "mesh") return true;
-  const [, area, nameInTopic] = arrival.topic.split("/");
-  if (nameInTopic === name && area !== "plaza") return true;
+  if (topicWithName.exec(arrival.topic)?.[1] === name) return true;
   // A howdy lists many naras, so there only its receiver counts.
   const isHowdy = text.includes(howdyReceiverKey);
   return text.includes((isHowdy ? howdyReceiverKey : "") + JSON.stringify(name));

@@ -25,7 +25,7 @@ export interface EventGateParts {
   readonly clock: Pick<Clock, "nowNs">;
   readonly crypto: Pick<Crypto, "verify">;
   readonly keyring: Keyring;
-  readonly standing: Pick<Standing, "hasKey" | "meetVoter">;
+  readonly standing: Pick<Standing, "hasKey" | "isGuide" | "meetVoter">;
   /** Name of this nara. */
   readonly me: string;
   /** Called for an event that did not come from the plaza, if the key of its author is unknown. */
@@ -139,6 +139,9 @@ export function createEventGate(parts: EventGateParts): EventGate {
    */
   const prepareUnsigned = (event: SyncEvent, source: IntakeSource): PreparedEvent => {
     if (event.kind !== "observation" || !("from" in source)) return { reason: "unsigned" };
+    // Guides and this nara send no hearsay. Somebody has removed the signature, which the list does not cover.
+    if (source.path !== "import" && (source.from === me || standing.isGuide(source.from)))
+      return { reason: "unsigned" };
     // This nara signs all its observations.
     if (event.payload.observer === me && source.from !== me) return { reason: "not_its_author" };
     return { event: { ...event, emitter: "", emitterId: "", sig: "" }, voucher: source.from };

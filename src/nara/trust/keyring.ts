@@ -134,14 +134,14 @@ interface PinnedKey {
  * @param self name, id and key of this nara, which are always pinned
  * @param nowMs returns monotonic milliseconds
  * @param hasStanding whether the owner of this key, base64, has standing (standing.ts)
- * @param onNewKey called when a name gets a key. The name may have had another one before
+ * @param onKeyPinned called when a name gets a key. The name may have had another one before
  */
 export function createKeyring(
   self: { readonly name: string; readonly id: string; readonly publicKey: string },
   nowMs: () => number,
   onConflict: (conflict: KeyConflict) => void = () => {},
   hasStanding: (publicKey: string) => boolean = () => false,
-  onNewKey: (name: string) => void = () => {},
+  onKeyPinned: (name: string) => void = () => {},
 ): Keyring {
   const byName = new Map<string, PinnedKey>();
   const nameOfId = new Map<string, string>();
@@ -204,17 +204,16 @@ export function createKeyring(
     if (pin.id !== "") nameOfId.delete(pin.id);
   };
 
-  const mainPinOf = (publicKey: string) => byName.get(mainNameOfKey.get(publicKey) ?? "");
-
   const keyOfMainName = (name: string): string | undefined => {
     const publicKey = byName.get(name)?.publicKey;
-    return publicKey !== undefined && mainNameOfKey.get(publicKey) === name ? publicKey : undefined;
+    return mainNameOfKey.get(publicKey ?? "") === name ? publicKey : undefined;
   };
 
   const confirm = (name: string, publicKey: string): boolean => {
     const pin = byName.get(name);
     if (pin?.publicKey !== publicKey) return false;
-    if (mainPinOf(publicKey)?.isNameProven !== true) mainNameOfKey.set(publicKey, name);
+    const mainPin = byName.get(mainNameOfKey.get(publicKey) ?? "");
+    if (!mainPin?.isNameProven) mainNameOfKey.set(publicKey, name);
     pin.isNameProven = true;
     return true;
   };
@@ -227,7 +226,7 @@ export function createKeyring(
       pin = { publicKey, atMs: nowMs(), id: "", isNameProven: false, introducer };
       byName.set(name, pin);
       countIntroduced(introducer, 1);
-      onNewKey(name);
+      onKeyPinned(name);
     }
     if (!mainNameOfKey.has(publicKey)) mainNameOfKey.set(publicKey, name);
     return pin;

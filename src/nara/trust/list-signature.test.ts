@@ -3,7 +3,7 @@ import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { listClaim, signList } from "../sync/signed-list.ts";
 import { personNamed } from "../testing/mesh-nara.ts";
 import { createKeyring } from "./keyring.ts";
-import { isListSignedBy } from "./list-signature.ts";
+import { verifyListAndConfirmName } from "./list-signature.ts";
 
 const bob = personNamed("bob");
 
@@ -12,8 +12,10 @@ function beginVerification(signer = bob) {
   const keyring = createKeyring(personNamed("alice"), () => 0);
   keyring.pin("bob", "", bob.publicKey, false);
   const signature = signList("bob", [], signer.keyPair);
-  const isSigned = isListSignedBy({ keyring, crypto: createNobleCrypto() }, "bob", (publicKey) =>
-    listClaim("bob", [], signature, publicKey),
+  const isSigned = verifyListAndConfirmName(
+    { keyring, crypto: createNobleCrypto() },
+    "bob",
+    (publicKey) => listClaim("bob", [], signature, publicKey),
   );
   return { keyring, isSigned };
 }

@@ -12,7 +12,7 @@ export interface ListSignatureParts {
  * Whether the pinned key of this name has signed a list. The signature covers the name, so the name is
  * proven afterwards. False if the name got another key during the verification.
  */
-export async function isListSignedBy(
+export async function verifyListAndConfirmName(
   { keyring, crypto }: ListSignatureParts,
   name: string,
   claimOf: (publicKey: Uint8Array) => SignatureClaim | undefined,
@@ -20,7 +20,6 @@ export async function isListSignedBy(
   const key = keyring.keyOf(name) ?? "";
   const publicKey = decodeBase64(key);
   const claim = publicKey && claimOf(publicKey);
-  if (claim === undefined) return false;
-  const [isValid] = await crypto.verify([claim]);
-  return isValid === true && keyring.confirm(name, key);
+  const isValid = claim !== undefined && (await crypto.verify([claim]))[0] === true;
+  return isValid && keyring.confirm(name, key);
 }

@@ -7,11 +7,11 @@ import type { HostedNara } from "../hosted-nara.ts";
 import type { NaraRunner, NaraRunnerParts } from "../nara-runner.ts";
 import { packNara, unpackNara } from "./parcel.ts";
 
-/** @param inspected what the page shows about a nara before it replaces the present one */
+/** @param describeSoul what the page shows about a nara before it replaces the present one */
 export const createMovingCommands = (
   runner: Pick<NaraRunner, "identity" | "changeIdentity">,
   { clock, random, store, texts }: Pick<NaraRunnerParts, "clock" | "random" | "store" | "texts">,
-  inspected: (identity: Identity) => InspectedSoul,
+  describeSoul: (identity: Identity) => InspectedSoul,
 ) => ({
   async pack(nara: HostedNara, { code, souvenirs }: CommandInputs["pack-nara"]) {
     const identity = runner.identity();
@@ -26,7 +26,7 @@ export const createMovingCommands = (
     if (!moving.ok) return moving;
     const identity = identityOf(moving.value, texts());
     if (!identity.ok) return identity;
-    return accept({ ...inspected(identity.value), plazaUrl: moving.value.settings.plazaUrl });
+    return accept({ ...describeSoul(identity.value), plazaUrl: moving.value.settings.plazaUrl });
   },
   async unpack({ parcel, code }: CommandInputs["unpack-nara"]) {
     const moving = await unpackNara(parcel, code, texts());

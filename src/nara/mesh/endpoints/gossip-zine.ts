@@ -9,7 +9,7 @@ import { bringsKey } from "../../events/sync-event.ts";
 import { runInTurns } from "../../sync/list-message.ts";
 import { takeZine } from "../../sync/take-zine.ts";
 import { checkZine, readZine, writeZine, zineClaim } from "../../sync/zine.ts";
-import { isListSignedBy } from "../../trust/list-signature.ts";
+import { verifyListAndConfirmName } from "../../trust/list-signature.ts";
 import { jsonText, methodNotAllowed, notTheSender, textAnswer, tooBusy } from "../wire/answers.ts";
 import { costOfAdding, costOfReading } from "./cost-of-events.ts";
 import type { Endpoint, EndpointParts } from "./endpoint.ts";
@@ -59,7 +59,7 @@ export function gossipZineEndpoint(parts: GossipZineParts): Endpoint {
         parts.countDrop("not_its_author");
         return notTheSender();
       }
-      if (!(await isListSignedBy(parts, zine.from, (key) => zineClaim(zine, key))))
+      if (!(await verifyListAndConfirmName(parts, zine.from, (key) => zineClaim(zine, key))))
         return refused("invalid_signature", "Invalid signature");
       if (!verdict.ok) return refused(verdict.refusal, "Zine is not of now");
       const arrivals = zine.events.filter(

@@ -19,9 +19,7 @@ export const adoptOpinionsPeriodMs = 30_000;
 export function adoptOpinions(state: PresenceState): void {
   const { nara, neighbourhood, own } = state;
   for (const neighbour of neighbourhood.all()) {
-    const lastChauS = isAbsent(neighbour.life)
-      ? secondsOf(latestEventNs(state, "chau", neighbour.name))
-      : 0;
+    const lastChauS = secondsOf(latestEventNs(state, "chau", neighbour.name));
     const adopted = withOpinion(neighbour, lifeFactsOf(state, neighbour.name), lastChauS);
     if (adopted !== neighbour) changeNeighbour(state, adopted);
   }
@@ -91,7 +89,7 @@ function believedRestarts({ nara }: Pick<PresenceState, "nara">, name: string): 
  * restart would look counted, and this nara would not ask whether it has missed it
  * (missed-restarts.ts). If nothing changes, the same object is returned.
  *
- * @param lastChauS time of its latest chau in Unix seconds; 0 if none is known, or if it is online
+ * @param lastChauS time of its latest chau in Unix seconds; 0 if none is known
  */
 export function withOpinion(
   neighbour: Neighbour,

@@ -172,7 +172,7 @@ export function createMessageHandlers(
     return { ...latest, state: "MISSING", tsNs: isBeforeMyStart ? startedAtNs : silentNs };
   };
 
-  /** Invented naras are not asked, because they could cause much traffic. */
+  /** Asks only naras that have stayed, because invented ones could cause much traffic. */
   const askLaterAboutRestart = (subject: string): void => {
     if (!nara.standing.hasStayed(subject)) return;
     nara.after(

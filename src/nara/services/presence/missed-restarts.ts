@@ -57,7 +57,7 @@ export async function countMissedRestarts(
 
 /**
  * The time of a nara's latest chau; 0 if there is none. If it has crashed after that, the time of the report that it
- * is missing. Such a report is used only if this nara may have missed it. Otherwise it has counted the restart already.
+ * is missing. Such a report is used only if this nara may have missed it. If it missed nothing, it has counted the restart already.
  *
  * @param missedSinceNs see `Listening`
  */

@@ -16,9 +16,8 @@ test("two similar votes win against a single one with more weight", () => {
 
 test("only the latest vote of each peer counts", () => {
   const box = createStartTimeVotes();
-  box.cast("alice", { startTimeS: 1000, weightS: 5 }, 9000);
+  box.cast("alice", { startTimeS: 1000, weightS: 500 }, 9000);
   box.cast("alice", { startTimeS: 2000, weightS: 5 }, 9000);
-  expect(box.size).toBe(1);
   expect(box.consensus()).toBe(2000);
 });
 

@@ -48,7 +48,6 @@ export interface StartTimeVotes {
   /** @returns false if the vote contains an impossible time, or if there are too many voters */
   cast(voter: string, vote: StartTimeVote, nowS: number): boolean;
   consensus(): number | undefined;
-  readonly size: number;
 }
 
 /**
@@ -74,8 +73,5 @@ export function createStartTimeVotes(): StartTimeVotes {
       return true;
     },
     consensus: () => startTimeConsensus([...votes.values()]),
-    get size() {
-      return votes.size;
-    },
   };
 }

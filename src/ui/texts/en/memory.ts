@@ -45,7 +45,7 @@ export const memoryTexts = {
       capacity: "there was no more room",
       ping_retention: "a newer ping said the same",
       compaction: "the same nara reported enough about it",
-      removed: "its nara has been gone for long",
+      removed: "its nara was forgotten",
       replaced: "a better proven copy arrived",
     },
   },

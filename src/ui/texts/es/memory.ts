@@ -44,7 +44,7 @@ export const memory: typeof memoryTexts = {
       capacity: "no quedaba espacio",
       ping_retention: "un ping más reciente decía lo mismo",
       compaction: "el mismo nara ya había contado bastante sobre eso",
-      removed: "su nara se fue hace mucho",
+      removed: "su nara fue olvidado",
       replaced: "llegó una copia mejor probada",
     },
   },
