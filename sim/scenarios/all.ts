@@ -9,13 +9,14 @@ import { partition } from "./partition.ts";
 import { realKeys } from "./real-keys.ts";
 import { restartStorm } from "./restart-storm.ts";
 import { turnover } from "./turnover.ts";
-import { visitors } from "./visitors.ts";
+import { attackedVisitors, visitors } from "./visitors.ts";
 
 export const scenarios: readonly Scenario[] = [
   defaultInstall,
   churn,
   turnover,
   visitors,
+  attackedVisitors,
   partition,
   frozenHalf,
   liar,

@@ -1,5 +1,5 @@
 import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
-import { scenario } from "../scenario.ts";
+import { type ScenarioParts, scenario } from "../scenario.ts";
 import type { SimulatedNara } from "../simulated-nara.ts";
 
 /** One in five naras lives on a server. All others are pages. */
@@ -15,8 +15,9 @@ const voterCount = 6;
 /** How many pages stay open at the end, to fetch and prove what others remember. */
 const newcomerCount = 2;
 
-export const visitors = scenario("visitors", {
-  about: "pages open for a minute, say chau, and come back later, all day",
+const visitsAllDay = ({ isAttacked }: { readonly isAttacked: boolean }): ScenarioParts => ({
+  about: `pages open for a minute, say chau, and come back later, all day${isAttacked ? ", with an attacker" : ""}`,
+  world: { mallory: isAttacked },
   size: { naras: 30, hours: 24 },
   testSize: { naras: 12, hours: 1.5 },
   // Visitors leave before they know when others were born.
@@ -38,8 +39,9 @@ export const visitors = scenario("visitors", {
           if (leftMs === undefined) continue;
           const belief = `${observer.name} about ${name}`;
           if (life.online === "MISSING") believedMissing.add(belief);
-          // Newspapers have no date. A nara without a mesh cannot fetch the chau of their author.
-          const mayBeMisled = !observer.canBeCalled || nowMs - leftMs <= newsTakesMs;
+          // The attacker publishes old newspapers again. A nara without a mesh cannot fetch the chau of their author.
+          const mayBeMisled =
+            (isAttacked && !observer.canBeCalled) || nowMs - leftMs <= newsTakesMs;
           if (life.online === "ONLINE" && !mayBeMisled) believedOnline.add(belief);
         }
       }
@@ -94,3 +96,6 @@ export const visitors = scenario("visitors", {
     }
   },
 });
+
+export const visitors = scenario("visitors", visitsAllDay({ isAttacked: false }));
+export const attackedVisitors = scenario("attacked-visitors", visitsAllDay({ isAttacked: true }));
