@@ -7,12 +7,14 @@ import { startServer } from "./support/server.ts";
 
 const residentCount = 7;
 const minuteMs = 60_000;
+const toleranceS = 60;
 
 test("after ten minutes the residents of a new server know who is here, for how long, and who has left", async ({
   browser,
 }) => {
   test.setTimeout(13 * minuteMs);
   const firstApi = await firstOfFreePorts(residentCount);
+  const startS = Date.now() / 1000;
   const server = await startServer("--souls", "off", "--api", String(firstApi));
   const apis = Array.from(
     { length: residentCount },
@@ -27,39 +29,43 @@ test("after ten minutes the residents of a new server know who is here, for how 
       presences.set(name, { sinceS, untilS: undefined });
       return { name, sinceS, context };
     };
-    await open();
+    const page = await open();
     const visitor = await open();
     await visitor.context.close();
     presences.set(visitor.name, { sinceS: visitor.sinceS, untilS: Date.now() / 1000 });
 
-    // The condition is true sooner or later; ten and a half minutes is the latest.
+    // The condition is true sooner or later; ten minutes is the latest.
     await expect(async () => {
       const mistakes = noMistakes();
       await compareBeliefs(apis, presences, mistakes);
       expect([...mistakes.examples.keys()]).toEqual([]);
-      const flairs = await Promise.all(apis.map(flairOfOwner));
+      const flairs = await Promise.all([
+        ...apis.map((api) => flairAt(api)),
+        flairAt(apis[0] ?? "", page.name),
+      ]);
       for (const badge of ["🧓", "🐤"]) {
-        expect(flairs.filter((flair) => flair.includes(badge)).length).toBeLessThanOrEqual(1);
+        expect(flairs.filter((flair) => flair.includes(badge))).toHaveLength(1);
       }
       const checkpoints = await checkpointsAt(apis[0] ?? "");
       expect(checkpoints.length).toBeGreaterThan(0);
-      for (const { start_time, total_uptime } of checkpoints) {
-        expect(start_time).toBeGreaterThan(0);
-        expect(total_uptime).toBeGreaterThan(60);
+      for (const { start_time, total_uptime, as_of_time } of checkpoints) {
+        expect(Math.abs(start_time - startS)).toBeLessThan(toleranceS);
+        expect(Math.abs(total_uptime - (as_of_time - startS))).toBeLessThan(toleranceS);
       }
-    }).toPass({ timeout: 10.5 * minuteMs, intervals: [15_000] });
+    }).toPass({ timeout: 10 * minuteMs, intervals: [15_000] });
   } finally {
     await server.stop();
   }
 });
 
-async function flairOfOwner(api: string): Promise<string> {
+/** @param name default: the nara that has this API */
+async function flairAt(api: string, name?: string): Promise<string> {
   const { naras, server } = await (await fetch(`${api}/narae.json`)).json();
-  return naras.find(({ Name }: { Name: string }) => Name === server)?.Flair ?? "";
+  return naras.find(({ Name }: { Name: string }) => Name === (name ?? server))?.Flair ?? "";
 }
 
 async function checkpointsAt(
   api: string,
-): Promise<readonly { start_time: number; total_uptime: number }[]> {
+): Promise<readonly { start_time: number; total_uptime: number; as_of_time: number }[]> {
   return (await (await fetch(`${api}/api/inspector/checkpoints`)).json()).checkpoints ?? [];
 }
