@@ -245,3 +245,11 @@ async function opened(
 
 const listen = (url: string, headers = {}): Promise<IncomingMessage> =>
   new Promise((resolve, reject) => httpGet(url, { headers }, resolve).on("error", reject));
+
+test("only GET opens a stream of events", async () => {
+  const server = await opened(createWebApiFixture().api);
+  const url = `http://127.0.0.1:${server.port}/events`;
+  for (const method of ["HEAD", "POST"])
+    expect((await fetch(url, { method })).headers.get("content-type")).not.toMatch(/event-stream/);
+  await server.stop();
+});

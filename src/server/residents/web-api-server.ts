@@ -214,7 +214,8 @@ function refuseStream(outgoing: ServerResponse): void {
   outgoing.writeHead(503).end("Too many programs read the events. Try again later.\n");
 }
 
-const isForStream = ({ url }: IncomingMessage): boolean => url?.split("?")[0] === streamPath;
+const isForStream = ({ method, url }: IncomingMessage): boolean =>
+  method === "GET" && url?.split("?")[0] === streamPath;
 
 /** Header values as text. Their bytes are UTF-8, as in Go. */
 const headersOf = ({ headers }: IncomingMessage): MeshHeaders =>
