@@ -1,5 +1,6 @@
 /** A free key takes the name of a nara with standing, reports about others, and then gives the name to its owner. */
 import { expect, test } from "vitest";
+import { nsOfS } from "../../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import type { SyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
@@ -37,7 +38,7 @@ async function createScene() {
     await clock.pass({ seconds: 1 });
     expect(standing.has("bob")).toBe(true);
   };
-  return { keyring, ledger, bob, lieAbout, sendAs, giveNameToOwner };
+  return { clock, broker, keyring, ledger, bob, lieAbout, sendAs, giveNameToOwner };
 }
 
 const forms = { signed: (event: SyncEvent) => event, unsigned: withoutSignature };
@@ -57,6 +58,21 @@ test("hearsay keeps its other vouchers when one of them gets another key", async
   for (const voucher of ["dave", "bob"]) await sendAs(voucher, [report]);
   await giveNameToOwner();
   expect(ledger.reportersOf(report.id)).toEqual(["dave"]);
+});
+
+test("old hey_theres of an absent nara that the guides know do not erase its reports", async () => {
+  const { clock, broker, keyring, ledger, bob, sendAs } = await createScene();
+  keyring.forget("bob");
+  keyring.pin("bob", "", bob.publicKey);
+  await clock.pass({ minutes: 5 });
+  const fields = { subject: "carol", type: "first-seen", importance: 3n, start_time: 1000n };
+  const report = bob.observation(fields, clock.nowNs());
+  await sendAs("dave", [report]);
+  for (const ageS of [4000n, 3000n]) {
+    broker.inject("nara/plaza/hey_there", bob.heyThere(clock.nowNs() - nsOfS(ageS)));
+    await clock.pass({ seconds: 1 });
+  }
+  expect(ledger.has(report.id)).toBe(true);
 });
 
 test.each(["signed", "unsigned"] as const)(

@@ -100,7 +100,11 @@ test("a copy of a restart in another name neither replaces the report nor keeps 
   ];
   for (const order of [arrivals, arrivals.toReversed()]) {
     const nara = createAttackedNara();
-    nara.standing.setGuides([bob.publicKey]);
+    // Guides send no hearsay, so bob gets his standing from one.
+    nara.standing.setGuides([carol.publicKey]);
+    nara.standing.setReports(carol.publicKey, [
+      { publicKey: bob.publicKey, hasStanding: true, knownMinutes: 0, onlineMinutes: 0 },
+    ]);
     for (const { event, from } of order) await nara.take([event], fromSync(from));
     expect(nara.ledger.reportersOf(report.id)).toEqual(["bob"]);
   }

@@ -70,10 +70,7 @@ export interface AskParts {
   readonly keyring: Pick<Keyring, "keyOf" | "nameOfId" | "confirm">;
   readonly clock: Clock;
   readonly crypto: Pick<Crypto, "verify">;
-  readonly peers: Pick<
-    PeerRegistry,
-    "addressesOf" | "isProven" | "setProven" | "removeHint" | "countMiss"
-  >;
+  readonly peers: Pick<PeerRegistry, "addressesOf" | "isProven" | "removeHint" | "countMiss">;
   /** An answer was refused for this reason. */
   countDrop?(reason: DropReason): void;
   /**
@@ -162,7 +159,6 @@ export function createAsk(parts: AskParts): Ask {
         countDrop(fault.reason);
         return refuse({ type: "untrusted", why: fault.why });
       }
-      peers.setProven(name, address);
     }
     await question.waitForReadPermit?.();
     return accept({ status, headers, text: fromUtf8(body) });

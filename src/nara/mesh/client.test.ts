@@ -111,7 +111,6 @@ describe("requests of alice to bob", () => {
       [his.id, hers.id].sort(),
     );
     expect(naraBob.ledger.has(hers.id)).toBe(true);
-    expect(peers.isProven("bob")).toBe(true);
   });
 
   test("all events of bob are fetched, page by page", async () => {
@@ -283,16 +282,16 @@ describe("addresses that alice uses", () => {
     });
   });
 
-  test("the proven address is tried first, then the hint, which a signed answer proves", async () => {
+  test("the proven address is tried first, then the hint, which stays a hint", async () => {
     peers.setProven("bob", "100.64.0.20");
     peers.addHint("bob", bobsIp);
     expect((await soon(client.sendEvent("bob", tease(alice)))).ok).toBe(true);
-    expect(peers.addressesOf("bob")).toEqual([bobsIp]);
+    expect(peers.addressesOf("bob")).toEqual(["100.64.0.20", bobsIp]);
   });
 
   test("a hint that leads to another nara is deleted, and the proven address stays", async () => {
     mesh.join(carolsIp).serve(naraOf(carol).ask);
-    await soon(client.sendEvent("bob", tease(alice)));
+    peers.setProven("bob", bobsIp);
     mesh.cut(bobsIp);
     peers.addHint("bob", carolsIp);
     expect(await soon(client.sendEvent("bob", tease(alice)))).toMatchObject({

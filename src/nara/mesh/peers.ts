@@ -1,12 +1,13 @@
 /**
- * The addresses of peers. An address is proven if the nara has signed it, or has signed an answer
- * that it sent from there. What others say is a hint, which is only used after the proven address.
+ * The addresses of peers. An address is proven if the nara has signed it, or if the relay names it for a guide.
+ * A signed answer proves no address, because anybody can pass it on. What others say is a hint,
+ * which is only used after the proven address.
  * (docs/protocol/mesh-runtime-checkpoints.md §1 "Client, discovery, resolution"; Weaknesses 4)
  */
 import { maxFieldBytes } from "../base/limits.ts";
 
 export interface PeerRegistry {
-  /** The nara has signed this address, or has answered there. "" means that it has no address. */
+  /** The nara has signed this address, or it is a guide and the relay names it. "" means that it has no address. */
   setProven(name: string, meshIp: string): void;
   /** Another nara has named this address. */
   addHint(name: string, meshIp: string): void;

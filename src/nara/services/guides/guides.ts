@@ -6,7 +6,6 @@
 import type { Guide } from "../../base/mesh-transport.ts";
 import { accept } from "../../base/outcome.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
-import { canCall } from "../../neighbours/reachable.ts";
 import { type Service, service } from "../../runtime/service.ts";
 
 const minuteMs = 60_000;
@@ -33,16 +32,16 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
     adoptGuides();
     const stopListening = mesh.onChange(adoptGuides);
 
-    /** Asks the relay for the address of a guide that this nara has not met yet. */
+    /** Asks the relay for the address of a guide. Anybody can put another address into its howdy. */
     const find = async ({ name, publicKey }: Guide): Promise<void> => {
       const hint = (await mesh.hints(name)).find(
         (other) => other.name === name && other.publicKey === publicKey,
       );
-      if (hint !== undefined) mesh.peers.addHint(name, hint.meshIp);
+      if (hint !== undefined) mesh.peers.setProven(name, hint.meshIp);
     };
 
     const ask = async (guide: Guide): Promise<void> => {
-      if (!canCall(nara, guide.name)) await find(guide);
+      if (!mesh.peers.isProven(guide.name)) await find(guide);
       const answer = await mesh.client.fetchStanding(guide.name);
       if (!answer.ok) return;
       standing.setReports(guide.publicKey, answer.value);

@@ -112,10 +112,15 @@ export function createMessageHandlers(
     return taken;
   };
 
-  /** Forgets the key of a nara that is not a neighbour. @returns whether it is not a neighbour */
+  /**
+   * Forgets the key of a nara that is not a neighbour, unless it is kept or the guides know it.
+   *
+   * @returns whether it is not a neighbour
+   */
   const forgetKeyOfStranger = (name: string): boolean => {
     if (neighbourhood.has(name)) return false;
-    if (!keptKeys.has(name)) nara.keyring.forget(name);
+    const isKnownToGuides = nara.standing.acquaintanceWith(name).knownMinutes > 0;
+    if (!keptKeys.has(name) && !isKnownToGuides) nara.keyring.forget(name);
     return true;
   };
 
