@@ -40,7 +40,6 @@ export function createMesh(parts: MeshParts): Mesh {
     peers: {
       addressesOf: peers.addressesOf,
       isProven: peers.isProven,
-      setProven: peers.setProven,
       removeHint: peers.removeHint,
       // If this nara itself has no connection, a missing answer says nothing about the peer.
       countMiss: (name, meshIp) => {
