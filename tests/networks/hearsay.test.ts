@@ -289,19 +289,20 @@ test("a new nara compares hearsay with the record of its guides, and waits for i
   await clock.pass({ minutes: 12 });
   const { startTimeS = 0 } = recordOf(guide, "bob") ?? {};
   const { runtime } = join("page", { meshIp: "100.64.0.2", guides: [guide.runtime.me] });
-  const tell = async (sinceS: number, restarts: bigint, subject = "bob"): Promise<boolean> => {
+  const tell = async (sinceS: number, restarts: bigint, subject = "bob") => {
     const report = hearsayOfRestart(clock.nowNs(), subject, sinceS, restarts);
-    return (await runtime.intake.take([report], { path: "sync", from: "guide" })).added > 0;
+    const { dropped } = await runtime.intake.take([report], { path: "sync", from: "bob" });
+    return [...dropped.keys()];
   };
   await clock.pass({ seconds: 7 });
-  expect(await tell(startTimeS, 500n)).toBe(false);
+  expect(await tell(startTimeS, 500n)).toEqual(["not_as_observed"]);
   await clock.pass({ minutes: 1 });
-  expect(await tell(startTimeS, 500n)).toBe(false);
-  expect(await tell(startTimeS - 1_000_000, 0n)).toBe(false);
-  expect(await tell(startTimeS, 500n, "guide")).toBe(false);
+  expect(await tell(startTimeS, 500n)).toEqual(["not_as_observed"]);
+  expect(await tell(startTimeS - 1_000_000, 0n)).toEqual(["not_as_observed"]);
+  expect(await tell(startTimeS, 500n, "guide")).toEqual(["not_as_observed"]);
   runtime.keyring.forget("carol");
-  expect(await tell(startTimeS, 500n, "carol")).toBe(false);
-  expect(await tell(startTimeS, 0n)).toBe(true);
+  expect(await tell(startTimeS, 500n, "carol")).toEqual(["not_as_observed"]);
+  expect(await tell(startTimeS, 0n)).toEqual([]);
 });
 
 test("a nara signs no figures of its voters that contradict its own life", async () => {
