@@ -76,7 +76,7 @@ export function createMessageHandlers(
 
   /**
    * A stranger may have started long ago, unless it arrives with a hey_there. Without a mesh, this nara cannot ask others
-   * about it. After a sleep, it may have missed the hey_there. Then it assumes no start time, as while it is booting.
+   * about it. After a sleep, it may have missed the hey_there. In both cases, it assumes no start time.
    */
   const cannotKnowAgeOf = (name: string): boolean =>
     (nara.mesh.address() === "" || listening.hasMissedMessages()) &&

@@ -56,8 +56,8 @@ export async function countMissedRestarts(
 }
 
 /**
- * The time of a nara's latest chau; 0 if there is none. If it has crashed after that, the time of the report that it
- * is missing. Such a report is used only if this nara may have missed it. If it missed nothing, it has counted the restart already.
+ * When a neighbour left for the last time: the time of its chau, or of a later report that it is missing. 0 if unknown.
+ * The report counts only after missed messages. Otherwise this nara has counted the restart already.
  *
  * @param missedSinceNs see `Listening`
  */
