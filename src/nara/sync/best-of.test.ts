@@ -5,7 +5,8 @@ import { createBestOf } from "./best-of.ts";
 test("it keeps the same items as sorting", () => {
   fc.assert(
     fc.property(
-      fc.array(fc.double({ noNaN: true })),
+      // 0 and -0 are the same score, but `toEqual` tells them apart. Adding 0 turns -0 into 0.
+      fc.array(fc.double({ noNaN: true }).map((score) => score + 0)),
       fc.integer({ min: 0, max: 12 }),
       fc.integer({ min: 0, max: 12 }),
       (scores, size, count) => {
