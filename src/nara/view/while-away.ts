@@ -7,6 +7,7 @@ import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import { newestFirst } from "../events/time-order.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import type { Projections } from "../projections/projections.ts";
+import { awayTexts } from "../texts/en/away.ts";
 import type { CurrentTexts, Texts } from "../texts/texts.ts";
 import type { IgnoredTeases } from "../trust/ignored-teases.ts";
 import { descriptionOf } from "./event-entries.ts";
@@ -62,7 +63,7 @@ export function whileAway(
   { myName, events: all, before, seenIds, isOnline }: AwayFacts,
   texts: Texts,
 ): readonly AwayLine[] {
-  const { timeline } = texts;
+  const { away = awayTexts } = texts;
   const events = all.filter(({ id }) => !seenIds?.includes(id));
   const lineAbout = (event: SyncEvent, icon: string, text: string): Line => ({
     eventId: event.id,
@@ -78,7 +79,7 @@ export function whileAway(
   ): readonly Line[] => {
     const [latest] = [...found.values()][0] ?? [];
     if (latest === undefined) return [];
-    const names = timeline.list([...found.keys()].slice(0, maxNames), found.size - maxNames);
+    const names = away.list([...found.keys()].slice(0, maxNames), found.size - maxNames);
     return [lineAbout(latest, icon, say(names, found.size === 1))];
   };
 
@@ -100,12 +101,12 @@ export function whileAway(
   const teasesOfMe = [...didToMe("tease")]
     .slice(0, maxTeasers)
     .map(([name, [latest, ...earlier]]) =>
-      lineAbout(latest, "😈", timeline.teasedYou(name, earlier.length + 1)),
+      lineAbout(latest, "😈", away.teasedYou(name, earlier.length + 1)),
     );
   const checkpoints = events
     .filter((event) => event.kind === "checkpoint" && targetOf(event) === myName)
     .slice(0, 1)
-    .map((event) => lineAbout(event, "📸", timeline.agreed));
+    .map((event) => lineAbout(event, "📸", away.agreed));
   const arrivals = byName(
     events.filter((event) => event.kind === "hey-there" && actorOf(event) !== myName),
     actorOf,
@@ -120,16 +121,16 @@ export function whileAway(
   const restarted = filterByName(here, (name) => wereOnline.has(name));
   const mine = withTopic("me", [
     ...teasesOfMe,
-    ...oneLineForAll(didToMe("wave"), "👋", timeline.waved),
-    ...oneLineForAll(didToMe("stamp"), "💌", timeline.stamped),
+    ...oneLineForAll(didToMe("wave"), "👋", away.waved),
+    ...oneLineForAll(didToMe("stamp"), "💌", away.stamped),
     ...checkpoints,
-    ...oneLineForAll(didToMe("offline"), "👀", timeline.noticed),
+    ...oneLineForAll(didToMe("offline"), "👀", away.noticed),
   ]);
   const changes = withTopic("neighbours", [
-    ...oneLineForAll(newcomers, "🌱", timeline.areNew),
-    ...oneLineForAll(returned, "🌤️", timeline.areBack),
-    ...oneLineForAll(leavers, "🌙", timeline.left),
-    ...oneLineForAll(visitors, "🐾", timeline.visited),
+    ...oneLineForAll(newcomers, "🌱", away.areNew),
+    ...oneLineForAll(returned, "🌤️", away.areBack),
+    ...oneLineForAll(leavers, "🌙", away.left),
+    ...oneLineForAll(visitors, "🐾", away.visited),
   ]);
   const amongKnown = teases.filter(
     (event) => known.has(actorOf(event)) && known.has(targetOf(event)),
@@ -137,9 +138,9 @@ export function whileAway(
   // One line for each target, so that the note tells of different naras.
   const gossip = [...byName(amongKnown, targetOf)]
     .slice(0, Math.max(1, enoughLines - mine.length - changes.length))
-    .map(([name, [latest]]) => lineAbout(latest, "😈", timeline.teased(actorOf(latest), name)));
+    .map(([name, [latest]]) => lineAbout(latest, "😈", away.teased(actorOf(latest), name)));
   const lines = [...mine, ...withTopic("village", gossip), ...changes];
-  const passing = withTopic("passing", oneLineForAll(restarted, "🌅", timeline.wokeUp)).slice(
+  const passing = withTopic("passing", oneLineForAll(restarted, "🌅", away.wokeUp)).slice(
     0,
     Math.max(0, enoughLines - lines.length),
   );

@@ -1,3 +1,4 @@
+import type { awayTexts } from "./away.ts";
 import { connectionTexts } from "./connection.ts";
 import { eventTexts } from "./events.ts";
 import { hostTexts } from "./host.ts";
@@ -14,4 +15,7 @@ export const english = {
   connection: connectionTexts,
 };
 
-export type Texts = typeof english;
+export type Texts = typeof english & {
+  /** The English ones are loaded with the code that uses them (view/while-away.ts). */
+  readonly away?: typeof awayTexts;
+};

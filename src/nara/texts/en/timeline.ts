@@ -3,7 +3,7 @@ import type { Hand } from "../../base/hands.ts";
 /** @param founder "" if this nara has started the style */
 const styleOf = (founder: string): string => (founder ? `${founder}'s style` : "your own style");
 
-/** Lines of the timeline that are not events, and lines about the time in which a person was away. */
+/** Lines of the timeline that are not events. */
 export const timelineTexts = {
   plazaOpen: { text: "you step onto the plaza", detail: "" },
   plazaLost: { text: "the plaza is out of reach", detail: "" },
@@ -37,26 +37,6 @@ export const timelineTexts = {
     text: `you and ${name} played rock-paper-scissors`,
     detail: `you showed ${mine}, it showed ${theirs ?? "nothing"}: ${ends[outcome]}`,
   }),
-
-  /** "a", "a and b", "a, b and c", "a, b, c and 2 others". */
-  list: (names: readonly string[], others: number) => {
-    const all = others > 0 ? [...names, others === 1 ? "1 other" : `${others} others`] : [...names];
-    const last = all.pop();
-    return all.length === 0 ? `${last}` : `${all.join(", ")} and ${last}`;
-  },
-  teasedYou: (name: string, times: number) =>
-    `${name} teased you${times === 1 ? "" : ` ${times} times`}`,
-  teased: (actor: string, target: string) => `${actor} teased ${target}`,
-  agreed: "your neighbours agreed how long your nara has been awake",
-  // These get a list of names, and whether it has only one.
-  waved: (names: string, _isOne: boolean) => `${names} waved at you`,
-  stamped: (names: string, _isOne: boolean) => `${names} answered your postcard`,
-  noticed: (names: string, _isOne: boolean) => `${names} noticed you were gone`,
-  areNew: (names: string, isOne: boolean) => `${names} ${isOne ? "is" : "are"} new here`,
-  areBack: (names: string, isOne: boolean) => `${names} ${isOne ? "is" : "are"} back`,
-  left: (names: string, _isOne: boolean) => `${names} left`,
-  visited: (names: string, _isOne: boolean) => `${names} came and left again`,
-  wokeUp: (names: string, _isOne: boolean) => `${names} woke up again`,
 };
 
 const ends = { won: "you won", lost: "it won", drawn: "a draw", forfeited: "it gave up" };
