@@ -1,5 +1,6 @@
 /** Reads a file with events piece by piece, and gives them to a nara. */
 import { type MemoryOwner, type RestoreReport, restoreMemories } from "../nara/backup/restore.ts";
+import { chunksOf } from "./stream-chunks.ts";
 
 /** See `importEvents`. @throws if the file cannot be read, or if the nara was replaced */
 export function readEventFile(
@@ -18,14 +19,4 @@ export function readEventFile(
     return nara.remember(events);
   };
   return restoreMemories(textOf, remember);
-}
-
-/** Not every browser can read a stream with `for await`. */
-export async function* chunksOf(stream: ReadableStream<Uint8Array>): AsyncIterable<Uint8Array> {
-  const reader = stream.getReader();
-  try {
-    for (let next = await reader.read(); !next.done; next = await reader.read()) yield next.value;
-  } finally {
-    reader.releaseLock();
-  }
 }

@@ -14,9 +14,9 @@ import { nonceLength, seal, unseal } from "../../nara/identity/seal.ts";
 import type { EarlierLife } from "../../nara/services/presence/own-state.ts";
 import type { Texts } from "../../nara/texts/texts.ts";
 import { exportEvents } from "../event-files.ts";
-import { chunksOf } from "../read-event-file.ts";
 import { parseSettings, type Settings } from "../settings.ts";
 import type { NamedSoul } from "../soul-store.ts";
+import { chunksOf } from "../stream-chunks.ts";
 import { earlierLife } from "./earlier-life.ts";
 import { parcelKeyOf } from "./moving-secrets.ts";
 
