@@ -1,6 +1,6 @@
 /** The event with which a nara leaves. (docs/protocol/events-and-ledger.md §1, §2) */
 import { struct, text } from "../codec/go-types.ts";
-import { eventKind } from "./event-kind.ts";
+import { storedEvent } from "./event-kind.ts";
 
 const payload = struct({
   From: text,
@@ -14,7 +14,7 @@ const payload = struct({
 
 export const chauTopic = "nara/plaza/chau";
 
-export const chau = eventKind("chau", {
+export const chau = storedEvent("chau", {
   plaza: { filter: chauTopic, qos: 0, perMinute: 20 },
   payloadKey: "chau",
   payload,

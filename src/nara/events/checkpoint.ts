@@ -7,7 +7,7 @@ import { maxFutureNs, maxRestarts, maxVoters } from "../base/limits.ts";
 import { nsPerS } from "../base/nanoseconds.ts";
 import { float64, int64, list, omitEmpty, struct, text, type ValueOf } from "../codec/go-types.ts";
 import { attestationText as formatAttestation } from "../identity/attestation.ts";
-import { eventKind } from "./event-kind.ts";
+import { storedEvent } from "./event-kind.ts";
 
 /**
  * What is known about a nara. All fields are optional (docs/protocol/identity.md §8). Times are
@@ -82,7 +82,7 @@ const minSignatures = 5;
 /** An id has up to 44 characters, and a signature has 88. */
 const shortPrintableAscii = /^[ -~]{0,160}$/;
 
-export const checkpoint = eventKind("checkpoint", {
+export const checkpoint = storedEvent("checkpoint", {
   /**
    * Nobody signs a checkpoint as a whole. The gate verifies the signatures of all voters. If the id
    * of one voter is unknown, the checkpoint waits until it is known.

@@ -96,18 +96,18 @@ export interface EventKind<
   describe(payload: Payload, texts: Texts): EventDescription;
 }
 
-type SetByEventKind = "type" | "kind";
+type SetByDeclaration = "type" | "kind";
 type Optional = "mentions" | "freeTexts" | "alwaysSampled";
 
 /** What a kind must declare. The rest has defaults. */
 export type EventKindParts<Payload, PayloadKey extends string> = Omit<
   EventKind<Payload, string, PayloadKey>,
-  SetByEventKind | Optional
+  SetByDeclaration | Optional
 > &
   Partial<Pick<EventKind<Payload>, Optional>>;
 
-/** Declares a kind of event. */
-export function eventKind<Payload, const Name extends string, const PayloadKey extends string>(
+/** Declares a kind of event: naras store it in their ledgers, and pass it on. */
+export function storedEvent<Payload, const Name extends string, const PayloadKey extends string>(
   kind: Name,
   parts: EventKindParts<Payload, PayloadKey>,
 ): EventKind<Payload, Name, PayloadKey> {

@@ -3,7 +3,7 @@
  * (docs/protocol/events-and-ledger.md §1, §2)
  */
 import { struct, text } from "../codec/go-types.ts";
-import { eventKind } from "./event-kind.ts";
+import { storedEvent } from "./event-kind.ts";
 
 const payload = struct({
   From: text,
@@ -19,7 +19,7 @@ const payload = struct({
 
 export const heyThereTopic = "nara/plaza/hey_there";
 
-export const heyThere = eventKind("hey-there", {
+export const heyThere = storedEvent("hey-there", {
   plaza: { filter: heyThereTopic, qos: 0, perMinute: 20 },
   payloadKey: "hey_there",
   payload,

@@ -7,7 +7,7 @@ import { maxFutureNs, maxRestarts } from "../base/limits.ts";
 import { nsPerS } from "../base/nanoseconds.ts";
 import { bool, int64, omitEmpty, struct, text, uint64, type ValueOf } from "../codec/go-types.ts";
 import type { Texts } from "../texts/texts.ts";
-import { type EventDescription, eventKind, type Priority } from "./event-kind.ts";
+import { type EventDescription, type Priority, storedEvent } from "./event-kind.ts";
 
 const payload = struct({
   observer: omitEmpty(text),
@@ -41,7 +41,7 @@ const toleranceS = maxFutureNs / nsPerS;
 /** Importance of events that every nara should know (docs/protocol/events-and-ledger.md §2). */
 export const criticalImportance = 3n;
 
-export const observation = eventKind("observation", {
+export const observation = storedEvent("observation", {
   payloadKey: "observation",
   payload,
   content: (p) =>

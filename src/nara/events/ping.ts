@@ -6,7 +6,7 @@
 import { maxRttMs } from "../base/limits.ts";
 import { goFixed } from "../codec/go-fixed.ts";
 import { float64, omitEmpty, struct, text, type ValueOf } from "../codec/go-types.ts";
-import { eventKind } from "./event-kind.ts";
+import { storedEvent } from "./event-kind.ts";
 
 const payload = struct({
   observer: omitEmpty(text),
@@ -19,7 +19,7 @@ const payload = struct({
 
 export type PingPayload = ValueOf<typeof payload>;
 
-export const ping = eventKind("ping", {
+export const ping = storedEvent("ping", {
   payloadKey: "ping",
   payload,
   content: (p) => `${p.observer}:${p.target}:${goFixed(p.rtt, 1)}`,

@@ -1,6 +1,6 @@
 /** One nara confirms that another one is there. (docs/protocol/events-and-ledger.md §1, §2) */
 import { omitEmpty, struct, text } from "../codec/go-types.ts";
-import { eventKind } from "./event-kind.ts";
+import { storedEvent } from "./event-kind.ts";
 
 const payload = struct({
   observer: omitEmpty(text),
@@ -11,7 +11,7 @@ const payload = struct({
   via: text,
 });
 
-export const seen = eventKind("seen", {
+export const seen = storedEvent("seen", {
   payloadKey: "seen",
   payload,
   content: (p) => `seen:${p.observer}:${p.subject}:${p.via}`,

@@ -4,7 +4,7 @@
  */
 import { omitEmpty, struct, text, type ValueOf } from "../codec/go-types.ts";
 import type { Texts } from "../texts/texts.ts";
-import { distinctNames, eventKind } from "./event-kind.ts";
+import { distinctNames, storedEvent } from "./event-kind.ts";
 import { quip } from "./quips.ts";
 import { type Stamp, stamps } from "./stamps.ts";
 
@@ -102,7 +102,7 @@ export const waveOrStampPayload = (
 export const isNotice = ({ type, reason }: Pick<SocialPayload, "type" | "reason">): boolean =>
   type === "observation" && !wavesAndStamps.has(reason) && reason !== "journey-pass";
 
-export const social = eventKind("social", {
+export const social = storedEvent("social", {
   /**
    * The reference receives social events on the plaza, but never publishes any. This program
    * publishes those that show that a nara is still online (docs/decisions/signs-of-life.md), and

@@ -7,6 +7,8 @@
  * | `peerMessage` | is sent to one nara over the mesh. With `alsoOverPlaza`, naras without a mesh get it, too |
  * | `ephemeral` | is published on the plaza, and nobody remembers it |
  * | `local` | goes from one service to another one in the same nara |
+ *
+ * Messages that naras remember are events. `storedEvent` declares them (events/event-kind.ts).
  */
 import type { GoType } from "../codec/go-types.ts";
 import type { JsonLimits } from "../codec/json-reader.ts";
