@@ -109,9 +109,9 @@ export function createAttackedNara(
   options: { readonly capacity?: number; readonly personality?: Personality } = {},
 ): AttackedNara {
   const clock = createVirtualClock({ startNs: nowNs });
-  const keyring = createKeyring(alice, clock.monotonicMs, undefined, (publicKey) =>
-    standing.hasKey(publicKey),
-  );
+  const keyring = createKeyring(alice, clock.monotonicMs, {
+    hasStanding: (publicKey) => standing.hasKey(publicKey),
+  });
   for (const { name, id, publicKey } of [bob, carol, dave, mallory])
     keyring.pin(name, id, publicKey);
   const standing = createStanding({ me: alice.publicKey, keyring });

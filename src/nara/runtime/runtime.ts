@@ -123,14 +123,12 @@ export interface RuntimeParts {
 export function createRuntime(parts: RuntimeParts): Runtime {
   const { ports, me, keyPair, texts = alwaysEnglish } = parts;
   const { clock, random } = ports;
-  const keyring = createKeyring(
-    me,
-    clock.monotonicMs,
-    parts.onConflict,
-    (publicKey) => standing.hasKey(publicKey),
+  const keyring = createKeyring(me, clock.monotonicMs, {
+    onConflict: parts.onConflict,
+    hasStanding: (publicKey) => standing.hasKey(publicKey),
     // Otherwise the reports of an earlier key would get the standing of the new one.
-    (name) => ledger.removeReportsOf(name),
-  );
+    onKeyPinned: (name) => ledger.removeReportsOf(name),
+  });
   const standing = createStanding({ me: me.publicKey, keyring });
   const ledger = createLedger({
     capacity: parts.capacity,

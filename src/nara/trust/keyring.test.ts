@@ -5,11 +5,9 @@ const me = { name: "me", id: "my-id", publicKey: "my-key" };
 
 test("the first key for a name is pinned, and any other is refused and recorded", () => {
   const conflicts: KeyConflict[] = [];
-  const keyring = createKeyring(
-    me,
-    () => 0,
-    (conflict) => void conflicts.push(conflict),
-  );
+  const keyring = createKeyring(me, () => 0, {
+    onConflict: (conflict) => void conflicts.push(conflict),
+  });
   expect(keyring.pin("alice", "", "key-a")).toBe("pinned");
   expect(keyring.pin("alice", "", "key-a")).toBe("known");
   expect(keyring.pin("alice", "", "key-m")).toBe("key_conflict");
@@ -38,12 +36,7 @@ test("a nara that claims the id of another one is known without an id", () => {
 });
 
 test("an id belongs to a nara with standing, even if others claimed it first", () => {
-  const keyring = createKeyring(
-    me,
-    () => 0,
-    () => {},
-    (publicKey) => publicKey === "key-a",
-  );
+  const keyring = createKeyring(me, () => 0, { hasStanding: (publicKey) => publicKey === "key-a" });
   keyring.pin("mallory", "id-a", "key-m");
   keyring.pin("alice", "id-a", "key-a");
   expect(keyring.nameOfId("id-a")).toBe("alice");
@@ -52,12 +45,7 @@ test("an id belongs to a nara with standing, even if others claimed it first", (
 });
 
 test("false claims do not push out the owner of an id who has standing", () => {
-  const keyring = createKeyring(
-    me,
-    () => 0,
-    () => {},
-    (publicKey) => publicKey === "key-v",
-  );
+  const keyring = createKeyring(me, () => 0, { hasStanding: (publicKey) => publicKey === "key-v" });
   keyring.claimId("id-v", { name: "voter", publicKey: "key-v" });
   for (let index = 0; index < 9; index++)
     keyring.claimId("id-v", { name: `free-${index}`, publicKey: `key-${index}` });
@@ -124,11 +112,7 @@ test("a forgotten name can be pinned to another key", () => {
 
 test("the number of recorded conflicts is limited", () => {
   let recorded = 0;
-  const keyring = createKeyring(
-    me,
-    () => 0,
-    () => void recorded++,
-  );
+  const keyring = createKeyring(me, () => 0, { onConflict: () => void recorded++ });
   for (let index = 0; index < 2000; index++) {
     keyring.pin(`name-${index}`, "", "key");
     keyring.pin(`name-${index}`, "", "key-m");
@@ -146,11 +130,9 @@ test("at most ten thousand names are pinned, and none is displaced", () => {
 
 test("the callback is called for every conflict", () => {
   const conflicts: string[] = [];
-  const keyring = createKeyring(
-    me,
-    () => 0,
-    ({ name, times }) => void conflicts.push(`${name} ${times}`),
-  );
+  const keyring = createKeyring(me, () => 0, {
+    onConflict: ({ name, times }) => void conflicts.push(`${name} ${times}`),
+  });
   keyring.pin("alice", "", "key-a");
   keyring.pin("alice", "", "key-m");
   keyring.pin("alice", "", "key-n");
@@ -181,7 +163,7 @@ test("a nara that sends an event itself, or is forgotten, no longer counts for i
 
 test("introducers without standing can use a quarter of the keyring, and all together half", () => {
   const hasStanding = (publicKey: string) => publicKey.startsWith("key-of-guide");
-  const keyring = createKeyring(me, () => 0, undefined, hasStanding);
+  const keyring = createKeyring(me, () => 0, { hasStanding });
   const introduceMany = (introducer: string) => {
     for (let index = 0; index < 12_000; index++) {
       const name = `${introducer}-knows-${index}`;

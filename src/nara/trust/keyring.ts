@@ -130,18 +130,22 @@ interface PinnedKey {
   introducer: string;
 }
 
+export interface KeyringOptions {
+  readonly onConflict?: ((conflict: KeyConflict) => void) | undefined;
+  /** Whether the owner of this key, base64, has standing (standing.ts). Default: nobody has. */
+  hasStanding?(publicKey: string): boolean;
+  /** Called when a name gets a key. The name may have had another one before. */
+  onKeyPinned?(name: string): void;
+}
+
 /**
  * @param self name, id and key of this nara, which are always pinned
  * @param nowMs returns monotonic milliseconds
- * @param hasStanding whether the owner of this key, base64, has standing (standing.ts)
- * @param onKeyPinned called when a name gets a key. The name may have had another one before
  */
 export function createKeyring(
   self: { readonly name: string; readonly id: string; readonly publicKey: string },
   nowMs: () => number,
-  onConflict: (conflict: KeyConflict) => void = () => {},
-  hasStanding: (publicKey: string) => boolean = () => false,
-  onKeyPinned: (name: string) => void = () => {},
+  { onConflict, hasStanding = () => false, onKeyPinned }: KeyringOptions = {},
 ): Keyring {
   const byName = new Map<string, PinnedKey>();
   const nameOfId = new Map<string, string>();
@@ -226,7 +230,7 @@ export function createKeyring(
       pin = { publicKey, atMs: nowMs(), id: "", isNameProven: false, introducer };
       byName.set(name, pin);
       countIntroduced(introducer, 1);
-      onKeyPinned(name);
+      onKeyPinned?.(name);
     }
     if (!mainNameOfKey.has(publicKey)) mainNameOfKey.set(publicKey, name);
     return pin;
@@ -236,7 +240,7 @@ export function createKeyring(
     if (!conflicts.has(name) && conflicts.size >= maxConflicts) return;
     const times = (conflicts.get(name) ?? 0) + 1;
     conflicts.set(name, times);
-    onConflict({ name, times });
+    onConflict?.({ name, times });
   };
 
   return {
