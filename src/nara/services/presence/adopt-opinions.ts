@@ -19,8 +19,9 @@ export const adoptOpinionsPeriodMs = 30_000;
 export function adoptOpinions(state: PresenceState): void {
   const { nara, neighbourhood, own } = state;
   for (const neighbour of neighbourhood.all()) {
-    const lastChauS = secondsOf(latestEventNs(state, "chau", neighbour.name));
-    const adopted = withOpinion(neighbour, lifeFactsOf(state, neighbour.name), lastChauS);
+    const { name, life } = neighbour;
+    const lastChauS = isAbsent(life) ? secondsOf(latestEventNs(state, "chau", name)) : 0;
+    const adopted = withOpinion(neighbour, lifeFactsOf(state, name), lastChauS);
     if (adopted !== neighbour) changeNeighbour(state, adopted);
   }
   const { startTimeS, restarts } = lifeFactsOf(state, nara.me.name);
@@ -89,7 +90,7 @@ function believedRestarts({ nara }: Pick<PresenceState, "nara">, name: string): 
  * restart would look counted, and this nara would not ask whether it has missed it
  * (missed-restarts.ts). If nothing changes, the same object is returned.
  *
- * @param lastChauS time of its latest chau in Unix seconds; 0 if none is known
+ * @param lastChauS time of its latest chau in Unix seconds; 0 if none is known, or if it is here
  */
 export function withOpinion(
   neighbour: Neighbour,

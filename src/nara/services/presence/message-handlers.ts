@@ -113,14 +113,14 @@ export function createMessageHandlers(
   };
 
   /**
-   * Forgets the key of a nara that is not a neighbour, unless it is kept or the guides know it.
+   * Forgets the key of a nara that is not a neighbour, unless it is kept, or this nara or a guide has known it for a minute.
    *
    * @returns whether it is not a neighbour
    */
   const forgetKeyOfStranger = (name: string): boolean => {
     if (neighbourhood.has(name)) return false;
-    const isKnownToGuides = nara.standing.acquaintanceWith(name).knownMinutes > 0;
-    if (!keptKeys.has(name) && !isKnownToGuides) nara.keyring.forget(name);
+    const isAcquaintance = nara.standing.acquaintanceWith(name).knownMinutes > 0;
+    if (!keptKeys.has(name) && !isAcquaintance) nara.keyring.forget(name);
     return true;
   };
 

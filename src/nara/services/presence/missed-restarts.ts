@@ -30,9 +30,8 @@ export async function countMissedRestarts(
   isWanted: (name: string) => boolean = () => true,
 ): Promise<void> {
   const { neighbourhood } = state;
-  const leftAtNs = (name: string): bigint => lastAbsenceNs(state, name, listening.missedSinceNs());
-  const countRestart = async ({ name, life }: Neighbour): Promise<void> => {
-    const restart = await restartSince(state, name, leftAtNs(name));
+  const countRestart = async ({ name, life }: Neighbour, leftNs: bigint): Promise<void> => {
+    const restart = await restartSince(state, name, leftNs);
     const current = neighbourhood.get(name);
     // It may have been counted in the meantime.
     if (restart === undefined || current?.life.lastRestartS !== life.lastRestartS) return;
@@ -46,13 +45,14 @@ export async function countMissedRestarts(
     if (startTimeS === 0) return;
     reports.schedule({ type: "restart", subject: name, startTimeS, restartNum: counted.restarts });
   };
-  const mayHaveRestarted = neighbourhood
-    .all()
-    .filter(({ name }) => isWanted(name))
-    .filter(
-      (neighbour) => isOnline(neighbour) && isUncounted(state, neighbour, leftAtNs(neighbour.name)),
-    );
-  await Promise.all(mayHaveRestarted.slice(0, maxAsked).map(countRestart));
+  const counting: Promise<void>[] = [];
+  for (const neighbour of neighbourhood.all()) {
+    if (counting.length === maxAsked) break;
+    if (!isWanted(neighbour.name) || !isOnline(neighbour)) continue;
+    const leftNs = lastAbsenceNs(state, neighbour.name, listening.missedSinceNs());
+    if (isUncounted(state, neighbour, leftNs)) counting.push(countRestart(neighbour, leftNs));
+  }
+  await Promise.all(counting);
 }
 
 /**
