@@ -15,7 +15,7 @@ type Records = ReadonlyMap<string, LifeRecord>;
 
 /** This nara is the last one. In read-only mode, it does not list itself. */
 export const listedNaras = (parts: WebApiParts): readonly ListedNara[] => [
-  ...parts.neighbours(),
+  ...listedNeighbours(parts),
   ...rememberedNaras(parts),
   ...(parts.isReadOnly?.() === true ? [] : [ownRecord(parts)]),
 ];
@@ -23,7 +23,17 @@ export const listedNaras = (parts: WebApiParts): readonly ListedNara[] => [
 export const listedNara = (name: string, parts: WebApiParts): ListedNara | undefined =>
   name === parts.me.name
     ? ownRecord(parts)
-    : (parts.neighbour(name) ?? rememberedNaras(parts).find((nara) => nara.name === name));
+    : (listedNeighbours(parts).find((nara) => nara.name === name) ??
+      rememberedNaras(parts).find((nara) => nara.name === name));
+
+/** A neighbour that others have only recommended has no state. The ledger may know that it has left. */
+const listedNeighbours = (parts: WebApiParts): readonly Neighbour[] =>
+  parts.neighbours().map((neighbour) => {
+    const { name, life } = neighbour;
+    if (life.online !== "") return neighbour;
+    const hasLeft = parts.projections.online.latestPresenceOf(name)?.state === "OFFLINE";
+    return hasLeft ? { ...neighbour, life: { ...life, online: "OFFLINE" } } : neighbour;
+  });
 
 /**
  * What a nara knows about others. Neighbours do not send their records, so theirs contain what they
@@ -50,9 +60,10 @@ export function recordsOf({ name, status }: ListedNara, parts: WebApiParts): Rec
 function ownRecord(parts: WebApiParts): ListedNara {
   const life = inBarrio(parts.life(), parts.barrio());
   const observations = new Map(
-    parts
-      .neighbours()
-      .map((neighbour) => [neighbour.name, inBarrio(neighbour.life, parts.barrioOf(neighbour))]),
+    listedNeighbours(parts).map((neighbour) => [
+      neighbour.name,
+      inBarrio(neighbour.life, parts.barrioOf(neighbour)),
+    ]),
   ).set(parts.me.name, life);
   return { name: parts.me.name, status: { ...parts.status(), observations }, life };
 }
