@@ -1,11 +1,14 @@
 /** Nobody signs the address in a howdy, and anybody can pass on a signed answer. So neither proves an address. */
 import { expect, test } from "vitest";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
+import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/address.ts";
+import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 
 const [bobsIp, mallorysIp] = ["100.64.0.2", "100.64.0.66"];
+const bounds = { deadlineMs: 1000, maxBodyBytes: 1_000_000 };
 
 /** Alice does not hear bob on the plaza. Her only hint is the address of mallory, who passes all requests on to bob. */
 function createScene({ isGuide }: { readonly isGuide: boolean }) {
@@ -13,12 +16,16 @@ function createScene({ isGuide }: { readonly isGuide: boolean }) {
   const { clock, broker, mesh, join } = createNetwork({ crypto });
   broker.down();
   const publicKey = encodeBase64(crypto.keyPair(seedOf("bob of the seed")).publicKey);
+  const lookups: (string | undefined)[] = [];
   const alice = join("alice", {
     meshIp: "100.64.0.1",
     guides: isGuide ? [{ name: "bob", publicKey }] : [],
     wrapMesh: (transport) => ({
       ...transport,
-      hints: async () => (isGuide ? [{ name: "bob", publicKey, meshIp: bobsIp }] : []),
+      async hints(name) {
+        lookups.push(name);
+        return isGuide ? [{ name: "bob", publicKey, meshIp: bobsIp }] : [];
+      },
     }),
   });
   const bob = join("bob", { meshIp: bobsIp });
@@ -28,13 +35,12 @@ function createScene({ isGuide }: { readonly isGuide: boolean }) {
   const passedOn: string[] = [];
   mallory.serve(async (request) => {
     passedOn.push(request.target);
-    const bounds = { deadlineMs: 1000, maxBodyBytes: 1_000_000 };
     const answer = await mallory.send(meshUrl(bobsIp), request, bounds);
     if (!answer.ok) throw new Error(answer.refusal.why);
     return answer.value;
   });
   alice.runtime.mesh.peers.addHint("bob", mallorysIp);
-  return { clock, runtime: alice.runtime, passedOn };
+  return { clock, mesh, bob, runtime: alice.runtime, passedOn, lookups };
 }
 
 test("a signed answer that somebody has passed on does not prove an address", async () => {
@@ -45,9 +51,42 @@ test("a signed answer that somebody has passed on does not prove an address", as
   expect(runtime.mesh.peers.isProven("bob")).toBe(false);
 });
 
-test("a guide is asked at the address that the relay names", async () => {
-  const { clock, runtime, passedOn } = createScene({ isGuide: true });
+test("a guide is called at the address that the relay names, from the first second", async () => {
+  const { clock, runtime, passedOn, lookups } = createScene({ isGuide: true });
+  await clock.pass({ seconds: 1 });
+  void runtime.mesh.client.fetchEvents("bob", {});
   await clock.pass({ seconds: 10 });
   expect(runtime.standing.waitsForGuides()).toBe(false);
+  expect(passedOn).toEqual([]);
+  expect(lookups.filter((name) => name === "bob")).toHaveLength(1);
+});
+
+test("the relay corrects an old address of a guide", async () => {
+  const { clock, runtime, passedOn } = createScene({ isGuide: true });
+  await clock.pass({ seconds: 1 });
+  runtime.mesh.peers.setProven("bob", mallorysIp);
+  await clock.pass({ seconds: 10 });
+  expect(runtime.mesh.peers.addressesOf("bob")[0]).toBe(bobsIp);
   expect(passedOn).not.toContain("/standing");
+});
+
+test("another signed answer of a guide does not count as its answer to /standing", async () => {
+  const { clock, runtime, mesh, bob } = createScene({ isGuide: true });
+  const [method, path] = ["POST", "/events/sync"];
+  const keyPair = createSimulatedCrypto().keyPair(seedOf("alice of the seed"));
+  const mallory = mesh.join("100.64.0.67");
+  await clock.pass({ seconds: 7 });
+  const headers = new Map(signRequest({ name: "alice", keyPair }, clock.nowNs(), { method, path }));
+  const request = { method, target: path, headers, body: utf8('{"from":"alice"}') };
+  const asking = mallory.send(meshUrl(bobsIp), request, bounds);
+  await clock.pass({ ms: 500 });
+  const other = await asking;
+  if (!other.ok) throw new Error(other.refusal.why);
+  expect(other.value.status).toBe(200);
+  void bob.stopWithoutChau();
+  await clock.pass({ ms: 100 });
+  mesh.join(bobsIp).serve(async () => other.value);
+  await clock.pass({ seconds: 3 });
+  expect(runtime.drops.of("invalid")).toBe(1);
+  expect(runtime.standing.waitsForGuides()).toBe(true);
 });

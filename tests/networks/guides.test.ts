@@ -1,6 +1,7 @@
 /** Newcomers learn from their guides whom they can believe (docs/decisions/standing.md). */
 
 import { expect, test } from "vitest";
+import type { Guide } from "../../src/nara/base/mesh-transport.ts";
 import { standingAnswer, standingEndpoint } from "../../src/nara/mesh/endpoints/standing.ts";
 import { jsonAnswer } from "../../src/nara/mesh/wire/answers.ts";
 import type { Nara } from "../../src/nara/nara.ts";
@@ -106,11 +107,20 @@ test("a newcomer keeps its key for a name if its guide knows another one", async
   const known = muteWith("the key that judy knows");
   const other = muteWith("the key that alice knows");
   const entry = { ...other, isIdPinned: true, hasStanding: false, life: undefined };
-  const answer = { naras: [{ ...entry, knownMinutes: 1, onlineMinutes: 1 }] };
+  const answerOf = (guide: Guide) => ({
+    naras: [{ ...entry, ...guide }, entry].map((nara) => ({
+      ...nara,
+      knownMinutes: 1,
+      onlineMinutes: 1,
+    })),
+  });
   const alice = join("alice", {
     meshIp: "100.64.0.1",
     extraEndpoints: [
-      (parts) => ({ ...standingEndpoint(parts), answer: () => jsonAnswer(standingAnswer, answer) }),
+      (parts) => ({
+        ...standingEndpoint(parts),
+        answer: () => jsonAnswer(standingAnswer, answerOf(parts.me)),
+      }),
     ],
   });
   const judy = join("judy", { meshIp: "100.64.1.1", guides: [guideOf(alice)] });

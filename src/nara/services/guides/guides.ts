@@ -21,10 +21,26 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
   return service("guides", [], (nara) => {
     const { mesh, keyring, standing, me } = nara;
     const guides = (): readonly Guide[] => mesh.guides().filter(({ name }) => name !== me.name);
+
+    /** The addresses that the relay has named. It answers only a few questions in a minute. */
+    const addresses = new Map<string, string>();
+
+    /** Asks the relay for the address of a guide. A howdy or an old hey_there may have brought another one. */
+    const find = async ({ name, publicKey }: Guide): Promise<void> => {
+      if (addresses.get(name) === (mesh.peers.addressesOf(name)[0] ?? "")) return;
+      const hint = (await mesh.hints(name)).find(
+        (other) => other.name === name && other.publicKey === publicKey,
+      );
+      if (hint === undefined) return;
+      addresses.set(name, hint.meshIp);
+      mesh.peers.setProven(name, hint.meshIp);
+    };
+
     const adoptGuides = (): void => {
-      for (const { name, publicKey } of guides()) {
+      for (const guide of guides()) {
         // The addresses belong to another nara that has used the name of the guide.
-        if (keyring.keyOf(name) !== publicKey) mesh.peers.forget(name);
+        if (keyring.keyOf(guide.name) !== guide.publicKey) mesh.peers.forget(guide.name);
+        void find(guide);
       }
       keyring.pinGuides(guides());
       standing.setGuides(guides().map(({ publicKey }) => publicKey));
@@ -32,18 +48,13 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
     adoptGuides();
     const stopListening = mesh.onChange(adoptGuides);
 
-    /** Asks the relay for the address of a guide. Anybody can put another address into its howdy. */
-    const find = async ({ name, publicKey }: Guide): Promise<void> => {
-      const hint = (await mesh.hints(name)).find(
-        (other) => other.name === name && other.publicKey === publicKey,
-      );
-      if (hint !== undefined) mesh.peers.setProven(name, hint.meshIp);
-    };
-
     const ask = async (guide: Guide): Promise<void> => {
-      if (!mesh.peers.isProven(guide.name)) await find(guide);
+      await find(guide);
       const answer = await mesh.client.fetchStanding(guide.name);
       if (!answer.ok) return;
+      // A signed answer does not say to which request it belongs. Only this one contains the key of the guide.
+      if (!answer.value.some(({ publicKey }) => publicKey === guide.publicKey))
+        return nara.countDrop("invalid");
       standing.setReports(guide.publicKey, answer.value);
       for (const { id, isIdPinned, name, publicKey } of answer.value) {
         keyring.claimId(id, { name, publicKey });
