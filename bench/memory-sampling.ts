@@ -36,7 +36,7 @@ function report(description: string, events: readonly SyncEvent[], nowNs: bigint
   const sampleMs = median(
     Array.from({ length: runs }, () => {
       const startMs = performance.now();
-      const sample = sampleEvents(ledger.provenSamplePool(), sampleSize, sampler);
+      const sample = sampleEvents(ledger.sharedSamplePool(), sampleSize, sampler);
       if (sample.length !== sampleSize) throw new Error(`${sample.length} events were drawn`);
       return performance.now() - startMs;
     }),

@@ -221,6 +221,8 @@ test("a missed observation is fetched later, even if many newer events exist", a
   const long = { memory: memoryProfile("medium") };
   const alice = network.join("alice", { meshIp: "100.64.0.1", ...long });
   const bob = network.join("bob", { meshIp: "100.64.0.2", ...long });
+  // This gives the witness standing. Otherwise bob would not pass its observation on.
+  bob.runtime.standing.meetVoter(witness.publicKey);
   await network.clock.pass({ minutes: 10 });
   alice.runtime.keyring.pin("witness", witness.id, witness.publicKey);
   await addEvents(bob, [...oldPings(network, 300), ...oldRestarts(network, 301).slice(-1)]);

@@ -20,7 +20,13 @@ export interface EventStore
   extends Pick<EvictionQueue, "nextToEvict" | "wouldBeEvictedFirst">,
     Pick<
       NameIndex,
-      "targeting" | "checkpointsOf" | "rivalsOf" | "rivalCount" | "countAbout" | "matchNames"
+      | "byActor"
+      | "targeting"
+      | "checkpointsOf"
+      | "rivalsOf"
+      | "rivalCount"
+      | "countAbout"
+      | "matchNames"
     > {
   /** The slot of an id, or {@link noSlot}. */
   find(id: string): number;
@@ -44,8 +50,8 @@ export interface EventStore
   all(): Iterable<number>;
   /** All events in order of arrival. Faster than `all`, because it is called most often. */
   events(): readonly SyncEvent[];
-  /** All proven events. */
-  provenSamplePool(): SamplePool;
+  /** See `Ledger`. */
+  sharedSamplePool(): SamplePool;
   countNaming(named: (name: string) => boolean, wanted: (event: SyncEvent) => boolean): number;
   ofKind(kind: EventKindName): Iterable<number>;
   about(name: string): Iterable<number>;
@@ -58,6 +64,7 @@ export interface EventStore
 export const provenTrust: EventTrust = { tier: "proven", vouchers: [] };
 
 export function createEventStore(naras: KnownNaras): EventStore {
+  const { hasStanding = () => true } = naras;
   const events: (SyncEvent | undefined)[] = [];
   const freeSlots: number[] = [];
   const vouchers = new Map<number, readonly string[]>();
@@ -177,22 +184,23 @@ export function createEventStore(naras: KnownNaras): EventStore {
       }
       return all;
     },
-    provenSamplePool() {
-      const size = allSlots.size - vouchers.size;
-      const proven: SyncEvent[] = [];
-      const provenTimes = new Float64Array(size);
-      const provenImportances = new Uint8Array(size);
+    sharedSamplePool() {
+      const shared: SyncEvent[] = [];
+      const sharedTimes = new Float64Array(allSlots.size);
+      const sharedImportances = new Uint8Array(allSlots.size);
       for (let slot = allSlots.first; slot !== noSlot; slot = arrivalOrder.next(slot)) {
-        if (vouchers.size > 0 && vouchers.has(slot)) continue;
-        provenTimes[proven.length] = times.at(slot);
-        provenImportances[proven.length] = importances.at(slot);
-        proven.push(eventAt(slot));
+        const event = eventAt(slot);
+        if (event.kind === "observation" && (vouchers.has(slot) || !hasStanding(event.emitter)))
+          continue;
+        sharedTimes[shared.length] = times.at(slot);
+        sharedImportances[shared.length] = importances.at(slot);
+        shared.push(event);
       }
       return {
-        events: proven,
-        times: provenTimes,
-        importances: provenImportances,
-        [Symbol.iterator]: () => proven[Symbol.iterator](),
+        events: shared,
+        times: sharedTimes,
+        importances: sharedImportances,
+        [Symbol.iterator]: () => shared[Symbol.iterator](),
       };
     },
     countNaming(named, wanted) {
@@ -212,6 +220,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
       const acted = [...names.byActor(name)].filter((slot) => targetOf(eventAt(slot)) !== name);
       return [...received, ...acted].sort((left, right) => arrivals.at(left) - arrivals.at(right));
     },
+    byActor: names.byActor,
     targeting: names.targeting,
     checkpointsOf: names.checkpointsOf,
     rivalsOf: names.rivalsOf,

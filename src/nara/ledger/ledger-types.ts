@@ -108,8 +108,8 @@ export interface LedgerReader {
   /** Whether the event is in the ledger, and one of its reporters has standing. */
   isTrusted(id: string): boolean;
   events(): readonly SyncEvent[];
-  /** All proven events, for drawing a sample. */
-  provenSamplePool(): SamplePool;
+  /** The events for a sample: all except hearsay, and reports of naras without standing. */
+  sharedSamplePool(): SamplePool;
   /** All events of one kind. */
   ofKind<Kind extends EventKindName>(kind: Kind): readonly SyncEventOf<Kind>[];
   /** All events whose actor or target has this name. */

@@ -221,7 +221,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
   };
 
   const removeReportsOf = (name: string): void => {
-    const signed = [...store.about(name)].filter(
+    const signed = [...store.byActor(name)].filter(
       (slot) => store.eventAt(slot).kind === "observation" && store.eventAt(slot).emitter === name,
     );
     for (const forgotten of forgetAll([...signed, ...store.vouchedBy(name)], "removed")) {
@@ -264,7 +264,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
       return slot !== noSlot && isTrusted(store.eventAt(slot), store.trustAt(slot), hasStanding);
     },
     events: store.events,
-    provenSamplePool: store.provenSamplePool,
+    sharedSamplePool: store.sharedSamplePool,
     ofKind: <Kind extends EventKindName>(kind: Kind) =>
       eventsAt(store.ofKind(kind)) as SyncEventOf<Kind>[],
     about: (name) => eventsAt(store.about(name)),

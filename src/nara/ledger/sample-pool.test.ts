@@ -18,16 +18,22 @@ test("the sample pool of a ledger is the same as one made from its events", () =
   const ledger = createLedger({ capacity: 3 });
   addEvent(ledger, change(1n, 1n));
   for (const event of [change(3n, 3n), change(2n, 2n), heyThere]) addEvent(ledger, event);
-  const left = ledger.provenSamplePool();
+  const left = ledger.sharedSamplePool();
   expect([...left]).toEqual(ledger.events());
   const { events, times, importances } = createSamplePool(ledger.events());
   expect([left.events, left.times, left.importances]).toEqual([events, times, importances]);
   expect([...importances]).toEqual([0, 2, 0]);
 });
 
+test("the sample pool contains no reports of naras without standing", () => {
+  const ledger = createLedger({ capacity: 9, hasStanding: () => false });
+  for (const event of [change(1n, 2n), heyThere]) addEvent(ledger, event);
+  expect(ledger.sharedSamplePool().events).toEqual([heyThere]);
+});
+
 test("the sample pool contains no hearsay", () => {
   const ledger = createLedger({ capacity: 9 });
   addEvent(ledger, change(1n, 2n), { tier: "vouched", voucher: "dave" });
   addEvent(ledger, heyThere);
-  expect(ledger.provenSamplePool().events).toEqual([heyThere]);
+  expect(ledger.sharedSamplePool().events).toEqual([heyThere]);
 });

@@ -5,7 +5,7 @@
 import { criticalImportance } from "../events/observation.ts";
 import { isAlwaysSampled, type SyncEvent } from "../events/sync-event.ts";
 
-/** The arrays are as long as `events`. */
+/** The arrays have the same order as `events`, and may be longer. */
 export interface SamplePool extends Iterable<SyncEvent> {
   readonly events: readonly SyncEvent[];
   /** Unix nanoseconds, rounded to a double. */

@@ -130,15 +130,12 @@ test("an answer from a part of the ledger is the same as one from all events", (
     const event =
       randomBelow(3) === 0
         ? newSyncEvent("ping", tsNs, payload)
-        : newSyncEvent("social", tsNs, {
-            ...{
-              type: "tease",
-              actor: `o${randomBelow(5)}`,
-              target: `t${count}`,
-              reason: "comeback",
-            },
+        : newSyncEvent("observation", tsNs, {
+            ...{ observer: payload.observer, subject: payload.target },
+            ...{ type: "status-change", importance: 2n, online_state: "ONLINE" },
           });
-    addEvent(ledger, event, randomBelow(4) === 0 ? { tier: "vouched", voucher: "carol" } : {});
+    const isHearsay = event.kind === "observation" && randomBelow(3) === 0;
+    addEvent(ledger, event, isHearsay ? { tier: "vouched", voucher: "carol" } : {});
   }
   const proven = ledger.events().filter(({ id }) => ledger.trustOf(id)?.tier === "proven");
   const answerer = { printEvent: encodeSyncEvent, ...bob, nowNs, random };

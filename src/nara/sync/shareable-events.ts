@@ -1,6 +1,8 @@
 /**
- * Selects the events that a nara sends to others. Only proven events are sent, never hearsay
- * (docs/differences.md, Trust).
+ * Selects the events that a nara sends to others (docs/differences.md, Trust).
+ *
+ * It sends no hearsay, and no reports of naras without standing. The signature of a list covers only the ids of
+ * its events. So a free key could remove its signature from its report, and pass it on as hearsay of this nara.
  */
 
 import { maxSyncEvents } from "../base/limits.ts";
@@ -13,7 +15,7 @@ import { parseCursor } from "./page.ts";
 import { recentSize, type SyncRequest } from "./sync-answer.ts";
 import { type PrintedEvent, zineEvents, zineSpanNs } from "./zine.ts";
 
-type ShareableLedger = Pick<Ledger, "since" | "trustOf" | "vouchedCount">;
+type ShareableLedger = Pick<Ledger, "since" | "trustOf" | "isTrusted">;
 
 /** The nara that makes the zine. */
 export interface ZineAuthor {
@@ -35,28 +37,27 @@ export const maxZineEvents = 1000;
  */
 const maxZineUnits = 512 * 1024;
 
+/** Only reports can be hearsay. */
+const mayShare = (ledger: ShareableLedger, { kind, id }: SyncEvent): boolean =>
+  kind !== "observation" || (ledger.isTrusted(id) && ledger.trustOf(id)?.tier === "proven");
+
 /**
- * Returns the proven events from which a sync request can be answered. In a large ledger it reads
+ * Returns the events from which a sync request can be answered. In a large ledger it reads
  * only the part that the request is about.
  */
 export function eventsForRequest(
   request: SyncRequest,
-  ledger: Pick<
-    Ledger,
-    "ofKind" | "newest" | "provenSamplePool" | "since" | "trustOf" | "vouchedCount"
-  >,
+  ledger: ShareableLedger & Pick<Ledger, "ofKind" | "newest" | "sharedSamplePool">,
 ): Iterable<SyncEvent> {
   const matches = matcherOf(request);
-  const hasHearsay = ledger.vouchedCount() > 0;
-  const isIncluded = (event: SyncEvent): boolean =>
-    matches(event) && (!hasHearsay || ledger.trustOf(event.id)?.tier === "proven");
+  const isIncluded = (event: SyncEvent): boolean => matches(event) && mayShare(ledger, event);
   // Naras that start ask for all checkpoints. There are few of them.
   if (request.services?.length === 1 && request.services[0] === "checkpoint") {
     return ledger.ofKind("checkpoint").filter(isIncluded);
   }
   switch (request.mode) {
     case "sample":
-      return ledger.provenSamplePool();
+      return ledger.sharedSamplePool();
     case "page":
       return ledger.since(parseCursor(request.cursor), maxPageEvents, isIncluded);
     case "recent": {
@@ -68,7 +69,7 @@ export function eventsForRequest(
     default:
       return request.since_time > 0n
         ? ledger.since(request.since_time, undefined, isIncluded)
-        : ledger.provenSamplePool();
+        : ledger.sharedSamplePool();
   }
 }
 
@@ -96,7 +97,7 @@ export function createZineContents(
   const isOwn = ({ emitter }: SyncEvent): boolean => emitter === me;
   const isIncluded = (event: SyncEvent): boolean => {
     if (isOwn(event)) return true;
-    if (isSecondHand(event.id)) return false;
+    if (isSecondHand(event.id) || !mayShare(ledger, event)) return false;
     // Checkpoints have no author, so they show nobody online.
     if (event.emitter === "") return true;
     const presence = certainPresenceOf(event.emitter);
@@ -104,7 +105,7 @@ export function createZineContents(
   };
 
   return (nowNs) => {
-    const recent = zineEvents(provenOnly(ledger, ledger.since(nowNs - zineSpanNs - 1n)), nowNs);
+    const recent = zineEvents(ledger.since(nowNs - zineSpanNs - 1n), nowNs);
     const newest = withoutOldEvidence(recent.filter(isIncluded).reverse());
     const texts = new Map<SyncEvent, string>();
     let units = 0;
@@ -136,8 +137,3 @@ function withoutOldEvidence(newest: readonly SyncEvent[]): readonly SyncEvent[] 
     return !isOutdated;
   });
 }
-
-const provenOnly = (ledger: ShareableLedger, events: readonly SyncEvent[]): readonly SyncEvent[] =>
-  ledger.vouchedCount() === 0
-    ? events
-    : events.filter(({ id }) => ledger.trustOf(id)?.tier === "proven");

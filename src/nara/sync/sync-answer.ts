@@ -46,8 +46,7 @@ export function readSyncRequest(body: string): Outcome<SyncRequest> {
 /**
  * Writes the answer to a request.
  *
- * @param events all events that may be shared, or at least those that this request needs; no
- * hearsay
+ * @param events all events that may be shared, or at least those that this request needs
  */
 export function writeSyncAnswer(
   request: SyncRequest,

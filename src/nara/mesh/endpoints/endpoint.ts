@@ -101,11 +101,11 @@ export interface EndpointParts {
     | "ofKind"
     | "count"
     | "newest"
-    | "provenSamplePool"
+    | "sharedSamplePool"
     | "since"
     | "trustOf"
+    | "isTrusted"
     | "version"
-    | "vouchedCount"
   >;
   readonly clout: Pick<Clout, "scores">;
   /** Endpoints that not every nara has. */
