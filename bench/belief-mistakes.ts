@@ -44,7 +44,7 @@ export const noMistakes = (): Mistakes => ({
 
 /** News needs some time. Two minutes are the goal (one sign of life may be late). */
 const graceS = 120;
-const knownAfterS = 600;
+const tenMinutesS = 600;
 const toleranceS = 60;
 
 const answer = v.object({
@@ -77,11 +77,14 @@ async function fetchBeliefs(api: string): Promise<{ server: string; naras: reado
 /**
  * Asks all naras with these web APIs, and counts their mistakes. They are present themselves since
  * the restart that they remember.
+ *
+ * @param knownAfterS start times and uptimes are checked for naras of this age
  */
 export async function compareBeliefs(
   apis: readonly string[],
   presences: Map<string, Presence>,
   mistakes: Mistakes,
+  knownAfterS = tenMinutesS,
 ): Promise<void> {
   const answers = await Promise.all(apis.map(fetchBeliefs));
   for (const { server, naras } of answers) {
@@ -94,7 +97,7 @@ export async function compareBeliefs(
     for (const [name, presence] of presences) {
       if (name === server) continue;
       mistakes.beliefs++;
-      for (const kind of mistakesIn(beliefs.get(name), presence, nowS)) {
+      for (const kind of mistakesIn(beliefs.get(name), presence, nowS, knownAfterS)) {
         mistakes.counts[kind]++;
         const example = `${server} about ${name}: ${kind}`;
         mistakes.examples.set(example, (mistakes.examples.get(example) ?? 0) + 1);
@@ -107,6 +110,7 @@ export function mistakesIn(
   belief: Belief | undefined,
   { sinceS, untilS, earlier }: Presence,
   nowS: number,
+  knownAfterS = tenMinutesS,
 ): readonly (keyof Mistakes["counts"])[] {
   const found: (keyof Mistakes["counts"])[] = [];
   const state = belief?.Online ?? "";

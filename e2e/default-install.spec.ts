@@ -9,7 +9,7 @@ const residentCount = 7;
 const minuteMs = 60_000;
 const toleranceS = 60;
 
-test("after ten minutes the residents of a new server know who is here, for how long, and who has left", async ({
+test("within ten minutes the residents of a new server know who is here, for how long, and who has left", async ({
   browser,
 }) => {
   test.setTimeout(13 * minuteMs);
@@ -37,7 +37,7 @@ test("after ten minutes the residents of a new server know who is here, for how 
     // The condition is true sooner or later; ten minutes is the latest.
     await expect(async () => {
       const mistakes = noMistakes();
-      await compareBeliefs(apis, presences, mistakes);
+      await compareBeliefs(apis, presences, mistakes, 0);
       expect([...mistakes.examples.keys()]).toEqual([]);
       const flairs = await Promise.all([
         ...apis.map((api) => flairAt(api)),
