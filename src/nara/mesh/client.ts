@@ -39,7 +39,7 @@ import { coordinatesAnswer } from "./endpoints/coordinates.ts";
 import type { GuideEntry } from "./endpoints/endpoint.ts";
 import { peerAnswer, redirectHeader } from "./endpoints/peer-query.ts";
 import { pingAnswer } from "./endpoints/ping.ts";
-import { maxStandingBytes, standingAnswer } from "./endpoints/standing.ts";
+import { standingAnswer } from "./endpoints/standing.ts";
 import { type Postcard, postcard } from "./wire/postcard.ts";
 import type { PathOf } from "./wire/requests.ts";
 
@@ -313,8 +313,7 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
 
     async fetchStanding(name) {
       const question = { ...get("/standing"), isAuthenticated: true };
-      const bounds = { maxBodyBytes: maxStandingBytes };
-      const answer = await askJson(name, standingAnswer, { ...question, ...bounds });
+      const answer = await askJson(name, standingAnswer, question);
       return answer.ok ? accept(answer.value.naras ?? []) : answer;
     },
 

@@ -3,8 +3,10 @@
  * those that voted for checkpoints. A newcomer asks its guides for it (docs/decisions/standing.md). The
  * reference has no such request.
  */
+import { maxFrameBytes } from "../../base/limits.ts";
 import { convertedType } from "../../codec/converted-type.ts";
-import { bool, list, safeInt, struct, text } from "../../codec/go-types.ts";
+import { bool, encodeGo, list, safeInt, struct, text } from "../../codec/go-types.ts";
+import { utf8Length } from "../../codec/utf8.ts";
 import { jsonAnswer } from "../wire/answers.ts";
 import type { Endpoint, EndpointParts, GuideEntry } from "./endpoint.ts";
 
@@ -52,10 +54,8 @@ const guideEntry = convertedType(
 
 export const standingAnswer = struct({ naras: list(guideEntry) });
 
-/** Naras in one answer. Twice the largest planned network (500 naras), because some have left. */
-export const maxGuideEntries = 1000;
-/** Names and ids have up to 256 bytes. The rest of an entry has 290, and most have less in all. */
-export const maxStandingBytes = 512 * 1024;
+/** Bytes of all entries in one answer, with their commas. About 900 usual ones fit, and 200 of the longest. */
+const maxEntriesBytes = maxFrameBytes - 100;
 
 export const standingEndpoint = (parts: EndpointParts): Endpoint => ({
   path: "/standing",
@@ -63,13 +63,21 @@ export const standingEndpoint = (parts: EndpointParts): Endpoint => ({
   onlyReads: true,
   maxBodyBytes: 0,
   cost: "measured",
-  answer: () =>
-    jsonAnswer(standingAnswer, { naras: guideEntries(parts).slice(0, maxGuideEntries) }),
+  answer: () => jsonAnswer(standingAnswer, { naras: firstThatFit(guideEntries(parts)) }),
 });
 
+function firstThatFit(entries: readonly GuideEntry[]): readonly GuideEntry[] {
+  let bytes = 0;
+  for (const [index, entry] of entries.entries()) {
+    bytes += utf8Length(encodeGo(guideEntry, entry)) + 1;
+    if (bytes > maxEntriesBytes) return entries.slice(0, index);
+  }
+  return entries;
+}
+
 /**
- * Those with standing come first, then the voters of all checkpoints, then the neighbours. Voters
- * may have left, but without their ids and keys nobody could verify the checkpoints.
+ * The neighbours, and the voters of all checkpoints. Voters may have left, but without their ids and keys
+ * nobody could verify the checkpoints. Naras with standing come first, then those that were online for longest.
  */
 function guideEntries({
   me,
@@ -94,7 +102,9 @@ function guideEntries({
   const byKey = new Map([...met, ...voters, ...withId].map((nara) => [nara.publicKey, nara]));
   const lives = new Map(met.map(({ name, publicKey }) => [publicKey, lifeOf(name)]));
   const ownKeys = standing.ownKeys();
-  return [...new Set([...ownKeys, ...byKey.keys()])].map((publicKey) => {
+  const minutesOf = (publicKey: string) => standing.acquaintanceWithKey(publicKey).onlineMinutes;
+  const others = [...byKey.keys()].sort((one, other) => minutesOf(other) - minutesOf(one));
+  return [...new Set([...ownKeys, ...others])].map((publicKey) => {
     const { name, id } = byKey.get(publicKey) ?? { name: "", id: "" };
     return {
       name,
