@@ -50,7 +50,9 @@ export interface EventStore
   all(): Iterable<number>;
   /** All events in order of arrival. Faster than `all`, because it is called most often. */
   events(): readonly SyncEvent[];
-  /** See `Ledger`. */
+  /** False for hearsay, and for reports of naras without standing. */
+  mayShareAt(slot: number): boolean;
+  /** All events that may be shared. */
   sharedSamplePool(): SamplePool;
   countNaming(named: (name: string) => boolean, wanted: (event: SyncEvent) => boolean): number;
   ofKind(kind: EventKindName): Iterable<number>;
@@ -90,6 +92,11 @@ export function createEventStore(naras: KnownNaras): EventStore {
   const trustAt = (slot: number): EventTrust => {
     const names = vouchers.get(slot);
     return names === undefined ? provenTrust : { tier: "vouched", vouchers: names };
+  };
+
+  const mayShareAt = (slot: number): boolean => {
+    const { kind, emitter } = eventAt(slot);
+    return kind !== "observation" || (!vouchers.has(slot) && hasStanding(emitter));
   };
 
   const setVouchers = (slot: number, names: readonly string[]): void => {
@@ -165,6 +172,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
     },
     eventAt,
     trustAt,
+    mayShareAt,
     setVouchers,
     nextToEvict: queue.nextToEvict,
     wouldBeEvictedFirst: queue.wouldBeEvictedFirst,
@@ -189,12 +197,10 @@ export function createEventStore(naras: KnownNaras): EventStore {
       const sharedTimes = new Float64Array(allSlots.size);
       const sharedImportances = new Uint8Array(allSlots.size);
       for (let slot = allSlots.first; slot !== noSlot; slot = arrivalOrder.next(slot)) {
-        const event = eventAt(slot);
-        if (event.kind === "observation" && (vouchers.has(slot) || !hasStanding(event.emitter)))
-          continue;
+        if (!mayShareAt(slot)) continue;
         sharedTimes[shared.length] = times.at(slot);
         sharedImportances[shared.length] = importances.at(slot);
-        shared.push(event);
+        shared.push(eventAt(slot));
       }
       return {
         events: shared,

@@ -107,8 +107,10 @@ export interface LedgerReader {
   reportersOf(id: string): readonly string[];
   /** Whether the event is in the ledger, and one of its reporters has standing. */
   isTrusted(id: string): boolean;
+  /** Whether an event of the ledger may be sent to others: it is neither hearsay nor a report of a nara without standing. */
+  mayShare(event: SyncEvent): boolean;
   events(): readonly SyncEvent[];
-  /** The events for a sample: all except hearsay, and reports of naras without standing. */
+  /** All events that may be shared, for drawing a sample. */
   sharedSamplePool(): SamplePool;
   /** All events of one kind. */
   ofKind<Kind extends EventKindName>(kind: Kind): readonly SyncEventOf<Kind>[];

@@ -263,6 +263,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
       const slot = store.find(id);
       return slot !== noSlot && isTrusted(store.eventAt(slot), store.trustAt(slot), hasStanding);
     },
+    mayShare: ({ id }) => store.mayShareAt(store.find(id)),
     events: store.events,
     sharedSamplePool: store.sharedSamplePool,
     ofKind: <Kind extends EventKindName>(kind: Kind) =>

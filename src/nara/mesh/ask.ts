@@ -29,7 +29,7 @@ export interface MeshQuestion extends MeshBounds, ListQuestion {
   readonly query?: string;
   /** JSON. */
   readonly body?: string;
-  /** Whether the peer must sign its answer. An unsigned answer is only hearsay. */
+  /** Whether the peer must sign its answer. An unsigned answer is only a hint. */
   readonly isAuthenticated: boolean;
   /** Asks only at the address that the peer has proved, not where others say that it is. */
   readonly onlyProvenAddress?: boolean;

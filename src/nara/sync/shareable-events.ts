@@ -15,7 +15,7 @@ import { parseCursor } from "./page.ts";
 import { recentSize, type SyncRequest } from "./sync-answer.ts";
 import { type PrintedEvent, zineEvents, zineSpanNs } from "./zine.ts";
 
-type ShareableLedger = Pick<Ledger, "since" | "trustOf" | "isTrusted">;
+type ShareableLedger = Pick<Ledger, "since" | "mayShare">;
 
 /** The nara that makes the zine. */
 export interface ZineAuthor {
@@ -37,10 +37,6 @@ export const maxZineEvents = 1000;
  */
 const maxZineUnits = 512 * 1024;
 
-/** Only reports can be hearsay. */
-const mayShare = (ledger: ShareableLedger, { kind, id }: SyncEvent): boolean =>
-  kind !== "observation" || (ledger.isTrusted(id) && ledger.trustOf(id)?.tier === "proven");
-
 /**
  * Returns the events from which a sync request can be answered. In a large ledger it reads
  * only the part that the request is about.
@@ -50,7 +46,7 @@ export function eventsForRequest(
   ledger: ShareableLedger & Pick<Ledger, "ofKind" | "newest" | "sharedSamplePool">,
 ): Iterable<SyncEvent> {
   const matches = matcherOf(request);
-  const isIncluded = (event: SyncEvent): boolean => matches(event) && mayShare(ledger, event);
+  const isIncluded = (event: SyncEvent): boolean => matches(event) && ledger.mayShare(event);
   // Naras that start ask for all checkpoints. There are few of them.
   if (request.services?.length === 1 && request.services[0] === "checkpoint") {
     return ledger.ofKind("checkpoint").filter(isIncluded);
@@ -97,7 +93,7 @@ export function createZineContents(
   const isOwn = ({ emitter }: SyncEvent): boolean => emitter === me;
   const isIncluded = (event: SyncEvent): boolean => {
     if (isOwn(event)) return true;
-    if (isSecondHand(event.id) || !mayShare(ledger, event)) return false;
+    if (isSecondHand(event.id) || !ledger.mayShare(event)) return false;
     // Checkpoints have no author, so they show nobody online.
     if (event.emitter === "") return true;
     const presence = certainPresenceOf(event.emitter);

@@ -293,7 +293,7 @@ export const maxAddressesPerSource = (count: number): number => Math.max(16, Mat
 export const busySlotRetryMs = 60_000;
 /**
  * How often one nara may ask for the list of naras. It asks every 5 min, and for up to 6 names a
- * minute (key-lookup.ts).
+ * minute (key-lookup.ts). At its start it also asks for each guide (services/guides/guides.ts).
  */
 export const directoryRequests = { perSecond: 1 / 10, burst: 20 };
 /**

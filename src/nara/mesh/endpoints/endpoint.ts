@@ -104,7 +104,7 @@ export interface EndpointParts {
     | "sharedSamplePool"
     | "since"
     | "trustOf"
-    | "isTrusted"
+    | "mayShare"
     | "version"
   >;
   readonly clout: Pick<Clout, "scores">;

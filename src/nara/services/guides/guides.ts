@@ -22,12 +22,12 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
     const { mesh, keyring, standing, me } = nara;
     const guides = (): readonly Guide[] => mesh.guides().filter(({ name }) => name !== me.name);
 
-    /** The addresses that the relay has named. It answers only a few questions in a minute. */
+    /** The addresses that the relay has named. They are kept, because the relay limits lookups. */
     const addresses = new Map<string, string>();
 
     /** Asks the relay for the address of a guide. A howdy or an old hey_there may have brought another one. */
     const find = async ({ name, publicKey }: Guide): Promise<void> => {
-      if (addresses.get(name) === (mesh.peers.addressesOf(name)[0] ?? "")) return;
+      if (addresses.has(name) && addresses.get(name) === mesh.peers.addressesOf(name)[0]) return;
       const hint = (await mesh.hints(name)).find(
         (other) => other.name === name && other.publicKey === publicKey,
       );
@@ -52,7 +52,7 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
       await find(guide);
       const answer = await mesh.client.fetchStanding(guide.name);
       if (!answer.ok) return;
-      // A signed answer does not say to which request it belongs. Only this one contains the key of the guide.
+      // A signed answer does not name its request. Only an answer to /standing lists the guide itself.
       if (!answer.value.some(({ publicKey }) => publicKey === guide.publicKey))
         return nara.countDrop("invalid");
       standing.setReports(guide.publicKey, answer.value);
