@@ -309,12 +309,15 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
     ): Promise<void> => {
       const event = newSyncEvent("checkpoint", clock.nowNs(), payload);
       // Checked like a checkpoint from the plaza.
-      const { added } = await nara.take([event], { path: "plaza" });
-      if (added === 0) return endWithoutAgreement((texts) => texts.invalidResult);
+      await nara.take([event], { path: "plaza" });
+      // Anybody can build it from the votes, so the ledger may have a copy already.
+      const kept = provenCheckpointOf(ledger, me.name);
+      if (kept?.payload.as_of_time !== payload.as_of_time)
+        return endWithoutAgreement((texts) => texts.invalidResult);
       endedAtS = nowS();
       needsCorrection = false;
       nara.publish(finalCheckpoint, event);
-      history.ended({ is: "agreed", id: event.id });
+      history.ended({ is: "agreed", id: kept.id });
     };
 
     /**
@@ -333,10 +336,13 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
         return;
       }
       const latest = provenCheckpointOf(ledger, request.subject);
+      const isSecondRound = request.round === 2n;
       const isTooSoon =
         latest && request.as_of_time - latest.payload.as_of_time < minCheckpointIntervalS;
+      // Somebody may have built the latest checkpoint from the first round, to keep this nara from voting again.
+      const mustVote = isSecondRound && nara.standing.isGuide(request.subject);
       if (
-        isTooSoon ||
+        (isTooSoon && !mustVote) ||
         !isWithinRate(standingGroupOf(nara.standing, [request.subject]), votesPerMinuteOfGroup)
       ) {
         nara.countDrop("rate_limited");
@@ -354,7 +360,10 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
         observation: toObservation(figures),
         attester: me.name,
         attester_id: me.id,
-        last_seen_checkpoint_id: latest?.id ?? "",
+        // Copies of one checkpoint can have different ids, and then the voters would never agree.
+        last_seen_checkpoint_id: isSecondRound
+          ? request.last_seen_checkpoint_id
+          : (latest?.id ?? ""),
         as_of_time: request.as_of_time,
         signature: "",
         proposal_ts: request.as_of_time,

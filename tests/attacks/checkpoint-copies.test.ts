@@ -1,0 +1,90 @@
+/**
+ * Proposals and votes are public, and nobody signs the time of a checkpoint's event. So anybody can build a true
+ * checkpoint before its subject does, and give each nara a copy with another id.
+ */
+import { expect, test } from "vitest";
+import { encodeBase64 } from "../../src/nara/codec/base64.ts";
+import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
+import { encodeSyncEvent, newSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { latestCheckpointOf } from "../../src/nara/ledger/queries.ts";
+import {
+  type Attestation,
+  proposal,
+  toCheckpoint,
+  vote,
+} from "../../src/nara/services/checkpoints/messages.ts";
+import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createNetwork, seedOf } from "../support/network.ts";
+
+const names = ["alice", "bob", "carol", "dave", "erin", "frank", "grace"];
+
+async function createScene() {
+  const crypto = createSimulatedCrypto();
+  const { clock, broker, join } = createNetwork({ crypto });
+  const guides = names.map((name) => ({
+    name,
+    publicKey: encodeBase64(crypto.keyPair(seedOf(`${name} of the seed`)).publicKey),
+  }));
+  const resident = (name: string) =>
+    join(name, { meshIp: `100.64.0.${names.indexOf(name) + 1}`, guides });
+  const alice = resident("alice");
+  const residents = [alice, ...names.slice(1).map(resident)];
+  const mallory = join("mallory", { meshIp: "100.64.0.66" });
+  await clock.pass({ minutes: 12 });
+
+  const heardSince = (start: number, kind: typeof proposal | typeof vote): readonly Attestation[] =>
+    broker.traffic.slice(start).flatMap(({ topic, payload }) => {
+      if (topic !== kind.plaza?.filter) return [];
+      const read = kind.envelope.decode(fromUtf8(payload), { topic, atNs: clock.nowNs() });
+      return read.ok ? [read.value.message.payload] : [];
+    });
+
+  /** Alice asks for a checkpoint. Mallory sends copies to `receivers` when a vote agrees with the proposal. */
+  const voteWithCopiesFor = async (receivers: readonly string[]): Promise<void> => {
+    const start = broker.traffic.length;
+    expect(alice.checkpoints.ask().ok).toBe(true);
+    const findSigners = () => {
+      const [proposed] = heardSince(start, proposal);
+      const agreeing = heardSince(start, vote).find(
+        ({ attester, last_seen_checkpoint_id }) =>
+          names.includes(attester) && last_seen_checkpoint_id === proposed?.last_seen_checkpoint_id,
+      );
+      return proposed && agreeing ? [proposed, agreeing] : [];
+    };
+    for (let step = 0; step < 300 && findSigners().length === 0; step++)
+      await clock.pass({ ms: 10 });
+    const signers = findSigners();
+    for (const [index, name] of receivers.entries()) {
+      if (signers[0] === undefined) throw new Error("no vote agrees with the proposal");
+      const event = newSyncEvent("checkpoint", clock.nowNs() + BigInt(index), {
+        ...toCheckpoint(signers[0]),
+        voter_ids: signers.map(({ attester_id }) => attester_id),
+        signatures: signers.map(({ signature }) => signature),
+      });
+      void mallory.runtime.mesh.client.exchangeZine(name, [
+        { event, text: encodeSyncEvent(event) },
+      ]);
+    }
+    await clock.pass({ minutes: 3 });
+    expect(alice.view().checkpoints.ballot?.outcome).toMatchObject({ is: "agreed" });
+    await clock.pass({ minutes: 8 });
+  };
+  const countLatestIds = (): number =>
+    new Set(residents.map(({ runtime }) => latestCheckpointOf(runtime.ledger, "alice")?.id)).size;
+  return { voteWithCopiesFor, countLatestIds };
+}
+
+test("copies of a checkpoint with different ids do not prevent the next one", async () => {
+  const { voteWithCopiesFor, countLatestIds } = await createScene();
+  await voteWithCopiesFor(names);
+  expect(countLatestIds()).toBe(names.length);
+  await voteWithCopiesFor([]);
+  expect(countLatestIds()).toBe(1);
+});
+
+test("a checkpoint from the first round does not keep its receivers from voting in the second", async () => {
+  const { voteWithCopiesFor, countLatestIds } = await createScene();
+  await voteWithCopiesFor(["bob", "carol", "dave"]);
+  await voteWithCopiesFor(["bob", "carol", "dave"]);
+  expect(countLatestIds()).toBe(1);
+});
