@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
+import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/address.ts";
 import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
@@ -89,4 +90,43 @@ test("another signed answer of a guide does not count as its answer to /standing
   await clock.pass({ seconds: 3 });
   expect(runtime.drops.of("invalid")).toBe(1);
   expect(runtime.standing.waitsForGuides()).toBe(true);
+});
+
+test("old hey_theres of thousands of names do not push out the addresses of neighbours", async () => {
+  const crypto = createSimulatedCrypto();
+  const { clock, broker, join } = createNetwork({ crypto });
+  const { peers } = join("alice", { meshIp: "100.64.0.1" }).runtime.mesh;
+  join("bob", { meshIp: bobsIp });
+  await clock.pass({ minutes: 12 });
+  const keyPair = crypto.keyPair(seedOf("mallory"));
+  for (let index = 0; index < 2200; index++) {
+    const name = `invented-${index}`;
+    const payload = { From: name, PublicKey: encodeBase64(keyPair.publicKey), MeshIP: mallorysIp };
+    const event = newSyncEvent("hey-there", clock.nowNs() - 400_000_000_000n, payload);
+    broker.inject(
+      "nara/plaza/hey_there",
+      utf8(encodeSyncEvent(signSyncEvent(event, name, keyPair))),
+    );
+    await clock.pass({ ms: 10 });
+  }
+  expect(peers.addressesOf("bob")).toEqual([bobsIp]);
+});
+
+test("an old event in a direct message does not move the time at which its author was last seen", async () => {
+  const crypto = createSimulatedCrypto();
+  const { clock, join } = createNetwork({ crypto });
+  const alice = join("alice", { meshIp: "100.64.0.1" });
+  const bob = join("bob", { meshIp: bobsIp });
+  const oldPing = newSyncEvent("ping", clock.nowNs(), { observer: "bob", target: "alice", rtt: 1 });
+  await clock.pass({ minutes: 20 });
+  const lastSeenS = alice.neighbour("bob")?.life.lastSeenS ?? Number.NaN;
+  // Mallory can send the same request, because its signature does not cover the body.
+  const keyPair = crypto.keyPair(seedOf("bob of the seed"));
+  const sending = bob.runtime.mesh.client.sendEvent(
+    "alice",
+    signSyncEvent(oldPing, "bob", keyPair),
+  );
+  await clock.pass({ ms: 100 });
+  expect((await sending).ok).toBe(true);
+  expect(alice.neighbour("bob")?.life.lastSeenS).toBeGreaterThanOrEqual(lastSeenS);
 });

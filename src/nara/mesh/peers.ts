@@ -24,8 +24,8 @@ export interface PeerRegistry {
   readonly size: number;
 }
 
-/** The same number as for neighbours (docs/differences.md, "neighbours in mind"). */
-const maxPeers = 2000;
+/** Room for all 2000 neighbours (docs/differences.md), and for the few naras that this one has only called. */
+const maxPeers = 2100;
 
 /**
  * A relay that restarts is back by then. Hints are rarely repeated, so they are not deleted

@@ -213,7 +213,7 @@ export function createMessageHandlers(
     // This nara may not know yet that the author was absent.
     if (!isOld && listening.hasMissedMessages()) askLaterAboutRestart(from);
     if (!isOld) newspaperMemory.forget(from);
-    if (meshIp !== "" && !isOld) nara.mesh.peers.setProven(from, meshIp);
+    if (meshIp !== "" && !isOld && neighbourhood.has(from)) nara.mesh.peers.setProven(from, meshIp);
     if (isLive) howdySender.answer(from, Number(clock.nowNs() - event.tsNs) / 1_000_000);
   };
 
@@ -366,7 +366,7 @@ export function createMessageHandlers(
         meetOverMesh(name, atS);
         return;
       }
-      if (wasOvertakenByChau(known, atS)) return;
+      if (atS < known.life.lastSeenS || wasOvertakenByChau(known, atS)) return;
       // After a restart, a nara sends a hey_there. This one was only out of reach.
       applyChange(name, seenAlive(withoutRestart(known), true, atS, receiverFor(name)));
     },
