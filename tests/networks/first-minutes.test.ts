@@ -189,3 +189,15 @@ test("uptime counts from the hey_there, also if another event follows it at once
   const atS = Number(clock.nowNs() / 1_000_000_000n);
   expect(ana.runtime.projections.uptimes.uptimeOf("bob", atS)).toBeGreaterThanOrEqual(7 * 60);
 });
+
+test("a nara whose neighbours have all left is neither the oldest nor the youngest", async () => {
+  const { clock, join } = createNetwork();
+  const others = names.map((name, index) => join(name, { meshIp: `10.0.0.${index + 1}` }));
+  await clock.pass({ minutes: 1 });
+  const page = join("page", { meshIp: "10.0.1.1" });
+  await clock.pass({ minutes: 9 });
+  expect(page.view().me.flair).toContain(youngest);
+  for (const other of others) void other.stop();
+  await clock.pass({ seconds: 10 });
+  expect(page.view().me.flair).not.toMatch(new RegExp(`${oldest}|${youngest}`, "u"));
+});

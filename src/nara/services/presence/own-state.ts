@@ -22,7 +22,7 @@ import {
 } from "../../neighbours/buzz.ts";
 import { chattiness } from "../../neighbours/chattiness.ts";
 import { type LifeRecord, noLife } from "../../neighbours/life-record.ts";
-import type { Neighbour, Neighbourhood } from "../../neighbours/neighbourhood.ts";
+import { isOnline, type Neighbour, type Neighbourhood } from "../../neighbours/neighbourhood.ts";
 import type { StashFigures } from "../../neighbours/status.ts";
 import { type NaraStatus, zeroStatus } from "../../neighbours/status.ts";
 import type { RoundTrips } from "../../projections/round-trips.ts";
@@ -133,12 +133,13 @@ export function createOwnState(parts: OwnStateParts): OwnState {
    * say which of them is the oldest.
    */
   const comparedSelf = (peers: readonly Neighbour[]): LifeRecord => {
-    const canCompare = peers.every(({ life }) => life.online !== "ONLINE" || life.startTimeS > 0);
+    const canCompare = peers.every(({ life }) => life.startTimeS > 0);
     return canCompare ? self : { ...self, startTimeS: 0 };
   };
   const flair = (): string => {
     const barrioFor = barrios.current();
-    const peers = neighbourhood.all();
+    // Otherwise a nara whose neighbours have all left would be both the oldest and the youngest.
+    const peers = neighbourhood.all().filter(isOnline);
     return flairOf({
       name: identity.name,
       bondValid: identity.bondValid,
