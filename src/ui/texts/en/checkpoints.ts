@@ -26,7 +26,7 @@ export const checkpointTexts = {
   ask: "Ask for a checkpoint",
   nextVoteIn: (minutes: number) => `You can ask again in ${minutes} min.`,
   firstVoteWithin: (minutes: number) =>
-    `Your nara can ask as soon as its neighbours have reported its start: in ${minutes} min at the latest.`,
+    `Your nara has just started. If it cannot ask yet, try again in ${minutes} min.`,
   asked: "You asked your neighbours to vote.",
   proposed: (figures: string) => `Your nara proposed: ${figures}.`,
   firstRound: (votes: number, expected: number) => `${votes} of ${expected} have voted.`,

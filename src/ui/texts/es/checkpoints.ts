@@ -26,7 +26,7 @@ export const checkpoints: typeof checkpointTexts = {
   ask: "Pedir un acta",
   nextVoteIn: (minutes) => `Puedes pedir otra en ${minutes} min.`,
   firstVoteWithin: (minutes) =>
-    `Tu nara puede pedirla en cuanto sus vecinos hayan informado de su inicio: en ${minutes} min como máximo.`,
+    `Tu nara acaba de empezar. Si aún no puede pedirla, inténtalo de nuevo en ${minutes} min.`,
   asked: "Pediste a tus vecinos que voten.",
   proposed: (figures) => `Tu nara propuso: ${figures}.`,
   firstRound: (votes, expected) => `Votos: ${votes} de ${expected}.`,
