@@ -77,6 +77,7 @@ test("a wrong configuration file is refused with the reason", () => {
     [{ verbose: "yes" }, `"verbose" in FILE must be true or false`],
     [{ origin: { a: 1 } }, `"origin" in FILE must be text or a list of texts`],
     ["port = 80", "configuration file FILE is not valid JSON"],
+    ['\u{feff}{\n  "port": 80,\n}', "configuration file FILE is not valid JSON (line 3)"],
     [[], `configuration file FILE must contain an object like {"port": 8080}`],
   ];
   for (const [content, refusal] of cases) {

@@ -94,14 +94,17 @@ function readArguments(args: readonly string[]): Outcome<GivenOptions> {
 
 /** Reads a JSON object. Its keys are the names of options. */
 function readConfigFile(file: string): Outcome<GivenOptions> {
+  let source = "";
   let content: unknown;
   try {
-    content = JSON.parse(readFileSync(file, "utf8"));
+    // Some editors begin a file with a byte order mark.
+    source = readFileSync(file, "utf8").replace(/^\u{feff}/u, "");
+    content = JSON.parse(source);
   } catch (error) {
     const why = errorCode(error);
     return refuse(
       why === undefined
-        ? `configuration file ${file} is not valid JSON`
+        ? `configuration file ${file} is not valid JSON${lineOfError(error, source)}`
         : `configuration file ${file} cannot be read (${why})`,
     );
   }
@@ -121,6 +124,13 @@ function readConfigFile(file: string): Outcome<GivenOptions> {
     given.set(name, { text: isPath ? resolve(dirname(file), text) : text, label });
   }
   return accept(given);
+}
+
+/** ` (line 3)`, or "" if the error has no position. Its own text is not shown, because it may quote a password. */
+function lineOfError(error: unknown, source: string): string {
+  const [, position] = / at position (\d+)/.exec(String(error)) ?? [];
+  if (position === undefined) return "";
+  return ` (line ${source.slice(0, Number(position)).split("\n").length})`;
 }
 
 /** The value as it would be on the command line. Undefined if it has the wrong type. */

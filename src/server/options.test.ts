@@ -183,6 +183,7 @@ test("a wrong option is refused in one line that names it", () => {
       /^--memory-mode must be short, medium, hog or 1000 to 1000000 events, not/,
     ],
     ["--transport pigeon", /^--transport must be auto, hybrid, mqtt, gossip, not "pigeon"/],
+    ["--transport gossip --mesh-ports off", /^With --transport gossip, residents talk only over/],
     ["--quiet-hours 22-7", /^--quiet-hours must be like 22:00-07:00, not "22-7"/],
     ["--quiet-hours 22:00-24:00", /^--quiet-hours must be like/],
     [

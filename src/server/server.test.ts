@@ -356,6 +356,16 @@ test("memories are written to a file, and residents start with them again", asyn
   );
 });
 
+test("a dump that could not be written, or would replace the souls, is refused at the start", async () => {
+  expect(await refusalOf("--port 0 --plaza-tcp off --dump /nowhere/m.jsonl")).toBe(
+    "memories cannot be written to /nowhere/m.jsonl (ENOENT)",
+  );
+  const file = join(page.folder, "souls-and-dump");
+  expect(await refusalOf(`--port 0 --plaza-tcp off --souls ${file} --dump ${file}`)).toBe(
+    `${file} contains the souls of the residents: choose another file with --dump`,
+  );
+});
+
 test("a port that is in use is refused with the option to change", async () => {
   const occupant = createServer();
   const port = await listen(occupant);

@@ -14,6 +14,7 @@ import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Clock, Log, Plaza, Ports, Random } from "../nara/base/ports.ts";
 import { encodeBase64 } from "../nara/codec/base64.ts";
 import type { Identity } from "../nara/identity/identity.ts";
+import { isQuiet } from "../nara/identity/manners.ts";
 import type { MemoryProfile } from "../nara/identity/memory-mode.ts";
 import { createBrokerBus } from "./bus/broker-bus.ts";
 import type { Bus } from "./bus/bus.ts";
@@ -49,6 +50,7 @@ import { createEmbeddedNaras } from "./residents/embedded-naras.ts";
 import { createHeapGuard, watchHeap } from "./residents/heap-guard.ts";
 import { createLineFile } from "./residents/line-file.ts";
 import { createMemories } from "./residents/memories.ts";
+import { minuteOfDay } from "./residents/node-host.ts";
 import { sendReportsOfEarlierNaras } from "./residents/old-reports.ts";
 import { withOutageLog } from "./residents/outage-log.ts";
 import { type ChosenResidents, chooseResidents } from "./residents/resident-souls.ts";
@@ -150,9 +152,10 @@ async function startWith(
     options,
     log: parts.log,
     expected: identities.length,
+    soulsFile,
   });
-  const readable = await memories.checkFile();
-  if (!readable.ok) return readable;
+  const usable = await memories.checkFiles();
+  if (!usable.ok) return usable;
   const certificate = openCertificate(options);
   if (!certificate.ok) return certificate;
   const metrics = createMetrics();
@@ -293,7 +296,8 @@ async function startWith(
           uptimes,
           createVisitorUptimes({ ...fileParts, file: `${soulsFile}.visits` }),
         ];
-  const welcome = createWelcome({ clock, random });
+  const areResidentsQuiet = (): boolean => isQuiet(options.residentSettings.manners, minuteOfDay());
+  const welcome = createWelcome({ clock, random, isQuiet: areResidentsQuiet });
   const residents = startResidents({
     identities,
     clock,
@@ -323,6 +327,7 @@ async function startWith(
           clock,
           random,
           residents: residents.joined,
+          isQuiet: areResidentsQuiet,
           arrivedAtMs: welcome.arrivedAtMs,
           nextTopic: welcome.nextTopic,
         })

@@ -21,7 +21,7 @@ import { jokeTexts } from "../../src/ui/texts/en/jokes.ts";
 import { jokes as spanishJokes } from "../../src/ui/texts/es/jokes.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 
-function openServer(names = ["ana", "bob", "cleo"]) {
+function openServer(names = ["ana", "bob", "cleo"], isQuiet = () => false) {
   const network = createNetwork({ meshLatencyMs: 5, crypto: createSimulatedCrypto() });
   const { clock } = network;
   let joined = 0;
@@ -47,11 +47,12 @@ function openServer(names = ["ana", "bob", "cleo"]) {
     answerPostcard: noting("stamp", nara.answerPostcard),
   }));
   /** It welcomes nobody until a test adds the residents. */
-  const welcome = createWelcome({ clock, random: createSeededRandom(2) });
+  const welcome = createWelcome({ clock, random: createSeededRandom(2), isQuiet });
   const stop = startDailyLife({
     clock,
     random: createSeededRandom(1),
     residents: () => watched,
+    isQuiet,
     arrivedAtMs: welcome.arrivedAtMs,
     nextTopic: welcome.nextTopic,
   });
@@ -66,6 +67,17 @@ test("residents do nothing without a visitor, during its welcome, and after it h
   void visitor.stop();
   await clock.pass({ minutes: 5 });
   expect(done).toEqual([]);
+});
+
+test("residents do nothing in their quiet hours, and go on afterwards", async () => {
+  let isQuiet = true;
+  const { clock, join, done } = openServer(undefined, () => isQuiet);
+  join("vera");
+  await clock.pass({ minutes: 3 });
+  expect(done).toEqual([]);
+  isQuiet = false;
+  await clock.pass({ minutes: 1 });
+  expect(done).not.toEqual([]);
 });
 
 test("residents wave, tease, play, write and stamp, three times of seven with the visitor", async () => {

@@ -34,6 +34,8 @@ export interface DailyLifeParts {
   readonly clock: Pick<Clock, "after" | "nowNs">;
   readonly random: Pick<Random, "fraction">;
   residents(): readonly LivingResident[];
+  /** Whether the residents have their quiet hours now. */
+  isQuiet(): boolean;
   /** When a nara last came, or its owner came back without a hey_there, in Unix milliseconds. */
   arrivedAtMs(name: string): number;
   /** The topic of the next tease. It is shared with the welcome, so that jokes are not repeated. */
@@ -98,7 +100,7 @@ export function startDailyLife(parts: DailyLifeParts): Cancel {
 
   const takeTurn = async (): Promise<void> => {
     const [actor, ...others] = shuffled(residents(), random);
-    if (actor === undefined) return;
+    if (actor === undefined || parts.isQuiet()) return;
     const witnesses = shuffled(visitorsOf(actor), random)
       .filter(({ hereMs }) => hereMs >= welcomeMs)
       .sort((one, other) => Number(isWatched(other)) - Number(isWatched(one)))

@@ -87,12 +87,12 @@ test("a resident gets the memories of a file, and invalid lines are logged", asy
 
 test("a missing file is refused by name before the server starts", async () => {
   const missing = join(folder, "none.jsonl");
-  expect(await memoriesOf({ memories: missing }).checkFile()).toEqual({
+  expect(await memoriesOf({ memories: missing }).checkFiles()).toEqual({
     ok: false,
     refusal: `memories file ${missing} cannot be read (ENOENT)`,
   });
-  expect((await memoriesOf({ memories: fileWith("") }).checkFile()).ok).toBe(true);
-  expect((await memoriesOf({}).checkFile()).ok).toBe(true);
+  expect((await memoriesOf({ memories: fileWith("") }).checkFiles()).ok).toBe(true);
+  expect((await memoriesOf({}).checkFiles()).ok).toBe(true);
 });
 
 test("a file is not overwritten before all residents have their memories", async () => {

@@ -1,6 +1,7 @@
 /** Reads the residents' memories from a file at the start, and writes them to a file. */
 import { createReadStream } from "node:fs";
 import { access, constants } from "node:fs/promises";
+import { dirname, resolve } from "node:path";
 import { dumpLines } from "../../nara/backup/dump.ts";
 import {
   type MemoryOwner,
@@ -20,11 +21,13 @@ export interface MemoriesParts {
   readonly log: Log;
   /** How many residents will read the file. */
   readonly expected: number;
+  /** The file with the souls of the residents; undefined if there is none. */
+  readonly soulsFile?: string | undefined;
 }
 
 export interface Memories {
-  /** Refuses if the options name a memories file that cannot be read. */
-  checkFile(): Promise<Outcome<void>>;
+  /** Refuses if the options name a memories file that cannot be read, or a dump that cannot be written. */
+  checkFiles(): Promise<Outcome<void>>;
   /** Gives a resident the memories in the file. Logs the result. Never rejects. */
   bringBack(name: string, resident: Pick<MemoryOwner, "remember">): Promise<void>;
   /**
@@ -35,7 +38,7 @@ export interface Memories {
   write(residents: readonly Pick<MemoryOwner, "memories">[]): Promise<void>;
 }
 
-export function createMemories({ options, log, expected }: MemoriesParts): Memories {
+export function createMemories({ options, log, expected, soulsFile }: MemoriesParts): Memories {
   const { memories: source, dump: target } = options;
   let notRestored = source === undefined ? 0 : expected;
   let writing = Promise.resolve();
@@ -73,13 +76,13 @@ export function createMemories({ options, log, expected }: MemoriesParts): Memor
   };
 
   return {
-    async checkFile() {
+    async checkFiles() {
       try {
         if (source !== undefined) await access(source, constants.R_OK);
-        return accept(undefined);
       } catch (error) {
         return refuse(`memories file ${source} cannot be read${codeOf(error)}`);
       }
+      return target === undefined ? accept(undefined) : checkDumpFile(target, soulsFile);
     },
     async bringBack(name, resident) {
       if (source !== undefined) await bringFileBack(source, name, resident);
@@ -89,6 +92,18 @@ export function createMemories({ options, log, expected }: MemoriesParts): Memor
       return writing;
     },
   };
+}
+
+/** The dump is written when the server stops. Then it would be too late to choose another file. */
+async function checkDumpFile(file: string, soulsFile: string | undefined): Promise<Outcome<void>> {
+  if (soulsFile !== undefined && resolve(file) === resolve(soulsFile))
+    return refuse(`${file} contains the souls of the residents: choose another file with --dump`);
+  try {
+    await access(dirname(file), constants.W_OK);
+    return accept(undefined);
+  } catch (error) {
+    return refuse(`memories cannot be written to ${file}${codeOf(error)}`);
+  }
 }
 
 /**

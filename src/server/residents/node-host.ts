@@ -20,11 +20,14 @@ export function createNodeHost(): HostInfo {
       browser: false,
       phone: false,
     },
-    minuteOfDay() {
-      const now = new Date();
-      return now.getHours() * 60 + now.getMinutes();
-    },
+    minuteOfDay,
   };
+}
+
+/** In the time zone of this machine. */
+export function minuteOfDay(): number {
+  const now = new Date();
+  return now.getHours() * 60 + now.getMinutes();
 }
 
 /** Measures at most once a second, because every resident asks several times a second. */

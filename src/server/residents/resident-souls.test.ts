@@ -1,5 +1,13 @@
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -78,6 +86,15 @@ async function choose(
 }
 
 const byDefault = { souls: undefined, residents: 7 };
+
+test("the operator is warned if other users can read the souls", async () => {
+  const file = join(newFolder(), "souls");
+  (await choose(byDefault, file)).release();
+  chmodSync(file, 0o644);
+  expect((await choose(byDefault, file)).warnings).toEqual([
+    `other users can read the souls in ${file}. Protect them with: chmod 600 ${file}`,
+  ]);
+});
 
 test("after a restart the server has the same residents, and only its owner can read their souls", async () => {
   const file = join(newFolder(), "state", "souls");

@@ -6,7 +6,7 @@ import { type Identity, mintIdentity } from "../../nara/identity/identity.ts";
 import { candidatesPerResident, defaultResidents } from "../limits.ts";
 import type { Options } from "../options.ts";
 import { lockFile } from "./process-lock.ts";
-import { addToSoulsFile, readSoulsFile } from "./souls-file.ts";
+import { addToSoulsFile, isReadableByOthers, readSoulsFile } from "./souls-file.ts";
 
 export interface ResidentSoulsParts {
   readonly options: Pick<Options, "souls" | "residents">;
@@ -89,6 +89,8 @@ function residentsFromFile(
 ): Outcome<Omit<ChosenResidents, "release">> {
   const read = readSoulsFile(file);
   if (!read.ok) return read;
+  if (isReadableByOthers(file))
+    warn(`other users can read the souls in ${file}. Protect them with: chmod 600 ${file}`);
   const known = read.value;
   const count = wanted ?? (known.length || defaultResidents);
   const missing = mintResidents(Math.max(0, count - known.length), random, known);

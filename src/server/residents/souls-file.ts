@@ -1,5 +1,6 @@
 /** Reads and writes files with the souls of residents: one `soul` or `name soul` in each line. */
-import { appendFileSync, existsSync, mkdirSync, readFileSync } from "node:fs";
+import { appendFileSync, existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
+import { platform } from "node:os";
 import { dirname } from "node:path";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { type Identity, identityNamed } from "../../nara/identity/identity.ts";
@@ -38,6 +39,10 @@ export function readSoulsFile(file: string): Outcome<readonly Identity[]> {
   }
   return accept(residents);
 }
+
+/** Whether the file exists, and other users of this machine can read it. Windows has no such modes. */
+export const isReadableByOthers = (file: string): boolean =>
+  platform() !== "win32" && ((statSync(file, { throwIfNoEntry: false })?.mode ?? 0) & 0o044) !== 0;
 
 /** Adds souls at the end. A new file, and a new folder for it, can be read only by their owner. */
 export function addToSoulsFile(file: string, residents: readonly Identity[]): Outcome<void> {

@@ -9,12 +9,12 @@ import { createWelcome, type WelcomingResident } from "./welcome.ts";
 
 const proven = { tier: "proven", vouchers: [], forgotten: undefined } as const;
 
-function openServer() {
+function openServer(isQuiet = () => false) {
   const clock = createVirtualClock();
   const done: string[] = [];
   const quips: number[] = [];
   const left = new Set<string>();
-  const welcome = createWelcome({ clock, random: createSeededRandom(1) });
+  const welcome = createWelcome({ clock, random: createSeededRandom(1), isQuiet });
   const known: SyncEvent[] = [];
   const listeners: Parameters<WelcomingResident["runtime"]["ledger"]["onAdd"]>[0][] = [];
   for (const name of ["alice", "bob", "erin"]) {
@@ -59,6 +59,13 @@ function openServer() {
   };
   return { clock, done, arrive, left, quips, stop: welcome.stop, nextTopic: welcome.nextTopic };
 }
+
+test("in quiet hours nobody is welcomed", async () => {
+  const { clock, done, arrive } = openServer(() => true);
+  arrive("carol");
+  await clock.advance(60_000);
+  expect(done).toEqual([]);
+});
 
 test("a newcomer is teased once, gets one postcard and one wave, and plays once", async () => {
   const { clock, done, arrive } = openServer();

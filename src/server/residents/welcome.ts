@@ -28,6 +28,8 @@ export interface WelcomingResident
 export interface WelcomeParts {
   readonly clock: Pick<Clock, "after" | "nowNs" | "monotonicMs">;
   readonly random: Pick<Random, "fraction">;
+  /** Whether the residents have their quiet hours now. */
+  isQuiet(): boolean;
 }
 
 export interface Welcomer {
@@ -98,7 +100,7 @@ const greetingsAfterReturn: readonly [GreetingText, ...GreetingText[]] = [
   (name) => `welcome back, ${name}! the moths were very bored`,
 ];
 
-export function createWelcome({ clock, random }: WelcomeParts): Welcomer {
+export function createWelcome({ clock, random, isQuiet }: WelcomeParts): Welcomer {
   const residents: WelcomingResident[] = [];
   const welcomedAtNs = new Map<string, bigint>();
   const lastReturns = new Map<string, Script>();
@@ -134,7 +136,7 @@ export function createWelcome({ clock, random }: WelcomeParts): Welcomer {
       later(afterMs[kind], () => {
         const visitor = resident?.neighbour(name);
         if (resident === undefined || visitor === undefined || !isOnline(visitor)) return;
-        if (isWithinRate(kind, perMinute[kind])) void act(resident);
+        if (!isQuiet() && isWithinRate(kind, perMinute[kind])) void act(resident);
       });
     // A resident that has just teased the visitor by itself may not do so again.
     plan("tease", teaser, async (first) => {
