@@ -151,6 +151,15 @@ test("a nara that cannot be reached is skipped, and the postcard comes home", as
   expect(hops?.toSorted()).toEqual(["alice", "bob", "dave", "erin"]);
 });
 
+test("a postcard goes home if three carriers in a row refuse it", async () => {
+  const { network, of, addressOf } = await startNaras(...names);
+  for (const name of ["carol", "dave", "erin"]) network.mesh.cut(addressOf(name));
+  for (const name of ["carol", "dave", "erin"]) of("alice").runtime.mesh.peers.forget(name);
+  expect((await sendPostcard(network, of("alice"), "hello")).ok).toBe(true);
+  const hops = of("alice").view().postcards.home.at(0)?.hops;
+  expect(hops?.map(({ nara }) => nara)).toEqual(["bob", "alice"]);
+});
+
 test("a postcard with a forged hop is refused and not remembered", async () => {
   const scene = await startNaras("alice", "bob", "carol");
   const card = newPostcard("alice", "hello", 1n);

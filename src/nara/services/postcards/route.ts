@@ -64,7 +64,7 @@ export interface NotTaken {
 }
 
 /**
- * Number of naras that are tried. The nara that sent the postcard waits 5 s at most (§1, Client).
+ * Number of naras that are tried before the originator. The nara that sent the postcard waits 5 s at most (§1, Client).
  */
 const maxTries = 3;
 
@@ -82,7 +82,7 @@ export async function sendToFirstTaker(
   send: (name: string) => Promise<Outcome<void, NotTaken>>,
 ): Promise<Outcome<string, { readonly name: string; readonly why: string }>> {
   let first: { name: string; why: string } | undefined;
-  for (const name of names.slice(0, maxTries)) {
+  for (const name of names) {
     const sent = await send(name);
     if (sent.ok) return accept(name);
     first ??= { name, why: sent.refusal.why };
