@@ -44,7 +44,7 @@ export const waitText = (
   if (afterCheckpoint > 0) return texts.nextVoteIn(afterCheckpoint);
   // The page does not know whether the neighbours have reported the start already.
   const afterStart = minutesUntil(lastStartAtMs + maxWaitForFirstReportMs);
-  return afterStart > 0 ? texts.firstVoteWithin(afterStart) : "";
+  return afterStart > 0 && chain.length === 0 ? texts.firstVoteWithin(afterStart) : "";
 };
 
 /** A vote without a start time does not count, even if the proposal has none either. */
