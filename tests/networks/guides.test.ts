@@ -1,6 +1,7 @@
 /** Newcomers learn from their guides whom they can believe (docs/decisions/standing.md). */
 
 import { expect, test } from "vitest";
+import { createListeners } from "../../src/nara/base/listeners.ts";
 import type { Guide } from "../../src/nara/base/mesh-transport.ts";
 import { standingAnswer, standingEndpoint } from "../../src/nara/mesh/endpoints/standing.ts";
 import { jsonAnswer } from "../../src/nara/mesh/wire/answers.ts";
@@ -175,4 +176,31 @@ test("a guide reports a key under its main name, also if another name of it gree
     "bob",
     "judy",
   ]);
+});
+
+test("a guide in its first minute gives standing to the naras that it has met", async () => {
+  const { clock, join } = createNetwork({ crypto: createSimulatedCrypto() });
+  const alice = join("alice", { meshIp: "100.64.0.1" });
+  join("bob", { meshIp: "100.64.0.2" });
+  const judy = join("judy", { meshIp: "100.64.1.1", guides: [guideOf(alice)] });
+  await clock.pass({ seconds: 15 });
+  expect(judy.runtime.standing.has("bob")).toBe(true);
+});
+
+test("a nara asks its guides soon after its tunnel has returned, because they may have restarted", async () => {
+  const { clock, join, mesh } = createNetwork({ crypto: createSimulatedCrypto() });
+  const alice = join("alice", { meshIp: "100.64.0.1" });
+  const changes = createListeners<void>();
+  join("judy", {
+    meshIp: "100.64.1.1",
+    guides: [guideOf(alice)],
+    wrapMesh: (transport) => ({ ...transport, onChange: changes.add }),
+  });
+  const countQuestions = (): number =>
+    mesh.traffic.filter(({ request }) => request.target === "/standing").length;
+  await clock.pass({ minutes: 20 });
+  const before = countQuestions();
+  changes.notify();
+  await clock.pass({ minutes: 2 });
+  expect(countQuestions() - before).toBe(3);
 });

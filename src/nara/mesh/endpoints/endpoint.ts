@@ -95,7 +95,7 @@ export interface EndpointParts {
     Keyring,
     "confirm" | "idOf" | "keyOf" | "keyOfMainName" | "keyOfId" | "nameOfId" | "ownersOfId"
   >;
-  readonly standing: Pick<Standing, "acquaintanceWithKey" | "ownKeys">;
+  readonly standing: Pick<Standing, "acquaintanceWithKey" | "ownKeys" | "trustsEverybody">;
   readonly ledger: Pick<
     Ledger,
     | "ofKind"

@@ -112,7 +112,8 @@ function guideEntries({
       publicKey,
       isIdPinned: keyring.keyOfId(id) === publicKey,
       life: lives.get(publicKey),
-      hasStanding: ownKeys.has(publicKey),
+      // A neighbour is among the own keys only after the next full minute.
+      hasStanding: ownKeys.has(publicKey) || standing.trustsEverybody(),
       ...standing.acquaintanceWithKey(publicKey),
     };
   });

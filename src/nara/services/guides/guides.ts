@@ -5,6 +5,7 @@
  */
 import type { Guide } from "../../base/mesh-transport.ts";
 import { accept } from "../../base/outcome.ts";
+import type { Cancel } from "../../base/ports.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import { type Service, service } from "../../runtime/service.ts";
 
@@ -46,7 +47,6 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
       standing.setGuides(guides().map(({ publicKey }) => publicKey));
     };
     adoptGuides();
-    const stopListening = mesh.onChange(adoptGuides);
 
     const ask = async (guide: Guide): Promise<void> => {
       await find(guide);
@@ -65,10 +65,19 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
       }
     };
 
-    const askAll = (untilNextMs: number): void => {
-      for (const guide of guides()) void ask(guide);
-      nara.after(untilNextMs, () => askAll(Math.min(2 * untilNextMs, pauseMs.longest)));
+    let cancelQuestion: Cancel | undefined;
+    const askAfter = (delayMs = firstQuestionMs, nextMs = pauseMs.first): void => {
+      cancelQuestion?.();
+      cancelQuestion = nara.after(delayMs, () => {
+        for (const guide of guides()) void ask(guide);
+        askAfter(nextMs, Math.min(2 * nextMs, pauseMs.longest));
+      });
     };
+    const stopListening = mesh.onChange(() => {
+      adoptGuides();
+      // If the tunnel was closed, the guides may have restarted.
+      if (cancelQuestion !== undefined) askAfter();
+    });
 
     const countMinute = (): void =>
       standing.minutePassed(
@@ -81,7 +90,7 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
     return {
       start() {
         nara.every(() => minuteMs, countMinute);
-        nara.after(firstQuestionMs, () => askAll(pauseMs.first));
+        askAfter();
         return accept(undefined);
       },
       stop: stopListening,
