@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
-import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
+import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { latestCheckpointOf } from "../../src/nara/ledger/queries.ts";
 import {
@@ -71,7 +71,7 @@ async function createScene() {
   };
   const countLatestIds = (): number =>
     new Set(residents.map(({ runtime }) => latestCheckpointOf(runtime.ledger, "alice")?.id)).size;
-  return { voteWithCopiesFor, countLatestIds };
+  return { clock, broker, alice, heardSince, voteWithCopiesFor, countLatestIds };
 }
 
 test("copies of a checkpoint with different ids do not prevent the next one", async () => {
@@ -87,4 +87,18 @@ test("a checkpoint from the first round does not keep its receivers from voting 
   await voteWithCopiesFor(["bob", "carol", "dave"]);
   await voteWithCopiesFor(["bob", "carol", "dave"]);
   expect(countLatestIds()).toBe(1);
+});
+
+test("a copy of a proposal with another round gets no second vote", async () => {
+  const { clock, broker, alice, heardSince } = await createScene();
+  const start = broker.traffic.length;
+  expect(alice.checkpoints.ask().ok).toBe(true);
+  await clock.pass({ ms: 10 });
+  for (const { topic, payload } of broker.traffic.slice(start)) {
+    if (topic !== proposal.plaza?.filter) continue;
+    broker.inject(topic, utf8(fromUtf8(payload).replace('"round":1', '"round":2')));
+  }
+  await clock.pass({ seconds: 5 });
+  expect(heardSince(start, proposal)).toHaveLength(2);
+  expect(heardSince(start, vote).filter(({ attester }) => attester === "bob")).toHaveLength(1);
 });

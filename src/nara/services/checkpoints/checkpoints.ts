@@ -340,9 +340,9 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
       const isTooSoon =
         latest && request.as_of_time - latest.payload.as_of_time < minCheckpointIntervalS;
       // Somebody may have built the latest checkpoint from the first round, to keep this nara from voting again.
-      const mustVote = isSecondRound && nara.standing.isGuide(request.subject);
+      const mayVoteAgain = isSecondRound && nara.standing.isGuide(request.subject);
       if (
-        (isTooSoon && !mustVote) ||
+        (isTooSoon && !mayVoteAgain) ||
         !isWithinRate(standingGroupOf(nara.standing, [request.subject]), votesPerMinuteOfGroup)
       ) {
         nara.countDrop("rate_limited");

@@ -140,8 +140,9 @@ const envelopeOf = <Payload extends Attestation & { readonly round: bigint }>(
   name: string,
   type: GoType<Payload>,
 ): Envelope<Payload> => {
+  // Anybody can change the round. Such a copy of a proposal must not get a second vote. A copy of a vote must not hide the original.
   const idOf = (payload: Payload): string =>
-    hashId(`${name}:${payload.round}:${signedText(payload)}`);
+    hashId(`${"approved" in payload ? payload.round : name}:${signedText(payload)}`);
   return {
     name,
     id: ({ payload }) => idOf(payload),
