@@ -197,7 +197,10 @@ test("a nara whose neighbours have all left is neither the oldest nor the younge
   const page = join("page", { meshIp: "10.0.1.1" });
   await clock.pass({ minutes: 9 });
   expect(page.view().me.flair).toContain(youngest);
-  for (const other of others) void other.stop();
+  for (const other of others.slice(1)) void other.stop();
+  await clock.pass({ seconds: 10 });
+  expect(page.view().me.flair).toContain(youngest);
+  void others[0]?.stop();
   await clock.pass({ seconds: 10 });
   expect(page.view().me.flair).not.toMatch(new RegExp(`${oldest}|${youngest}`, "u"));
 });

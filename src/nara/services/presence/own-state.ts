@@ -133,13 +133,13 @@ export function createOwnState(parts: OwnStateParts): OwnState {
    * say which of them is the oldest.
    */
   const comparedSelf = (peers: readonly Neighbour[]): LifeRecord => {
-    const canCompare = peers.every(({ life }) => life.startTimeS > 0);
+    const canCompare = peers.every(({ life }) => life.online !== "ONLINE" || life.startTimeS > 0);
     return canCompare ? self : { ...self, startTimeS: 0 };
   };
   const flair = (): string => {
     const barrioFor = barrios.current();
-    // Otherwise a nara whose neighbours have all left would be both the oldest and the youngest.
-    const peers = neighbourhood.all().filter(isOnline);
+    // A nara whose neighbours have all left would be both the oldest and the youngest.
+    const peers = neighbourhood.all().some(isOnline) ? neighbourhood.all() : [];
     return flairOf({
       name: identity.name,
       bondValid: identity.bondValid,
