@@ -1,7 +1,8 @@
 /** Reads the residents' memories from a file at the start, and writes them to a file. */
-import { createReadStream } from "node:fs";
+import { createReadStream, existsSync } from "node:fs";
 import { access, constants } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
+import { text as readText } from "node:stream/consumers";
 import { dumpLines } from "../../nara/backup/dump.ts";
 import {
   type MemoryOwner,
@@ -100,10 +101,17 @@ async function checkDumpFile(file: string, soulsFile: string | undefined): Promi
     return refuse(`${file} contains the souls of the residents: choose another file with --dump`);
   try {
     await access(dirname(file), constants.W_OK);
-    return accept(undefined);
+    if (!existsSync(file) || (await isDump(file))) return accept(undefined);
+    return refuse(`${file} exists and contains no events: choose another file with --dump`);
   } catch (error) {
     return refuse(`memories cannot be written to ${file}${codeOf(error)}`);
   }
+}
+
+/** A dump is empty, or begins with an event. @throws if the file cannot be read, or is a folder */
+async function isDump(file: string): Promise<boolean> {
+  const start = await readText(createReadStream(file, { end: 99 }));
+  return /^\s*(\{|$)/.test(start);
 }
 
 /**

@@ -8,17 +8,21 @@ export interface ProcessLock {
   release(): void;
 }
 
+/** Systems cut longer paths of sockets. macOS has the lowest limit, 104 bytes. */
+const maxSocketPathBytes = 100;
+
 /**
  * The holder of the lock listens on a local socket. A socket on which nobody listens was left by a
  * crashed process, and is replaced.
  *
- * @param file the file to protect. The socket is beside it, so the path must be short (100 bytes).
+ * @param file the file to protect. The socket is beside it.
  * @returns undefined if another process holds the lock. If the folder allows no socket, for example
- *   because it cannot be written, the lock protects nothing.
+ *   because it cannot be written or its path is too long, the lock protects nothing.
  */
 export async function lockFile(file: string): Promise<ProcessLock | undefined> {
   const isWindows = process.platform === "win32";
   const socket = isWindows ? join("\\\\?\\pipe", resolve(file)) : `${file}.lock`;
+  if (!isWindows && Buffer.byteLength(socket) > maxSocketPathBytes) return { release() {} };
   try {
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
     return await listenAt(socket);

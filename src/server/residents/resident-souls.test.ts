@@ -87,6 +87,22 @@ async function choose(
 
 const byDefault = { souls: undefined, residents: 7 };
 
+test("a second server gets new souls also if the operator has named the file", async () => {
+  const named = { souls: join(newFolder(), "souls"), residents: undefined };
+  const first = await choose(named);
+  const second = await choose(named);
+  expect(second.names).not.toEqual(first.names);
+  expect(second.warnings).toEqual([
+    `another server uses ${named.souls}, so the residents of this one have new souls`,
+  ]);
+});
+
+test("a file with a path that is too long for a lock is used without one", async () => {
+  const named = { souls: join(newFolder(), "x".repeat(120), "souls"), residents: undefined };
+  const first = await choose(named);
+  expect((await choose(named)).names).toEqual(first.names);
+});
+
 test("the operator is warned if other users can read the souls", async () => {
   const file = join(newFolder(), "souls");
   (await choose(byDefault, file)).release();
@@ -116,9 +132,9 @@ test("more residents get new souls, which are added to the file", async () => {
   const five = await choose({ souls: undefined, residents: 5 }, file);
   expect(five.names.slice(0, 2)).toEqual(two.names);
   five.release();
-  expect((await choose({ souls: undefined, residents: 3 }, file)).names).toEqual(
-    five.names.slice(0, 3),
-  );
+  const three = await choose({ souls: undefined, residents: 3 }, file);
+  expect(three.names).toEqual(five.names.slice(0, 3));
+  three.release();
   expect((await choose({ souls: file, residents: undefined })).names).toEqual(five.names);
 });
 
@@ -170,6 +186,7 @@ test("a souls file that the operator names is created if it does not exist", asy
   const first = await choose({ souls: file, residents: undefined });
   expect(first.names).toHaveLength(7);
   expect(first.warnings).toEqual([`${file} did not exist. It was created with new souls`]);
+  first.release();
   const second = await choose({ souls: file, residents: undefined });
   expect(second.names).toEqual(first.names);
   expect(second.warnings).toEqual([]);

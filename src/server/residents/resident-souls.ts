@@ -28,7 +28,7 @@ export interface ChosenResidents {
    * next start would take them for old souls, whose start time the server does not know.
    */
   storeNewSouls(): void;
-  /** Lets another server use the default file. Call this when the residents have stopped. */
+  /** Lets another server use the file. Call this when the residents have stopped. */
   release(): void;
 }
 
@@ -50,27 +50,27 @@ export async function chooseResidents(
       release,
     });
 
-  if (typeof options.souls === "string") {
-    const isMissing = !existsSync(options.souls);
-    const residents = residentsFromFile(options.souls, options.residents, random, warn);
-    if (!residents.ok) return residents;
-    const file = options.souls;
-    const storeNewSouls = (): void => {
-      residents.value.storeNewSouls();
-      if (isMissing && existsSync(file))
-        warn(`${file} did not exist. It was created with new souls`);
-    };
-    return accept({ ...residents.value, storeNewSouls, release() {} });
-  }
-  if (options.souls === false || defaultFile === undefined || wanted === 0) return newSouls();
-  const lock = await lockFile(defaultFile);
+  const isNamed = options.souls !== undefined;
+  const file = options.souls ?? (wanted === 0 ? undefined : defaultFile);
+  if (!file) return newSouls();
+  const lock = await lockFile(file);
   if (lock === undefined) {
-    warn(`another server uses ${defaultFile}, so the residents of this one have new souls`);
+    warn(`another server uses ${file}, so the residents of this one have new souls`);
     return newSouls();
   }
-  const residents = residentsFromFile(defaultFile, wanted, random, warn);
+  const mayBeMistyped = isNamed && !existsSync(file);
+  const residents = residentsFromFile(file, isNamed ? options.residents : wanted, random, warn);
   if (residents.ok) {
-    return accept({ ...residents.value, release: lock.release });
+    const storeNewSouls = (): void => {
+      residents.value.storeNewSouls();
+      if (mayBeMistyped && existsSync(file))
+        warn(`${file} did not exist. It was created with new souls`);
+    };
+    return accept({ ...residents.value, storeNewSouls, release: lock.release });
+  }
+  if (isNamed) {
+    lock.release();
+    return residents;
   }
   warn(`${residents.refusal}, so the residents have new souls`);
   return newSouls(lock.release);
