@@ -44,7 +44,7 @@ export function createRecall(parts: RecallParts): Recall {
   };
 }
 
-/** Nothing is lost if a newer or better proven event says the same. */
+/** The opposite of `LossReason`. */
 const isReplaced = (reason: string): boolean =>
   reason === "ping_retention" || reason === "replaced";
 

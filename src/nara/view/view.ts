@@ -206,8 +206,11 @@ export interface MemoryOfKind {
   readonly kind: EventKindName;
   readonly held: number;
   /** Reasons with a count of 0 are missing. */
-  readonly forgotten: { readonly [Reason in ForgetReason]?: number };
+  readonly forgotten: { readonly [Reason in LossReason]?: number };
 }
+
+/** Nothing is lost if a newer or better proven event says the same. */
+export type LossReason = Exclude<ForgetReason, "ping_retention" | "replaced">;
 
 /** A search in the memory. */
 export interface MemoryQuery {

@@ -1,7 +1,6 @@
 /** How many events of each kind are kept and forgotten, and why. */
 import { For, Show } from "solid-js";
-import type { ForgetReason } from "../../nara/ledger/ledger-types.ts";
-import type { MemoryOfKind } from "../../nara/view/view.ts";
+import type { LossReason, MemoryOfKind } from "../../nara/view/view.ts";
 import { forgottenEvents, sumOf } from "../forgotten-counts.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { commonTexts } from "../texts/en/common.ts";
@@ -48,7 +47,7 @@ const Row = (props: { readonly kind: MemoryOfKind }) => {
     <tr>
       <th scope="row">
         {texts.kind(props.kind.kind)}
-        <For each={Object.keys(texts.forgotten.reasons) as ForgetReason[]}>
+        <For each={Object.keys(texts.forgotten.reasons) as LossReason[]}>
           {(reason) => (
             <Show when={props.kind.forgotten[reason]}>
               {(count) => (

@@ -153,9 +153,9 @@ export const sampleMemory = (count: number): MemoryView => ({
     { kind: "checkpoint", held: count * 10, forgotten: {} },
     { kind: "hey-there", held: count * 90, forgotten: { capacity: 12 } },
     { kind: "observation", held: count * 500, forgotten: { compaction: 731 } },
-    { kind: "ping", held: count * 300, forgotten: { ping_retention: 4210, capacity: 3310 } },
+    { kind: "ping", held: count * 300, forgotten: { capacity: 3310 } },
     { kind: "seen", held: count * 200, forgotten: { capacity: 890 } },
-    { kind: "social", held: count * 400, forgotten: { removed: 3, replaced: 5 } },
+    { kind: "social", held: count * 400, forgotten: { removed: 3 } },
   ],
 });
 

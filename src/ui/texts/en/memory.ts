@@ -43,10 +43,8 @@ export const memoryTexts = {
     forgottenColumn: "Forgotten",
     reasons: {
       capacity: "there was no more room",
-      ping_retention: "a newer ping said the same",
       compaction: "the same nara reported enough about it",
       removed: "its nara was forgotten",
-      replaced: "a better proven copy arrived",
     },
   },
   file: {

@@ -42,10 +42,8 @@ export const memory: typeof memoryTexts = {
     forgottenColumn: "Olvidados",
     reasons: {
       capacity: "no quedaba espacio",
-      ping_retention: "un ping más reciente decía lo mismo",
       compaction: "el mismo nara ya había contado bastante sobre eso",
       removed: "su nara fue olvidado",
-      replaced: "llegó una copia mejor probada",
     },
   },
   file: {
