@@ -52,7 +52,7 @@ test("within ten minutes the residents of a new server know who is here, for how
         expect(Math.abs(start_time - startS)).toBeLessThan(toleranceS);
         expect(Math.abs(total_uptime - (as_of_time - startS))).toBeLessThan(toleranceS);
       }
-    }).toPass({ timeout: 10 * minuteMs, intervals: [15_000] });
+    }).toPass({ timeout: startS * 1000 + 10 * minuteMs - Date.now(), intervals: [15_000] });
   } finally {
     await server.stop();
   }

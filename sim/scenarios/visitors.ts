@@ -85,7 +85,11 @@ const visitsAllDay = ({ isAttacked }: { readonly isAttacked: boolean }): Scenari
     expect(believedOnline.size === 0, `nobody who left is ONLINE: ${list(believedOnline)}`);
     expect(believedMissing.size === 0, `nobody who said chau is MISSING: ${list(believedMissing)}`);
 
-    const newcomers = pages.filter(canReturn).slice(0, newcomerCount);
+    // A newcomer with guides does not trust everybody at first.
+    const newcomers = [
+      ...pages.filter(canReturn).slice(0, newcomerCount),
+      ...world.addNaras(1, { canBeCalled: true, memory: "short", guides: residents }),
+    ];
     await world.startNaras(newcomers, { minutes: 1 });
     await world.pass({ minutes: 6 });
     for (const newcomer of newcomers) {
