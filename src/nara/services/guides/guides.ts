@@ -65,18 +65,19 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
       }
     };
 
+    /** Undefined until this nara has started. */
     let cancelQuestion: Cancel | undefined;
-    const askAfter = (delayMs = firstQuestionMs, nextMs = pauseMs.first): void => {
+    const scheduleQuestions = (delayMs = firstQuestionMs, nextMs = pauseMs.first): void => {
       cancelQuestion?.();
       cancelQuestion = nara.after(delayMs, () => {
         for (const guide of guides()) void ask(guide);
-        askAfter(nextMs, Math.min(2 * nextMs, pauseMs.longest));
+        scheduleQuestions(nextMs, Math.min(2 * nextMs, pauseMs.longest));
       });
     };
     const stopListening = mesh.onChange(() => {
       adoptGuides();
       // If the tunnel was closed, the guides may have restarted.
-      if (cancelQuestion !== undefined) askAfter();
+      if (cancelQuestion !== undefined) scheduleQuestions();
     });
 
     const countMinute = (): void =>
@@ -90,7 +91,7 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
     return {
       start() {
         nara.every(() => minuteMs, countMinute);
-        askAfter();
+        scheduleQuestions();
         return accept(undefined);
       },
       stop: stopListening,

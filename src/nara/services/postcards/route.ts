@@ -40,9 +40,9 @@ export function rankNextCarriers(
   for (const { name, clout, place } of isFull ? [] : online) {
     if (name === me.name || name === card.originator || visited.has(name)) continue;
     const carrier = { name, clout: nearClout(clout, me.place, place) };
-    const worst = best[maxTries - 1];
+    const worst = best[maxCarriers - 1];
     if (worst === undefined || bestFirst(carrier, worst) < 0)
-      best = [...best, carrier].sort(bestFirst).slice(0, maxTries);
+      best = [...best, carrier].sort(bestFirst).slice(0, maxCarriers);
   }
   const fresh = best.map(({ name }) => name);
   const canGoHome =
@@ -63,10 +63,8 @@ export interface NotTaken {
   readonly mayTravel: boolean;
 }
 
-/**
- * Number of naras that are tried before the originator. The nara that sent the postcard waits 5 s at most (§1, Client).
- */
-const maxTries = 3;
+/** Number of naras that are tried before the originator. */
+const maxCarriers = 3;
 
 /**
  * Sends a postcard to the first nara that accepts it.
