@@ -1,5 +1,6 @@
 /** Connects a nara to a server: to its relay, and to its plaza or another one. */
-import type { KeyPair, Plaza, Ports } from "../nara/base/ports.ts";
+import type { Cancel, Clock, KeyPair, Plaza, Ports } from "../nara/base/ports.ts";
+import { waitAtMost } from "../nara/base/wait-at-most.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { CurrentTexts } from "../nara/texts/texts.ts";
 import { createTunnelClient, type TunnelClient } from "./mesh/tunnel-client.ts";
@@ -59,9 +60,44 @@ export function connectToServer(parts: ServerConnectionParts): ServerConnection 
   };
   const isPlazaOfServer = new URL("/", plazaUrl).href === new URL("/", relayUrl).href;
   // The server gives each connection a new client id (src/server/plaza/packet-filter.ts).
-  if (isPlazaOfServer) return { plaza, mesh };
+  if (isPlazaOfServer) return { plaza: subscribingAfterWelcome(plaza, mesh, clock), mesh };
   // The residents of the server know nobody at another plaza.
   return { plaza: withNewClientIds(plaza), mesh: { ...mesh, guides: () => [] } };
+}
+
+/** A relay needs up to three seconds to check a name. After this time, the nara goes on without it. */
+const maxWaitForWelcomeMs = 10_000;
+
+/**
+ * The same plaza, whose subscriptions wait until the relay has answered. Its welcome names the guides, and
+ * a nara without guides would believe everybody (docs/decisions/standing.md).
+ */
+export function subscribingAfterWelcome(
+  plaza: Plaza,
+  mesh: Pick<TunnelClient, "address" | "onChange">,
+  clock: Pick<Clock, "after">,
+): Plaza {
+  const waitForRelay = async (): Promise<void> => {
+    let stopListening!: Cancel;
+    const changed = new Promise<void>((resolve) => {
+      stopListening = mesh.onChange(resolve);
+    });
+    await waitAtMost(clock, maxWaitForWelcomeMs, changed);
+    stopListening();
+  };
+  return {
+    ...plaza,
+    connect(attempt) {
+      const link = plaza.connect(attempt);
+      return {
+        ...link,
+        async subscribe(filter) {
+          if (mesh.address() === "") await waitForRelay();
+          return link.subscribe(filter);
+        },
+      };
+    },
+  };
 }
 
 /** @param origin web address, with `http:` or `https:` */
