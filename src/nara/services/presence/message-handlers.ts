@@ -254,7 +254,8 @@ export function createMessageHandlers(
     }
     // A howdy has no date, and only three of its fields are signed. So anybody can send an old one
     // again.
-    if (isAbsent(neighbourhood.get(from)?.life) || hasLeft(from)) {
+    const isReportedMissing = nara.projections.online.latestPresenceOf(from)?.state === "MISSING";
+    if (isAbsent(neighbourhood.get(from)?.life) || hasLeft(from) || isReportedMissing) {
       nara.countDrop("stale");
       return;
     }

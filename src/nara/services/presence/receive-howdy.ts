@@ -53,7 +53,9 @@ export function receiveHowdy(
 }
 
 function statusAfterHowdy(before: Neighbour, me: NaraStatus): NaraStatus {
-  const merged = mergeStatus(before.status, { ...me, observations: null });
+  // A nara that only gossips sends no howdys. It could stay silent for an hour without being missing.
+  const transportMode = me.transportMode === "gossip" ? "" : me.transportMode;
+  const merged = mergeStatus(before.status, { ...me, transportMode, observations: null });
   const { id, meshIp, meshEnabled } = before.status;
   if (!before.isMet) return merged;
   return {
