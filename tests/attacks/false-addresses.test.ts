@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { standingAnswer } from "../../src/nara/mesh/endpoints/standing.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/address.ts";
 import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
@@ -46,7 +47,7 @@ function createScene({ isGuide }: { readonly isGuide: boolean }) {
 
 test("a signed answer that somebody has passed on does not prove an address", async () => {
   const { clock, runtime } = createScene({ isGuide: false });
-  const asking = runtime.mesh.client.fetchStanding("bob");
+  const asking = runtime.mesh.client.askGuide("bob", "/standing", standingAnswer);
   await clock.pass({ seconds: 1 });
   expect((await asking).ok).toBe(true);
   expect(runtime.mesh.peers.isProven("bob")).toBe(false);

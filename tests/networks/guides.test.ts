@@ -168,10 +168,10 @@ test("a guide reports a key under its main name, also if another name of it gree
     broker.inject("nara/plaza/hey_there", withOneKey(name).heyThere(clock.nowNs()));
   }
   await clock.pass({ seconds: 1 });
-  const asking = page.runtime.mesh.client.fetchStanding("alice");
+  const asking = page.runtime.mesh.client.askGuide("alice", "/standing", standingAnswer);
   await clock.pass({ seconds: 1 });
   const answer = await asking;
-  expect(answer.ok && answer.value.map(({ name }) => name).sort()).toEqual([
+  expect(answer.ok && answer.value.naras?.map(({ name }) => name).sort()).toEqual([
     "alice",
     "bob",
     "judy",

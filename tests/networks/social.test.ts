@@ -9,6 +9,7 @@ import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { openManners } from "../../src/nara/identity/manners.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
+import { cloutAnswer } from "../../src/nara/mesh/endpoints/clout.ts";
 import { residentEndpoints } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { encodeStatus, zeroStatus } from "../../src/nara/neighbours/status.ts";
@@ -365,7 +366,9 @@ test("a page learns the true opinions of its guides, and asks nobody else", asyn
   expect(opinionsOfMe.find(({ name }) => name === "ana")?.points).toBeCloseTo(points, 3);
   expect((await waitFor(clock, details.acquaintance("ana"))).opinionOfMe).toBeCloseTo(points, 3);
   // The opinions of a page are private.
-  expect(await waitFor(clock, ana.runtime.mesh.client.fetchClout("page"))).toMatchObject({
+  expect(
+    await waitFor(clock, ana.runtime.mesh.client.askGuide("page", "/clout", cloutAnswer)),
+  ).toMatchObject({
     ok: false,
   });
 });

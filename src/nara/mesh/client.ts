@@ -34,12 +34,9 @@ import {
 } from "../sync/zine.ts";
 import { verifyListAndConfirmName } from "../trust/list-signature.ts";
 import { type Ask, type AskParts, type AskRefusal, createAsk, type MeshQuestion } from "./ask.ts";
-import { cloutAnswer } from "./endpoints/clout.ts";
 import { coordinatesAnswer } from "./endpoints/coordinates.ts";
-import type { GuideEntry } from "./endpoints/endpoint.ts";
 import { peerAnswer, redirectHeader } from "./endpoints/peer-query.ts";
 import { pingAnswer } from "./endpoints/ping.ts";
-import { standingAnswer } from "./endpoints/standing.ts";
 import { type Postcard, postcard } from "./wire/postcard.ts";
 import type { PathOf } from "./wire/requests.ts";
 
@@ -118,10 +115,12 @@ export interface MeshClient {
    * verified.
    */
   fetchCheckpoints(name: string, limit: number, offset: number): PeerReply<CheckpointPage>;
-  /** Asks a guide what it knows about others. Go naras do not answer this. */
-  fetchStanding(name: string): PeerReply<readonly GuideEntry[]>;
-  /** Asks a guide for the points of clout that it gives, by name. Go naras do not answer this. */
-  fetchClout(name: string): PeerReply<ReadonlyMap<string, number>>;
+  /** Asks a guide what it knows about others (`/standing`) or thinks of them (`/clout`). Go naras do not answer this. */
+  askGuide<Value>(
+    name: string,
+    path: "/standing" | "/clout",
+    answer: GoType<Value>,
+  ): PeerReply<Value>;
 }
 
 /** For the whole request (§1). */
@@ -311,17 +310,8 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
         });
       }),
 
-    async fetchStanding(name) {
-      const question = { ...get("/standing"), isAuthenticated: true };
-      const answer = await askJson(name, standingAnswer, question);
-      return answer.ok ? accept(answer.value.naras ?? []) : answer;
-    },
-
-    async fetchClout(name) {
-      const answer = await askJson(name, cloutAnswer, { ...get("/clout"), isAuthenticated: true });
-      if (!answer.ok) return answer;
-      return accept(new Map(answer.value.naras?.map((one) => [one.name, one.points])));
-    },
+    askGuide: (name, path, answer) =>
+      askJson(name, answer, { ...get(path), isAuthenticated: true }),
   };
 }
 

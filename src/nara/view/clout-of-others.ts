@@ -5,6 +5,7 @@ import { waitAtMost } from "../base/wait-at-most.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
 import type { MeshClient } from "../mesh/client.ts";
+import { cloutAnswer } from "../mesh/endpoints/clout.ts";
 import { expectedClout } from "../projections/expected-clout.ts";
 import { keepsSocial, remembers, remembersPostcards } from "../trust/personality-filter.ts";
 
@@ -16,7 +17,7 @@ export type ScoresByGuide = ReadonlyMap<string, Scores>;
 export interface GuideOpinionsParts {
   readonly clock: Pick<Clock, "after">;
   readonly mesh: {
-    readonly client: Pick<MeshClient, "fetchClout">;
+    readonly client: Pick<MeshClient, "askGuide">;
     guides(): readonly Guide[];
   };
 }
@@ -31,8 +32,9 @@ const maxWaitMs = 1500;
 export function createGuideOpinions({ clock, mesh }: GuideOpinionsParts) {
   const answers = new Map<string, Scores>();
   const ask = async ({ name }: Guide): Promise<void> => {
-    const answer = await mesh.client.fetchClout(name);
-    if (answer.ok) answers.set(name, answer.value);
+    const answer = await mesh.client.askGuide(name, "/clout", cloutAnswer);
+    if (answer.ok)
+      answers.set(name, new Map(answer.value.naras?.map((one) => [one.name, one.points])));
     else answers.delete(name);
   };
   return async (names: readonly string[]): Promise<ScoresByGuide> => {

@@ -27,7 +27,10 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
     texts: alwaysEnglish,
     ...{ myName: "ann", clock, ledger, projections, ignoredTeases },
     neighbours: () => [],
-    mesh: { guides: () => [], client: { fetchClout: async () => accept(new Map()) } },
+    mesh: {
+      guides: () => [],
+      client: { askGuide: async (_, __, answer) => accept(answer.zero()) },
+    },
     keyring: { isVoter: () => false, ownersOfId: () => [] },
     hasStanding: () => true,
     place: () => undefined,

@@ -6,6 +6,7 @@
 import type { Guide } from "../../base/mesh-transport.ts";
 import { accept } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
+import { standingAnswer } from "../../mesh/endpoints/standing.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import { type Service, service } from "../../runtime/service.ts";
 
@@ -50,13 +51,14 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
 
     const ask = async (guide: Guide): Promise<void> => {
       await find(guide);
-      const answer = await mesh.client.fetchStanding(guide.name);
+      const answer = await mesh.client.askGuide(guide.name, "/standing", standingAnswer);
       if (!answer.ok) return;
+      const entries = answer.value.naras ?? [];
       // A signed answer does not name its request. Only an answer to /standing lists the guide itself.
-      if (!answer.value.some(({ publicKey }) => publicKey === guide.publicKey))
+      if (!entries.some(({ publicKey }) => publicKey === guide.publicKey))
         return nara.countDrop("invalid");
-      standing.setReports(guide.publicKey, answer.value);
-      for (const { id, isIdPinned, name, publicKey } of answer.value) {
+      standing.setReports(guide.publicKey, entries);
+      for (const { id, isIdPinned, name, publicKey } of entries) {
         keyring.claimId(id, { name, publicKey });
         // A checkpoint needs the id of its subject, whose next newspaper may take minutes.
         // The key is pinned already, so this adds only the id, and does not prove the name.
