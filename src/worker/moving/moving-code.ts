@@ -17,7 +17,8 @@ export const newMovingCode = (): string =>
   );
 
 /** Whether the text is a code as {@link newMovingCode} writes it. */
-export const isMovingCode = (text: string): boolean => readMovingCode(text) === text;
+export const isMovingCode = (text: string): boolean =>
+  new RegExp(`^([${characters}]{4} ){${codeLength / 4}}$`).test(`${text} `);
 
 /**
  * Finds the code in what somebody typed, pasted or scanned. It may be the end of a link.

@@ -6,7 +6,7 @@ import { newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { nonceLength, seal } from "../../nara/identity/seal.ts";
 import { english } from "../../nara/texts/texts.ts";
 import { parseSettings } from "../settings.ts";
-import { newMovingCode, readMovingCode } from "./moving-code.ts";
+import { isMovingCode, newMovingCode, readMovingCode } from "./moving-code.ts";
 import { meetingPlaceOf, parcelKeyOf } from "./moving-secrets.ts";
 import { packNara, unpackNara } from "./parcel.ts";
 
@@ -85,4 +85,17 @@ test("a code can be typed, pasted or scanned, and its place does not show its ke
     expect(readMovingCode(wrong)).toBeUndefined();
   }
   expect(meetingPlaceOf(code)).toMatch(/^[0-9a-f]{32}$/);
+});
+
+test("only a complete code in its groups counts as a moving code", () => {
+  const code = newMovingCode();
+  expect(isMovingCode(code)).toBe(true);
+  const others = [
+    `${code} `,
+    `${code}\n`,
+    code.slice(5),
+    code.replaceAll(" ", ""),
+    `O${code.slice(1)}`,
+  ];
+  expect(others.filter(isMovingCode)).toEqual([]);
 });
