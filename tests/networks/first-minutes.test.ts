@@ -6,6 +6,8 @@ import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { heyThereTopic } from "../../src/nara/events/hey-there.ts";
 import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { unknownHost } from "../../src/nara/identity/host.ts";
+import { openManners } from "../../src/nara/identity/manners.ts";
 import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, onlineStates, realCrypto, seedOf } from "../support/network.ts";
@@ -203,4 +205,24 @@ test("a nara whose neighbours have all left is neither the oldest nor the younge
   void others[0]?.stop();
   await clock.pass({ seconds: 10 });
   expect(page.view().me.flair).not.toMatch(new RegExp(`${oldest}|${youngest}`, "u"));
+});
+
+test("others learn within a minute who is the oldest and the youngest, also from naras that rarely publish", async () => {
+  const { clock, join } = createNetwork();
+  const manners = { ...openManners, quietHours: { fromMinute: 0, toMinute: 1439 } };
+  const host = { ...unknownHost, minuteOfDay: () => 0 };
+  const naras = names.map((name, index) =>
+    join(name, { meshIp: `10.0.0.${index + 1}`, manners, host }),
+  );
+  const hasBadge = ({ flair }: { readonly flair: string }) =>
+    flair.includes(oldest) || flair.includes(youngest);
+  const [observer, ...others] = naras;
+  const findWearers = () => others.filter((nara) => hasBadge(nara.me())).map(({ name }) => name);
+  for (let seconds = 0; seconds < 600 && findWearers().length === 0; seconds += 5)
+    await clock.pass({ seconds: 5 });
+  const wearers = findWearers();
+  expect(wearers).not.toEqual([]);
+  await clock.pass({ seconds: 35 });
+  for (const name of wearers)
+    expect(hasBadge(observer?.neighbour(name)?.status ?? { flair: "" })).toBe(true);
 });

@@ -4,6 +4,7 @@ import { noMesh } from "../../src/adapters/no-mesh.ts";
 import type { Guide, MeshTransport } from "../../src/nara/base/mesh-transport.ts";
 import type { Crypto, Plaza } from "../../src/nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
+import type { HostInfo } from "../../src/nara/identity/host.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import type { Manners } from "../../src/nara/identity/manners.ts";
 import type { MemoryProfile } from "../../src/nara/identity/memory-mode.ts";
@@ -46,6 +47,7 @@ export interface Network {
       readonly memory?: MemoryProfile;
       readonly transport?: TransportChoice;
       readonly manners?: Manners;
+      readonly host?: HostInfo;
       readonly guides?: readonly Guide[];
       readonly checkpointSchedule?: CheckpointSchedule;
       readonly extraEndpoints?: readonly CreateEndpoint[];

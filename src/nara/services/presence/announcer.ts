@@ -69,6 +69,10 @@ const secondEvidenceMs = 35_000;
  * to ten howdys.
  */
 const addressSettledMs = 6000;
+/** A nara that becomes the oldest or the youngest, or stops being it, tells others within this time. */
+const badgeCheckPeriodMs = 30_000;
+
+const ageBadgesIn = (flair: string): string | undefined => flair.match(/🧓|🐤/gu)?.join();
 
 export function createAnnouncer(
   state: PresenceState,
@@ -88,6 +92,7 @@ export function createAnnouncer(
   let announcedAddress = "";
   let cancelAddressChange: Cancel = () => {};
   let omitsChau = false;
+  let publishedBadges: string | undefined;
   const keptChau = createKeptChau(nara);
   const mayPublishKey = createRateLimit(clock, 100);
 
@@ -165,6 +170,7 @@ export function createAnnouncer(
     }
     markMyselfOnline();
     const status = { ...own.status(), observations: null };
+    publishedBadges = ageBadgesIn(status.flair);
     const statusText = newspaperStatusText(status);
     nara.emit(newspaper, { from: me.name, status, statusText, signature: "" });
   };
@@ -183,6 +189,10 @@ export function createAnnouncer(
         nara.after(firstNewspaperMs, () => {
           publishNewspaper();
           nara.every(() => newspaperIntervalS(own.chattiness()) * 1000, publishNewspaper);
+          nara.every(
+            () => badgeCheckPeriodMs,
+            () => ageBadgesIn(own.flair()) !== publishedBadges && publishNewspaper(),
+          );
         });
       });
     },
