@@ -184,6 +184,7 @@ test("a wrong option is refused in one line that names it", () => {
     ],
     ["--transport pigeon", /^--transport must be auto, hybrid, mqtt, gossip, not "pigeon"/],
     ["--transport gossip --mesh-ports off", /^With --transport gossip, residents talk only over/],
+    ["--api 0 --residents 0", /^--api opens a web API for each resident/],
     ["--quiet-hours 22-7", /^--quiet-hours must be like 22:00-07:00, not "22-7"/],
     ["--quiet-hours 22:00-24:00", /^--quiet-hours must be like/],
     [

@@ -154,6 +154,9 @@ function conflictIn(given: GivenOptions, values: Values): string | undefined {
   if (values.bus !== undefined && addressingFrom(values) === undefined) {
     return `${labelOf("bus")} connects the meshes of several servers. It cannot be used with --mesh-ports off`;
   }
+  if (values.api !== undefined && values.residents === 0) {
+    return `${labelOf("api")} opens a web API for each resident. It cannot be used with --residents 0`;
+  }
   if (values.transport === "gossip" && addressingFrom(values) === undefined) {
     return `With ${labelOf("transport")} gossip, residents talk only over the mesh. It cannot be used with --mesh-ports off`;
   }
