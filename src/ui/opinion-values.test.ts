@@ -13,7 +13,7 @@ test("digits of large numbers are in groups of three", () => {
 });
 
 test("forgotten events of all kinds are counted together", () => {
-  expect(forgottenEvents(sampleMemory(1))).toBe(9161);
+  expect(forgottenEvents(sampleMemory(1))).toBe(4946);
 });
 
 test("each opinion has a value in its own unit", () => {

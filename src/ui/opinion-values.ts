@@ -48,7 +48,7 @@ export const shownValueText = (
     case "restarts":
       return String(restarts);
     case "last-restart":
-      return when(lastRestartAtMs);
+      return restarts === 0 && firstSeenAtMs > 0 ? texts.never : when(lastRestartAtMs);
     default:
       return undefined;
   }

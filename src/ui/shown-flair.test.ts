@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { firstMarks, shownFlair } from "./shown-flair.ts";
+import { firstMarks, flairForCard, shownFlair } from "./shown-flair.ts";
 
 test("a nara is not shown as the oldest and the youngest at once", () => {
   expect(shownFlair({ flair: "🐚🧓👑🐦👶", restarts: 0 })).toBe("🐚🧓👶");
@@ -10,6 +10,15 @@ test("a nara is not shown as the oldest and the youngest at once", () => {
 test("the badge for the most restarts needs a restart", () => {
   expect(shownFlair({ flair: "🐚🔁", restarts: 0 })).toBe("🐚");
   expect(shownFlair({ flair: "🐚🔁", restarts: 1 })).toBe("🐚🔁");
+});
+
+test("a nara that has left has no badges about the present", () => {
+  expect(shownFlair({ flair: "🐚🐤👶📡", restarts: 0, online: "OFFLINE" })).toBe("🐚👶");
+  expect(shownFlair({ flair: "🐚🐤👶📡", restarts: 0, online: "ONLINE" })).toBe("🐚🐤👶📡");
+});
+
+test("a card shows quiet hours and age before decoration", () => {
+  expect(flairForCard({ flair: "🐚🍕🍀🧓👶🌙", restarts: 0 })).toBe("🌙🧓🐚🍕🍀👶");
 });
 
 test("the first marks are whole emojis", () => {

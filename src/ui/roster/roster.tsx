@@ -5,7 +5,7 @@ import type { NeighbourView } from "../../nara/view/view.ts";
 import { Avatar } from "../avatar/Avatar.tsx";
 import { hiddenWords } from "../hidden-words.tsx";
 import { usePage, useTexts } from "../page-context.ts";
-import { firstMarks, shownFlair } from "../shown-flair.ts";
+import { firstMarks, flairForCard } from "../shown-flair.ts";
 import { ShownNickname } from "../shown-nickname.tsx";
 import { isCutOff, shownOnline } from "../shown-online.ts";
 import { commonTexts } from "../texts/en/common.ts";
@@ -75,7 +75,7 @@ const NeighbourCard = (props: { readonly neighbour: NeighbourView }) => {
           <Show when={neighbour.flair !== ""}>
             <span class="hidden">{texts.badges} </span>
           </Show>
-          <span class="flair">{firstMarks(shownFlair(neighbour), marksOnCard).join("")}</span>
+          <span class="flair">{firstMarks(flairForCard(neighbour), marksOnCard).join("")}</span>
         </p>
         <h3>
           <Link view="nara" subject={neighbour.name} class="stretched">

@@ -26,7 +26,7 @@ export const checkpointTexts = {
   ask: "Ask for a checkpoint",
   nextVoteIn: (minutes: number) => `You can ask again in ${minutes} min.`,
   firstVoteWithin: (minutes: number) =>
-    `Your nara has just started. If it cannot ask yet, try again in ${minutes} min.`,
+    `Your nara has just started. It can ask within ${minutes} min, and often much earlier.`,
   asked: "You asked your neighbours to vote.",
   proposed: (figures: string) => `Your nara proposed: ${figures}.`,
   firstRound: (votes: number, expected: number) => `${votes} of ${expected} have voted.`,

@@ -4,7 +4,7 @@ export const notebookTexts = {
   topic: "notebook" as const,
   title: "Notebook",
   introduction:
-    "Your friends keep this note for you. It is encrypted with your soul, so they cannot read it. It is not stored in this browser. With your soul you can read it anywhere.",
+    "Your friends keep this note for you. It is encrypted with your soul, so they cannot read it. It is not stored in this browser. With your soul you can read it anywhere. It is lost if all these friends stop while your nara is away, for example when their server restarts.",
   note: "Your note",
   tooLong: (bytes: number) => `The note is ${bytes === 1 ? "1 byte" : `${bytes} bytes`} too long.`,
   notSaved: "Not saved yet.",

@@ -25,6 +25,7 @@ export const opinionsTexts = {
     untrusted: "Your nara has not known this witness for long enough.",
   },
   unknown: "unknown",
+  never: "never",
   online: "online",
   notOnline: "not online",
   manyWitnesses: "many witnesses",

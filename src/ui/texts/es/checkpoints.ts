@@ -26,7 +26,7 @@ export const checkpoints: typeof checkpointTexts = {
   ask: "Pedir un acta",
   nextVoteIn: (minutes) => `Puedes pedir otra en ${minutes} min.`,
   firstVoteWithin: (minutes) =>
-    `Tu nara acaba de empezar. Si aún no puede pedirla, inténtalo de nuevo en ${minutes} min.`,
+    `Tu nara acaba de empezar. Podrá pedirla en ${minutes} min como máximo, y a menudo mucho antes.`,
   asked: "Pediste a tus vecinos que voten.",
   proposed: (figures) => `Tu nara propuso: ${figures}.`,
   firstRound: (votes, expected) => `Votos: ${votes} de ${expected}.`,

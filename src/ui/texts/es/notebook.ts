@@ -4,7 +4,7 @@ export const notebook: typeof notebookTexts = {
   topic: "notebook",
   title: "Cuaderno",
   introduction:
-    "Tus amigos te guardan esta nota. Está cifrada con tu alma, así que no pueden leerla. No se guarda en este navegador. Con tu alma puedes leerla en cualquier parte.",
+    "Tus amigos te guardan esta nota. Está cifrada con tu alma, así que no pueden leerla. No se guarda en este navegador. Con tu alma puedes leerla en cualquier parte. Se pierde si todos estos amigos se detienen mientras tu nara no está, por ejemplo cuando su servidor se reinicia.",
   note: "Tu nota",
   tooLong: (bytes) => `A la nota le ${bytes === 1 ? "sobra 1 byte" : `sobran ${bytes} bytes`}.`,
   notSaved: "Aún sin guardar.",

@@ -24,6 +24,7 @@ export const opinions: typeof opinionsTexts = {
     untrusted: "Tu nara conoce a este testigo desde hace muy poco.",
   },
   unknown: "no se sabe",
+  never: "nunca",
   online: "en línea",
   notOnline: "sin conexión",
   manyWitnesses: "muchos testigos",
