@@ -356,6 +356,23 @@ test("memories are written to a file, and residents start with them again", asyn
   );
 });
 
+test("a client that connects over TCP soon after the start gets the hey_there that it has missed", async () => {
+  const server = await running("--port 0 --plaza-tcp 0 --residents 1");
+  const hearHeyThere = async (name: string) => {
+    const client = await openJoinedClient(portOf(server.plazaAddresses[1]), name);
+    client.send(subscribePacket("nara/plaza/hey_there"));
+    const packet = await client.waitFor("publish");
+    return JSON.parse(String("payload" in packet && packet.payload));
+  };
+  const first = await hearHeyThere("early");
+  expect(first).toMatchObject({ svc: "hey-there", emitter: server.residents[0] });
+  expect(await hearHeyThere("late")).toMatchObject({
+    id: first.id,
+    sig: first.sig,
+    hey_there: first.hey_there,
+  });
+});
+
 test("a dump that could not be written, or would replace the souls, is refused at the start", async () => {
   expect(await refusalOf("--port 0 --plaza-tcp off --dump /nowhere/m.jsonl")).toBe(
     "memories cannot be written to /nowhere/m.jsonl (ENOENT)",

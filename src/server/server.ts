@@ -53,9 +53,10 @@ import { createMemories } from "./residents/memories.ts";
 import { minuteOfDay } from "./residents/node-host.ts";
 import { sendReportsOfEarlierNaras } from "./residents/old-reports.ts";
 import { withOutageLog } from "./residents/outage-log.ts";
+import { recentHeyTheres } from "./residents/recent-hey-theres.ts";
 import { type ChosenResidents, chooseResidents } from "./residents/resident-souls.ts";
 import { createResidentUptimes } from "./residents/resident-uptimes.ts";
-import { type Resident, startResidents } from "./residents/residents.ts";
+import { type Resident, type Residents, startResidents } from "./residents/residents.ts";
 import { createVisitorUptimes } from "./residents/visitor-uptimes.ts";
 import { createVisitors } from "./residents/visitors.ts";
 import { startWebApiServers, type WebApiServers } from "./residents/web-api-servers.ts";
@@ -174,14 +175,21 @@ async function startWith(
   });
   const connections = parts.connections ?? connectionTotals();
   const sharedLimits = createSharedLimits(parts.limits ?? plazaClientLimits, parts.log);
+  /** The plaza opens before the residents start. */
+  let joinedResidents: Residents["joined"] = () => [];
+  const clock = createSystemClock();
+  const missedMessagesOn = (topic: string) =>
+    recentHeyTheres(topic, joinedResidents(), clock.nowNs());
   const openedPlaza =
     options.plaza === undefined
-      ? await openOwnPlaza(parts, sharedLimits, entries, connections.plazaTcp)
+      ? await openOwnPlaza(parts, sharedLimits, entries, {
+          maxConnections: connections.plazaTcp,
+          missedMessagesOn,
+        })
       : await openRemotePlaza(parts, sharedLimits, options.plaza);
   if (!openedPlaza.ok) return openedPlaza;
   const plaza = openedPlaza.value;
 
-  const clock = createSystemClock();
   const random = createSystemRandom();
   const crypto = createServerCrypto(createNodeCrypto(clock));
   const villages = createVillages({
@@ -321,6 +329,7 @@ async function startWith(
       void memories.bringBack(name, resident);
     },
   });
+  joinedResidents = residents.joined;
   const stopDailyLife =
     hasOwnPlaza && !options.calmResidents
       ? startDailyLife({
@@ -421,7 +430,7 @@ async function openOwnPlaza(
   parts: ServerParts,
   sharedLimits: SharedLimits,
   entries: EntryRules,
-  maxTcpConnections: number,
+  overTcp: { readonly maxConnections: number; missedMessagesOn(topic: string): readonly string[] },
 ): Promise<Outcome<ServerPlaza>> {
   const { options } = parts;
   const embedded = startEmbeddedPlaza({
@@ -435,12 +444,12 @@ async function openOwnPlaza(
     tcp = createServer({ highWaterMark: readAheadOfPausedBytes }, (socket: Socket) => {
       // MQTT has no headers, so a trusted proxy names no client.
       const source = entries.sourceOf({ socket, headers: {} });
-      embedded.admit(tcpClient(socket, source));
+      embedded.admit({ ...tcpClient(socket, source), missedMessagesOn: overTcp.missedMessagesOn });
       // If a turn continues a client that the plaza has paused, the plaza pauses it again after one piece.
       entries.takeTurns(socket, source);
     });
     entries.limitConnections(
-      { ...quarterPerSource(maxTcpConnections), newPerAddress: newConnections },
+      { ...quarterPerSource(overTcp.maxConnections), newPerAddress: newConnections },
       "too many connections to the plaza over TCP",
     )(tcp);
     const port = await listenOn(tcp, {

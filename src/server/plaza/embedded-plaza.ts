@@ -12,7 +12,7 @@ import {
   type PlazaClientLimits,
   plazaClientLimits,
 } from "../limits.ts";
-import { type CloseReason, closeCode } from "./client-connection.ts";
+import { type ClientConnection, type CloseReason, closeCode } from "./client-connection.ts";
 import type { ClientLoad, UpstreamConnection } from "./client-session.ts";
 import { createPlazaClients, type PlazaClients } from "./plaza-clients.ts";
 import type { SharedLimits } from "./shared-limits.ts";
@@ -41,12 +41,17 @@ export interface EmbeddedPlazaParts {
   readonly clientCounts?: ClientCountLimits | undefined;
 }
 
+const messageOn = (topic: string, payload: string) =>
+  ({ cmd: "publish", topic, payload, qos: 0, dup: false, retain: false }) as const;
+
 export function startEmbeddedPlaza(parts: EmbeddedPlazaParts): EmbeddedPlaza {
   const limits = parts.limits ?? plazaClientLimits;
   const closeReasons = new WeakMap<Duplex, CloseReason>();
   const streams = new Set<Duplex>();
   /** The load of each client. The key is the broker's end of its connection. */
   const loads = new WeakMap<object, ClientLoad>();
+  /** The same for their connections. */
+  const connections = new WeakMap<object, ClientConnection>();
   /** The payloads that clients have published above their shares. */
   const floodPayloads = new WeakSet<object>();
   /** Readers that have missed messages. Each one is logged only once. */
@@ -83,22 +88,33 @@ export function startEmbeddedPlaza(parts: EmbeddedPlazaParts): EmbeddedPlaza {
     // All sessions are clean, so the store has no messages to clear. But it would create a queue for each
     // client that acknowledges one, and never delete it.
     Object.assign(Reflect.get(aedes, "persistence"), { outgoingClearMessageId: async () => {} });
+    aedes.on("subscribe", (subscriptions, client) => {
+      for (const { topic } of subscriptions) {
+        for (const payload of connections.get(client.conn)?.missedMessagesOn?.(topic) ?? [])
+          client.publish(messageOn(topic, payload), () => {});
+      }
+    });
     const events: EventEmitter = aedes;
     events.on("error", (error: Error) => restart(error.message));
     return aedes;
   };
 
-  const connectToBroker = (load: ClientLoad): Duplex => {
+  const connectToBroker = (load: ClientLoad, client: ClientConnection): Duplex => {
     const [clientEnd, brokerEnd] = createStreamPair();
     loads.set(brokerEnd, load);
+    connections.set(brokerEnd, client);
     streams.add(clientEnd);
     clientEnd.once("close", () => streams.delete(clientEnd));
     void broker.then((aedes) => aedes.handle(brokerEnd));
     return clientEnd;
   };
 
-  const openBroker = (_clientId: string, load: ClientLoad): UpstreamConnection => {
-    const stream = connectToBroker(load);
+  const openBroker = (
+    _clientId: string,
+    load: ClientLoad,
+    client: ClientConnection,
+  ): UpstreamConnection => {
+    const stream = connectToBroker(load, client);
     return {
       stream,
       whyClosed: () => ({
@@ -154,12 +170,7 @@ export function startEmbeddedPlaza(parts: EmbeddedPlazaParts): EmbeddedPlaza {
     count: clients.count,
     openStream,
     publish: (topic, payload) =>
-      void broker.then((aedes) =>
-        aedes.publish(
-          { cmd: "publish", topic, payload, qos: 0, dup: false, retain: false },
-          () => {},
-        ),
-      ),
+      void broker.then((aedes) => aedes.publish(messageOn(topic, payload), () => {})),
     restart,
     stop: async () => {
       clients.closeAll({ code: closeCode.goingAway, reason: "the plaza's server is going away" });

@@ -36,7 +36,7 @@ export interface PlazaClientsParts {
   readonly sharedLimits: SharedLimits;
   readonly limits?: PlazaClientLimits | undefined;
   readonly clientCounts?: ClientCountLimits | undefined;
-  openBroker(clientId: string, load: ClientLoad): UpstreamConnection;
+  openBroker(clientId: string, load: ClientLoad, client: ClientConnection): UpstreamConnection;
   /** How many naras get a copy of each message through this server. */
   countReaders(): number;
 }
@@ -101,7 +101,7 @@ export function createPlazaClients(parts: PlazaClientsParts): PlazaClients {
           client.stream.once("close", () => {
             log({ level: "info", service: "plaza", text: `${clientId} disconnected` });
           });
-          return parts.openBroker(clientId, load);
+          return parts.openBroker(clientId, load, client);
         },
         onDropped: (clientId, what) =>
           log({ level: "warn", service: "plaza", text: `dropped from ${clientId}: ${what}` }),

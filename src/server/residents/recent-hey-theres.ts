@@ -1,0 +1,27 @@
+/**
+ * When a server restarts with its plaza, Go naras come back up to 35 s later, and have missed the hey_theres of its
+ * residents. Their ledgers end with the chaus, so they would count every howdy and newspaper as another restart.
+ * So the plaza sends them these hey_theres when they subscribe (docs/decisions/signs-of-life.md).
+ */
+import { heyThereTopic } from "../../nara/events/hey-there.ts";
+import { encodeSyncEvent } from "../../nara/events/sync-event.ts";
+import { newestFirst } from "../../nara/events/time-order.ts";
+import { withKnownId } from "../../nara/events/unsigned-fields.ts";
+import type { Nara } from "../../nara/nara.ts";
+
+/** Enough for several attempts to connect. Go naras take events of the last five minutes as signs of life. */
+const maxAgeNs = 120_000_000_000n;
+
+/** The latest hey_there of each resident, if it is recent. Empty for other topics. */
+export function recentHeyTheres(
+  topic: string,
+  residents: readonly Pick<Nara, "name" | "runtime">[],
+  nowNs: bigint,
+): readonly string[] {
+  if (topic !== heyThereTopic) return [];
+  return residents.flatMap(({ name, runtime: { ledger, keyring } }) => {
+    const [latest] = newestFirst(ledger.targeting("hey-there", name));
+    const isRecent = latest !== undefined && nowNs - latest.tsNs < maxAgeNs;
+    return isRecent ? encodeSyncEvent(withKnownId(latest, keyring.idOf)) : [];
+  });
+}
