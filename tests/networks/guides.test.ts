@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import { createListeners } from "../../src/nara/base/listeners.ts";
 import type { Guide } from "../../src/nara/base/mesh-transport.ts";
+import { refuse } from "../../src/nara/base/outcome.ts";
 import { standingAnswer, standingEndpoint } from "../../src/nara/mesh/endpoints/standing.ts";
 import { jsonAnswer } from "../../src/nara/mesh/wire/answers.ts";
 import type { Nara } from "../../src/nara/nara.ts";
@@ -203,4 +204,27 @@ test("a nara asks its guides soon after its tunnel has returned, because they ma
   changes.notify();
   await clock.pass({ minutes: 2 });
   expect(countQuestions() - before).toBe(3);
+});
+
+test("a newcomer learns a start time from its guide, also if nobody has reported it", async () => {
+  const { clock, join } = createNetwork({ crypto: createSimulatedCrypto() });
+  const alice = join("alice", { meshIp: "100.64.0.1" });
+  join("bob", { meshIp: "100.64.0.2" });
+  await clock.pass({ minutes: 12 });
+  const startTimeS = alice.neighbour("bob")?.life.startTimeS;
+  expect(startTimeS).toBeGreaterThan(0);
+  const judy = join("judy", {
+    meshIp: "100.64.1.1",
+    guides: [guideOf(alice)],
+    wrapMesh: (transport) => ({
+      ...transport,
+      serve: () => () => {},
+      send: async (url, request, bounds) =>
+        request.target === "/standing"
+          ? transport.send(url, request, bounds)
+          : refuse({ type: "timeout", why: "judy gets no events in this test" }),
+    }),
+  });
+  await clock.pass({ minutes: 1 });
+  expect(judy.neighbour("bob")?.life.startTimeS).toBe(startTimeS);
 });

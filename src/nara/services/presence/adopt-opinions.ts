@@ -63,9 +63,12 @@ export function lifeFactsOf(state: Pick<PresenceState, "nara">, name: string): L
   const { opinions } = state.nara.projections;
   const { startTimeS, lastRestartS } = opinions.opinionOf(name, nowS(state));
   const restarts = believedRestarts(state, name);
-  const stored = state.nara.standing.storedLifeOf(name);
+  const { standing } = state.nara;
+  const stored = standing.storedLifeOf(name);
   if (stored !== undefined && stored.restarts >= restarts) return stored;
-  return { startTimeS: stored?.startTimeS || startTimeS, restarts, lastRestartS };
+  // After a restart of their server, guides may know a start that none of them has reported.
+  const toldS = standing.reportWithLifeOf(name)?.life?.startTimeS ?? 0;
+  return { startTimeS: stored?.startTimeS || startTimeS || toldS, restarts, lastRestartS };
 }
 
 function believedRestarts({ nara }: Pick<PresenceState, "nara">, name: string): number {
