@@ -43,3 +43,17 @@ test("the value of the online status is a word, and only events tell the clout",
   expect(shownValueText(texts, common, "restarts", one, nowMs)).toBe("3");
   expect(shownValueText(texts, common, "clout", one, nowMs)).toBeUndefined();
 });
+
+test("the last restart is never only if the life of the nara is known", () => {
+  const lastRestartOf = (life: { firstSeenAtMs: number; restarts: number }) =>
+    shownValueText(
+      texts,
+      common,
+      "last-restart",
+      { ...sampleNeighbour(1, nowMs), lastRestartAtMs: 0, ...life },
+      nowMs,
+    );
+  expect(lastRestartOf({ firstSeenAtMs: 1, restarts: 0 })).toBe("never");
+  expect(lastRestartOf({ firstSeenAtMs: 0, restarts: 0 })).toBe("unknown");
+  expect(lastRestartOf({ firstSeenAtMs: 1, restarts: 2 })).toBe("unknown");
+});

@@ -206,11 +206,14 @@ test("a nara asks its guides soon after its tunnel has returned, because they ma
   expect(countQuestions() - before).toBe(3);
 });
 
-test("a newcomer learns a start time from its guide, also if nobody has reported it", async () => {
+test("a newcomer learns a life from its guide, also if it gets no report", async () => {
   const { clock, join } = createNetwork({ crypto: createSimulatedCrypto() });
   const alice = join("alice", { meshIp: "100.64.0.1" });
-  join("bob", { meshIp: "100.64.0.2" });
+  const bob = join("bob", { meshIp: "100.64.0.2" });
   await clock.pass({ minutes: 12 });
+  await Promise.all([bob.stop(), clock.pass({ minutes: 1 })]);
+  join("bob", { meshIp: "100.64.0.2" });
+  await clock.pass({ minutes: 6 });
   const startTimeS = alice.neighbour("bob")?.life.startTimeS;
   expect(startTimeS).toBeGreaterThan(0);
   const judy = join("judy", {
@@ -226,5 +229,5 @@ test("a newcomer learns a start time from its guide, also if nobody has reported
     }),
   });
   await clock.pass({ minutes: 1 });
-  expect(judy.neighbour("bob")?.life.startTimeS).toBe(startTimeS);
+  expect(judy.neighbour("bob")?.life).toMatchObject({ startTimeS, restarts: 1 });
 });

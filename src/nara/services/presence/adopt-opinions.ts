@@ -58,17 +58,17 @@ function restartsProvedByOwnChau(state: PresenceState, believed: number): number
   );
 }
 
-/** Returns the stored life. If the ledger shows more restarts, it uses these, but keeps the stored start time. */
+/** The stored life, else that in the ledger, else that from a guide. More restarts in the ledger always count. */
 export function lifeFactsOf(state: Pick<PresenceState, "nara">, name: string): LifeFacts {
   const { opinions } = state.nara.projections;
   const { startTimeS, lastRestartS } = opinions.opinionOf(name, nowS(state));
   const restarts = believedRestarts(state, name);
   const { standing } = state.nara;
-  const stored = standing.storedLifeOf(name);
-  if (stored !== undefined && stored.restarts >= restarts) return stored;
-  // After a restart of their server, guides may know a start that none of them has reported.
-  const toldS = standing.reportWithLifeOf(name)?.life?.startTimeS ?? 0;
-  return { startTimeS: stored?.startTimeS || startTimeS || toldS, restarts, lastRestartS };
+  // After a restart of their server, guides may know a life that none of them has reported.
+  const fromGuide = startTimeS === 0 ? standing.reportWithLifeOf(name)?.life : undefined;
+  const known = standing.storedLifeOf(name) ?? fromGuide;
+  if (known !== undefined && known.restarts >= restarts) return known;
+  return { startTimeS: known?.startTimeS || startTimeS, restarts, lastRestartS };
 }
 
 function believedRestarts({ nara }: Pick<PresenceState, "nara">, name: string): number {
