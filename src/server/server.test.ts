@@ -380,11 +380,13 @@ test("a dump that could not be written, or would replace the souls, is refused a
   expect(await refusalOf(`--port 0 --plaza-tcp off --dump ${page.folder}`)).toBe(
     `memories cannot be written to ${page.folder} (EISDIR)`,
   );
-  const other = join(page.folder, "souls-of-another-server");
-  writeFileSync(other, "# Whoever has one of these souls is that nara.\n");
-  expect(await refusalOf(`--port 0 --plaza-tcp off --dump ${other}`)).toBe(
-    `${other} exists and contains no events: choose another file with --dump`,
-  );
+  const other = join(page.folder, "another-file");
+  for (const content of ["# Whoever has one of these souls is that nara.\n", '{"port": 8080}']) {
+    writeFileSync(other, content);
+    expect(await refusalOf(`--port 0 --plaza-tcp off --dump ${other}`)).toBe(
+      `${other} exists and contains no events: choose another file with --dump`,
+    );
+  }
   const file = join(page.folder, "souls-and-dump");
   expect(await refusalOf(`--port 0 --plaza-tcp off --souls ${file} --dump ${file}`)).toBe(
     `${file} contains the souls of the residents: choose another file with --dump`,

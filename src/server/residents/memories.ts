@@ -9,9 +9,10 @@ import {
   type RestoreReport,
   restoreMemories,
 } from "../../nara/backup/restore.ts";
+import { maxFrameBytes } from "../../nara/base/limits.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Log } from "../../nara/base/ports.ts";
-import { isSigned, type SyncEvent } from "../../nara/events/sync-event.ts";
+import { decodeSyncEvent, isSigned, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { dropTexts } from "../../ui/texts/en/drops.ts";
 import { errorCode } from "../error-code.ts";
 import type { Options } from "../options.ts";
@@ -110,8 +111,9 @@ async function checkDumpFile(file: string, soulsFile: string | undefined): Promi
 
 /** A dump is empty, or begins with an event. @throws if the file cannot be read, or is a folder */
 async function isDump(file: string): Promise<boolean> {
-  const start = await readText(createReadStream(file, { end: 99 }));
-  return /^\s*(\{|$)/.test(start);
+  const start = await readText(createReadStream(file, { end: maxFrameBytes }));
+  const [firstLine = ""] = start.trim().split("\n");
+  return firstLine === "" || decodeSyncEvent(firstLine).ok;
 }
 
 /**
