@@ -39,7 +39,7 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
   const ask = dialog(page).getByRole("button", { name: "Ask for a checkpoint" });
   await ask.click();
   await expect(dialog(page).getByText("Try again in a few minutes.")).toBeVisible();
-  await expect(dialog(page).getByText(/can ask within \d min/)).toBeVisible();
+  await expect(dialog(page).getByText(/ready to ask in \d min/)).toBeVisible();
   await expect(async () => {
     if (await ask.isEnabled()) await ask.click({ timeout: 6000 });
     await expect(chain(page)).toBeVisible({ timeout: 6000 });

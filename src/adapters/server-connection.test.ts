@@ -18,7 +18,7 @@ async function subscribe(address: string) {
   return { clock, changes, state };
 }
 
-test("a nara hears nothing on the plaza before the relay has answered", async () => {
+test("a nara hears nothing on the plaza before the relay has welcomed or refused it", async () => {
   const { clock, changes, state } = await subscribe("");
   expect(state.isSubscribed).toBe(false);
   changes.notify();

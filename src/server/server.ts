@@ -178,13 +178,13 @@ async function startWith(
   /** The plaza opens before the residents start. */
   let joinedResidents: Residents["joined"] = () => [];
   const clock = createSystemClock();
-  const missedMessagesOn = (topic: string) =>
+  const recentMessagesOn = (topic: string) =>
     recentHeyTheres(topic, joinedResidents(), clock.nowNs());
   const openedPlaza =
     options.plaza === undefined
       ? await openOwnPlaza(parts, sharedLimits, entries, {
           maxConnections: connections.plazaTcp,
-          missedMessagesOn,
+          recentMessagesOn,
         })
       : await openRemotePlaza(parts, sharedLimits, options.plaza);
   if (!openedPlaza.ok) return openedPlaza;
@@ -430,7 +430,7 @@ async function openOwnPlaza(
   parts: ServerParts,
   sharedLimits: SharedLimits,
   entries: EntryRules,
-  overTcp: { readonly maxConnections: number; missedMessagesOn(topic: string): readonly string[] },
+  overTcp: { readonly maxConnections: number; recentMessagesOn(topic: string): readonly string[] },
 ): Promise<Outcome<ServerPlaza>> {
   const { options } = parts;
   const embedded = startEmbeddedPlaza({
@@ -444,7 +444,7 @@ async function openOwnPlaza(
     tcp = createServer({ highWaterMark: readAheadOfPausedBytes }, (socket: Socket) => {
       // MQTT has no headers, so a trusted proxy names no client.
       const source = entries.sourceOf({ socket, headers: {} });
-      embedded.admit({ ...tcpClient(socket, source), missedMessagesOn: overTcp.missedMessagesOn });
+      embedded.admit({ ...tcpClient(socket, source), recentMessagesOn: overTcp.recentMessagesOn });
       // If a turn continues a client that the plaza has paused, the plaza pauses it again after one piece.
       entries.takeTurns(socket, source);
     });

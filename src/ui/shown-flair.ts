@@ -10,7 +10,7 @@ const opposites = [
 const mostRestarts = "🔁";
 
 /** These are only true while a nara is online. */
-const passingMarks = ["🤔", "🧓", "👑", "🐤", "🐦", "💬", "📈", "🆒", "📡", "🌙"];
+const marksWhileOnline = ["🤔", "🧓", "👑", "🐤", "🐦", "💬", "📈", "🆒", "📡", "🌙"];
 /** Quiet hours, the oldest and the youngest. A card has no room for all marks, so they come first. */
 const importantMarks = ["🌙", "🧓", "🐤"];
 
@@ -24,7 +24,7 @@ interface NaraWithFlair {
 /** The flair without the marks that mean nothing, or are out of date. */
 export const shownFlair = (nara: NaraWithFlair): string =>
   [
-    ...(nara.online === "OFFLINE" || nara.online === "MISSING" ? passingMarks : []),
+    ...(nara.online === "OFFLINE" || nara.online === "MISSING" ? marksWhileOnline : []),
     ...opposites.filter((pair) => pair.every((mark) => nara.flair.includes(mark))).flat(),
     ...(nara.restarts > 0 ? [] : [mostRestarts]),
   ].reduce((flair, mark) => flair.replaceAll(mark, ""), nara.flair);

@@ -44,7 +44,7 @@ export function createRecall(parts: RecallParts): Recall {
   };
 }
 
-/** The opposite of `LossReason`. */
+/** Whether a newer or better proven event says the same (see `LossReason`). */
 const isReplaced = (reason: string): boolean =>
   reason === "ping_retention" || reason === "replaced";
 

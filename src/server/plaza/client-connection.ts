@@ -40,8 +40,8 @@ export interface ClientConnection {
   readonly mayUseAnyName?: boolean;
   /** Only for the reader of a village. */
   readonly village?: VillageRules;
-  /** Earlier messages on a topic, which the server's own plaza sends to the client when it subscribes. */
-  missedMessagesOn?(topic: string): readonly string[];
+  /** The server's own plaza sends these to the client when it subscribes to exactly this topic. */
+  recentMessagesOn?(topic: string): readonly string[];
   /** Closes the connection. If the client does not answer in time, it is ended anyway. */
   close(closeReason: CloseReason): void;
   /** Closes the connection of a client that does not read. */

@@ -50,7 +50,7 @@ export function startEmbeddedPlaza(parts: EmbeddedPlazaParts): EmbeddedPlaza {
   const streams = new Set<Duplex>();
   /** The load of each client. The key is the broker's end of its connection. */
   const loads = new WeakMap<object, ClientLoad>();
-  /** The same for their connections. */
+  /** The connection of each client, with the same keys. */
   const connections = new WeakMap<object, ClientConnection>();
   /** The payloads that clients have published above their shares. */
   const floodPayloads = new WeakSet<object>();
@@ -90,7 +90,7 @@ export function startEmbeddedPlaza(parts: EmbeddedPlazaParts): EmbeddedPlaza {
     Object.assign(Reflect.get(aedes, "persistence"), { outgoingClearMessageId: async () => {} });
     aedes.on("subscribe", (subscriptions, client) => {
       for (const { topic } of subscriptions) {
-        for (const payload of connections.get(client.conn)?.missedMessagesOn?.(topic) ?? [])
+        for (const payload of connections.get(client.conn)?.recentMessagesOn?.(topic) ?? [])
           client.publish(messageOn(topic, payload), () => {});
       }
     });

@@ -1,5 +1,5 @@
 /**
- * When a server restarts with its plaza, Go naras come back up to 35 s later, and have missed the hey_theres of its
+ * When a server restarts with its plaza, Go naras come back up to 34 s later, and have missed the hey_theres of its
  * residents. Their ledgers end with the chaus, so they would count every howdy and newspaper as another restart.
  * So the plaza sends them these hey_theres when they subscribe (docs/decisions/signs-of-life.md).
  */
@@ -7,7 +7,16 @@ import { heyThereTopic } from "../../nara/events/hey-there.ts";
 import { encodeSyncEvent } from "../../nara/events/sync-event.ts";
 import { newestFirst } from "../../nara/events/time-order.ts";
 import { withKnownId } from "../../nara/events/unsigned-fields.ts";
-import type { Nara } from "../../nara/nara.ts";
+import type { Ledger } from "../../nara/ledger/ledger-types.ts";
+import type { Keyring } from "../../nara/trust/keyring.ts";
+
+interface GreetingResident {
+  readonly name: string;
+  readonly runtime: {
+    readonly ledger: Pick<Ledger, "targeting">;
+    readonly keyring: Pick<Keyring, "idOf">;
+  };
+}
 
 /** Enough for several attempts to connect. Go naras take events of the last five minutes as signs of life. */
 const maxAgeNs = 120_000_000_000n;
@@ -15,7 +24,7 @@ const maxAgeNs = 120_000_000_000n;
 /** The latest hey_there of each resident, if it is recent. Empty for other topics. */
 export function recentHeyTheres(
   topic: string,
-  residents: readonly Pick<Nara, "name" | "runtime">[],
+  residents: readonly GreetingResident[],
   nowNs: bigint,
 ): readonly string[] {
   if (topic !== heyThereTopic) return [];

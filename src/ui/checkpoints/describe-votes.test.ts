@@ -95,7 +95,7 @@ test("the page says how long the person must wait after a start and after a chec
       0,
       (atMs) => Math.ceil(atMs / minuteMs - minute),
     );
-  expect(waitAt(3)).toContain("within 5 min");
+  expect(waitAt(3)).toContain("in 5 min at the latest");
   expect(waitAt(8)).toBe("");
   expect(waitAt(3, -20)).toBe("");
   expect(waitAt(37, 30, 9)).toBe("You can ask again in 3 min.");

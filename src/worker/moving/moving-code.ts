@@ -16,7 +16,7 @@ export const newMovingCode = (): string =>
       .join(""),
   );
 
-/** Whether the text is a code as {@link newMovingCode} writes it. */
+/** Whether the text is a code as {@link newMovingCode} writes it. A space is added, so that each group ends with one. */
 export const isMovingCode = (text: string): boolean =>
   new RegExp(`^([${characters}]{4} ){${codeLength / 4}}$`).test(`${text} `);
 

@@ -139,10 +139,10 @@ export const signedText = (payload: Attestation): string =>
 const envelopeOf = <Payload extends Attestation & { readonly round: bigint }>(
   name: string,
   type: GoType<Payload>,
+  idPrefixOf: (payload: Payload) => string | bigint,
 ): Envelope<Payload> => {
-  // Anybody can change the round. Such a copy of a proposal must not get a second vote. A copy of a vote must not hide the original.
   const idOf = (payload: Payload): string =>
-    hashId(`${"approved" in payload ? payload.round : name}:${signedText(payload)}`);
+    hashId(`${idPrefixOf(payload)}:${signedText(payload)}`);
   return {
     name,
     id: ({ payload }) => idOf(payload),
@@ -236,7 +236,8 @@ const plazaTopic = <Payload>(topic: string): NonNullable<Behaviour<Payload>["pla
 });
 
 export const proposal = behaviour<Proposal>("checkpoint:propose", {
-  envelope: envelopeOf("checkpoint:propose", proposalWire),
+  // Anybody can change the round. Such a copy has the same id, so that it gets no second vote.
+  envelope: envelopeOf("checkpoint:propose", proposalWire, () => ""),
   plaza: plazaTopic("nara/checkpoint/propose"),
   emit: [signed, toPlaza],
   receive: [
@@ -246,7 +247,8 @@ export const proposal = behaviour<Proposal>("checkpoint:propose", {
 });
 
 export const vote = behaviour<CheckpointVote>("checkpoint:vote", {
-  envelope: envelopeOf("checkpoint:vote", voteWire),
+  // A copy with another round has another id, so that it cannot hide the original.
+  envelope: envelopeOf("checkpoint:vote", voteWire, ({ round }) => round),
   plaza: plazaTopic("nara/checkpoint/vote"),
   emit: [signed, toPlaza],
   receive: [

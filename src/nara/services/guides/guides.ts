@@ -78,7 +78,7 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
     };
     const stopListening = mesh.onChange(() => {
       adoptGuides();
-      // If the tunnel was closed, the guides may have restarted.
+      // The tunnel has closed or opened, so the guides may have restarted.
       if (cancelQuestion !== undefined) scheduleQuestions();
     });
 
