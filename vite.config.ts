@@ -10,6 +10,14 @@ import solid from "vite-plugin-solid";
 const namesOfWorkers = ({ name }: { readonly name: string }) =>
   name === "nara-worker" ? "nara-worker.js" : "assets/[name]-[hash].js";
 
+/** The most common letters of the worker's code come first. */
+const letters = "etnrisoacludfmhpgvbywkx";
+
+/** e, t, n, …, ee, te, ne, … */
+const nthVariableName = (index: number): string =>
+  letters.charAt(index % letters.length) +
+  (index < letters.length ? "" : nthVariableName(Math.floor(index / letters.length) - 1));
+
 /** Some 3 KB gzip less than the preset minifier alone; the worker has a budget of 140 KB. */
 const terse: Plugin = {
   name: "terse",
@@ -34,6 +42,20 @@ const terse: Plugin = {
       },
     });
     return shorter === undefined ? null : { code: shorter, map: null };
+  },
+  // Vite's minifier renames all variables after `renderChunk`. Names of common letters compress better.
+  async generateBundle(_, files) {
+    for (const file of Object.values(files)) {
+      if (file.type !== "chunk" || file.name !== "nara-worker") continue;
+      const mangle = { nth_identifier: { get: nthVariableName } };
+      const { code } = await minify(file.code, {
+        module: true,
+        ecma: 2020,
+        compress: false,
+        mangle,
+      });
+      file.code = code ?? file.code;
+    }
   },
 };
 
