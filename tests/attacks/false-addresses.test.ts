@@ -131,3 +131,18 @@ test("an old event in a direct message does not move the time at which its autho
   expect((await sending).ok).toBe(true);
   expect(alice.neighbour("bob")?.life.lastSeenS).toBeGreaterThanOrEqual(lastSeenS);
 });
+
+test("an old newspaper does not bring back an earlier address", async () => {
+  const { clock, broker, join } = createNetwork({ crypto: createSimulatedCrypto() });
+  const before = join("bob", { meshIp: mallorysIp });
+  await clock.pass({ minutes: 1 });
+  const old = broker.traffic.find(({ topic }) => topic === "nara/newspaper/bob");
+  if (old === undefined) throw new Error("bob has published no newspaper");
+  await Promise.all([before.stop(), clock.pass({ seconds: 10 })]);
+  join("bob", { meshIp: bobsIp });
+  const { peers } = join("alice", { meshIp: "100.64.0.1" }).runtime.mesh;
+  await clock.pass({ minutes: 10 });
+  broker.inject(old.topic, old.payload);
+  await clock.pass({ ms: 100 });
+  expect(peers.addressesOf("bob")).toEqual([bobsIp]);
+});

@@ -170,8 +170,11 @@ export interface Ledger extends LedgerReader {
    * number. It looks at each event once, however many names there are.
    */
   removeNaras(names: readonly string[]): number;
-  /** Forgets the observations that the nara with this name has signed or vouches for. Hearsay with other vouchers is added again. */
-  removeReportsOf(name: string): void;
+  /**
+   * To be called when a name gets a key. Forgets its hey_theres and chaus with other keys, and all observations that it
+   * has signed or vouches for. Hearsay with other vouchers is added again.
+   */
+  forgetEarlierKeys(name: string, publicKey: string): void;
   /** A number that increases whenever events are forgotten, but not when events are added. */
   version(): number;
   forgotten(): ForgottenCounts;

@@ -18,7 +18,13 @@
 import { createListeners } from "../base/listeners.ts";
 import { accept, refuse } from "../base/outcome.ts";
 import { type EventKindName, eventKinds } from "../events/event-kinds.ts";
-import { isSigned, mentionsOf, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
+import {
+  isSigned,
+  kindOf,
+  mentionsOf,
+  type SyncEvent,
+  type SyncEventOf,
+} from "../events/sync-event.ts";
 import { alreadyChecked, type CheckedEvent } from "./checked-event.ts";
 import { createCheckpointLimit } from "./checkpoints-of-strangers.ts";
 import { createNameLimit } from "./crowded-names.ts";
@@ -220,10 +226,12 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     return store.size() <= Math.max(0, capacity);
   };
 
-  const removeReportsOf = (name: string): void => {
-    const signed = [...store.byActor(name)].filter(
-      (slot) => store.eventAt(slot).kind === "observation" && store.eventAt(slot).emitter === name,
-    );
+  const forgetEarlierKeys = (name: string, publicKey: string): void => {
+    const signed = [...store.byActor(name)].filter((slot) => {
+      const event = store.eventAt(slot);
+      if (event.kind === "observation") return event.emitter === name;
+      return (kindOf(event).embeddedKey?.(event.payload) ?? publicKey) !== publicKey;
+    });
     for (const forgotten of forgetAll([...signed, ...store.vouchedBy(name)], "removed")) {
       forgets.notify(forgotten);
       const event = alreadyChecked(forgotten.event);
@@ -245,7 +253,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     trim,
     add,
     removeNaras: (names) => forgetAndNotify(slotsNaming(store, names), "removed"),
-    removeReportsOf,
+    forgetEarlierKeys,
     has: (id) => store.find(id) !== noSlot,
     get(id) {
       const slot = store.find(id);

@@ -135,7 +135,7 @@ export interface KeyringOptions {
   /** Whether the owner of this key, base64, has standing (standing.ts). Default: nobody has. */
   hasStanding?(publicKey: string): boolean;
   /** Called when a name gets a key. The name may have had another one before. */
-  onKeyPinned?(name: string): void;
+  onKeyPinned?(name: string, publicKey: string): void;
 }
 
 /**
@@ -230,7 +230,7 @@ export function createKeyring(
       pin = { publicKey, atMs: nowMs(), id: "", isNameProven: false, introducer };
       byName.set(name, pin);
       countIntroduced(introducer, 1);
-      onKeyPinned?.(name);
+      onKeyPinned?.(name, publicKey);
     }
     if (!mainNameOfKey.has(publicKey)) mainNameOfKey.set(publicKey, name);
     return pin;

@@ -60,7 +60,9 @@ export function dmEndpoint(parts: DmParts): Endpoint {
       if (refusal !== undefined) countDrop(refusal);
       if (isProven && emitter !== sender) return notTheSender();
       const { kind, tsNs } = event.value;
-      if (isProven && kind !== "chau") parts.onSignOfLife(sender, secondsOf(tsNs));
+      // Nobody signs the emitter and the time of a checkpoint.
+      if (isProven && kind !== "chau" && kind !== "checkpoint")
+        parts.onSignOfLife(sender, secondsOf(tsNs));
       return successAnswer(me.name, refusal === undefined);
     },
   };

@@ -313,7 +313,7 @@ export function createMessageHandlers(
     const receiver = receiverFor(from);
     const seenAtS = (!isLatest && known?.life.lastSeenS) || receiver.nowS;
     applyChange(from, receiveNewspaper(known, checked, { ...receiver, nowS: seenAtS }));
-    if (neighbourhood.has(from)) nara.mesh.peers.setProven(from, status.meshIp);
+    if (isLatest && neighbourhood.has(from)) nara.mesh.peers.setProven(from, status.meshIp);
   };
 
   /**

@@ -1,0 +1,19 @@
+import { expect, test } from "vitest";
+import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { inventedNara } from "../support/invented-nara.ts";
+import { createNetwork } from "../support/network.ts";
+
+test("an old chau with another key does not count for the nara that takes this name later", async () => {
+  const crypto = createSimulatedCrypto();
+  const { clock, broker, join } = createNetwork({ crypto });
+  const alice = join("alice", { meshIp: "100.64.0.1" });
+  await clock.pass({ minutes: 12 });
+  const impostor = inventedNara("bob", crypto, "the seed of mallory");
+  broker.inject("nara/plaza/chau", impostor.chau(clock.nowNs() - 400_000_000_000n));
+  await clock.pass({ minutes: 1 });
+  expect(alice.runtime.ledger.targeting("chau", "bob")).toHaveLength(1);
+  join("bob", { meshIp: "100.64.0.2" });
+  await clock.pass({ minutes: 1 });
+  expect(alice.runtime.ledger.targeting("chau", "bob")).toEqual([]);
+  expect(alice.neighbour("bob")?.life).toMatchObject({ online: "ONLINE", restarts: 0 });
+});
