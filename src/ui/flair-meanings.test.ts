@@ -14,7 +14,7 @@ test("each emoji of a flair is explained once, in order", () => {
     "🪟 lives in a browser",
     "🎷 copies bob's style",
     "🍕🍔 what it likes",
-    "🐦 the youngest of its neighbourhood",
+    "🐦 thinks that it is the youngest of its neighbourhood",
     "🆒 its machine is idle",
     "📡 woke up less than two minutes ago",
   ]);

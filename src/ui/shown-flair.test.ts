@@ -17,6 +17,11 @@ test("a nara that has left has no badges about the present", () => {
   expect(shownFlair({ flair: "🐚🐤👶📡", restarts: 0, online: "ONLINE" })).toBe("🐚🐤👶📡");
 });
 
+test("a nara whose age is known does not wonder about it", () => {
+  expect(shownFlair({ flair: "🐚🤔", restarts: 0, firstSeenAtMs: 1 })).toBe("🐚");
+  expect(shownFlair({ flair: "🐚🤔", restarts: 0, firstSeenAtMs: 0 })).toBe("🐚🤔");
+});
+
 test("a card shows quiet hours and age before decoration", () => {
   expect(flairForCard({ flair: "🐚🍕🍀🧓👶🌙", restarts: 0 })).toBe("🌙🧓🐚🍕🍀👶");
 });

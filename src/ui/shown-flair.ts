@@ -8,15 +8,19 @@ const opposites = [
 ] as const;
 /** All naras get it as long as none has restarted. */
 const mostRestarts = "🔁";
+/** It may stay in a flair for minutes after the age has become known. */
+const unknownAge = "🤔";
 
 /** These are only true while a nara is online. */
-const marksWhileOnline = ["🤔", "🧓", "👑", "🐤", "🐦", "💬", "📈", "🆒", "📡", "🌙"];
+const marksWhileOnline = [unknownAge, "🧓", "👑", "🐤", "🐦", "💬", "📈", "🆒", "📡", "🌙"];
 /** Quiet hours, the oldest and the youngest. A card has no room for all marks, so they come first. */
 const importantMarks = ["🌙", "🧓", "🐤"];
 
 interface NaraWithFlair {
   readonly flair: string;
   readonly restarts: number;
+  /** Undefined or 0 if the age of the nara is unknown. */
+  readonly firstSeenAtMs?: number;
   /** Undefined for the nara of this page. */
   readonly online?: OnlineState;
 }
@@ -26,6 +30,7 @@ export const shownFlair = (nara: NaraWithFlair): string =>
   [
     ...(nara.online === "OFFLINE" || nara.online === "MISSING" ? marksWhileOnline : []),
     ...opposites.filter((pair) => pair.every((mark) => nara.flair.includes(mark))).flat(),
+    ...(nara.firstSeenAtMs ? [unknownAge] : []),
     ...(nara.restarts > 0 ? [] : [mostRestarts]),
   ].reduce((flair, mark) => flair.replaceAll(mark, ""), nara.flair);
 
