@@ -98,6 +98,12 @@ test("a wrong option and a failed start print one line on stderr and exit with 1
   expect(failed.printed).toEqual([]);
 });
 
+test("the operator is told that pages do not see read-only residents", async () => {
+  const program = fakeProcess("--read-only");
+  await run(program, serverThat({}));
+  expect(program.printed.at(-1)).toContain("read-only");
+});
+
 test("a signal stops the server and exits with 0", async () => {
   let stopped = false;
   const program = fakeProcess();

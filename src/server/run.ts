@@ -69,6 +69,8 @@ export async function run(ports: ProcessPorts, start: StartServer): Promise<void
   server = started.value;
   if (options.dump !== undefined) ports.onDumpSignal(() => void server?.dump());
   ports.print(banner(server, options.publicUrls[0]));
+  if (options.residentSettings.manners.readOnly)
+    ports.print("  The residents are read-only, so pages do not see them.\n");
 }
 
 function fail(ports: ProcessPorts, why: string): void {

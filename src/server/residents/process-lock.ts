@@ -1,5 +1,5 @@
 /** A lock between processes. It ends with the process that holds it, even if that one crashes. */
-import { mkdirSync, rmSync } from "node:fs";
+import { existsSync, lstatSync, mkdirSync, realpathSync, rmSync } from "node:fs";
 import { connect, createServer } from "node:net";
 import { dirname, join, resolve } from "node:path";
 import { errorCode } from "../error-code.ts";
@@ -15,11 +15,12 @@ const maxSocketPathBytes = 100;
  * The holder of the lock listens on a local socket. A socket on which nobody listens was left by a
  * crashed process, and is replaced.
  *
- * @param file the file to protect. The socket is beside it.
+ * @param path the file to protect, or a link to it. The socket is beside the file.
  * @returns undefined if another process holds the lock. If the folder allows no socket, for example
  *   because it cannot be written or its path is too long, the lock protects nothing.
  */
-export async function lockFile(file: string): Promise<ProcessLock | undefined> {
+export async function lockFile(path: string): Promise<ProcessLock | undefined> {
+  const file = existsSync(path) && lstatSync(path).isSymbolicLink() ? realpathSync(path) : path;
   const isWindows = process.platform === "win32";
   const socket = isWindows ? join("\\\\?\\pipe", resolve(file)) : `${file}.lock`;
   if (!isWindows && Buffer.byteLength(socket) > maxSocketPathBytes) return { release() {} };

@@ -6,6 +6,7 @@ import {
   readFileSync,
   rmSync,
   statSync,
+  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
@@ -95,6 +96,14 @@ test("a second server gets new souls also if the operator has named the file", a
   expect(second.warnings).toEqual([
     `another server uses ${named.souls}, so the residents of this one have new souls`,
   ]);
+});
+
+test("a link to a file with souls has the same lock", async () => {
+  const folder = newFolder();
+  const [file, link] = [join(folder, "souls"), join(folder, "link")];
+  const first = await choose(byDefault, file);
+  symlinkSync(file, link);
+  expect((await choose({ souls: link, residents: undefined })).names).not.toEqual(first.names);
 });
 
 test("a file with a path that is too long for a lock is used without one", async () => {
