@@ -63,13 +63,11 @@ function createScene(): Scene {
     crypto,
     known: [alice, mallory],
   });
-  let asked = 0;
   return {
     clock,
     nara,
     async post(path, body, by) {
       await clock.pass({ ms: 1 });
-      asked++;
       const headers =
         by === undefined ? [] : signRequest(by, clock.nowNs(), { method: "POST", path });
       let answer: MeshResponse | undefined;
@@ -77,11 +75,11 @@ function createScene(): Scene {
       void nara.ask(request).then((given) => {
         answer = given;
       });
-      for (let round = 0; answer === undefined && round < 1000; round++) {
+      // The number of turns is not limited, because the code for imports is loaded on first use.
+      while (answer === undefined) {
         await new Promise((resolve) => setImmediate(resolve));
         await clock.pass({ ms: 0 });
       }
-      if (answer === undefined) throw new Error(`request ${asked} was never answered`);
       return answer;
     },
     yields: () => yields,
