@@ -124,6 +124,8 @@ function priority(p: ObservationPayload): Priority {
 const stateIcons = { ONLINE: "🟢", OFFLINE: "🔴", MISSING: "❓" };
 
 function describe(p: ObservationPayload, { events }: Texts): EventDescription {
+  // A backfill has the type of a restart, but only repeats what its observer remembers.
+  if (p.is_backfill) return { icon: "📜", ...events.backfill(p.subject) };
   if (p.type === "restart") return { icon: "🔄", ...events.restart(p.subject, p.restart_num) };
   if (p.type === "first-seen") return { icon: "✨", ...events.firstSeen(p.subject) };
   // Valid events have no other states.

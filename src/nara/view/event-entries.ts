@@ -62,6 +62,7 @@ export function lineOf(
 function actionOf({ kind, payload }: SyncEvent): string {
   if (kind === "social") return socialAction(payload);
   if (kind !== "observation") return "";
+  if (payload.is_backfill) return "backfill";
   return payload.type === "status-change" ? payload.online_state : payload.type;
 }
 

@@ -149,6 +149,7 @@ export const scenes = {
     lastsMs: 4000,
     sentence: "wakes",
   },
+  "observation backfill": null,
   "observation first-seen": null,
   "observation ONLINE": null,
   "observation OFFLINE": null,

@@ -26,6 +26,7 @@ export const eventTexts = {
     text: `${name} woke up again`,
     detail: count > 1n ? `for the ${ordinal(count)} time` : "a first time for everything",
   }),
+  backfill: (name: string) => ({ text: `somebody remembers ${name}`, detail: "from earlier" }),
   firstSeen: (name: string) => ({
     text: `${name} is new around here`,
     detail: "never seen before",

@@ -22,6 +22,7 @@ export const events: typeof eventTexts = {
     text: `${name} despertó de nuevo`,
     detail: count > 1n ? `por ${count}.ª vez` : "siempre hay una primera vez",
   }),
+  backfill: (name) => ({ text: `alguien recuerda a ${name}`, detail: "de antes" }),
   firstSeen: (name) => ({
     text: `${name} es nuevo por aquí`,
     detail: "nadie lo había visto antes",
