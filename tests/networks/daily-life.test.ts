@@ -1,7 +1,7 @@
 /** What residents do while visitors are online (docs/decisions/living-scene.md). */
 import { expect, test } from "vitest";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
-import { accept } from "../../src/nara/base/outcome.ts";
+import { accept, refuse } from "../../src/nara/base/outcome.ts";
 import { socialAction, type Wave } from "../../src/nara/events/social.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import type { Personality } from "../../src/nara/identity/looks.ts";
@@ -11,6 +11,7 @@ import type { Nara } from "../../src/nara/nara.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import type { VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
+import { english } from "../../src/nara/texts/texts.ts";
 import { startDailyLife } from "../../src/server/residents/daily-life.ts";
 import { createWelcome, welcomeMs } from "../../src/server/residents/welcome.ts";
 import { askWithJokes } from "../../src/ui/memory-browser/ask-with-jokes.ts";
@@ -78,6 +79,20 @@ test("residents do nothing in their quiet hours, and go on afterwards", async ()
   isQuiet = false;
   await clock.pass({ minutes: 1 });
   expect(done).not.toEqual([]);
+});
+
+test("residents challenge a nara that never answers only once in an hour", async () => {
+  const { clock, join, residents } = openServer();
+  const challenged: string[] = [];
+  for (const resident of residents) {
+    resident.play = async (name) => {
+      challenged.push(name);
+      return refuse(english.refusals.silentPlayer(name));
+    };
+  }
+  join("gopher");
+  await clock.pass({ minutes: 5 });
+  expect(challenged).toEqual(["gopher"]);
 });
 
 test("residents wave, tease, play, write and stamp, three times of seven with the visitor", async () => {

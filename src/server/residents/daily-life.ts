@@ -4,6 +4,7 @@
  * at a time, however many visitors there are. A resident in read-only mode refuses all of it.
  */
 
+import { setNewest } from "../../nara/base/bounded-map.ts";
 import { hands } from "../../nara/base/hands.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { pick } from "../../nara/base/pick.ts";
@@ -14,6 +15,7 @@ import type { TeaseTopic } from "../../nara/events/tease-topics.ts";
 import { newestFirst } from "../../nara/events/time-order.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline } from "../../nara/neighbours/neighbourhood.ts";
+import { english } from "../../nara/texts/texts.ts";
 import { postcardMessages } from "./postcard-messages.ts";
 import { welcomeMs } from "./welcome.ts";
 
@@ -55,6 +57,9 @@ const maxSmallNetwork = 20;
 const maxWitnesses = 10;
 /** An older postcard is not answered. */
 const answeredWithinMs = 90_000;
+/** Go naras do not know the game. They never answer, and log a warning for each challenge. */
+const pauseAfterSilenceMs = 3_600_000;
+const maxSilentPlayers = 1000;
 
 /**
  * Any seven turns in a row are seven different things. A very calm nara ignores one of them, the tease
@@ -140,6 +145,7 @@ function createTurnActions({
   /** The topic is kept for the next turn if all teases were refused. */
   let topic: TeaseTopic | undefined;
   let postcardCount = 0;
+  const noGamesUntilMs = new Map<string, number>();
   /** The actor is the resident that was teased last, and the target is the one that did it. */
   let rivals: ActorAndTarget | undefined;
 
@@ -171,8 +177,15 @@ function createTurnActions({
     waveAtResident: async ({ actor, others: [other], witnesses }) =>
       other !== undefined && wave({ actor, target: other.name }, witnesses),
     waveAtVisitor: ({ actor, visitor, witnesses }) => wave({ actor, target: visitor }, witnesses),
-    playWithVisitor: async ({ actor, visitor }) =>
-      (await actor.play(visitor, pick(hands, random) ?? "rock")).ok,
+    async playWithVisitor({ actor, visitor }) {
+      const nowMs = msOf(clock.nowNs());
+      if (nowMs < (noGamesUntilMs.get(visitor) ?? 0)) return false;
+      const played = await actor.play(visitor, pick(hands, random) ?? "rock");
+      const wasSilent = !played.ok && played.refusal === english.refusals.silentPlayer(visitor);
+      if (wasSilent)
+        setNewest(noGamesUntilMs, visitor, nowMs + pauseAfterSilenceMs, maxSilentPlayers);
+      return played.ok;
+    },
     async writePostcard({ actor }) {
       if (!isInSmallNetwork(actor)) return false;
       const message = postcardMessages[postcardCount++ % postcardMessages.length] ?? "";
