@@ -1,6 +1,7 @@
 /** What the files of presence share. Change a known neighbour with {@link changeNeighbour}. */
 
 import { secondsOf } from "../../base/nanoseconds.ts";
+import type { SyncEventOf } from "../../events/sync-event.ts";
 import { oldestFirst } from "../../events/time-order.ts";
 import type { Neighbour, Neighbourhood } from "../../neighbours/neighbourhood.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
@@ -57,7 +58,7 @@ export const lastChangeBefore = (
   { nara: { ledger } }: Pick<PresenceState, "nara">,
   name: string,
   returnedNs: bigint,
-) =>
+): SyncEventOf<"observation"> | undefined =>
   oldestFirst(ledger.targeting("observation", name)).findLast(
     ({ id, tsNs, payload }) => tsNs < returnedNs && payload.online_state && ledger.isTrusted(id),
   );
