@@ -10,14 +10,6 @@ import solid from "vite-plugin-solid";
 const namesOfWorkers = ({ name }: { readonly name: string }) =>
   name === "nara-worker" ? "nara-worker.js" : "assets/[name]-[hash].js";
 
-/** The most common letters of the worker's code come first. */
-const letters = "etnrisoacludfmhpgvbywkx";
-
-/** e, t, n, …, ee, te, ne, … */
-const nthVariableName = (index: number): string =>
-  letters.charAt(index % letters.length) +
-  (index < letters.length ? "" : nthVariableName(Math.floor(index / letters.length) - 1));
-
 /** Some 3 KB gzip less than the preset minifier alone; the worker has a budget of 140 KB. */
 const terse: Plugin = {
   name: "terse",
@@ -43,7 +35,22 @@ const terse: Plugin = {
     });
     return shorter === undefined ? null : { code: shorter, map: null };
   },
-  // Vite's minifier renames all variables after `renderChunk`. Names of common letters compress better.
+};
+
+/** The most common letter in the worker's code is the first. */
+const lettersByFrequency = "etnrisoacludfmhpgvbywkx";
+
+/** e, t, n, …, ee, te, ne, … */
+const nthVariableName = (index: number): string =>
+  lettersByFrequency.charAt(index % lettersByFrequency.length) +
+  (index < lettersByFrequency.length
+    ? ""
+    : nthVariableName(Math.floor(index / lettersByFrequency.length) - 1));
+
+/** Variable names of common letters save 0.1 KB gzip. This runs last, because Vite's minifier renames all variables. */
+const renameVariables: Plugin = {
+  name: "rename-variables",
+  apply: "build",
   async generateBundle(_, files) {
     for (const file of Object.values(files)) {
       if (file.type !== "chunk" || file.name !== "nara-worker") continue;
@@ -124,7 +131,7 @@ export default defineConfig({
   },
   worker: {
     format: "es",
-    plugins: () => [terse],
+    plugins: () => [terse, renameVariables],
     rolldownOptions: {
       checks: { pluginTimings: false },
       // Remove unused property reads and inline constants. Both make the worker smaller.

@@ -76,7 +76,7 @@ async function countRefusalsOf(receiver: "alice" | "carol"): Promise<number> {
   if (zine === undefined) throw new Error("alice has sent no zine with the report");
   const { ledger, drops } = naras[receiver].runtime;
   // Otherwise the copy would be refused as a duplicate.
-  ledger.forgetEarlierKeys("dave", naras.dave.runtime.me.publicKey);
+  ledger.forgetOnNewKey("dave", naras.dave.runtime.me.publicKey);
   const unsigned = encodeSyncEvent(withoutSignature(report));
   const body = utf8(fromUtf8(zine.body).replace(encodeSyncEvent(report), unsigned));
   const bounds = { deadlineMs: 15_000, maxBodyBytes: 1_000_000 };

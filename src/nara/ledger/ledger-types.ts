@@ -174,7 +174,7 @@ export interface Ledger extends LedgerReader {
    * To be called when a name gets a key. Forgets its hey_theres and chaus with other keys, and all observations that it
    * has signed or vouches for. Hearsay with other vouchers is added again.
    */
-  forgetEarlierKeys(name: string, publicKey: string): void;
+  forgetOnNewKey(name: string, publicKey: string): void;
   /** A number that increases whenever events are forgotten, but not when events are added. */
   version(): number;
   forgotten(): ForgottenCounts;

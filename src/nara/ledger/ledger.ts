@@ -226,13 +226,14 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     return store.size() <= Math.max(0, capacity);
   };
 
-  const forgetEarlierKeys = (name: string, publicKey: string): void => {
-    const signed = [...store.byActor(name)].filter((slot) => {
+  const forgetOnNewKey = (name: string, publicKey: string): void => {
+    const outdated = [...store.byActor(name)].filter((slot) => {
       const event = store.eventAt(slot);
       if (event.kind === "observation") return event.emitter === name;
-      return (kindOf(event).embeddedKey?.(event.payload) ?? publicKey) !== publicKey;
+      const keyInEvent = kindOf(event).embeddedKey?.(event.payload);
+      return keyInEvent !== undefined && keyInEvent !== publicKey;
     });
-    for (const forgotten of forgetAll([...signed, ...store.vouchedBy(name)], "removed")) {
+    for (const forgotten of forgetAll([...outdated, ...store.vouchedBy(name)], "removed")) {
       forgets.notify(forgotten);
       const event = alreadyChecked(forgotten.event);
       for (const voucher of forgotten.vouchers)
@@ -253,7 +254,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     trim,
     add,
     removeNaras: (names) => forgetAndNotify(slotsNaming(store, names), "removed"),
-    forgetEarlierKeys,
+    forgetOnNewKey,
     has: (id) => store.find(id) !== noSlot,
     get(id) {
       const slot = store.find(id);

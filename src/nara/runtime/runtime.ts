@@ -127,7 +127,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     onConflict: parts.onConflict,
     hasStanding: (publicKey) => standing.hasKey(publicKey),
     // Otherwise the reports of an earlier key would get the standing of the new one.
-    onKeyPinned: (name, publicKey) => ledger.forgetEarlierKeys(name, publicKey),
+    onKeyPinned: (name, publicKey) => ledger.forgetOnNewKey(name, publicKey),
   });
   const standing = createStanding({ me: me.publicKey, keyring });
   const ledger = createLedger({

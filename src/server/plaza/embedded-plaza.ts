@@ -48,10 +48,11 @@ export function startEmbeddedPlaza(parts: EmbeddedPlazaParts): EmbeddedPlaza {
   const limits = parts.limits ?? plazaClientLimits;
   const closeReasons = new WeakMap<Duplex, CloseReason>();
   const streams = new Set<Duplex>();
-  /** The load of each client. The key is the broker's end of its connection. */
-  const loads = new WeakMap<object, ClientLoad>();
-  /** The connection of each client, with the same keys. */
-  const connections = new WeakMap<object, ClientConnection>();
+  /** The key is the broker's end of a client's connection. */
+  const admitted = new WeakMap<
+    object,
+    { readonly load: ClientLoad; readonly client: ClientConnection }
+  >();
   /** The payloads that clients have published above their shares. */
   const floodPayloads = new WeakSet<object>();
   /** Readers that have missed messages. Each one is logged only once. */
@@ -70,13 +71,13 @@ export function startEmbeddedPlaza(parts: EmbeddedPlazaParts): EmbeddedPlaza {
       // These two hooks authorize nothing. The first marks messages above a source's share. The second
       // skips them for readers that are behind, so that those stay connected.
       authorizePublish(client, { payload }, done) {
-        const isFlood = client !== null && loads.get(client.conn)?.isAboveShare();
+        const isFlood = client !== null && admitted.get(client.conn)?.load.isAboveShare();
         if (isFlood && typeof payload !== "string") floodPayloads.add(payload);
         done();
       },
       authorizeForward(client, packet) {
         const isFlood = typeof packet.payload !== "string" && floodPayloads.has(packet.payload);
-        if (!isFlood || !loads.get(client.conn)?.isBehind()) return packet;
+        if (!isFlood || !admitted.get(client.conn)?.load.isBehind()) return packet;
         if (!loggedReaders.has(client)) {
           loggedReaders.add(client);
           const text = `${client.id} reads too slowly, and misses the messages of a flood`;
@@ -90,7 +91,7 @@ export function startEmbeddedPlaza(parts: EmbeddedPlazaParts): EmbeddedPlaza {
     Object.assign(Reflect.get(aedes, "persistence"), { outgoingClearMessageId: async () => {} });
     aedes.on("subscribe", (subscriptions, client) => {
       for (const { topic } of subscriptions) {
-        for (const payload of connections.get(client.conn)?.recentMessagesOn?.(topic) ?? [])
+        for (const payload of admitted.get(client.conn)?.client.recentMessagesOn?.(topic) ?? [])
           client.publish(messageOn(topic, payload), () => {});
       }
     });
@@ -101,8 +102,7 @@ export function startEmbeddedPlaza(parts: EmbeddedPlazaParts): EmbeddedPlaza {
 
   const connectToBroker = (load: ClientLoad, client: ClientConnection): Duplex => {
     const [clientEnd, brokerEnd] = createStreamPair();
-    loads.set(brokerEnd, load);
-    connections.set(brokerEnd, client);
+    admitted.set(brokerEnd, { load, client });
     streams.add(clientEnd);
     clientEnd.once("close", () => streams.delete(clientEnd));
     void broker.then((aedes) => aedes.handle(brokerEnd));

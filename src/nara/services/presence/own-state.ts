@@ -138,8 +138,9 @@ export function createOwnState(parts: OwnStateParts): OwnState {
   };
   const flair = (): string => {
     const barrioFor = barrios.current();
+    const neighbours = neighbourhood.all();
     // A nara whose neighbours have all left would be both the oldest and the youngest.
-    const peers = neighbourhood.all().some(isOnline) ? neighbourhood.all() : [];
+    const peers = neighbours.some(isOnline) ? neighbours : [];
     return flairOf({
       name: identity.name,
       bondValid: identity.bondValid,
