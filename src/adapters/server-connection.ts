@@ -65,7 +65,7 @@ export function connectToServer(parts: ServerConnectionParts): ServerConnection 
   return { plaza: withNewClientIds(plaza), mesh: { ...mesh, guides: () => [] } };
 }
 
-/** A relay needs up to three seconds to check a name. After this time, the nara goes on without it. */
+/** After this time, the nara subscribes without a welcome. A relay needs up to three seconds to check a name. */
 const maxWaitForWelcomeMs = 10_000;
 
 /**

@@ -57,7 +57,7 @@ const maxSmallNetwork = 20;
 const maxWitnesses = 10;
 /** An older postcard is not answered. */
 const answeredWithinMs = 90_000;
-/** Go naras do not know the game. They never answer, and log a warning for each challenge. */
+/** How long a nara that did not answer gets no challenge. Go naras never answer, and log a warning each time. */
 const pauseAfterSilenceMs = 3_600_000;
 const maxSilentPlayers = 1000;
 

@@ -60,7 +60,7 @@ export function dmEndpoint(parts: DmParts): Endpoint {
       if (refusal !== undefined) countDrop(refusal);
       if (isProven && emitter !== sender) return notTheSender();
       const { kind, tsNs } = event.value;
-      // Nobody signs the emitter and the time of a checkpoint.
+      // No signature covers the emitter or the time of a checkpoint, so it is no sign of life.
       if (isProven && kind !== "chau" && kind !== "checkpoint")
         parts.onSignOfLife(sender, secondsOf(tsNs));
       return successAnswer(me.name, refusal === undefined);

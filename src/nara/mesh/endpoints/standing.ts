@@ -112,7 +112,7 @@ function guideEntries({
       publicKey,
       isIdPinned: keyring.keyOfId(id) === publicKey,
       life: lives.get(publicKey),
-      // A neighbour is among the own keys only after the next full minute.
+      // `ownKeys` gets new neighbours only once a minute.
       hasStanding: ownKeys.has(publicKey) || standing.trustsEverybody(),
       ...standing.acquaintanceWithKey(publicKey),
     };

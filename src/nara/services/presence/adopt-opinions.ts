@@ -58,7 +58,7 @@ function restartsProvedByOwnChau(state: PresenceState, believed: number): number
   );
 }
 
-/** The stored life, else that in the ledger, else that from a guide. More restarts in the ledger always count. */
+/** Prefers the stored life, then the ledger, then a guide. A higher number of restarts in the ledger always counts. */
 export function lifeFactsOf(state: Pick<PresenceState, "nara">, name: string): LifeFacts {
   const { opinions } = state.nara.projections;
   const { startTimeS, lastRestartS } = opinions.opinionOf(name, nowS(state));

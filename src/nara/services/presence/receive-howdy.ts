@@ -53,7 +53,7 @@ export function receiveHowdy(
 }
 
 function statusAfterHowdy(before: Neighbour, me: NaraStatus): NaraStatus {
-  // A nara that only gossips sends no howdys. This unsigned mode would keep a crashed nara online for an hour.
+  // A nara that only gossips sends no howdys, so this mode is forged. It would keep a crashed nara online for an hour.
   const transportMode = me.transportMode === "gossip" ? "" : me.transportMode;
   const merged = mergeStatus(before.status, { ...me, transportMode, observations: null });
   const { id, meshIp, meshEnabled } = before.status;

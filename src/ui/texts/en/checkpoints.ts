@@ -26,7 +26,7 @@ export const checkpointTexts = {
   ask: "Ask for a checkpoint",
   nextVoteIn: (minutes: number) => `You can ask again in ${minutes} min.`,
   firstVoteWithin: (minutes: number) =>
-    `Your nara has just started. It will be ready to ask in ${minutes} min at the latest, often much earlier.`,
+    `Your nara has just started. It will be ready to ask in ${minutes} min at the latest. Often it is ready much sooner.`,
   asked: "You asked your neighbours to vote.",
   proposed: (figures: string) => `Your nara proposed: ${figures}.`,
   firstRound: (votes: number, expected: number) => `${votes} of ${expected} have voted.`,
