@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { gzipSync } from "node:zlib";
+import { gzipLevel } from "../src/server/web/static-pages.ts";
 import { printMeasurement } from "./report.ts";
 
 /** One entry of Vite's manifest, with the fields that are used here. */
@@ -48,7 +49,7 @@ export function measureSize(page: string, scripts: readonly string[]): ScriptSiz
   const sum = (sizes: readonly number[]) => sizes.reduce((total, size) => total + size, 0);
   return {
     bytes: sum(files.map((file) => file.length)),
-    gzipBytes: sum(files.map((file) => gzipSync(file).length)),
+    gzipBytes: sum(files.map((file) => gzipSync(file, { level: gzipLevel }).length)),
   };
 }
 

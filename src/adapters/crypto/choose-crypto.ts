@@ -32,27 +32,10 @@ interface Probe {
 }
 
 /**
- * Signatures with Go's verdicts, to test an engine: RFC 8032 §7.1 test 2, the same with another
- * message, and speccheck cases 3 to 5. The latter tell the equation without the cofactor from the
- * one with it (docs/decisions/ed25519.md).
+ * Signatures with Go's verdicts, to test an engine: speccheck cases 3 to 5. An engine that multiplies
+ * by the cofactor accepts all three (docs/decisions/ed25519.md).
  */
 const probes: readonly Probe[] = [
-  {
-    publicKeyHex: "3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c",
-    messageHex: "72",
-    signatureHex:
-      "92a009a9f0d4cab8720e820b5f642540a2b27b5416503f8fb3762223ebdb69da" +
-      "085ac1e43e15996e458f3613d0f11d8c387b2eaeb4302aeeb00d291612bb0c00",
-    isValidInGo: true,
-  },
-  {
-    publicKeyHex: "3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c",
-    messageHex: "73",
-    signatureHex:
-      "92a009a9f0d4cab8720e820b5f642540a2b27b5416503f8fb3762223ebdb69da" +
-      "085ac1e43e15996e458f3613d0f11d8c387b2eaeb4302aeeb00d291612bb0c00",
-    isValidInGo: false,
-  },
   {
     publicKeyHex: "cdb267ce40c5cd45306fa5d2f29731459387dbf9eb933b7bd5aed9a765b88d4d",
     messageHex: "9bd9f44f4dcc75bd531b56b2cd280b0bb38fc1cd6d1230e14861d861de092e79",

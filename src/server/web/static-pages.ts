@@ -113,6 +113,8 @@ const revalidate = "no-cache";
 const maxKeptViews = 200;
 /** Smaller answers fit into one network packet anyway. */
 const minGzipBytes = 1024;
+/** A file is compressed only once, so the slowest level costs little. */
+export const gzipLevel = 9;
 
 interface StoredPage {
   readonly plain: Uint8Array<ArrayBuffer>;
@@ -225,7 +227,9 @@ function storePage(path: string, plain: Uint8Array<ArrayBuffer>): StoredPage {
   const type = contentTypes[extname(path)] ?? "application/octet-stream";
   const isText = /^(text\/|application\/(json|manifest)|image\/svg)/.test(type);
   const packed =
-    isText && plain.length > minGzipBytes ? new Uint8Array(gzipSync(plain)) : undefined;
+    isText && plain.length > minGzipBytes
+      ? new Uint8Array(gzipSync(plain, { level: gzipLevel }))
+      : undefined;
   const etag = `W/"${createHash("sha256").update(plain).digest("base64url").slice(0, 22)}"`;
   return {
     plain,
