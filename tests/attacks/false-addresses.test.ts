@@ -146,3 +146,39 @@ test("an old newspaper does not bring back an earlier address", async () => {
   await clock.pass({ ms: 100 });
   expect(peers.addressesOf("bob")).toEqual([bobsIp]);
 });
+
+/** Bob has moved from the address that mallory has now. `old` is a newspaper from before, with a longer uptime. */
+async function moveBob() {
+  const network = createNetwork({ crypto: createSimulatedCrypto() });
+  const { clock, broker, join } = network;
+  join("carol", { meshIp: "100.64.0.3" });
+  const before = join("bob", { meshIp: mallorysIp });
+  await clock.pass({ minutes: 20 });
+  const old = broker.traffic.findLast(({ topic }) => topic === "nara/newspaper/bob");
+  if (old === undefined) throw new Error("bob has published no newspaper");
+  await Promise.all([before.stop(), clock.pass({ seconds: 10 })]);
+  const bob = join("bob", { meshIp: bobsIp });
+  await clock.pass({ minutes: 1 });
+  return { ...network, bob, replay: () => broker.inject(old.topic, old.payload) };
+}
+
+test("an old newspaper with a longer uptime does not replace the address in the latest hey_there", async () => {
+  const { clock, join, replay } = await moveBob();
+  const { peers } = join("alice", { meshIp: "100.64.0.1" }).runtime.mesh;
+  await clock.pass({ minutes: 1 });
+  replay();
+  await clock.pass({ ms: 100 });
+  expect(peers.addressesOf("bob")[0]).toBe(bobsIp);
+});
+
+test("a newcomer corrects the address in an old newspaper when it has fetched the latest hey_there", async () => {
+  const { clock, bob, join, replay } = await moveBob();
+  void bob.stopWithoutChau();
+  const { peers } = join("alice", { meshIp: "100.64.0.1" }).runtime.mesh;
+  await clock.pass({ ms: 500 });
+  replay();
+  await clock.pass({ ms: 100 });
+  expect(peers.addressesOf("bob")).toEqual([mallorysIp]);
+  await clock.pass({ minutes: 1 });
+  expect(peers.addressesOf("bob")[0]).toBe(bobsIp);
+});

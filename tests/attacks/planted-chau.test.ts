@@ -17,3 +17,23 @@ test("an old chau with another key does not count for the nara that takes this n
   expect(alice.runtime.ledger.targeting("chau", "bob")).toEqual([]);
   expect(alice.neighbour("bob")?.life).toMatchObject({ online: "ONLINE", restarts: 0 });
 });
+
+test("a page that has fetched a planted chau gets the key of the true owner from its guides", async () => {
+  const crypto = createSimulatedCrypto();
+  const { clock, broker, join } = createNetwork({ crypto });
+  const guides = ["alice", "carol", "dave"].map((name, at) => {
+    const { publicKey } = join(name, { meshIp: `100.64.0.${at + 1}` }).runtime.me;
+    return { name, publicKey };
+  });
+  await clock.pass({ minutes: 12 });
+  const impostor = inventedNara("bob", crypto, "the seed of mallory");
+  broker.inject("nara/plaza/chau", impostor.chau(clock.nowNs() - 400_000_000_000n));
+  const page = join("judy", { meshIp: "100.64.1.1", guides });
+  await clock.pass({ minutes: 2 });
+  expect(page.runtime.keyring.keyOf("bob")).toBe(impostor.publicKey);
+  const bob = join("bob", { meshIp: "100.64.1.2", guides });
+  await clock.pass({ minutes: 8 });
+  expect(page.runtime.keyring.keyOf("bob")).toBe(bob.runtime.me.publicKey);
+  expect(page.runtime.ledger.targeting("chau", "bob")).toEqual([]);
+  expect(page.neighbour("bob")?.life).toMatchObject({ online: "ONLINE", restarts: 0 });
+});

@@ -4,9 +4,11 @@ import { expect, test } from "vitest";
 import { createListeners } from "../../src/nara/base/listeners.ts";
 import type { Guide } from "../../src/nara/base/mesh-transport.ts";
 import { refuse } from "../../src/nara/base/outcome.ts";
+import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { standingAnswer, standingEndpoint } from "../../src/nara/mesh/endpoints/standing.ts";
 import { jsonAnswer } from "../../src/nara/mesh/wire/answers.ts";
 import type { Nara } from "../../src/nara/nara.ts";
+import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
 import { inventedNara } from "../support/invented-nara.ts";
@@ -103,34 +105,52 @@ test("a newcomer does not take an id that its guide has only heard of", {
   expect(judy.runtime.keyring.idOf("mute")).toBe("");
 });
 
-test("a newcomer keeps its key for a name if its guide knows another one", async () => {
-  const { clock, join } = createNetwork({ crypto: createSimulatedCrypto() });
-  const muteWith = (seed: string) => join("mute", { seed, startsLater: true }).runtime.me;
-  const known = muteWith("the key that judy knows");
-  const other = muteWith("the key that alice knows");
+/** Judy has one key for the name "mute". `listing` of her two guides list another one. */
+async function meetGuidesWithOtherKey(listing: number, hasMetOwner = false) {
+  const { clock, broker, crypto, join } = createNetwork({ crypto: createSimulatedCrypto() });
+  const known = inventedNara("mute", crypto, "the key that judy knows");
+  const other = join("mute", { seed: "the key that guides know", startsLater: true }).runtime.me;
   const entry = { ...other, isIdPinned: true, hasStanding: false, life: undefined };
-  const answerOf = (guide: Guide) => ({
-    naras: [{ ...entry, ...guide }, entry].map((nara) => ({
+  const answerOf = (guide: Guide, listsOther: boolean) => ({
+    naras: [{ ...entry, ...guide }, ...(listsOther ? [entry] : [])].map((nara) => ({
       ...nara,
       knownMinutes: 1,
       onlineMinutes: 1,
     })),
   });
-  const alice = join("alice", {
-    meshIp: "100.64.0.1",
-    extraEndpoints: [
-      (parts) => ({
-        ...standingEndpoint(parts),
-        answer: () => jsonAnswer(standingAnswer, answerOf(parts.me)),
-      }),
-    ],
-  });
-  const judy = join("judy", { meshIp: "100.64.1.1", guides: [guideOf(alice)] });
-  const { keyring } = judy.runtime;
+  const guides = ["alice", "bob"].map((name, at) =>
+    join(name, {
+      meshIp: `100.64.0.${at + 1}`,
+      extraEndpoints: [
+        (parts) => ({
+          ...standingEndpoint(parts),
+          answer: () => jsonAnswer(standingAnswer, answerOf(parts.me, at < listing)),
+        }),
+      ],
+    }),
+  );
+  const { keyring } = join("judy", { meshIp: "100.64.1.1", guides: guides.map(guideOf) }).runtime;
   keyring.pin("mute", "", known.publicKey, false);
+  await clock.pass({ seconds: 1 });
+  if (hasMetOwner) broker.inject("nara/plaza/hey_there", known.heyThere(clock.nowNs()));
   await clock.pass({ seconds: 15 });
   expect(keyring.ownersOfId(other.id)).toHaveLength(1);
-  expect(keyring.keyOf("mute")).toBe(known.publicKey);
+  return { key: keyring.keyOf("mute"), known: known.publicKey, other: other.publicKey };
+}
+
+test("a newcomer takes the key for a name that most of its guides list", async () => {
+  const { key, other } = await meetGuidesWithOtherKey(2);
+  expect(key).toBe(other);
+});
+
+test("a newcomer keeps its key for a name if only half of its guides list another one", async () => {
+  const { key, known } = await meetGuidesWithOtherKey(1);
+  expect(key).toBe(known);
+});
+
+test("a newcomer keeps the key of a nara that it has met, whatever its guides list", async () => {
+  const { key, known } = await meetGuidesWithOtherKey(2, true);
+  expect(key).toBe(known);
 });
 
 test("a newcomer learns a restart that it has missed, also if the visitor has left again", {
@@ -230,4 +250,14 @@ test("a newcomer learns a life from its guide, also if it gets no report", async
   });
   await clock.pass({ minutes: 1 });
   expect(judy.neighbour("bob")?.life).toMatchObject({ startTimeS, restarts: 1 });
+  // A report replaces what the guide has listed.
+  const reportedS = (startTimeS ?? 0) - 30;
+  const report = { observer: "alice", subject: "bob", type: "first-seen", importance: 3n };
+  const event = newSyncEvent("observation", clock.nowNs(), {
+    ...report,
+    start_time: BigInt(reportedS),
+  });
+  addEvent(judy.runtime.ledger, { ...event, emitter: "alice" });
+  await clock.pass({ minutes: 5 });
+  expect(judy.neighbour("bob")?.life.startTimeS).toBe(reportedS);
 });

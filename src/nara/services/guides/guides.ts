@@ -9,6 +9,7 @@ import type { Cancel } from "../../base/ports.ts";
 import { standingAnswer } from "../../mesh/endpoints/standing.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import { type Service, service } from "../../runtime/service.ts";
+import type { IdOwner } from "../../trust/claimed-ids.ts";
 
 const minuteMs = 60_000;
 /** By then, the guides have received the hey_there, so they know the key of this nara. */
@@ -49,6 +50,25 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
     };
     adoptGuides();
 
+    /** The latest answer of each guide, by its key. */
+    const answers = new Map<string, readonly IdOwner[]>();
+
+    /**
+     * Anybody can publish a chau under a name before its owner comes, and this nara may have fetched it. So the key
+     * that most guides list replaces the key of a nara that this one has never met.
+     */
+    const correctKey = ({ name, publicKey }: IdOwner, guide: Guide): void => {
+      if ((keyring.keyOf(name) ?? publicKey) === publicKey) return;
+      const agreeing = guides().filter((other) =>
+        answers.get(other.publicKey)?.some((it) => it.name === name && it.publicKey === publicKey),
+      );
+      const isMet = parts.neighbours().some((other) => other.name === name && other.isMet);
+      if (isMet || 2 * agreeing.length <= guides().length) return;
+      keyring.forget(name);
+      mesh.peers.forget(name);
+      keyring.pinIntroduced(name, publicKey, guide.name);
+    };
+
     const ask = async (guide: Guide): Promise<void> => {
       await find(guide);
       const answer = await mesh.client.askGuide(guide.name, "/standing", standingAnswer);
@@ -58,7 +78,9 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
       if (!entries.some(({ publicKey }) => publicKey === guide.publicKey))
         return nara.countDrop("invalid");
       standing.setReports(guide.publicKey, entries);
+      answers.set(guide.publicKey, entries);
       for (const { id, isIdPinned, name, publicKey } of entries) {
+        correctKey({ name, publicKey }, guide);
         keyring.claimId(id, { name, publicKey });
         // A checkpoint needs the id of its subject, whose next newspaper may take minutes.
         // The key is pinned already, so this adds only the id, and does not prove the name.

@@ -8,6 +8,7 @@ import { chau } from "../../events/chau.ts";
 import { heyThere } from "../../events/hey-there.ts";
 import { isEvidence, social } from "../../events/social.ts";
 import type { SyncEvent, SyncEventOf } from "../../events/sync-event.ts";
+import { oldestFirst } from "../../events/time-order.ts";
 import { minMemoryEvents } from "../../identity/memory-bounds.ts";
 import { isAbsent, noLife, onlineWithoutRestart } from "../../neighbours/life-record.ts";
 import { hasToldStatus, type Neighbour } from "../../neighbours/neighbourhood.ts";
@@ -186,9 +187,25 @@ export function createMessageHandlers(
     );
   };
 
+  /**
+   * A nara sends a hey_there when its address changes. Newspapers have no date, and an old one may name an
+   * address that an attacker has now. So any other address than that in the latest hey_there is only a hint.
+   */
+  const preferAddressInHeyThere = (name: string): void => {
+    const { peers } = nara.mesh;
+    const meshIp = oldestFirst(nara.ledger.targeting("hey-there", name)).at(-1)?.payload.MeshIP;
+    if (!meshIp || !neighbourhood.has(name)) return;
+    const [other = ""] = peers.addressesOf(name);
+    peers.setProven(name, meshIp);
+    peers.addHint(name, other);
+  };
+
   const onHeyThere = (event: SyncEventOf<"hey-there">, arrival: EventArrival): void => {
-    if (!isAboutPresent(event, arrival)) return;
     const { From: from, PublicKey: publicKey, MeshIP: meshIp } = event.payload;
+    if (!isAboutPresent(event, arrival)) {
+      preferAddressInHeyThere(from);
+      return;
+    }
     const sentAtS = secondsOf(event.tsNs);
     const isLive = arrival.source.path === "plaza" && isRecent(event);
     let before = neighbourhood.get(from);
@@ -314,6 +331,7 @@ export function createMessageHandlers(
     const seenAtS = (!isLatest && known?.life.lastSeenS) || receiver.nowS;
     applyChange(from, receiveNewspaper(known, checked, { ...receiver, nowS: seenAtS }));
     if (isLatest && neighbourhood.has(from)) nara.mesh.peers.setProven(from, status.meshIp);
+    preferAddressInHeyThere(from);
   };
 
   /**
