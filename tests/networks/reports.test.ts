@@ -220,3 +220,23 @@ test("a new key gets no uptime by dating its hey_there back", async () => {
   expect(uptimeS).toBeGreaterThan(0);
   expect(uptimeS).toBeLessThanOrEqual(600);
 });
+
+test("a newcomer that is away when its first-seen is due is reported after its return", async () => {
+  const network = createFastNetwork();
+  const { clock, broker, crypto } = network;
+  const alice = network.join("alice");
+  await clock.pass({ minutes: 12 });
+  const reportedStartS = () =>
+    alice.runtime.projections.opinions.opinionOf("frozen", nowS(network)).startTimeS;
+  const frozen = inventedNara("frozen", crypto);
+  const bornAtS = nowS(network);
+  broker.inject("nara/plaza/hey_there", frozen.heyThere(clock.nowNs()));
+  await clock.pass({ minutes: 2 });
+  // The relay says chau for a page that is frozen. The page returns without a hey_there.
+  broker.inject("nara/plaza/chau", frozen.chau(clock.nowNs()));
+  await clock.pass({ minutes: 5 });
+  expect(reportedStartS()).toBe(0);
+  broker.inject("nara/plaza/social", frozen.signOfLife(clock.nowNs()));
+  await clock.pass({ minutes: 1 });
+  expect(reportedStartS()).toBe(bornAtS);
+});

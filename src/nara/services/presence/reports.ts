@@ -118,6 +118,8 @@ export function createReports(
   const { online, uptimes } = nara.projections;
   const isWithinRate = createRateLimit(clock, 1);
   const scheduledNewcomers = new Set<string>();
+  /** Newcomers that were away when their first-seen was due. */
+  const postponedNewcomers = new Map<string, true>();
   const startedNs = clock.nowNs();
   /** By this monotonic time, this nara has heard of the naras that were here before it. */
   const settledAtMs = clock.monotonicMs() + zinesArrivedMs;
@@ -153,7 +155,11 @@ export function createReports(
     // Others take a first-seen as proof that the nara was online at that time.
     const latest = online.latestPresenceOf(subject);
     const isHere = neighbourhood.get(subject)?.life.online === "ONLINE";
-    if (!isHere || latest?.state !== "ONLINE") return;
+    if (!isHere || latest?.state !== "ONLINE") {
+      setNewest(postponedNewcomers, subject, true, maxScheduledNewcomers);
+      return;
+    }
+    postponedNewcomers.delete(subject);
     if (!state.takeReport(subject)) {
       nara.after(spreadMs, () => emitFirstSeen(subject, startTimeS));
       return;
@@ -354,6 +360,8 @@ export function createReports(
         if (searchesAbsences) reportMissedAbsences(neighbour.name, neighbour.life);
         reportIfItCameOrLeft(neighbour);
         const { online: presence, startTimeS } = neighbour.life;
+        if (postponedNewcomers.has(neighbour.name) && startTimeOf(neighbour.name) === 0)
+          emitFirstSeen(neighbour.name, startTimeS);
         // If only the stored life has the start time, it is reported again.
         const storedS = nara.standing.storedLifeOf(neighbour.name)?.startTimeS;
         const reportedStartS = storedS === undefined ? startTimeS : startTimeOf(neighbour.name);
