@@ -256,3 +256,14 @@ test("a name that was introduced without a signature does not stay the main name
   keyring.pin("alice", "", "key-a");
   expect(keyring.keyOfMainName("alice")).toBe("key-a");
 });
+
+test("a nara whose id is pinned cannot be named as the owner of another id", () => {
+  const keyring = createKeyring(me, () => 0);
+  const alice = { name: "alice", publicKey: "key-a" };
+  keyring.pin("alice", "id-a", "key-a");
+  keyring.claimId("id-v", alice);
+  expect(keyring.ownersOfId("id-v")).toEqual([]);
+  keyring.claimId("id-a", alice);
+  keyring.forget("alice");
+  expect(keyring.ownersOfId("id-a")).toEqual([alice]);
+});

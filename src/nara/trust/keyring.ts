@@ -35,7 +35,7 @@ export interface Keyring {
   keyOfId(id: string): string | undefined;
   /** The naras to which the id may belong, the most certain one first. */
   ownersOfId(id: string): readonly IdOwner[];
-  /** Remembers that the id may belong to this nara, although nobody has proved it. */
+  /** Remembers that the id may belong to this nara, although nobody has proved it. Ignored if it has another pinned id. */
   claimId(id: string, owner: IdOwner): void;
   /**
    * Remembers the owner of the id, because its vote has proved a checkpoint. Others will ask for it,
@@ -258,7 +258,11 @@ export function createKeyring(
       }
       return [...byKey.values()];
     },
-    claimId: claimedIds.claim,
+    claimId(id, owner) {
+      const pin = byName.get(owner.name);
+      const hasOtherId = pin?.publicKey === owner.publicKey && pin.id !== "" && pin.id !== id;
+      if (!hasOtherId) claimedIds.claim(id, owner);
+    },
     keepVoter: voters.claim,
     isVoter: (id) => voters.ownersOf(id).length > 0,
     pinnedAtMs: (name) => byName.get(name)?.atMs,
