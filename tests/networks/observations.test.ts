@@ -4,7 +4,9 @@
  */
 import { expect, test } from "vitest";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
+import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
+import { addEvent } from "../../src/nara/testing/add-event.ts";
 import type { PlazaTraffic } from "../../src/nara/testing/in-memory-plaza.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createNetwork, onlineStates } from "../support/network.ts";
@@ -176,4 +178,24 @@ test("a nara that is away for more than a day is forgotten with all its events, 
   expect(ana.runtime.ledger.about("brief")).toEqual([]);
   // Otherwise, anybody could take its name.
   expect(ana.runtime.keyring.keyOf("brief")).toBeDefined();
+});
+
+test("a backfill gets no line in the timeline, but a restart does", async () => {
+  const { clock, join } = createNetwork({ crypto });
+  const alice = join("alice");
+  for (const name of ["bob", "carol", "dave"]) join(name);
+  await clock.pass({ minutes: 1 });
+  const reports = [
+    { subject: "carol", is_backfill: true },
+    { subject: "dave", is_backfill: false },
+  ].map((fields) =>
+    newSyncEvent("observation", clock.nowNs(), {
+      ...{ observer: "bob", type: "restart", importance: 3n, restart_num: 1n },
+      ...{ start_time: clock.nowNs() / 1_000_000_000n - 60n, ...fields },
+    }),
+  );
+  for (const report of reports) addEvent(alice.runtime.ledger, report);
+  await clock.pass({ seconds: 1 });
+  const shown = alice.view().timeline.filter(({ id }) => reports.some((it) => it.id === id));
+  expect(shown.map(({ about }) => about)).toEqual(["dave"]);
 });

@@ -148,14 +148,15 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
   };
 
   /**
-   * Whether the timeline needs no line for an event: it only shows that somebody is online, or
-   * another nara has reported the same.
+   * Whether the timeline needs no line for an event: it only shows that somebody is online, it is
+   * a backfill, or another nara has reported the same.
    */
   const isOldNews = (
     event: SyncEvent,
-    { text, about }: Pick<TimelineEntry, "text" | "about">,
+    { text, about, action }: Pick<TimelineEntry, "text" | "about" | "action">,
   ): boolean => {
-    if (event.kind === "ping") return true;
+    if (event.kind === "ping" || (event.kind === "observation" && action === "backfill"))
+      return true;
     if (event.kind === "social" && isEvidence(event.payload)) return true;
     if (!isReport(event)) return false;
     const { online_state, reason } = { online_state: "", reason: "", ...event.payload };
