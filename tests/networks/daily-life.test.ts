@@ -11,7 +11,6 @@ import type { Nara } from "../../src/nara/nara.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import type { VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
-import { english } from "../../src/nara/texts/texts.ts";
 import { startDailyLife } from "../../src/server/residents/daily-life.ts";
 import { createWelcome, welcomeMs } from "../../src/server/residents/welcome.ts";
 import { askWithJokes } from "../../src/ui/memory-browser/ask-with-jokes.ts";
@@ -81,18 +80,35 @@ test("residents do nothing in their quiet hours, and go on afterwards", async ()
   expect(done).not.toEqual([]);
 });
 
-test("residents challenge a nara that never answers only once in an hour", async () => {
-  const { clock, join, residents } = openServer();
+/** A server whose visitor "gopher" refuses all games. */
+async function openServerWithoutGames() {
+  const server = openServer();
   const challenged: string[] = [];
-  for (const resident of residents) {
+  for (const resident of server.residents) {
     resident.play = async (name) => {
       challenged.push(name);
-      return refuse(english.refusals.silentPlayer(name));
+      return refuse("no answer");
     };
   }
+  const gopher = server.join("gopher");
+  await server.clock.pass({ minutes: 5 });
+  return { ...server, challenged, gopher };
+}
+
+test("residents challenge a nara that never plays only twice in an hour", async () => {
+  const { clock, challenged } = await openServerWithoutGames();
+  await clock.pass({ minutes: 50 });
+  expect(challenged).toHaveLength(2);
+  await clock.pass({ minutes: 20 });
+  expect(challenged).toHaveLength(4);
+});
+
+test("residents challenge such a nara again when it has returned", async () => {
+  const { clock, challenged, gopher, join } = await openServerWithoutGames();
+  await Promise.all([gopher.stop(), clock.pass({ minutes: 1 })]);
   join("gopher");
   await clock.pass({ minutes: 5 });
-  expect(challenged).toEqual(["gopher"]);
+  expect(challenged).toHaveLength(4);
 });
 
 test("residents wave, tease, play, write and stamp, three times of seven with the visitor", async () => {

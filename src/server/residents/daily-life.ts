@@ -15,7 +15,6 @@ import type { TeaseTopic } from "../../nara/events/tease-topics.ts";
 import { newestFirst } from "../../nara/events/time-order.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline } from "../../nara/neighbours/neighbourhood.ts";
-import { english } from "../../nara/texts/texts.ts";
 import { postcardMessages } from "./postcard-messages.ts";
 import { welcomeMs } from "./welcome.ts";
 
@@ -57,9 +56,9 @@ const maxSmallNetwork = 20;
 const maxWitnesses = 10;
 /** An older postcard is not answered. */
 const answeredWithinMs = 90_000;
-/** How long a nara that did not answer gets no challenge. Go naras never answer, and log a warning each time. */
-const pauseAfterSilenceMs = 3_600_000;
-const maxSilentPlayers = 1000;
+/** Games in a row that may fail with one visitor within this time. Go naras never play, and log a warning each time. */
+const failedGamesLimit = { games: 2, withinMs: 3_600_000 };
+const maxVisitorsWithFailedGames = 1000;
 
 /**
  * Any seven turns in a row are seven different things. A very calm nara ignores one of them, the tease
@@ -77,6 +76,8 @@ interface TurnRoles {
   /** The other residents, in random order. */
   readonly others: readonly LivingResident[];
   readonly visitor: string;
+  /** The time since the visitor's latest arrival. */
+  readonly visitorHereMs: number;
   readonly witnesses: readonly string[];
 }
 
@@ -106,16 +107,22 @@ export function startDailyLife(parts: DailyLifeParts): Cancel {
   const takeTurn = async (): Promise<void> => {
     const [actor, ...others] = shuffled(residents(), random);
     if (actor === undefined || parts.isQuiet()) return;
-    const witnesses = shuffled(visitorsOf(actor), random)
+    const audience = shuffled(visitorsOf(actor), random)
       .filter(({ hereMs }) => hereMs >= welcomeMs)
       .sort((one, other) => Number(isWatched(other)) - Number(isWatched(one)))
-      .slice(0, maxWitnesses)
-      .map(({ name }) => name);
-    const [visitor] = witnesses;
+      .slice(0, maxWitnesses);
+    const [visitor] = audience;
     const turn = turns[turnCount % turns.length];
     turnCount = visitor === undefined ? 0 : turnCount + 1;
     if (visitor === undefined || turn === undefined) return;
-    const roles = { actor, others, visitor, witnesses };
+    const witnesses = audience.map(({ name }) => name);
+    const roles = {
+      actor,
+      others,
+      visitor: visitor.name,
+      visitorHereMs: visitor.hereMs,
+      witnesses,
+    };
     if (!(await turnActions[turn](roles))) await turnActions.waveAtResident(roles);
   };
 
@@ -145,7 +152,7 @@ function createTurnActions({
   /** The topic is kept for the next turn if all teases were refused. */
   let topic: TeaseTopic | undefined;
   let postcardCount = 0;
-  const noGamesUntilMs = new Map<string, number>();
+  const failedGamesAtMs = new Map<string, readonly number[]>();
   /** The actor is the resident that was teased last, and the target is the one that did it. */
   let rivals: ActorAndTarget | undefined;
 
@@ -177,13 +184,14 @@ function createTurnActions({
     waveAtResident: async ({ actor, others: [other], witnesses }) =>
       other !== undefined && wave({ actor, target: other.name }, witnesses),
     waveAtVisitor: ({ actor, visitor, witnesses }) => wave({ actor, target: visitor }, witnesses),
-    async playWithVisitor({ actor, visitor }) {
+    async playWithVisitor({ actor, visitor, visitorHereMs }) {
       const nowMs = msOf(clock.nowNs());
-      if (nowMs < (noGamesUntilMs.get(visitor) ?? 0)) return false;
+      const sinceMs = nowMs - Math.min(visitorHereMs, failedGamesLimit.withinMs);
+      const failed = (failedGamesAtMs.get(visitor) ?? []).filter((atMs) => atMs > sinceMs);
+      if (failed.length >= failedGamesLimit.games) return false;
       const played = await actor.play(visitor, pick(hands, random) ?? "rock");
-      const wasSilent = !played.ok && played.refusal === english.refusals.silentPlayer(visitor);
-      if (wasSilent)
-        setNewest(noGamesUntilMs, visitor, nowMs + pauseAfterSilenceMs, maxSilentPlayers);
+      if (played.ok) failedGamesAtMs.delete(visitor);
+      else setNewest(failedGamesAtMs, visitor, [...failed, nowMs], maxVisitorsWithFailedGames);
       return played.ok;
     },
     async writePostcard({ actor }) {
