@@ -87,6 +87,6 @@ test("a wrong configuration file is refused with the reason", () => {
   const missing = join(configFile({}).folder, "missing.json");
   expect(parseOptions([], { NARA_TAB_CONFIG: missing })).toEqual({
     ok: false,
-    refusal: `configuration file ${missing} cannot be read (ENOENT)`,
+    refusal: `configuration file ${missing} cannot be read (no such file or directory)`,
   });
 });

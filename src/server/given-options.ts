@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
-import { errorCode } from "./error-code.ts";
+import { errorReason } from "./error-code.ts";
 import { type OptionName, type OptionRow, optionRows, optionTable } from "./option-table.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -101,7 +101,7 @@ function readConfigFile(file: string): Outcome<GivenOptions> {
     source = readFileSync(file, "utf8").replace(/^\u{feff}/u, "");
     content = JSON.parse(source);
   } catch (error) {
-    const why = errorCode(error);
+    const why = errorReason(error);
     return refuse(
       why === undefined
         ? `configuration file ${file} is not valid JSON${lineOfError(error, source)}`

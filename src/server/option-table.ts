@@ -249,7 +249,7 @@ export const optionTable = {
     help: `whether residents use the plaza (mqtt), the mesh (gossip) or both: ${transportChoices.join(", ")}`,
     schema: v.picklist(transportChoices, `must be ${transportChoices.join(", ")}`),
   },
-  "read-only": { help: "residents receive messages, but send none", schema: onOrOff },
+  "read-only": { help: "residents send nothing, so pages do not see them", schema: onOrOff },
   "calm-residents": {
     help: "residents welcome a visitor, but do not go on to wave, tease, play and write",
     schema: onOrOff,

@@ -102,6 +102,9 @@ test("the operator is told that pages do not see read-only residents", async () 
   const program = fakeProcess("--read-only");
   await run(program, serverThat({}));
   expect(program.printed.at(-1)).toContain("read-only");
+  const usual = fakeProcess();
+  await run(usual, serverThat({}));
+  expect(usual.printed.join()).not.toContain("read-only");
 });
 
 test("a signal stops the server and exits with 0", async () => {

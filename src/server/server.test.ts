@@ -208,7 +208,9 @@ test("a wrong certificate or key is refused with its file", async () => {
   const refusalFor = (cert: string, key: string): Promise<string> =>
     refusalOf(`--port 0 --plaza-tcp off --tls-cert ${cert} --tls-key ${key}`);
   const lost = join(page.folder, "lost.pem");
-  expect(await refusalFor(lost, keyFile)).toBe(`certificate file ${lost} cannot be read (ENOENT)`);
+  expect(await refusalFor(lost, keyFile)).toBe(
+    `certificate file ${lost} cannot be read (no such file or directory)`,
+  );
   expect(await refusalFor(keyFile, certFile)).toBe(
     `${keyFile} contains no readable certificate in PEM format`,
   );
@@ -325,7 +327,7 @@ test("a wrong souls file is refused with file and line, without showing the soul
   expect(await refusalFor(`a b ${soul}`)).toBe(`${at} 1: wanted \`soul\` or \`name soul\``);
   expect(await refusalFor(`A! ${soul}`)).toMatch(/line 1: its name is not 1 to 63/);
   expect(await refusalOf(`--port 0 --plaza-tcp off --souls ${page.folder}`)).toBe(
-    `souls file ${page.folder} cannot be read (EISDIR)`,
+    `souls file ${page.folder} cannot be read (illegal operation on a directory)`,
   );
 });
 
@@ -352,7 +354,7 @@ test("memories are written to a file, and residents start with them again", asyn
   const together = readFileSync(file, "utf8");
   for (const line of kept) expect(together).toContain(JSON.parse(line).id);
   expect(await refusalOf("--port 0 --plaza-tcp off --memories /nowhere/m.jsonl")).toBe(
-    "memories file /nowhere/m.jsonl cannot be read (ENOENT)",
+    "memories file /nowhere/m.jsonl cannot be read (no such file or directory)",
   );
 });
 
@@ -375,10 +377,10 @@ test("a client that connects over TCP soon after the start gets the hey_there th
 
 test("a dump that could not be written, or would replace the souls, is refused at the start", async () => {
   expect(await refusalOf("--port 0 --plaza-tcp off --dump /nowhere/m.jsonl")).toBe(
-    "memories cannot be written to /nowhere/m.jsonl (ENOENT)",
+    "memories cannot be written to /nowhere/m.jsonl (no such file or directory)",
   );
   expect(await refusalOf(`--port 0 --plaza-tcp off --dump ${page.folder}`)).toBe(
-    `memories cannot be written to ${page.folder} (EISDIR)`,
+    `memories cannot be written to ${page.folder} (illegal operation on a directory)`,
   );
   const other = join(page.folder, "another-file");
   for (const content of ["# Whoever has one of these souls is that nara.\n", '{"port": 8080}']) {

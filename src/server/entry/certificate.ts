@@ -5,7 +5,7 @@ import { createSecureContext, type SecureContextOptions, type Server } from "nod
 import { isDeepStrictEqual } from "node:util";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Log } from "../../nara/base/ports.ts";
-import { errorCode } from "../error-code.ts";
+import { errorReason } from "../error-code.ts";
 import { certificateReadEveryMs } from "../limits.ts";
 
 export interface CertificateFiles {
@@ -42,7 +42,7 @@ export function readCertificate(files: CertificateFiles): Outcome<Certificate> {
     createSecureContext(secureContext);
   } catch (error) {
     // For example, the key is too short.
-    return refuse(`the certificate in ${certFile} cannot be used (${errorCode(error)})`);
+    return refuse(`the certificate in ${certFile} cannot be used (${errorReason(error)})`);
   }
   return accept({ files, secureContext });
 }
@@ -76,7 +76,7 @@ function readPem<Parsed>(
   try {
     text = readFileSync(file, "utf8");
   } catch (error) {
-    return refuse(`${what} file ${file} cannot be read (${errorCode(error)})`);
+    return refuse(`${what} file ${file} cannot be read (${errorReason(error)})`);
   }
   try {
     return accept({ text, parsed: parse(text) });

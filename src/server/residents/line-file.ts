@@ -1,7 +1,7 @@
 /** A file that the server reads at its start and replaces from time to time. It can run without it. */
 import { existsSync, readFileSync } from "node:fs";
 import type { Log } from "../../nara/base/ports.ts";
-import { errorCode } from "../error-code.ts";
+import { errorReason } from "../error-code.ts";
 import { replaceFile } from "./replace-file.ts";
 
 export interface LineFile {
@@ -24,7 +24,7 @@ export function createLineFile(file: string, log: Log): LineFile {
     try {
       return existsSync(file) ? readFileSync(file, "utf8") : "";
     } catch (error) {
-      logFailure(`cannot be read (${errorCode(error)})`);
+      logFailure(`cannot be read (${errorReason(error)})`);
       return "";
     }
   };
@@ -43,7 +43,7 @@ export function createLineFile(file: string, log: Log): LineFile {
       const endedLines = lines.map((line) => `${line}\n`);
       writing = writing
         .then(() => replaceFile(file, endedLines))
-        .catch((error) => logFailure(`cannot be written (${errorCode(error)})`));
+        .catch((error) => logFailure(`cannot be written (${errorReason(error)})`));
       return writing;
     },
   };

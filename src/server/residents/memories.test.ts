@@ -68,7 +68,9 @@ test("without the dump option, nothing is written", async () => {
 test("a file that cannot be written is named in the log", async () => {
   const dump = join(folder, "nowhere", "out.jsonl");
   await memoriesOf({ dump }).write([resident(tease(0))]);
-  expect(logLines).toEqual([`error server: memories cannot be written to ${dump} (ENOENT)`]);
+  expect(logLines).toEqual([
+    `error server: memories cannot be written to ${dump} (no such file or directory)`,
+  ]);
 });
 
 test("a resident gets the memories of a file, and invalid lines are logged", async () => {
@@ -89,7 +91,7 @@ test("a missing file is refused by name before the server starts", async () => {
   const missing = join(folder, "none.jsonl");
   expect(await memoriesOf({ memories: missing }).checkFiles()).toEqual({
     ok: false,
-    refusal: `memories file ${missing} cannot be read (ENOENT)`,
+    refusal: `memories file ${missing} cannot be read (no such file or directory)`,
   });
   expect((await memoriesOf({ memories: fileWith("") }).checkFiles()).ok).toBe(true);
   expect((await memoriesOf({}).checkFiles()).ok).toBe(true);

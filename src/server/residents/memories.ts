@@ -14,7 +14,7 @@ import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { decodeSyncEvent, isSigned, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { dropTexts } from "../../ui/texts/en/drops.ts";
-import { errorCode } from "../error-code.ts";
+import { errorReason } from "../error-code.ts";
 import type { Options } from "../options.ts";
 import { replaceFile } from "./replace-file.ts";
 
@@ -60,7 +60,11 @@ export function createMemories({ options, log, expected, soulsFile }: MemoriesPa
       if (report.firstBad.length > 0) logFor("warn", name, badLinesText(file, report));
       notRestored -= 1;
     } catch (error) {
-      logFor("error", name, `memories file ${file} could not be read to its end${codeOf(error)}`);
+      logFor(
+        "error",
+        name,
+        `memories file ${file} could not be read to its end${reasonInBrackets(error)}`,
+      );
     }
   };
 
@@ -82,7 +86,7 @@ export function createMemories({ options, log, expected, soulsFile }: MemoriesPa
       try {
         if (source !== undefined) await access(source, constants.R_OK);
       } catch (error) {
-        return refuse(`memories file ${source} cannot be read${codeOf(error)}`);
+        return refuse(`memories file ${source} cannot be read${reasonInBrackets(error)}`);
       }
       return target === undefined ? accept(undefined) : checkDumpFile(target, soulsFile);
     },
@@ -105,7 +109,7 @@ async function checkDumpFile(file: string, soulsFile: string | undefined): Promi
     if (!existsSync(file) || (await isDump(file))) return accept(undefined);
     return refuse(`${file} exists and contains no events: choose another file with --dump`);
   } catch (error) {
-    return refuse(`memories cannot be written to ${file}${codeOf(error)}`);
+    return refuse(`memories cannot be written to ${file}${reasonInBrackets(error)}`);
   }
 }
 
@@ -131,7 +135,7 @@ async function writeDump(
     await replaceFile(file, dumpLines(events));
     return accept(events.length);
   } catch (error) {
-    return refuse(`memories cannot be written to ${file}${codeOf(error)}`);
+    return refuse(`memories cannot be written to ${file}${reasonInBrackets(error)}`);
   }
 }
 
@@ -159,7 +163,7 @@ function badLinesText(file: string, { lines, events, firstBad }: RestoreReport):
   return `${lines - events} lines of ${file} are no events${why}`;
 }
 
-function codeOf(error: unknown): string {
-  const code = errorCode(error);
-  return code === undefined ? "" : ` (${code})`;
+function reasonInBrackets(error: unknown): string {
+  const reason = errorReason(error);
+  return reason === undefined ? "" : ` (${reason})`;
 }

@@ -177,7 +177,7 @@ test("if the default file cannot be used, one line says so, and the residents ha
   const unwritable = await choose(byDefault, inFile);
   expect(unwritable.names).toHaveLength(7);
   expect(unwritable.warnings).toEqual([
-    `souls file ${inFile} cannot be read (ENOTDIR), so the residents have new souls`,
+    `souls file ${inFile} cannot be read (not a directory), so the residents have new souls`,
   ]);
 
   const broken = join(folder, "souls");

@@ -5,7 +5,7 @@ import { dirname } from "node:path";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { type Identity, identityNamed } from "../../nara/identity/identity.ts";
 import { parseSoul } from "../../nara/identity/soul.ts";
-import { errorCode } from "../error-code.ts";
+import { errorCode, errorReason } from "../error-code.ts";
 import { maxResidents } from "../limits.ts";
 
 /**
@@ -18,7 +18,7 @@ export function readSoulsFile(file: string): Outcome<readonly Identity[]> {
     text = readFileSync(file, "utf8");
   } catch (error) {
     if (errorCode(error) === "ENOENT") return accept([]);
-    return refuse(`souls file ${file} cannot be read (${errorCode(error)})`);
+    return refuse(`souls file ${file} cannot be read (${errorReason(error)})`);
   }
   const residents: Identity[] = [];
   for (const [index, line] of text
@@ -54,7 +54,7 @@ export function addToSoulsFile(file: string, residents: readonly Identity[]): Ou
     appendFileSync(file, `${start}${lines.join("")}`, { mode: 0o600 });
     return accept(undefined);
   } catch (error) {
-    return refuse(`souls file ${file} cannot be written (${errorCode(error)})`);
+    return refuse(`souls file ${file} cannot be written (${errorReason(error)})`);
   }
 }
 

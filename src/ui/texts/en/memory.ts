@@ -10,7 +10,7 @@ export const memoryTexts = {
   topic: "memory" as const,
   kind: (kind: EventKindName) => kindNames[kind],
   introduction:
-    "Your nara forgets everything when you close the page, and the least important events when its memory is full. You can export events to a file.",
+    "Your nara forgets all events when you close the page, and the least important ones when its memory is full. You can export events to a file.",
   fullness: <Part>(held: Part, capacity: number) => [held, ` of ${events(capacity)}`],
   notSigned: (count: number) => `${withThinSpaces(count)} of them not signed`,
   size: {

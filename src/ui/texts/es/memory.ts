@@ -9,7 +9,7 @@ export const memory: typeof memoryTexts = {
   topic: "memory",
   kind: (kind) => kindNames[kind],
   introduction:
-    "Tu nara lo olvida todo cuando cierras la página, y los eventos menos importantes cuando se llena su memoria. Puedes exportar los eventos a un archivo.",
+    "Tu nara olvida todos los eventos cuando cierras la página, y los menos importantes cuando se llena su memoria. Puedes exportar los eventos a un archivo.",
   fullness: (held, capacity) => [held, ` de ${events(capacity)}`],
   notSigned: (count) => `${withThinSpaces(count)} de ellos sin firmar`,
   size: {
