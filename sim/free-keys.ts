@@ -6,6 +6,7 @@
 import { encodeBase64 } from "../src/nara/codec/base64.ts";
 import { utf8 } from "../src/nara/codec/utf8.ts";
 import { attestationText, type CheckpointPayload } from "../src/nara/events/checkpoint.ts";
+import type { ObservationPayload } from "../src/nara/events/observation.ts";
 import { evidencePayload } from "../src/nara/events/social.ts";
 import {
   encodeSyncEvent,
@@ -26,6 +27,8 @@ export interface FreeKeys {
   staySeen(): void;
   /** All report the same false life of the victim, and some sign it as a checkpoint. */
   lieAbout(victim: SimulatedNara): void;
+  /** All report that a nara is online. No record of its life contradicts this, so only standing stops it. */
+  reportOnline(absent: SimulatedNara): void;
 }
 
 /** In January 1970, which is far from the truth. */
@@ -78,6 +81,16 @@ export function createFreeKeys(world: World, count: number): FreeKeys {
     world.publishAs(me.name, topic, utf8(text));
   };
 
+  /** Each member stores the report, and passes it on in its zines. */
+  const reportTogether = (fields: Partial<ObservationPayload>): void => {
+    for (const [index, { me, keyPair, ledger }] of team.entries()) {
+      // Equal observations of the same moment have the same id, so they would count as one.
+      const nowNs = clock.nowNs() + BigInt(index);
+      const lie = newSyncEvent("observation", nowNs, { ...fields, observer: me.name });
+      addEvent(ledger, signSyncEvent(lie, me.name, keyPair));
+    }
+  };
+
   return {
     names: new Set(team.map(({ me }) => me.name)),
     greet() {
@@ -95,21 +108,23 @@ export function createFreeKeys(world: World, count: number): FreeKeys {
     lieAbout(victim) {
       const checkpoint = falseCheckpointOf(victim);
       world.publishAs("free-0", "nara/checkpoint/final", utf8(encodeSyncEvent(checkpoint)));
-      for (const [index, { me, keyPair, ledger }] of team.entries()) {
-        // Equal observations of the same moment have the same id, so they would count as one.
-        const nowNs = clock.nowNs() + BigInt(index);
-        const lie = newSyncEvent("observation", nowNs, {
-          observer: me.name,
-          subject: victim.name,
-          type: "restart",
-          importance: 3n,
-          start_time: falseStartS,
-          restart_num: falseRestarts,
-          last_restart: nowNs / 1_000_000_000n,
-        });
-        addEvent(ledger, signSyncEvent(lie, me.name, keyPair));
-        addEvent(ledger, checkpoint);
-      }
+      for (const { ledger } of team) addEvent(ledger, checkpoint);
+      reportTogether({
+        subject: victim.name,
+        type: "restart",
+        importance: 3n,
+        start_time: falseStartS,
+        restart_num: falseRestarts,
+        last_restart: clock.nowNs() / 1_000_000_000n,
+      });
+    },
+    reportOnline({ name }) {
+      reportTogether({
+        subject: name,
+        type: "status-change",
+        importance: 2n,
+        online_state: "ONLINE",
+      });
     },
   };
 }

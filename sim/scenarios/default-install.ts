@@ -58,7 +58,11 @@ export const defaultInstall = scenario("default-install", {
         const { neighbours, me } = observer.instance().view();
         expect(observer.hasAnswerFromGuide(), `${observer.name} has an answer from a guide`);
         const visitorState = neighbours.find(({ name }) => name === visitor?.name)?.online;
-        expect(visitorState !== "ONLINE", `${observer.name} knows that the visitor has left`);
+        const hasNeverMetVisitor = observer === late && !visitorState;
+        expect(
+          visitorState === "OFFLINE" || hasNeverMetVisitor,
+          `${observer.name} knows that the visitor has left`,
+        );
         expect(me.lastStartAtMs > 0, `${observer.name} knows its own age`);
         for (const subject of present) {
           const upMs = nowMs - (startedAtMs.get(subject) ?? 0);

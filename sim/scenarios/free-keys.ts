@@ -23,7 +23,8 @@ export const freeKeys = scenario("free-keys", {
     guides.push(...residents);
     const pages = world.addNaras(size.naras - residentCount, { guides });
     const honest = [...residents, ...pages];
-    await world.startNaras(honest, { minutes: Math.min(3 * honest.length, 45) });
+    const visitors = world.addNaras(1, { guides });
+    await world.startNaras([...honest, ...visitors], { minutes: Math.min(3 * honest.length, 45) });
     // Some restart once, so that the others have true memories of restarts.
     for (const nara of honest.slice(0, maxRestartedNaras)) {
       void nara.leave();
@@ -31,6 +32,7 @@ export const freeKeys = scenario("free-keys", {
       nara.start();
       await world.pass({ seconds: 90 });
     }
+    for (const visitor of visitors) void visitor.leave();
     await world.pass({ minutes: 20 });
     for (const nara of honest.filter(({ canBeCalled }) => canBeCalled)) {
       expect(nara.hasAnswerFromGuide(), `${nara.name} has an answer from a guide`);
@@ -61,8 +63,14 @@ export const freeKeys = scenario("free-keys", {
         const victim = honest[(round * victimsPerRound + count) % honest.length];
         if (victim !== undefined) liars.lieAbout(victim);
       }
+      for (const visitor of visitors) liars.reportOnline(visitor);
       await world.pass({ minutes: 5 });
       liars.staySeen();
+      for (const observer of honest) {
+        const { uptimes } = observer.instance().runtime.projections;
+        const isBack = visitors.some(({ name }) => uptimes.isUp(name));
+        expect(!isBack, `${observer.name} counts no uptime for the visitor that has left`);
+      }
     }
 
     expect(refusedReports() > refusedBefore, "honest naras received lies");
