@@ -139,7 +139,7 @@ function report(ours: Mistakes, theirs: Mistakes): void {
     });
   }
   printMeasurement({
-    name: "longest time that one belief was wrong",
+    name: "most minutes in which one belief was wrong",
     figure: longestMinutes(ours),
     unit: "min",
     ...(hasBaseline && { baseline: longestMinutes(theirs) }),

@@ -148,7 +148,7 @@ test("an old newspaper does not bring back an earlier address", async () => {
 });
 
 /** Bob has moved from the address that mallory has now. `old` is a newspaper from before, with a longer uptime. */
-async function moveBob() {
+async function moveBob(meshIp = bobsIp) {
   const network = createNetwork({ crypto: createSimulatedCrypto() });
   const { clock, broker, join } = network;
   join("carol", { meshIp: "100.64.0.3" });
@@ -157,7 +157,7 @@ async function moveBob() {
   const old = broker.traffic.findLast(({ topic }) => topic === "nara/newspaper/bob");
   if (old === undefined) throw new Error("bob has published no newspaper");
   await Promise.all([before.stop(), clock.pass({ seconds: 10 })]);
-  const bob = join("bob", { meshIp: bobsIp });
+  const bob = join("bob", meshIp === "" ? {} : { meshIp });
   await clock.pass({ minutes: 1 });
   return { ...network, bob, replay: () => broker.inject(old.topic, old.payload) };
 }
@@ -168,7 +168,16 @@ test("an old newspaper with a longer uptime does not replace the address in the 
   await clock.pass({ minutes: 1 });
   replay();
   await clock.pass({ ms: 100 });
-  expect(peers.addressesOf("bob")[0]).toBe(bobsIp);
+  expect(peers.addressesOf("bob")).toEqual([bobsIp, mallorysIp]);
+});
+
+test("an old newspaper proves no address for a nara whose latest hey_there has none", async () => {
+  const { clock, join, replay } = await moveBob("");
+  const { peers } = join("alice", { meshIp: "100.64.0.1" }).runtime.mesh;
+  await clock.pass({ minutes: 1 });
+  replay();
+  await clock.pass({ ms: 100 });
+  expect(peers.isProven("bob")).toBe(false);
 });
 
 test("a newcomer corrects the address in an old newspaper when it has fetched the latest hey_there", async () => {

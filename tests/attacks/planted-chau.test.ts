@@ -18,7 +18,8 @@ test("an old chau with another key does not count for the nara that takes this n
   expect(alice.neighbour("bob")?.life).toMatchObject({ online: "ONLINE", restarts: 0 });
 });
 
-test("a page that has fetched a planted chau gets the key of the true owner from its guides", async () => {
+/** A page with three guides has fetched a chau that mallory has signed as "bob". */
+async function plantChauAtPage() {
   const crypto = createSimulatedCrypto();
   const { clock, broker, join } = createNetwork({ crypto });
   const guides = ["alice", "carol", "dave"].map((name, at) => {
@@ -31,9 +32,27 @@ test("a page that has fetched a planted chau gets the key of the true owner from
   const page = join("judy", { meshIp: "100.64.1.1", guides });
   await clock.pass({ minutes: 2 });
   expect(page.runtime.keyring.keyOf("bob")).toBe(impostor.publicKey);
+  return { clock, broker, crypto, join, guides, page };
+}
+
+test("a page that has fetched a planted chau gets the key of the true owner from its guides", async () => {
+  const { clock, join, guides, page } = await plantChauAtPage();
   const bob = join("bob", { meshIp: "100.64.1.2", guides });
   await clock.pass({ minutes: 8 });
   expect(page.runtime.keyring.keyOf("bob")).toBe(bob.runtime.me.publicKey);
   expect(page.runtime.ledger.targeting("chau", "bob")).toEqual([]);
   expect(page.neighbour("bob")?.life).toMatchObject({ online: "ONLINE", restarts: 0 });
+});
+
+test("a key that the guides know only from a newspaper does not lock the true owner out of a page", async () => {
+  const { clock, broker, crypto, join, guides, page } = await plantChauAtPage();
+  const squatter = inventedNara("bob", crypto, "another seed of mallory");
+  broker.inject("nara/newspaper/bob", squatter.newspaper("", 10));
+  await clock.pass({ minutes: 2 });
+  broker.inject("nara/newspaper/bob", squatter.newspaper("", 130));
+  await clock.pass({ seconds: 5 });
+  expect(page.runtime.keyring.keyOf("bob")).toBe(squatter.publicKey);
+  const bob = join("bob", { meshIp: "100.64.1.2", guides });
+  await clock.pass({ minutes: 1 });
+  expect(page.runtime.keyring.keyOf("bob")).toBe(bob.runtime.me.publicKey);
 });

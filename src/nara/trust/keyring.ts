@@ -35,7 +35,7 @@ export interface Keyring {
   keyOfId(id: string): string | undefined;
   /** The naras to which the id may belong, the most certain one first. */
   ownersOfId(id: string): readonly IdOwner[];
-  /** Remembers that the id may belong to this nara, although nobody has proved it. Ignored if it has another pinned id. */
+  /** Remembers that the id may belong to this nara, although nobody has proved it. Does nothing if another id is pinned for it. */
   claimId(id: string, owner: IdOwner): void;
   /**
    * Remembers the owner of the id, because its vote has proved a checkpoint. Others will ask for it,

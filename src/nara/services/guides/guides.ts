@@ -57,7 +57,7 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
      * Anybody can publish a chau under a name before its owner comes, and this nara may have fetched it. So the key
      * that most guides list replaces the key of a nara that this one has never met.
      */
-    const correctKey = ({ name, publicKey }: IdOwner, guide: Guide): void => {
+    const adoptKeyOfMostGuides = ({ name, publicKey }: IdOwner, guide: Guide): void => {
       if ((keyring.keyOf(name) ?? publicKey) === publicKey) return;
       const agreeing = guides().filter((other) =>
         answers.get(other.publicKey)?.some((it) => it.name === name && it.publicKey === publicKey),
@@ -66,7 +66,8 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
       if (isMet || 2 * agreeing.length <= guides().length) return;
       keyring.forget(name);
       mesh.peers.forget(name);
-      keyring.pinIntroduced(name, publicKey, guide.name);
+      // The guides may know the name only from a newspaper, so it stays unproven.
+      keyring.pinIntroduced(name, publicKey, guide.name, false);
     };
 
     const ask = async (guide: Guide): Promise<void> => {
@@ -80,7 +81,7 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
       standing.setReports(guide.publicKey, entries);
       answers.set(guide.publicKey, entries);
       for (const { id, isIdPinned, name, publicKey } of entries) {
-        correctKey({ name, publicKey }, guide);
+        adoptKeyOfMostGuides({ name, publicKey }, guide);
         keyring.claimId(id, { name, publicKey });
         // A checkpoint needs the id of its subject, whose next newspaper may take minutes.
         // The key is pinned already, so this adds only the id, and does not prove the name.

@@ -8,7 +8,6 @@ import { chau } from "../../events/chau.ts";
 import { heyThere } from "../../events/hey-there.ts";
 import { isEvidence, social } from "../../events/social.ts";
 import type { SyncEvent, SyncEventOf } from "../../events/sync-event.ts";
-import { oldestFirst } from "../../events/time-order.ts";
 import { minMemoryEvents } from "../../identity/memory-bounds.ts";
 import { isAbsent, noLife, onlineWithoutRestart } from "../../neighbours/life-record.ts";
 import { hasToldStatus, type Neighbour } from "../../neighbours/neighbourhood.ts";
@@ -37,7 +36,7 @@ import {
 } from "./presence-change.ts";
 import { receiveHowdy } from "./receive-howdy.ts";
 import type { Reports } from "./reports.ts";
-import { changeNeighbour, nowS, type PresenceState } from "./state.ts";
+import { changeNeighbour, latestEvent, nowS, type PresenceState } from "./state.ts";
 
 /** An older event says nothing about the present. No howdy answers such a hey_there. */
 const maxNewsAgeNs = 300_000_000_000n;
@@ -193,11 +192,11 @@ export function createMessageHandlers(
    */
   const preferAddressInHeyThere = (name: string): void => {
     const { peers } = nara.mesh;
-    const meshIp = oldestFirst(nara.ledger.targeting("hey-there", name)).at(-1)?.payload.MeshIP;
-    if (!meshIp || !neighbourhood.has(name)) return;
-    const [other = ""] = peers.addressesOf(name);
+    const meshIp = latestEvent(state, "hey-there", name)?.payload.MeshIP;
+    if (meshIp === undefined || !neighbourhood.has(name)) return;
+    const [previousAddress = ""] = peers.addressesOf(name);
     peers.setProven(name, meshIp);
-    peers.addHint(name, other);
+    peers.addHint(name, previousAddress);
   };
 
   const onHeyThere = (event: SyncEventOf<"hey-there">, arrival: EventArrival): void => {

@@ -276,10 +276,9 @@ export function createReports(
     if (lastRestartS === 0) return;
     // A relay can publish a chau for a page that is still online, and the ledger may lack the evidence after
     // it. So usually only the latest chau counts, and only if the return was after the start of this nara.
-    const leavesNoChauWithRelay = nara.mesh.leaveChau === undefined;
     // Residents leave no chau with a relay. So a resident believes all chaus of itself and of its guides.
-    const believesAllChaus =
-      leavesNoChauWithRelay && (name === me.name || nara.standing.isGuide(name));
+    const isResident = nara.mesh.leaveChau === undefined;
+    const isEveryChauReal = isResident && (name === me.name || nara.standing.isGuide(name));
     const lastChauNs = latestEventNs(state, "chau", name);
     const doneUntilNs = reportedChauNs.get(name) ?? 0n;
     if (lastChauNs <= doneUntilNs || lastChauNs < checkpointNsOf(name)) return;
@@ -288,7 +287,7 @@ export function createReports(
       const next = events[at + 1];
       if (kind !== "chau" || next?.kind !== "hey-there" || leftNs <= doneUntilNs) continue;
       const isLatest = leftNs === lastChauNs && next.tsNs > startedNs - startTogetherNs;
-      if (!isLatest && !believesAllChaus) continue;
+      if (!isLatest && !isEveryChauReal) continue;
       const lastChange = lastChangeBefore(state, name, next.tsNs);
       const isReported = lastChange !== undefined && lastChange.tsNs >= leftNs;
       if (!isReported) {
@@ -328,6 +327,18 @@ export function createReports(
     reportChange(name, presence, atNs);
   };
 
+  const reportStartIfUnknown = ({ name, life }: Neighbour, inNewNetwork: boolean): void => {
+    if (postponedNewcomers.has(name) && startTimeOf(name) === 0)
+      emitFirstSeen(name, life.startTimeS);
+    if (life.online !== "ONLINE" || own.booting() || scheduledNewcomers.has(name)) return;
+    const storedS = nara.standing.storedLifeOf(name)?.startTimeS;
+    // If only the stored life has the start time, it is reported again.
+    const isKnown = (storedS === undefined ? life.startTimeS : startTimeOf(name)) > 0;
+    if (isKnown) return;
+    const startS = storedS ?? firstEventS(name);
+    if (startS > 0) scheduleFirstSeen(name, startS, inNewNetwork);
+  };
+
   /** Only trusted reports count, because others could invent restarts in advance. */
   const restartsInLedger = (subject: string): readonly HeardRestart[] =>
     ledger
@@ -359,16 +370,7 @@ export function createReports(
         if (!neighbour.isMet) continue;
         if (searchesAbsences) reportMissedAbsences(neighbour.name, neighbour.life);
         reportIfItCameOrLeft(neighbour);
-        const { online: presence, startTimeS } = neighbour.life;
-        if (postponedNewcomers.has(neighbour.name) && startTimeOf(neighbour.name) === 0)
-          emitFirstSeen(neighbour.name, startTimeS);
-        // If only the stored life has the start time, it is reported again.
-        const storedS = nara.standing.storedLifeOf(neighbour.name)?.startTimeS;
-        const reportedStartS = storedS === undefined ? startTimeS : startTimeOf(neighbour.name);
-        const isStartKnown = reportedStartS > 0 || scheduledNewcomers.has(neighbour.name);
-        if (isStartKnown || presence !== "ONLINE" || own.booting()) continue;
-        const startS = storedS ?? firstEventS(neighbour.name);
-        if (startS > 0) scheduleFirstSeen(neighbour.name, startS, inNewNetwork);
+        reportStartIfUnknown(neighbour, inNewNetwork);
       }
     },
     schedule(report) {

@@ -46,12 +46,19 @@ export function changeNeighbour(
   listener.onNeighbour(neighbour.name);
 }
 
-/** The time of a nara's latest chau or hey_there in the ledger; 0 if there is none. */
-export const latestEventNs = (
+/** A nara's latest chau or hey_there in the ledger. */
+export const latestEvent = <Kind extends "chau" | "hey-there">(
   { nara }: Pick<PresenceState, "nara">,
+  kind: Kind,
+  name: string,
+): SyncEventOf<Kind> | undefined => oldestFirst(nara.ledger.targeting(kind, name)).at(-1);
+
+/** The time of {@link latestEvent}; 0 if there is none. */
+export const latestEventNs = (
+  state: Pick<PresenceState, "nara">,
   kind: "chau" | "hey-there",
   name: string,
-): bigint => oldestFirst(nara.ledger.targeting(kind, name)).at(-1)?.tsNs ?? 0n;
+): bigint => latestEvent(state, kind, name)?.tsNs ?? 0n;
 
 /** The last trusted status change about a nara before its return. */
 export const lastChangeBefore = (
