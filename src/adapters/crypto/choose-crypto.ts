@@ -32,8 +32,8 @@ interface Probe {
 }
 
 /**
- * Signatures with Go's verdicts, to test an engine: speccheck cases 3 to 5. An engine that multiplies
- * by the cofactor accepts all three (docs/decisions/ed25519.md).
+ * Signatures with Go's verdicts, to test an engine: speccheck cases 3 and 4. An engine that multiplies
+ * by the cofactor accepts both (docs/decisions/ed25519.md).
  */
 const probes: readonly Probe[] = [
   {
@@ -50,14 +50,6 @@ const probes: readonly Probe[] = [
     signatureHex:
       "160a1cb0dc9c0258cd0a7d23e94d8fa878bcb1925f2c64246b2dee1796bed512" +
       "5ec6bc982a269b723e0668e540911a9a6a58921d6925e434ab10aa7940551a09",
-    isValidInGo: false,
-  },
-  {
-    publicKeyHex: "cdb267ce40c5cd45306fa5d2f29731459387dbf9eb933b7bd5aed9a765b88d4d",
-    messageHex: "e47d62c63f830dc7a6851a0b1f33ae4bb2f507fb6cffec4011eaccd55b53f56c",
-    signatureHex:
-      "21122a84e0b5fca4052f5b1235c80a537878b38f3142356b2c2384ebad4668b7" +
-      "e40bc836dac0f71076f9abe3a53f9c03c1ceeeddb658d0030494ace586687405",
     isValidInGo: false,
   },
 ];

@@ -2,6 +2,7 @@
  * Checks the bytes of an Ed25519 signature before any arithmetic: the rules of RFC 8032 §5.1, and
  * the corner cases in which engines differ (docs/decisions/ed25519.md).
  */
+import { Point } from "@noble/ed25519";
 import type { SignatureClaim } from "../../nara/base/ports.ts";
 
 /** Bytes of a seed, a public key, and of each half of a signature (RFC 8032 §5.1.5, §5.1.6). */
@@ -11,14 +12,17 @@ export const encodingBytes = 32;
 export const hexConstant = (hex: string): Uint8Array =>
   Uint8Array.from(hex.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
 
-/** L, the order of the base point, big-endian (RFC 8032 §5.1). */
-const orderBytes = hexConstant("1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed");
+const littleEndian = (value: bigint): Uint8Array =>
+  hexConstant(value.toString(16).padStart(2 * encodingBytes, "0")).reverse();
 
-/** The y coordinates of the four points of order 8, little-endian, without the sign of x. */
-const orderEightYs = [
-  hexConstant("26e8958fc2b227b045c3f489f2ef98f0d5dfac05d3c63339b13802886d53fc05"),
-  hexConstant("c7176a703d4dd84fba3c0b760d10670f2a2053fa2c39ccc64ec7fd7792ac037a"),
-];
+const curve = Point.CURVE();
+
+/** L, the order of the base point (RFC 8032 §5.1). */
+const orderBytes = littleEndian(curve.n);
+
+const orderEightY = 0x05fc536d880238b13933c6d305acdfd5f098eff289f4c345b027b2c28f95e826n;
+/** The y coordinates of the four points of order 8, without the sign of x. */
+const orderEightYs = [orderEightY, curve.p - orderEightY].map(littleEndian);
 
 /** The first half of a signature: an encoded point. */
 export const pointOf = (signature: Uint8Array): Uint8Array => signature.subarray(0, encodingBytes);
@@ -65,8 +69,8 @@ export function isCornerCase(encoding: Uint8Array): boolean {
  * Whether S < L. It reads the signature without copying, because every signature is checked here.
  */
 function isReduced(signature: Uint8Array): boolean {
-  for (let at = 0; at < encodingBytes; at++) {
-    const byte = signature[2 * encodingBytes - 1 - at] ?? 0;
+  for (let at = encodingBytes - 1; at >= 0; at--) {
+    const byte = signature[encodingBytes + at] ?? 0;
     const bound = orderBytes[at] ?? 0;
     if (byte !== bound) return byte < bound;
   }
