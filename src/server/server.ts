@@ -386,6 +386,7 @@ async function startWith(
       stopHeapGuard();
       welcome.stop();
       stopDailyLife?.();
+      await mesh?.publishWaitingChaus();
       await residents.stop();
       await writeStateFiles();
       await webApis.value?.stop();

@@ -132,3 +132,16 @@ test("a flood of chaus takes the memory of one, and one signature is verified", 
   expect(textsPublished()).toEqual([latest]);
   expect(verified).toHaveLength(1);
 });
+
+test("before the server stops, the relay publishes the chaus of ended tunnels, and no others", async () => {
+  const { clock, relay, chauOf, visit, textsPublished } = await openRelay();
+  const chau = chauOf("alice", 1);
+  await visit("alice", 1, [chau]);
+  const { client } = await relay.join("bob", 2);
+  client.leaveChau?.(chauOf("bob", 2));
+  await client.hints?.();
+  await relay.mesh.publishWaitingChaus();
+  expect(textsPublished()).toEqual([chau]);
+  await clock.pass({ seconds: 30 });
+  expect(textsPublished()).toEqual([chau]);
+});

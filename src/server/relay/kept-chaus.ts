@@ -28,12 +28,16 @@ export interface KeptChaus {
   tunnelEnded(name: string): void;
   /** The nara is still there, so its chau is not published. */
   forget(name: string): void;
+  /** Publishes the chaus of all naras whose tunnels have ended, without waiting any longer. */
+  publishWaiting(): Promise<void>;
   stop(): void;
 }
 
 interface KeptChauEntry {
   /** Not checked yet. */
   readonly text: string;
+  /** Undefined while the nara has a tunnel. */
+  goneSinceNs?: bigint;
   stopWaiting: Cancel;
 }
 
@@ -46,7 +50,12 @@ export function createKeptChaus(parts: KeptChausParts): KeptChaus {
     kept.delete(name);
   };
   /** Checks a chau only now, so that leaving one costs almost nothing. */
-  const publishIfGone = async (name: string, text: string, goneSinceNs: bigint): Promise<void> => {
+  const publishIfGone = async (
+    name: string,
+    { text, goneSinceNs }: KeptChauEntry,
+  ): Promise<void> => {
+    if (goneSinceNs === undefined) return;
+    forget(name);
     const introduction = readIntroduction(text, clock.nowNs());
     if (introduction?.event.kind !== "chau") return;
     const { event, author, claim } = introduction;
@@ -69,13 +78,13 @@ export function createKeptChaus(parts: KeptChausParts): KeptChaus {
     tunnelEnded: (name) => {
       const chau = kept.get(name);
       if (chau === undefined) return;
-      const goneSinceNs = clock.nowNs();
-      chau.stopWaiting = clock.after(addressKeptMs, () => {
-        forget(name);
-        void publishIfGone(name, chau.text, goneSinceNs);
-      });
+      chau.goneSinceNs = clock.nowNs();
+      chau.stopWaiting = clock.after(addressKeptMs, () => void publishIfGone(name, chau));
     },
     forget,
+    async publishWaiting() {
+      await Promise.all([...kept].map(([name, chau]) => publishIfGone(name, chau)));
+    },
     stop: () => {
       for (const name of [...kept.keys()]) forget(name);
     },

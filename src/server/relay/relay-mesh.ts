@@ -117,6 +117,8 @@ export interface RelayMesh {
   visitorNames(): readonly string[];
   /** Prometheus' text format. */
   metrics(): string;
+  /** To be called before the server stops, while its residents still listen. Otherwise these chaus would be lost. */
+  publishWaitingChaus(): Promise<void>;
   /** Waits a moment for running exchanges, then closes all tunnels. */
   stop(): Promise<void>;
 }
@@ -268,6 +270,7 @@ export function createRelayMesh(parts: RelayMeshParts): RelayMesh {
         bus_exchanges: bus?.count() ?? 0,
       });
     },
+    publishWaitingChaus: keptChaus.publishWaiting,
     stop: async () => {
       handshakes.refuseNew();
       await addresses.stop();
