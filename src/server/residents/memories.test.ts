@@ -83,8 +83,16 @@ test("a resident gets the memories of a file, and invalid lines are logged", asy
   expect(alice.memories()).toEqual([tease(0)]);
   expect(logLines[0]).toBe("info alice: remembers 1 of 1 events");
   expect(logLines[1]).toMatch(
-    /^warn alice: 1 lines of .* are no events, line 2: it is not a readable/,
+    /^warn alice: .* has lines without an event \(1\), line 2: it is not a readable/,
   );
+});
+
+test("a warning says that checkpoints of unknown naras were refused", async () => {
+  const memories = memoriesOf({ memories: fileWith(textOf([tease(0)])) });
+  await memories.bringBack("alice", {
+    remember: async () => ({ added: 0, dropped: new Map([["unknown_subject", 1]]) }),
+  });
+  expect(logLines[1]).toMatch(/^warn alice: some checkpoints in .* need their old souls/);
 });
 
 test("a missing file is refused by name before the server starts", async () => {

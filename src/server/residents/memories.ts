@@ -58,6 +58,7 @@ export function createMemories({ options, log, expected, soulsFile }: MemoriesPa
       const report = await restoreMemories(open, resident.remember);
       logFor("info", name, summary(report));
       if (report.firstBad.length > 0) logFor("warn", name, badLinesText(file, report));
+      if (hasRefusedCheckpoints(report)) logFor("warn", name, refusedCheckpointsText(file));
       notRestored -= 1;
     } catch (error) {
       logFor(
@@ -156,11 +157,17 @@ function summary({ events, remembered, refused }: RestoreReport): string {
   return `remembers ${remembered} of ${events} events${known}${not}`;
 }
 
+const hasRefusedCheckpoints = ({ refused }: RestoreReport): boolean =>
+  "unknown_subject" in refused || "unknown_voter" in refused || "untrusted_voters" in refused;
+
+const refusedCheckpointsText = (file: string): string =>
+  `some checkpoints in ${file} were refused, because their naras or voters are unknown here. Residents need their old souls to believe old checkpoints and reports`;
+
 function badLinesText(file: string, { lines, events, firstBad }: RestoreReport): string {
   const [first] = firstBad;
   const why =
     first === undefined ? "" : `, line ${first.line}: ${dropTexts.meanings[first.reason]}`;
-  return `${lines - events} lines of ${file} are no events${why}`;
+  return `${file} has lines without an event (${lines - events})${why}`;
 }
 
 function reasonInBrackets(error: unknown): string {
