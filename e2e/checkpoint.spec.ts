@@ -48,7 +48,7 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
   await expect(ask).toBeDisabled();
 
   await chain(page)
-    .getByText(/^Signed by \d+ naras, all signatures verified$/)
+    .getByText(/^Your nara has verified the signatures of \d+ naras that it trusts$/)
     .click();
   const signers = chain(page).getByRole("list", { name: "Signers" }).getByRole("listitem");
   const others = signers.filter({ hasText: "verified" });

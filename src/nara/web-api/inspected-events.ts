@@ -146,13 +146,15 @@ function checkpointDetail(event: SyncEventOf<"checkpoint">, parts: WebApiParts):
   const voterIds = voter_ids ?? [];
   const verified = isProven(event, parts);
   const isVerified = (id: string): boolean => verified && parts.keyring.isVoter(id);
+  const whyNotVerified = (id: string): string =>
+    parts.keyring.keyOfId(id) === undefined ? "public key not found" : "voter has no standing";
   const voters = voterIds.map((id, index) =>
     structOf({
       voter_id: goString(id),
       voter_name: goString(id === subject_id ? subject : (parts.keyring.nameOfId(id) ?? "")),
       signature: goString(signatures?.[index] ?? ""),
       verified: String(isVerified(id)),
-      verification_error: isVerified(id) ? "null" : goString("public key not found"),
+      verification_error: isVerified(id) ? "null" : goString(whyNotVerified(id)),
     }),
   );
   return mapOf({

@@ -63,7 +63,7 @@ test("votes of neighbours and my own votes are shown", () => {
 
 test("a checkpoint shows who signed it and which one came before", () => {
   expect(texts.signedBy(checkpoint.voters.length)).toBe(
-    "Signed by 1 nara, all signatures verified",
+    "Your nara has verified the signatures of 1 nara that it trusts",
   );
   expect(previousText(texts, checkpoint, [checkpoint])).toBe("The checkpoint before it is unknown");
   const first = { ...checkpoint, id: "a", previousId: "" };

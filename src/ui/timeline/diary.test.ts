@@ -111,7 +111,7 @@ test("the diary does not name my nara as the one that noticed something", () => 
     ...entry(1, "social", "owl", "owl has left"),
     ...{ action: "offline", actor: "me", target: "owl", detail: "me noticed it" },
   };
-  const story = { latest: left, naras: ["owl"], times: 1 };
+  const story = { latest: left, sinceMs: left.atMs, naras: ["owl"], times: 1 };
   expect(entryOf(diaryTexts, story, "me").detail).toBe("you noticed it");
 });
 

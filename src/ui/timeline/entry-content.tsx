@@ -1,7 +1,6 @@
 /** One entry of the timeline or of the memories: icon, text, time, signature, and a link to the nara. */
 
 import { type JSX, Show } from "solid-js";
-import type { TimelineEntry } from "../../nara/view/view.ts";
 import { hiddenWords } from "../hidden-words.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { commonTexts } from "../texts/en/common.ts";
@@ -11,9 +10,10 @@ import { Time } from "../time.tsx";
 import { Link } from "../views/navigation.tsx";
 import { WholeNames } from "../whole-names.tsx";
 import { withJoke } from "../with-joke.ts";
+import type { StoryEntry } from "./stories.ts";
 
 interface EntryContentProps {
-  readonly entry: TimelineEntry;
+  readonly entry: StoryEntry;
   /** Id of the element that labels the entry. */
   readonly id: string;
   /** How many entries were joined; 1 by default. */
@@ -29,6 +29,11 @@ export const EntryContent = (props: EntryContentProps) => {
   const texts = useTexts(diaryTexts);
   const jokes = useTexts(jokeTexts);
   const { timeAgo } = useTexts(commonTexts);
+  /** Such as "14 min ago – just now". */
+  const when = (): string => {
+    const { atMs, sinceMs = atMs } = props.entry;
+    return [...new Set([timeAgo(now(), sinceMs), timeAgo(now(), atMs)])].join(" – ");
+  };
   return (
     <>
       <span class="entry-icon" aria-hidden="true">
@@ -44,7 +49,7 @@ export const EntryContent = (props: EntryContentProps) => {
           </p>
         </Show>
         <p class="entry-foot">
-          <Time atMs={props.entry.atMs}>{timeAgo(now(), props.entry.atMs)}</Time>
+          <Time atMs={props.entry.atMs}>{when()}</Time>
           <Show when={!props.entry.signed}>
             <span title={texts.notSignedMeaning}>{texts.notSigned}</span>
           </Show>

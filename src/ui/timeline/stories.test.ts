@@ -33,6 +33,13 @@ test("the howdys of several neighbours are one line, at the time of the latest",
   });
 });
 
+test("a story whose entries are minutes apart also has the time of the earliest", () => {
+  const sinceMsOf = (...entries: readonly TimelineEntry[]) =>
+    [...storiesOf(entries, "me").values()].map((it) => entryOf(diaryTexts, it, "me").sinceMs);
+  expect(sinceMsOf(howdy("fox", 0), howdy("owl", 200))).toEqual([nowMs]);
+  expect(sinceMsOf(howdy("fox", 0), howdy("owl", 20))).toEqual([undefined]);
+});
+
 test("my own nara is not counted as a neighbour", () => {
   const arrival = (about: string) =>
     said(`${about} says hey there`, 0, { kind: "hey-there", about });

@@ -6,6 +6,8 @@ import type { diaryTexts } from "../texts/en/diary.ts";
 /** One entry, or several that say the same or are of the same kind. */
 export interface Story {
   readonly latest: TimelineEntry;
+  /** The time of the earliest entry. */
+  readonly sinceMs: number;
   /** The naras that they are about. */
   readonly naras: readonly string[];
   /** How many entries were joined. */
@@ -14,6 +16,12 @@ export interface Story {
   readonly routine?: keyof typeof diaryTexts.routine | undefined;
 }
 
+export interface StoryEntry extends TimelineEntry {
+  /** Only for a story whose entries are more than two minutes apart: the time of the earliest. */
+  readonly sinceMs?: number | undefined;
+}
+
+const longStoryMs = 120_000;
 /** By default, entries are joined if they follow the first one within this time. */
 const fiveMinutesMs = 300_000;
 
@@ -87,10 +95,11 @@ export const storiesOf = (
     const earlier = firstOf.get(storyKey);
     const first = earlier && entry.atMs - earlier.atMs < joinedForMs ? earlier : entry;
     firstOf.set(storyKey, first);
-    const { naras = [], times = 0 } = joined.get(first) ?? {};
+    const { naras = [], times = 0, sinceMs = entry.atMs } = joined.get(first) ?? {};
     joined.delete(first);
     joined.set(first, {
       latest: entry,
+      sinceMs: Math.min(sinceMs, entry.atMs),
       naras: [...new Set([...naras, routine === "postcards" ? (target ?? "") : about])],
       times: times + 1,
       routine,
@@ -106,9 +115,11 @@ export const timesOf = ({ naras, times, routine }: Story): number =>
 /** The entry that tells the story: "six neighbours say howdy". */
 export const entryOf = (
   texts: typeof diaryTexts,
-  { latest, naras, times, routine }: Story,
+  { naras, times, routine, sinceMs, ...story }: Story,
   myName: string,
-): TimelineEntry => {
+): StoryEntry => {
+  const isLong = story.latest.atMs - sinceMs > longStoryMs;
+  const latest: StoryEntry = isLong ? { ...story.latest, sinceMs } : story.latest;
   // A story of several entries is not one event.
   const joined = { ...latest, detail: naras.join(", "), about: "", isEvent: false };
   if (routine !== undefined && times > 1) return { ...joined, text: texts.routine[routine](times) };

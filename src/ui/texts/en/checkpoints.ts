@@ -50,7 +50,8 @@ export const checkpointTexts = {
   chainTitle: "Checkpoints",
   noCheckpoints: "Your nara knows no checkpoint of this nara yet.",
   chainList: "Checkpoints, latest first",
-  signedBy: (count: number) => `Signed by ${naras(count)}, all signatures verified`,
+  signedBy: (count: number) =>
+    `Your nara has verified the signatures of ${naras(count)} that it trusts`,
   isFirst: "This is the first checkpoint",
   previousUnknown: "The checkpoint before it is unknown",
   previous: (atMs: number) => `The checkpoint before it is of ${dateTexts.dateAndTime(atMs)}`,

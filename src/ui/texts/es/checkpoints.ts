@@ -50,7 +50,7 @@ export const checkpoints: typeof checkpointTexts = {
   chainTitle: "Actas",
   noCheckpoints: "Tu nara aún no conoce actas de este nara.",
   chainList: "Actas, la más reciente primero",
-  signedBy: (count) => `Firmada por ${naras(count)}, todas las firmas verificadas`,
+  signedBy: (count) => `Tu nara verificó las firmas de ${naras(count)} de su confianza`,
   isFirst: "Esta es la primera acta",
   previousUnknown: "No se conoce el acta anterior",
   previous: (atMs) => `El acta anterior es del ${dates.dateAndTime(atMs)}`,
