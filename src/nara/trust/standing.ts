@@ -41,6 +41,8 @@ export interface Standing {
   waitsForGuides(): boolean;
   /** A report with the life of a nara. It is from the guide that has known the nara for longest. */
   reportWithLifeOf(name: string): GuideReport | undefined;
+  /** Whether more than half of the guides list this key for this name. */
+  isListedByMostGuides(name: string, publicKey: string): boolean;
   /** See `EarlierAcquaintance`. */
   storedLifeOf(name: string): LifeFacts | undefined;
   /** A number that changes whenever somebody has gained or lost standing. */
@@ -179,6 +181,12 @@ export function createStanding({ me, keyring }: StandingParts): Standing {
       const report = reportsWithLife.get(name);
       const publicKey = keyring.keyOf(name);
       return publicKey === undefined || publicKey === report?.publicKey ? report : undefined;
+    },
+    isListedByMostGuides(name, publicKey) {
+      const agreeing = [...reportsByGuide.values()].filter((reports) =>
+        reports.some((report) => report.name === name && report.publicKey === publicKey),
+      );
+      return 2 * agreeing.length > guides.size;
     },
     storedLifeOf: (name) => earlierAcquaintances.get(keyOfMainName(name) ?? "")?.life,
     version: () => version,

@@ -50,20 +50,14 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
     };
     adoptGuides();
 
-    /** The latest answer of each guide, by its key. */
-    const answers = new Map<string, readonly IdOwner[]>();
-
     /**
      * Anybody can publish a chau under a name before its owner comes, and this nara may have fetched it. So the key
      * that most guides list replaces the key of a nara that this one has never met.
      */
     const adoptKeyOfMostGuides = ({ name, publicKey }: IdOwner, guide: Guide): void => {
       if ((keyring.keyOf(name) ?? publicKey) === publicKey) return;
-      const agreeing = guides().filter((other) =>
-        answers.get(other.publicKey)?.some((it) => it.name === name && it.publicKey === publicKey),
-      );
       const isMet = parts.neighbours().some((other) => other.name === name && other.isMet);
-      if (isMet || 2 * agreeing.length <= guides().length) return;
+      if (isMet || !standing.isListedByMostGuides(name, publicKey)) return;
       keyring.forget(name);
       mesh.peers.forget(name);
       // The guides may know the name only from a newspaper, so it stays unproven.
@@ -79,7 +73,6 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
       if (!entries.some(({ publicKey }) => publicKey === guide.publicKey))
         return nara.countDrop("invalid");
       standing.setReports(guide.publicKey, entries);
-      answers.set(guide.publicKey, entries);
       for (const { id, isIdPinned, name, publicKey } of entries) {
         adoptKeyOfMostGuides({ name, publicKey }, guide);
         keyring.claimId(id, { name, publicKey });

@@ -178,9 +178,8 @@ export function createStash(parts: StashParts): Stash {
         nara.after(settledMs, distributeNote);
       }
     });
-    nara.on(stashAck, ({ from }) =>
-      nara.log.debug(`${from} sent an acknowledgement that is too late`),
-    );
+    // An acknowledgement gets here only if nobody waits for it any more.
+    nara.on(stashAck, () => nara.countDrop("stale"));
 
     let hasStarted = false;
     const search = (): void => {
