@@ -240,3 +240,20 @@ test("a newcomer that is away when its first-seen is due is reported after its r
   await clock.pass({ minutes: 1 });
   expect(reportedStartS()).toBe(bornAtS);
 });
+
+test("the author of a chau that is fetched later was last seen when it left", async () => {
+  const network = createFastNetwork();
+  const { clock, broker, crypto } = network;
+  const alice = network.join("alice");
+  await clock.pass({ minutes: 1 });
+  const visitor = inventedNara("visitor", crypto);
+  broker.inject("nara/plaza/hey_there", visitor.heyThere(clock.nowNs()));
+  await clock.pass({ minutes: 1 });
+  const leftAtS = nowS(network);
+  const chau = decodeSyncEvent(fromUtf8(visitor.chau(clock.nowNs())));
+  if (!chau.ok) throw new Error("the chau cannot be read");
+  await clock.pass({ minutes: 1 });
+  await alice.runtime.intake.take([chau.value], { path: "sync", from: "bob" });
+  await clock.pass({ seconds: 15 });
+  expect(recordOf(alice, "visitor")).toMatchObject({ online: "OFFLINE", lastSeenS: leftAtS });
+});

@@ -4,7 +4,12 @@
 
 import type { LifeRecord } from "../../neighbours/life-record.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
-import { isReplay, type PresenceChange, type Receiver } from "./presence-change.ts";
+import {
+  clockToleranceS,
+  isReplay,
+  type PresenceChange,
+  type Receiver,
+} from "./presence-change.ts";
 
 // ── Sending ─────────────────────────────────────────────────────────────────────────────────
 
@@ -62,12 +67,15 @@ export function receiveChau(
   }
   const { life } = known;
   const isOld = isReplay(chau.sentAtS, known);
+  // The chau may have waited in the connection while this nara slept.
+  const isLate = chau.sentAtS < receiver.nowS - clockToleranceS;
+  const lastSeenS = isLate ? chau.sentAtS : receiver.nowS;
   return {
     neighbour: {
       ...known,
       isMet: true,
       status: { ...known.status, publicKey: chau.publicKey, id: known.status.id || chau.id },
-      life: isOld ? life : { ...life, online: "OFFLINE", lastSeenS: receiver.nowS },
+      life: isOld ? life : { ...life, online: "OFFLINE", lastSeenS },
     },
     buzz: buzzOfChau,
     reports: [],

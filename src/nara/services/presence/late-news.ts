@@ -67,6 +67,7 @@ function markAbsent(
     if (life.online !== "ONLINE") continue;
     const latest = nara.projections.online.latestPresenceOf(name);
     if (latest === undefined || !hasLeft(latest, life)) continue;
-    changeNeighbour(state, { ...neighbour, life: { ...life, online } });
+    const lastSeenS = online === "OFFLINE" ? secondsOf(latest.tsNs) : life.lastSeenS;
+    changeNeighbour(state, { ...neighbour, life: { ...life, online, lastSeenS } });
   }
 }

@@ -40,7 +40,7 @@ export const stranger = (name: string): Neighbour => ({
 /**
  * Clocks may differ by this much, as for events from the future (docs/differences.md, Presence).
  */
-const clockToleranceS = 60;
+export const clockToleranceS = 60;
 
 /**
  * Whether a message was sent well before the last sign of life of its author. It then says nothing

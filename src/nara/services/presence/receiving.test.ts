@@ -79,6 +79,12 @@ test("the chau of an online nara is reported, except while booting", () => {
   expect(receiveChau(gone, { ...chau, sentAtS: nowS + 1 }, bob).leftNow).toBe(false);
 });
 
+test("the author of a chau that arrives minutes late was last seen when it left", () => {
+  const chau = { from: "alice", id: "ID", publicKey: "K", sentAtS: nowS };
+  const change = receiveChau(alice, chau, { ...bob, nowS: nowS + 120 });
+  expect(change.neighbour?.life).toMatchObject({ online: "OFFLINE", lastSeenS: nowS });
+});
+
 test("the unknown author of a chau does not become a neighbour", () => {
   const chau = { from: "alice", id: "ID", publicKey: "K", sentAtS: nowS };
   expect(receiveChau(undefined, chau, bob).neighbour).toBeUndefined();
