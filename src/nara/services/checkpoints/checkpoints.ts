@@ -11,7 +11,7 @@
  * | sent message | when |
  * |---|---|
  * | a proposal about itself | as its {@link CheckpointSchedule} says, when its owner asks, or after a false checkpoint, if at least six neighbours are online |
- * | the proposal of a second round | with the means of the votes, if the first round ended without agreement, unless the means contradict its record |
+ * | the proposal of a second round | with the means of the votes with standing, if the first round ended without agreement, unless the means contradict its record |
  * | a final checkpoint | when at least five voters have signed the same |
  *
  * After the machine slept, or while the plaza is closed, a nara neither proposes nor votes for some
@@ -271,9 +271,10 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
       round = undefined;
       if (payload !== undefined && !parts.refusesCheckpoint(payload))
         return publishCheckpoint(payload);
-      if (votes.length === 0) return endWithoutAgreement((texts) => texts.noVotes);
+      // This nara signs the figures of the second round, so free keys must have no part in them.
+      if (trustedVotes.length === 0) return endWithoutAgreement((texts) => texts.noVotes);
       if (closing.proposal.round === 1n)
-        return proposeAgain(closing.proposal, trimmedMeans(counted));
+        return proposeAgain(closing.proposal, trimmedMeans(trustedVotes));
       endedAtS = nowS();
       if (payload !== undefined)
         return endWithoutAgreement((texts) => texts.votersRememberOtherwise);
@@ -321,17 +322,18 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
     };
 
     /**
-     * Votes contain the id of the subject, but not its name. So if several naras claim the id, a
-     * checkpoint about one of them could be used as the history of another one.
+     * Votes contain the id of the subject, but not its name. So if the id may go to another nara, the
+     * checkpoint could be used as the history of that one. An unproven name can lose its id at any time.
      */
-    const isIdDisputed = ({ subject, subject_id }: Proposal): boolean =>
-      !nara.standing.has(subject) && nara.keyring.ownersOfId(subject_id).length > 1;
+    const mayLoseId = ({ subject, subject_id }: Proposal): boolean =>
+      !nara.standing.has(subject) &&
+      (!nara.keyring.isProven(subject) || nara.keyring.ownersOfId(subject_id).length > 1);
 
     const isWithinRate = createRateLimit(clock, standingGroupCount);
 
     const answerProposal = (request: Proposal): void => {
       if (parts.booting() || isPaused()) return;
-      if (isIdDisputed(request)) {
+      if (mayLoseId(request)) {
         nara.countDrop("id_conflict");
         return;
       }
@@ -349,10 +351,12 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
         return;
       }
       const mine = figuresAbout(request.subject);
-      const approved = agrees(toFigures(request), mine);
+      const proposed = toFigures(request);
+      // An unknown start is 0, so the first minute of 1970 would be near enough.
+      const approved = agrees(proposed, mine) && (mine.startTimeS > 0n || !proposed.startTimeS);
       // Without any figures of its own, this nara does not vote.
       if (!approved && latest === undefined && isUnknown(mine)) return;
-      const figures = approved ? toFigures(request) : mine;
+      const figures = approved ? proposed : mine;
       const payload = {
         version: attestationVersion,
         subject: request.subject,

@@ -26,8 +26,10 @@ export interface OwnRecord {
    */
   refusesReport(report: SyncEventOf<"observation">, source: IntakeSource): boolean;
   /**
-   * False without a record, or if a guide sent the checkpoint. Otherwise true if it contradicts the record, or
-   * if neither the subject nor this nara has signed it.
+   * False if a guide sent the checkpoint. Otherwise true in these cases:
+   * - Its start time is earlier than any nara.
+   * - Neither the subject nor this nara has signed it, and this nara has guides or a record.
+   * - It contradicts the record.
    */
   refusesCheckpoint(checkpoint: SignedFigures, source?: IntakeSource): boolean;
 }
@@ -63,6 +65,12 @@ const uptimeToleranceS = Number(voterTolerance.startTimeS + voterTolerance.total
 
 /** Others take the first hey_there of a nara for its start. It can come this much later. */
 const maxStartDelayS = 120;
+
+/**
+ * In 2001, long before the first nara. A Go nara that knows nothing of a proposer takes 0 for its start,
+ * and signs any time near that.
+ */
+const earliestStartS = 1e9;
 
 const isNearStart = (oneS: number, otherS: number): boolean =>
   Math.abs(oneS - otherS) <= voterTolerance.startTimeS;
@@ -245,14 +253,17 @@ export function createOwnRecord(
     },
     refusesCheckpoint(checkpoint, source) {
       const { subject, subject_id, observation, voter_ids } = checkpoint;
-      const life = recordOf(subject);
-      if (life === undefined || (source && "from" in source && standing.isGuide(source.from)))
-        return false;
+      if (source && "from" in source && standing.isGuide(source.from)) return false;
+      const startTimeS = Number(observation.start_time);
+      if (startTimeS > 0 && startTimeS < earliestStartS) return true;
       // The gate has verified these two votes. Anybody can make Go naras vote about another nara's id.
-      if (!voter_ids?.some((id) => id === subject_id || id === me.id)) return true;
+      const isWitnessed = voter_ids?.some((id) => id === subject_id || id === me.id);
+      const life = recordOf(subject);
+      if (life === undefined) return !isWitnessed && nara.mesh.guides().length > 0;
+      if (!isWitnessed) return true;
       const claim = {
         subject,
-        startTimeS: Number(observation.start_time),
+        startTimeS,
         restarts: Number(observation.restarts),
         // Voters add at most five restarts to the last checkpoint, so a true one can have too few.
         countedAtS: 0,

@@ -4,6 +4,7 @@
  */
 
 import { setNewest } from "../../base/bounded-map.ts";
+import { newForMs } from "../../base/limits.ts";
 import { nsOfMs, nsOfS, nsPerS, secondsOf } from "../../base/nanoseconds.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
 import { eventKinds } from "../../events/event-kinds.ts";
@@ -128,6 +129,8 @@ export function createReports(
 
   /** The time of the last chau whose absence is reported, by this nara or by others. */
   const reportedChauNs = new Map<string, bigint>();
+  /** The last time at which this nara was listening, and a neighbour was absent. */
+  const seenAbsentNs = new Map<string, bigint>();
   let checks = 0;
 
   const checkpointNsOf = (name: string): bigint =>
@@ -225,7 +228,8 @@ export function createReports(
   /**
    * The time of the first hey_there after a nara's last chau, if that is after the last reported change. The
    * report of its absence may have arrived minutes after its return. Without any reported change, only a
-   * hey_there since the start of this nara counts, unless it is backdated.
+   * hey_there since the start of this nara counts, unless it is backdated. One that is dated well before the
+   * end of an absence that this nara has watched never counts.
    */
   const firstHeyThereAfter = (name: string, changedNs: bigint | undefined): bigint | undefined => {
     const leftNs = latestEventNs(state, "chau", name);
@@ -233,6 +237,7 @@ export function createReports(
       (event) =>
         event.tsNs > (changedNs ?? startedNs) &&
         event.tsNs > leftNs &&
+        event.tsNs > (seenAbsentNs.get(name) ?? 0n) - nsOfMs(newForMs) &&
         (changedNs || !isBackdated(nara, event)),
     )?.tsNs;
   };
@@ -368,6 +373,8 @@ export function createReports(
         reportChange(me.name, "ONLINE", checkpointNsOf(me.name) + nsPerS);
       for (const neighbour of neighbourhood.all()) {
         if (!neighbour.isMet) continue;
+        if (neighbour.life.online !== "ONLINE" && !mayLearnMore())
+          setNewest(seenAbsentNs, neighbour.name, clock.nowNs(), maxNeighbours);
         if (searchesAbsences) reportMissedAbsences(neighbour.name, neighbour.life);
         reportIfItCameOrLeft(neighbour);
         reportStartIfUnknown(neighbour, inNewNetwork);

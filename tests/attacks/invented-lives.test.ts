@@ -1,0 +1,213 @@
+/** Free keys that try to get an invented life signed by the residents of a default install. */
+
+import { expect, test } from "vitest";
+import { nsPerS } from "../../src/nara/base/nanoseconds.ts";
+import { encodeBase64 } from "../../src/nara/codec/base64.ts";
+import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
+import { encodeSyncEvent, newSyncEvent } from "../../src/nara/events/sync-event.ts";
+import type { Nara } from "../../src/nara/nara.ts";
+import { votesPerMinuteOfGroup } from "../../src/nara/services/checkpoints/checkpoints.ts";
+import type { Figures } from "../../src/nara/services/checkpoints/figures.ts";
+import {
+  type Attestation,
+  type Proposal,
+  signedText,
+  toCheckpoint,
+  toObservation,
+} from "../../src/nara/services/checkpoints/messages.ts";
+import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
+import { inventedNara } from "../support/invented-nara.ts";
+import { createNetwork, type Network, seedOf } from "../support/network.ts";
+import { proposalIn } from "./voting-nara.ts";
+
+const crypto = createSimulatedCrypto();
+const residentNames = ["ana", "bob", "cleo", "dan", "eva", "finn", "gil"];
+/** The largest differences from zero that voters tolerate. */
+const bornIn1970: Figures = { restarts: 5n, totalUptimeS: 60n, startTimeS: 60n };
+const unknownStart: Figures = { ...bornIn1970, startTimeS: 0n };
+
+const identityOf = (name: string) => createNetwork({ crypto }).join(name).runtime.me;
+
+async function startResidents() {
+  const guides = residentNames.map((name) => ({ name, publicKey: identityOf(name).publicKey }));
+  const network = createNetwork({ crypto, plazaLatencyMs: 20 });
+  const [ana] = residentNames.map((name, at) =>
+    network.join(name, { meshIp: `100.64.0.${at + 1}`, guides }),
+  );
+  await network.clock.pass({ minutes: 12 });
+  const openPage = (name: string): Nara => network.join(name, { meshIp: "100.64.1.1", guides });
+  return { network, clock: network.clock, ana: ana!, openPage };
+}
+
+function freeKey(
+  { broker, clock }: Network,
+  name: string,
+  id = `id-of-${name}`,
+  seed: Uint8Array = utf8(name.padEnd(32, ".")),
+) {
+  const keyPair = crypto.keyPair(seed);
+  const invented = inventedNara(name, { keyPair: () => keyPair });
+  const publish = (topic: string, bytes: Uint8Array): void =>
+    broker.inject(`nara/${topic}`, bytes, { from: name });
+  const publishSigned = <Said extends Attestation>(topic: string, said: Said): Said => {
+    const signed = { ...said, signature: encodeBase64(keyPair.sign(utf8(signedText(said)))) };
+    const json = JSON.stringify(signed, (_, it) => (typeof it === "bigint" ? Number(it) : it));
+    publish(topic, utf8(json));
+    return signed;
+  };
+  return {
+    greet: (atNs = clock.nowNs()) => publish("plaza/hey_there", invented.heyThere(atNs)),
+    leave: () => publish("plaza/chau", invented.chau(clock.nowNs())),
+    staySeen: () => publish("plaza/social", invented.signOfLife(clock.nowNs())),
+    claimId: () => publish(`newspaper/${name}`, invented.newspaper(id)),
+    propose: (figures: Figures): Proposal =>
+      publishSigned("checkpoint/propose", {
+        version: 2n,
+        subject: name,
+        subject_id: id,
+        attester: name,
+        attester_id: id,
+        observation: toObservation(figures),
+        last_seen_checkpoint_id: "",
+        as_of_time: clock.nowNs() / nsPerS,
+        signature: "",
+        round: 1n,
+      }),
+    voteFor: (proposed: Proposal, restarts: bigint) =>
+      publishSigned("checkpoint/vote", {
+        ...proposed,
+        attester: name,
+        attester_id: id,
+        observation: { ...proposed.observation, restarts },
+        proposal_ts: proposed.as_of_time,
+        approved: false,
+      }),
+  };
+}
+
+async function stay(
+  { clock }: Network,
+  keys: readonly ReturnType<typeof freeKey>[],
+  minutes: number,
+): Promise<void> {
+  for (let minute = 0; minute < minutes; minute++) {
+    for (const key of keys) key.staySeen();
+    await clock.pass({ minutes: 1 });
+  }
+}
+
+type Signer = Pick<Attestation, "attester_id" | "signature">;
+
+const votesOn = (network: Network) => network.published("nara/checkpoint/vote") as Signer[];
+
+function publishCheckpoint(
+  { broker, clock }: Network,
+  proposed: Proposal,
+  signers: readonly Signer[],
+): void {
+  const event = newSyncEvent("checkpoint", clock.nowNs(), {
+    ...toCheckpoint(proposed),
+    round: 1n,
+    voter_ids: signers.map(({ attester_id }) => attester_id),
+    signatures: signers.map(({ signature }) => signature),
+  });
+  broker.inject("nara/checkpoint/final", utf8(encodeSyncEvent(event)));
+}
+
+test("residents that know nothing of a new key do not sign that it was born in 1970", async () => {
+  const { network, clock } = await startResidents();
+  const mallory = freeKey(network, "mallory");
+  mallory.greet();
+  mallory.claimId();
+  await clock.pass({ seconds: 2 });
+  mallory.propose(bornIn1970);
+  await clock.pass({ seconds: 5 });
+  expect(votesOn(network)).toEqual([]);
+  mallory.propose(unknownStart);
+  await clock.pass({ seconds: 5 });
+  expect(votesOn(network)).toHaveLength(residentNames.length);
+});
+
+test("nobody votes for a name that is known only from a newspaper", async () => {
+  const { network, clock } = await startResidents();
+  const mallory = freeKey(network, "mallory", identityOf("alice").id);
+  mallory.claimId();
+  await clock.pass({ seconds: 2 });
+  mallory.propose(unknownStart);
+  await clock.pass({ seconds: 5 });
+  expect(votesOn(network)).toEqual([]);
+});
+
+test("a page refuses a checkpoint about a newcomer that its subject has not signed", async () => {
+  const { network, clock, openPage } = await startResidents();
+  const page = openPage("judy");
+  await clock.pass({ minutes: 1 });
+  const newcomer = freeKey(network, "newcomer");
+  newcomer.greet();
+  newcomer.claimId();
+  await clock.pass({ seconds: 2 });
+  const proposed = newcomer.propose(unknownStart);
+  await clock.pass({ seconds: 5 });
+  publishCheckpoint(network, proposed, votesOn(network));
+  await clock.pass({ seconds: 1 });
+  expect(chainOf(page.runtime, "newcomer")).toEqual([]);
+  publishCheckpoint(network, proposed, [proposed, ...votesOn(network)]);
+  await clock.pass({ seconds: 1 });
+  expect(chainOf(page.runtime, "newcomer")).toHaveLength(1);
+});
+
+test("a checkpoint with a birth in 1970 is refused, even if voters with standing have signed it", async () => {
+  const { network, clock, ana } = await startResidents();
+  const mallory = freeKey(network, "mallory");
+  mallory.greet();
+  mallory.claimId();
+  await clock.pass({ seconds: 2 });
+  const proposed = mallory.propose(bornIn1970);
+  // These voters behave like Go naras.
+  const votes = residentNames.slice(1).map((name) => {
+    const voter = freeKey(network, name, identityOf(name).id, seedOf(`${name} of the seed`));
+    return voter.voteFor(proposed, bornIn1970.restarts);
+  });
+  publishCheckpoint(network, proposed, [proposed, ...votes]);
+  await clock.pass({ seconds: 1 });
+  expect(chainOf(ana.runtime, "mallory")).toEqual([]);
+  expect(ana.runtime.drops.of("not_as_observed")).toBe(1);
+});
+
+test("free keys that have used up the votes of the residents cannot dictate the second round", async () => {
+  const { network, clock, ana, openPage } = await startResidents();
+  const alice = openPage("alice");
+  const keys = Array.from({ length: 15 }, (_, at) => freeKey(network, `free-${at}`));
+  for (const key of keys) {
+    key.greet();
+    key.claimId();
+  }
+  await stay(network, keys, 13);
+  for (let count = 0; count <= votesPerMinuteOfGroup; count++)
+    keys[count % keys.length]?.propose({ ...unknownStart, totalUptimeS: BigInt(count) });
+  await clock.pass({ ms: 200 });
+  expect(alice.checkpoints.ask().ok).toBe(true);
+  await clock.pass({ ms: 200 });
+  const asked = network.broker.traffic.findLast(({ topic }) => topic.endsWith("/propose"));
+  for (const key of keys.slice(0, 5)) key.voteFor(proposalIn(fromUtf8(asked!.payload)), 5n);
+  await stay(network, keys, 12);
+  expect(chainOf(ana.runtime, "alice")).toEqual([]);
+  expect(alice.view().me.restarts).toBe(0);
+});
+
+test("a backdated hey_there does not turn an absence into uptime", async () => {
+  const { network, clock, ana } = await startResidents();
+  const mallory = freeKey(network, "mallory");
+  mallory.greet();
+  await stay(network, [mallory], 12);
+  mallory.leave();
+  const leftNs = clock.nowNs();
+  await clock.pass({ minutes: 40 });
+  mallory.greet(leftNs + 2n * nsPerS);
+  await clock.pass({ seconds: 1 });
+  mallory.greet();
+  await stay(network, [mallory], 3);
+  const nowS = Number(clock.nowNs() / nsPerS);
+  expect(ana.runtime.projections.uptimes.uptimeOf("mallory", nowS) / 60).toBeCloseTo(15, 0);
+});
