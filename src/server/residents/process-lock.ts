@@ -5,8 +5,12 @@ import { dirname, join, resolve } from "node:path";
 import { errorCode } from "../error-code.ts";
 
 export interface ProcessLock {
+  /** False if the folder allows no socket, for example because it is read-only or its path is too long. */
+  readonly protects: boolean;
   release(): void;
 }
+
+const noLock: ProcessLock = { protects: false, release() {} };
 
 /** Systems cut longer paths of sockets. macOS has the lowest limit, 104 bytes. */
 const maxSocketPathBytes = 100;
@@ -16,19 +20,18 @@ const maxSocketPathBytes = 100;
  * crashed process, and is replaced.
  *
  * @param path the file to protect, or a link to it. The socket is beside the file.
- * @returns undefined if another process holds the lock. If the folder allows no socket, for example
- *   because it cannot be written or its path is too long, the lock protects nothing.
+ * @returns undefined if another process holds the lock
  */
 export async function lockFile(path: string): Promise<ProcessLock | undefined> {
   const file = existsSync(path) && lstatSync(path).isSymbolicLink() ? realpathSync(path) : path;
   const isWindows = process.platform === "win32";
   const socket = isWindows ? join("\\\\?\\pipe", resolve(file)) : `${file}.lock`;
-  if (!isWindows && Buffer.byteLength(socket) > maxSocketPathBytes) return { release() {} };
+  if (!isWindows && Buffer.byteLength(socket) > maxSocketPathBytes) return noLock;
   try {
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
     return await listenAt(socket);
   } catch (error) {
-    if (errorCode(error) !== "EADDRINUSE") return { release() {} };
+    if (errorCode(error) !== "EADDRINUSE") return noLock;
   }
   if (await isAnswered(socket)) return undefined;
   try {
@@ -44,7 +47,7 @@ function listenAt(socket: string): Promise<ProcessLock> {
   const server = createServer((connection) => connection.destroy());
   return new Promise((fulfil, reject) => {
     server.once("error", reject);
-    server.listen(socket, () => fulfil({ release: () => void server.close() }));
+    server.listen(socket, () => fulfil({ protects: true, release: () => void server.close() }));
     server.unref();
   });
 }

@@ -170,6 +170,14 @@ test("the lock of a server that crashed is ignored", async () => {
   expect(second.warnings).toEqual([]);
 });
 
+test("a line says so if the path of the file is too long for a lock", async () => {
+  const file = join(newFolder(), "s".repeat(100));
+  await choose(byDefault, file);
+  expect((await choose(byDefault, file)).warnings).toEqual([
+    `${file} cannot be locked. Make sure that no other server uses it`,
+  ]);
+});
+
 test("if the default file cannot be used, one line says so, and the residents have new souls", async () => {
   const folder = newFolder();
   writeFileSync(join(folder, "a-file"), "");

@@ -61,6 +61,8 @@ export async function chooseResidents(
   const mayBeMistyped = isNamed && !existsSync(file);
   const residents = residentsFromFile(file, isNamed ? options.residents : wanted, random, warn);
   if (residents.ok) {
+    if (!lock.protects && existsSync(file))
+      warn(`${file} cannot be locked. Make sure that no other server uses it`);
     const storeNewSouls = (): void => {
       residents.value.storeNewSouls();
       if (mayBeMistyped && existsSync(file))
