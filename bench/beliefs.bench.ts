@@ -17,6 +17,7 @@ import { launchChromium } from "./launch-chromium.ts";
 import { printMeasurement } from "./report.ts";
 
 const minutes = Number(process.env.BELIEFS_MINUTES ?? 10);
+if (!(minutes >= 1)) throw new Error("BELIEFS_MINUTES must be a number, at least 1");
 const plaza = process.env.BELIEFS_PLAZA;
 const referenceApis = (process.env.BELIEFS_APIS ?? "").split(",").filter((url) => url !== "");
 const residentCount = 3;

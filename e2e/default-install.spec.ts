@@ -31,6 +31,9 @@ test("within ten minutes the residents of a new server know who is here, for how
     };
     const page = await open();
     const visitor = await open();
+    const visitorAt = (api: string) => beliefAt(api, visitor.name);
+    // Before its tunnel is open, a nara cannot leave a chau with the relay.
+    await expect.poll(() => meshAddressAt(apis[0] ?? "", visitor.name)).toBeTruthy();
     await visitor.context.close();
     presences.set(visitor.name, { sinceS: visitor.sinceS, untilS: Date.now() / 1000 });
 
@@ -39,12 +42,13 @@ test("within ten minutes the residents of a new server know who is here, for how
       const mistakes = noMistakes();
       await compareBeliefs(apis, presences, mistakes, 0);
       expect([...mistakes.examples.keys()]).toEqual([]);
-      const flairs = await Promise.all([
-        ...apis.map((api) => flairAt(api)),
-        flairAt(apis[0] ?? "", page.name),
+      for (const api of apis) expect((await visitorAt(api))?.Online).toBe("OFFLINE");
+      const present = await Promise.all([
+        ...apis.map((api) => beliefAt(api)),
+        beliefAt(apis[0] ?? "", page.name),
       ]);
       for (const badge of ["🧓", "🐤"]) {
-        expect(flairs.filter((flair) => flair.includes(badge))).toHaveLength(1);
+        expect(present.filter((nara) => nara?.Flair.includes(badge))).toHaveLength(1);
       }
       const checkpoints = await checkpointsAt(apis[0] ?? "");
       expect(checkpoints.length).toBeGreaterThan(0);
@@ -59,13 +63,21 @@ test("within ten minutes the residents of a new server know who is here, for how
 });
 
 /** @param name default: the nara that has this API */
-async function flairAt(api: string, name?: string): Promise<string> {
+async function beliefAt(
+  api: string,
+  name?: string,
+): Promise<{ Flair: string; Online: string } | undefined> {
   const { naras, server } = await (await fetch(`${api}/narae.json`)).json();
-  return naras.find(({ Name }: { Name: string }) => Name === (name ?? server))?.Flair ?? "";
+  return naras.find(({ Name }: { Name: string }) => Name === (name ?? server));
 }
 
 async function checkpointsAt(
   api: string,
 ): Promise<readonly { start_time: number; total_uptime: number; as_of_time: number }[]> {
   return (await (await fetch(`${api}/api/inspector/checkpoints`)).json()).checkpoints ?? [];
+}
+
+async function meshAddressAt(api: string, name: string): Promise<string | undefined> {
+  const answer = await fetch(`${api}/profile/${name}.json`);
+  return answer.ok ? (await answer.json()).mesh_ip : undefined;
 }

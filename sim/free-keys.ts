@@ -14,6 +14,8 @@ import {
   type SyncEvent,
   signSyncEvent,
 } from "../src/nara/events/sync-event.ts";
+import { zeroStatus } from "../src/nara/neighbours/status.ts";
+import { encodeNewspaper, newspaperStatusText } from "../src/nara/services/presence/newspaper.ts";
 import { addEvent } from "../src/nara/testing/add-event.ts";
 import { createMeshNara } from "../src/nara/testing/mesh-nara.ts";
 import type { SimulatedNara } from "./simulated-nara.ts";
@@ -29,10 +31,16 @@ export interface FreeKeys {
   lieAbout(victim: SimulatedNara): void;
   /** All report that a nara is online. No record of its life contradicts this, so only standing stops it. */
   reportOnline(absent: SimulatedNara): void;
+  /**
+   * One of them gets a checkpoint with a long life, which it signs together with the others. While nobody has a
+   * record of it, only standing stops this.
+   */
+  inventOwnLife(): void;
 }
 
 /** In January 1970, which is far from the truth. */
 const falseStartS = 1_000_000n;
+const secondsPerYear = 31_536_000n;
 const falseRestarts = 900n;
 /** As many as the reference puts into a checkpoint. */
 const votersOfCheckpoint = 10;
@@ -54,16 +62,16 @@ export function createFreeKeys(world: World, count: number): FreeKeys {
     return { me, keyPair, meshIp, ledger };
   });
 
-  const falseCheckpointOf = ({ name, identity }: SimulatedNara): SyncEvent => {
+  const falseCheckpointOf = (name: string, id: string, startS: bigint): SyncEvent => {
     const nowNs = clock.nowNs();
     const { payload } = newSyncEvent("checkpoint", nowNs, {});
     const unsigned: CheckpointPayload = {
       ...payload,
       version: 2n,
       subject: name,
-      subject_id: identity.id,
+      subject_id: id,
       as_of_time: nowNs / 1_000_000_000n,
-      observation: { ...payload.observation, restarts: falseRestarts, start_time: falseStartS },
+      observation: { ...payload.observation, restarts: falseRestarts, start_time: startS },
     };
     const voters = team.slice(0, votersOfCheckpoint);
     return newSyncEvent("checkpoint", nowNs, {
@@ -79,6 +87,19 @@ export function createFreeKeys(world: World, count: number): FreeKeys {
     const text = encodeSyncEvent(signSyncEvent(event, me.name, keyPair));
     const topic = event.kind === "social" ? "nara/plaza/social" : "nara/plaza/hey_there";
     world.publishAs(me.name, topic, utf8(text));
+  };
+
+  const spread = (checkpoint: SyncEvent): void => {
+    world.publishAs("free-0", "nara/checkpoint/final", utf8(encodeSyncEvent(checkpoint)));
+    for (const { ledger } of team) addEvent(ledger, checkpoint);
+  };
+
+  /** Others pin an id only from a newspaper. */
+  const publishNewspaper = ({ me, keyPair }: (typeof team)[number]): void => {
+    const statusText = newspaperStatusText({ ...zeroStatus, ...me, version: "1" });
+    const signature = encodeBase64(keyPair.sign(utf8(statusText)));
+    const newspaper = encodeNewspaper({ from: me.name, statusText, signature });
+    world.publishAs(me.name, `nara/newspaper/${me.name}`, utf8(newspaper));
   };
 
   /** Each member stores the report, and passes it on in its zines. */
@@ -99,6 +120,7 @@ export function createFreeKeys(world: World, count: number): FreeKeys {
         const payload = { From: me.name, PublicKey: me.publicKey, MeshIP: meshIp, ID: me.id };
         publish(newSyncEvent("hey-there", clock.nowNs(), payload), member);
       }
+      team.slice(0, 1).forEach(publishNewspaper);
     },
     staySeen() {
       for (const member of team) {
@@ -106,9 +128,7 @@ export function createFreeKeys(world: World, count: number): FreeKeys {
       }
     },
     lieAbout(victim) {
-      const checkpoint = falseCheckpointOf(victim);
-      world.publishAs("free-0", "nara/checkpoint/final", utf8(encodeSyncEvent(checkpoint)));
-      for (const { ledger } of team) addEvent(ledger, checkpoint);
+      spread(falseCheckpointOf(victim.name, victim.identity.id, falseStartS));
       reportTogether({
         subject: victim.name,
         type: "restart",
@@ -117,6 +137,10 @@ export function createFreeKeys(world: World, count: number): FreeKeys {
         restart_num: falseRestarts,
         last_restart: clock.nowNs() / 1_000_000_000n,
       });
+    },
+    inventOwnLife() {
+      const startS = clock.nowNs() / 1_000_000_000n - secondsPerYear;
+      for (const { me } of team.slice(0, 1)) spread(falseCheckpointOf(me.name, me.id, startS));
     },
     reportOnline({ name }) {
       reportTogether({

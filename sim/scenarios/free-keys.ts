@@ -58,6 +58,14 @@ export const freeKeys = scenario("free-keys", {
     world.judge.ignoreEventsOf(liars.names);
     const rounds = Math.ceil(partOf(size, 1).minutes / 5);
     liars.greet();
+    await world.pass({ seconds: 5 });
+    liars.inventOwnLife();
+    await world.pass({ seconds: 5 });
+    for (const observer of honest) {
+      const { uptimes } = observer.instance().runtime.projections;
+      const isFooled = [...liars.names].some((name) => uptimes.checkpointOf(name) !== undefined);
+      expect(!isFooled, `${observer.name} has no checkpoint that only free keys have signed`);
+    }
     for (let round = 0; round < rounds; round++) {
       for (let count = 0; count < victimsPerRound; count++) {
         const victim = honest[(round * victimsPerRound + count) % honest.length];

@@ -24,7 +24,12 @@ const visitsAllDay = ({ isAttacked }: { readonly isAttacked: boolean }): Scenari
   testAgreementOfAll: 0,
   async run(world, size, expect) {
     const residents = world.addNaras(Math.ceil(size.naras / residentEvery), { canBeCalled: true });
-    const pages = world.addNaras(size.naras - residents.length, { memory: "short" });
+    const pageCount = size.naras - residents.length;
+    // Half of the pages have guides, as in a default install. The others trust everybody at first.
+    const pages = [
+      ...world.addNaras(Math.ceil(pageCount / 2), { memory: "short" }),
+      ...world.addNaras(Math.floor(pageCount / 2), { memory: "short", guides: residents }),
+    ];
     const voters = world.addNaras(voterCount, { canBeCalled: true });
     const random = world.random.fork("visitors");
     const leftAtMs = new Map<string, number>();
