@@ -81,8 +81,11 @@ const anyStep = fc.record({
 const take = (ledger: Ledger, event: SyncEvent, voucher?: string) =>
   addEvent(ledger, event, voucher === undefined ? {} : { tier: "vouched", voucher });
 
-const beliefs = ({ online, opinions, uptimes, clout, teases, roundTrips }: Projections) => ({
-  ofEach: names.map((name) => ({
+const beliefs = (
+  { online, opinions, uptimes, clout, teases, roundTrips }: Projections,
+  subjects: readonly string[] = names,
+) => ({
+  ofEach: subjects.map((name) => ({
     latestPresence: online.latestPresenceOf(name),
     opinion: opinions.opinionOf(name, nowS),
     uptime: uptimes.uptimeOf(name, nowS),
@@ -106,6 +109,12 @@ test("after any history, the projections are the same as if the remaining events
     fc.property(history, fc.integer({ min: 1, max: 30 }), anyName, (steps, capacity, left) => {
       const ledger = createLedger({ capacity });
       const incremental = createProjections(ledger, giver, clock);
+      // The uptime of these naras also has the total of changes that a full ledger has forgotten.
+      const withTotal = new Set<string>();
+      ledger.onForget(({ event, reason }) => {
+        const isChange = event.kind === "observation" && event.payload.type === "status-change";
+        if (isChange && reason === "capacity") withTotal.add(event.payload.subject);
+      });
       for (const [index, { event, voucher }] of steps.entries()) {
         take(ledger, event, voucher);
         if (index % 7 === 6) beliefs(incremental);
@@ -113,7 +122,8 @@ test("after any history, the projections are the same as if the remaining events
       }
       ledger.setCapacity(Math.ceil(capacity / 2));
       const replayed = createProjections(ledger, giver, clock);
-      expect(beliefs(incremental)).toEqual(beliefs(replayed));
+      const others = names.filter((name) => !withTotal.has(name));
+      expect(beliefs(incremental, others)).toEqual(beliefs(replayed, others));
       for (const name of names) ledger.removeNaras([name]);
       const empty = createProjections(createLedger({ capacity }), giver, clock);
       expect(beliefs(incremental)).toEqual(beliefs(empty));
@@ -124,6 +134,30 @@ test("after any history, the projections are the same as if the remaining events
 
 const tease = (tsNs: bigint, actor = "alice", target = "bob") =>
   newSyncEvent("social", tsNs, { type: "tease", actor, target });
+
+test("a full ledger keeps the uptime of a nara until it has forgotten all events of this nara", () => {
+  const ledger = createLedger({ capacity: 3 });
+  const { uptimes } = createProjections(ledger, giver, clock);
+  const change = (atS: bigint, online_state: string) =>
+    newSyncEvent("observation", atS * 1_000_000_000n, {
+      ...{ observer: "bob", subject: "alice", type: "status-change", importance: 2n },
+      online_state,
+    });
+  const greeting = (From: string, atS: bigint) => ({
+    ...newSyncEvent("hey-there", atS * 1_000_000_000n, { From, PublicKey: "key" }),
+    emitter: From,
+  });
+  take(ledger, change(100n, "ONLINE"));
+  take(ledger, change(130n, "OFFLINE"));
+  take(ledger, greeting("alice", 140n));
+  for (const name of ["bob", "carol"]) take(ledger, greeting(name, 150n));
+  expect(ledger.targeting("observation", "alice")).toEqual([]);
+  expect(uptimes.uptimeOf("alice", 200)).toBe(30);
+  take(ledger, greeting("dave", 160n));
+  expect(ledger.about("alice")).toEqual([]);
+  expect(uptimes.uptimeOf("alice", 200)).toBe(0);
+});
+
 const restart = (tsNs: bigint, observer: string, restart_num: bigint) =>
   newSyncEvent("observation", tsNs, {
     observer,

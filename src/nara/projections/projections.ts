@@ -45,7 +45,7 @@ export function createProjections(
   trusted?: TrustedReporters,
 ): Projections {
   const online = createOnlineStatus(trusted);
-  const uptimes = createUptimes(trusted);
+  const uptimes = createUptimes(trusted, online.latestPresenceOf);
   const opinions = createOpinions(uptimes, trusted);
   const clout = createClout(giver);
   const teases = createTeases();

@@ -3,7 +3,7 @@
  * were observed after it (docs/protocol/events-and-ledger.md §5, Uptime).
  *
  * The ledger keeps only the latest changes of each observer (ledger/retention.ts). When it drops an
- * older one, the total until that change is kept.
+ * older one, or has no room for it, the total until that change is kept. Otherwise a flood could erase uptimes.
  */
 
 import { nsOfS, secondsOf } from "../base/nanoseconds.ts";
@@ -63,15 +63,21 @@ interface UptimeTotal {
   readonly onlineSinceS: number | undefined;
 }
 
-/** The total until the latest change that the ledger has dropped by compaction. */
+/** The total until the latest change that the ledger has dropped. */
 interface TotalOfDroppedChanges extends UptimeTotal {
   readonly afterNs: bigint;
   /** See `baseIdOf`. The total is only valid with the same base. */
   readonly baseId: string | undefined;
 }
 
-/** @param trusted the naras whose status changes and backfills are used */
-export function createUptimes(trusted: TrustedReporters = allReportersCount): Uptimes {
+/**
+ * @param trusted the naras whose status changes and backfills are used
+ * @param isRemembered whether the ledger has an event that shows the presence of this nara
+ */
+export function createUptimes(
+  trusted: TrustedReporters = allReportersCount,
+  isRemembered: (subject: string) => unknown = () => true,
+): Uptimes {
   const histories = new Map<string, UptimeHistory>();
 
   const historyOf = (subject: string): UptimeHistory => {
@@ -132,9 +138,8 @@ export function createUptimes(trusted: TrustedReporters = allReportersCount): Up
       const subject = subjectOf(event);
       const history = histories.get(subject);
       if (history === undefined) return;
-      const isCompaction = reason === "compaction";
       if (role === "change") {
-        if (isCompaction && isTrusted(event)) {
+        if ((reason === "compaction" || reason === "capacity") && isTrusted(event)) {
           history.totalOfDroppedChanges = totalUntil(trustedReports(history), event.tsNs);
         }
         history.changes.remove(event);
@@ -142,9 +147,8 @@ export function createUptimes(trusted: TrustedReporters = allReportersCount): Up
         removeById(role === "checkpoint" ? history.checkpoints : history.backfills, event.id);
       }
       if (role !== undefined) history.cachedTotal = undefined;
-      const keepsTotal = isCompaction && history.totalOfDroppedChanges !== undefined;
-      // A history that holds only a total has no events left. It is deleted when the ledger forgets any
-      // other observation about this nara.
+      const keepsTotal =
+        history.totalOfDroppedChanges && reason !== "removed" && isRemembered(subject);
       if (isEmpty(history) && !keepsTotal) histories.delete(subject);
     },
     uptimeOf: (subject, nowS) => uptimeAt(totalOf(subject), nowS),
@@ -187,7 +191,9 @@ function roleOf(event: SyncEvent): "checkpoint" | "change" | "backfill" | undefi
 }
 
 function subjectOf(event: SyncEvent): string {
-  return event.kind === "checkpoint" || event.kind === "observation" ? event.payload.subject : "";
+  return event.kind === "checkpoint" || event.kind === "observation"
+    ? event.payload.subject
+    : event.emitter;
 }
 
 function removeById(events: { readonly id: string }[], id: string): void {
