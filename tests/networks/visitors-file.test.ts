@@ -324,3 +324,46 @@ test("a visitor that only connects again gets no time of a restart", async () =>
     expect(life?.lastRestartS).toBeLessThan(secondRunS);
   }
 });
+
+test.each([
+  { visitor: "has left", hasLeft: true, restarts: 4 },
+  { visitor: "is online", hasLeft: false, restarts: 3 },
+])(
+  "after a restart, old hey_theres and chaus of a visitor that $visitor add no restarts",
+  async ({ hasLeft, restarts }) => {
+    const { network, start, stop } = createServer();
+    const { clock, broker, crypto } = network;
+    await start();
+    await clock.pass({ seconds: 5 });
+    const vera = inventedNara("vera", crypto);
+    const said: (readonly [string, Uint8Array])[] = [];
+    const say = async (topic: string, bytes: Uint8Array): Promise<void> => {
+      said.push([topic, bytes]);
+      broker.inject(topic, bytes);
+      await clock.pass({ seconds: 10 });
+    };
+    await say("nara/plaza/hey_there", vera.heyThere(clock.nowNs()));
+    for (let minute = 0; minute < 12; minute++) {
+      broker.inject("nara/plaza/social", vera.signOfLife(clock.nowNs()));
+      await clock.pass({ minutes: 1 });
+    }
+    for (let visit = 0; visit < 3; visit++) {
+      await say("nara/plaza/chau", vera.chau(clock.nowNs()));
+      await say("nara/plaza/hey_there", vera.heyThere(clock.nowNs()));
+    }
+    if (hasLeft) await say("nara/plaza/chau", vera.chau(clock.nowNs()));
+    await stop();
+    const residents = await start();
+    await clock.pass({ seconds: 10 });
+    for (const [topic, bytes] of said) {
+      broker.inject(topic, bytes);
+      await clock.pass({ ms: 100 });
+    }
+    await clock.pass({ minutes: 2 });
+    if (hasLeft) await say("nara/plaza/hey_there", vera.heyThere(clock.nowNs()));
+    else await say("nara/plaza/social", vera.signOfLife(clock.nowNs()));
+    await clock.pass({ minutes: 3 });
+    const counted = livesOf("vera", residents).map((life) => life.restarts);
+    expect(counted).toEqual([restarts, restarts, restarts]);
+  },
+);

@@ -36,7 +36,7 @@ import {
 } from "./presence-change.ts";
 import { receiveHowdy } from "./receive-howdy.ts";
 import type { Reports } from "./reports.ts";
-import { changeNeighbour, latestEvent, nowS, type PresenceState } from "./state.ts";
+import { changeNeighbour, latestEvent, latestEventNs, nowS, type PresenceState } from "./state.ts";
 
 /** An older event says nothing about the present. No howdy answers such a hey_there. */
 const maxNewsAgeNs = 300_000_000_000n;
@@ -201,7 +201,11 @@ export function createMessageHandlers(
 
   const onHeyThere = (event: SyncEventOf<"hey-there">, arrival: EventArrival): void => {
     const { From: from, PublicKey: publicKey, MeshIP: meshIp } = event.payload;
-    if (!isAboutPresent(event, arrival)) {
+    // After a restart, the ledger has only the last hey_there or chau of a visitor. So older ones are no duplicates.
+    const isSuperseded =
+      event.tsNs < latestEventNs(state, "chau", from) ||
+      event.tsNs < latestEventNs(state, "hey-there", from);
+    if (isSuperseded || !isAboutPresent(event, arrival)) {
       preferAddressInHeyThere(from);
       return;
     }
