@@ -1,7 +1,7 @@
 /**
  * Finds the votes that can prove a checkpoint: those of naras with standing. Two of them must be valid. The
  * signature of the subject is verified too. All other votes are ignored, because anybody can invent them. The
- * name of the subject must belong to its id (docs/decisions/standing.md; docs/differences.md, Trust;
+ * name of the subject must belong to its id (docs/decisions/checkpoint-proof.md; docs/differences.md, Trust;
  * docs/protocol/mesh-runtime-checkpoints.md §5, Weaknesses 1).
  */
 

@@ -1,7 +1,7 @@
 /**
  * Remembers to whom an id may belong. Nobody needs to prove it here: a vote names the id of its
  * voter, so its signature shows which key is the right one. This is how votes of naras that have
- * left can still be verified (docs/decisions/standing.md).
+ * left can still be verified (docs/decisions/checkpoint-proof.md).
  */
 
 export interface IdOwner {

@@ -147,7 +147,7 @@ function checkpointDetail(event: SyncEventOf<"checkpoint">, parts: WebApiParts):
   const verified = isProven(event, parts);
   const isVerified = (id: string): boolean => verified && parts.keyring.isVoter(id);
   const whyNotVerified = (id: string): string =>
-    parts.keyring.keyOfId(id) === undefined ? "public key not found" : "voter has no standing";
+    parts.keyring.keyOfId(id) === undefined ? "public key not found" : "vote was not counted";
   const voters = voterIds.map((id, index) =>
     structOf({
       voter_id: goString(id),

@@ -148,7 +148,7 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
 
     /**
      * Since its start, this nara knows all votes about itself, because it has proposed them
-     * (docs/decisions/standing.md).
+     * (docs/decisions/checkpoint-proof.md).
      */
     const whyFalse = (
       { payload }: SyncEventOf<"checkpoint">,
@@ -353,7 +353,8 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
       const mine = figuresAbout(request.subject);
       const proposed = toFigures(request);
       // An unknown start is 0, so the first minute of 1970 would be near enough.
-      const approved = agrees(proposed, mine) && (mine.startTimeS > 0n || !proposed.startTimeS);
+      const claimsUnknownStart = mine.startTimeS === 0n && proposed.startTimeS !== 0n;
+      const approved = agrees(proposed, mine) && !claimsUnknownStart;
       // Without any figures of its own, this nara does not vote.
       if (!approved && latest === undefined && isUnknown(mine)) return;
       const figures = approved ? proposed : mine;

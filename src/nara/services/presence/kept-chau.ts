@@ -19,7 +19,7 @@ const renewEveryMs = 15_000;
 /**
  * A chau only counts if it is later than everything that others report about this nara
  * (docs/protocol/presence-and-life.md, Traps). So its time is after the next renewal, with 10 s for
- * differences between clocks. When the relay publishes it, that time has passed.
+ * differences between clocks. When the relay publishes it, that time has passed, unless its server stops.
  */
 const aheadNs = 25_000_000_000n;
 

@@ -2,7 +2,7 @@
  * Go naras believe unsigned reports from anybody. They pass them on, and sign the figures in their votes. So
  * a nara with standing may vouch or vote for what a stranger has invented. A stranger may also have standing
  * itself, because it was there when this nara started. Once this nara or one of its guides has watched a
- * neighbour, it believes that record more than either (docs/decisions/standing.md, Hearsay).
+ * neighbour, it believes that record more than either (docs/decisions/hearsay.md).
  */
 import { setNewest } from "../../base/bounded-map.ts";
 import { newForMs } from "../../base/limits.ts";
@@ -34,7 +34,7 @@ export interface OwnRecord {
   refusesCheckpoint(checkpoint: SignedFigures, source?: IntakeSource): boolean;
 }
 
-/** Values that hearsay cannot change, unlike those of the record. Otherwise many small lies would add up. */
+/** Values that hearsay cannot change, unlike those of the record. Otherwise it could move a start time in small steps. */
 interface Baseline {
   startTimeS: number;
   /** The start of the latest gap in listening, and the record at the first check after it. */
@@ -256,11 +256,12 @@ export function createOwnRecord(
       if (source && "from" in source && standing.isGuide(source.from)) return false;
       const startTimeS = Number(observation.start_time);
       if (startTimeS > 0 && startTimeS < earliestStartS) return true;
-      // The gate has verified these two votes. Anybody can make Go naras vote about another nara's id.
-      const isWitnessed = voter_ids?.some((id) => id === subject_id || id === me.id);
+      // Anybody can make Go naras vote about another nara's id. The gate has verified the signatures of
+      // the subject and of this nara.
+      const isSignedBySubjectOrMe = voter_ids?.some((id) => id === subject_id || id === me.id);
       const life = recordOf(subject);
-      if (life === undefined) return !isWitnessed && nara.mesh.guides().length > 0;
-      if (!isWitnessed) return true;
+      if (life === undefined) return !isSignedBySubjectOrMe && nara.mesh.guides().length > 0;
+      if (!isSignedBySubjectOrMe) return true;
       const claim = {
         subject,
         startTimeS,

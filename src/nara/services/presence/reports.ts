@@ -282,8 +282,9 @@ export function createReports(
     // A relay can publish a chau for a page that is still online, and the ledger may lack the evidence after
     // it. So usually only the latest chau counts, and only if the return was after the start of this nara.
     // Residents leave no chau with a relay. So a resident believes all chaus of itself and of its guides.
-    const isResident = nara.mesh.leaveChau === undefined;
-    const isEveryChauReal = isResident && (name === me.name || nara.standing.isGuide(name));
+    const leavesNoChauWithRelay = nara.mesh.leaveChau === undefined;
+    const isEveryChauReal =
+      leavesNoChauWithRelay && (name === me.name || nara.standing.isGuide(name));
     const lastChauNs = latestEventNs(state, "chau", name);
     const doneUntilNs = reportedChauNs.get(name) ?? 0n;
     if (lastChauNs <= doneUntilNs || lastChauNs < checkpointNsOf(name)) return;

@@ -42,7 +42,7 @@ export const refusalTexts = {
   // These follow "There is no new checkpoint:".
   voteCutOff: "the connection to the plaza was lost during the vote",
   notProposedAgain: "the second proposal was not sent",
-  noVotes: "nobody voted. Perhaps the neighbours do not know your nara yet",
+  noVotes: "no trusted neighbour voted. Perhaps the neighbours do not know your nara yet",
   tooFewVotes: (votes: number, needed: number) =>
     `only ${votes} neighbours voted, but ${needed} are needed`,
   noAgreement: (votes: number, needed: number) =>

@@ -40,7 +40,7 @@ export const refusals: typeof refusalTexts = {
     `Una votación necesita ${needed} vecinos, pero hay ${online} en línea. Inténtalo más tarde.`,
   voteCutOff: "se perdió la conexión con la plaza durante la votación",
   notProposedAgain: "no se envió la segunda propuesta",
-  noVotes: "nadie votó. Quizá los vecinos aún no conocen a tu nara",
+  noVotes: "ningún vecino de confianza votó. Quizá los vecinos aún no conocen a tu nara",
   tooFewVotes: (votes, needed) => `solo hubo ${votes} de los ${needed} votos necesarios`,
   noAgreement: (votes, needed) =>
     `dos veces, menos de ${needed} de ${votes} votos fueron válidos e iguales`,
