@@ -153,6 +153,11 @@ test("a full ledger keeps the uptime of a nara until it has forgotten all events
   for (const name of ["bob", "carol"]) take(ledger, greeting(name, 150n));
   expect(ledger.targeting("observation", "alice")).toEqual([]);
   expect(uptimes.uptimeOf("alice", 200)).toBe(30);
+  ledger.setCapacity(4);
+  take(ledger, { ...tease(150_000_000_000n, "alice", "erin"), emitter: "alice" });
+  expect(ledger.removeNaras(["erin"])).toBe(1);
+  expect(uptimes.uptimeOf("alice", 200)).toBe(30);
+  ledger.setCapacity(3);
   take(ledger, greeting("dave", 160n));
   expect(ledger.about("alice")).toEqual([]);
   expect(uptimes.uptimeOf("alice", 200)).toBe(0);

@@ -5,7 +5,7 @@
  * Both take the same time in a small and in a large ledger. The result is always the same as if all
  * remaining events had been added anew, in the order in which they came
  * (docs/protocol/events-and-ledger.md §8; docs/differences.md). The exception is the uptime,
- * which still counts status changes that the ledger has compacted.
+ * which still counts status changes that the ledger has compacted, or had no room for.
  *
  * Unsigned events (hearsay) count only in opinions.
  */
@@ -45,7 +45,7 @@ export function createProjections(
   trusted?: TrustedReporters,
 ): Projections {
   const online = createOnlineStatus(trusted);
-  const uptimes = createUptimes(trusted, online.latestPresenceOf);
+  const uptimes = createUptimes(trusted, (name) => online.latestPresenceOf(name) !== undefined);
   const opinions = createOpinions(uptimes, trusted);
   const clout = createClout(giver);
   const teases = createTeases();

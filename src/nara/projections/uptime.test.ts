@@ -106,12 +106,10 @@ test("compacted changes still count, and only once if they arrive again", () => 
   expect(uptimes.uptimeOf("alice", 140)).toBe(40);
 });
 
-test("a new checkpoint replaces compacted changes, and they are forgotten with their nara", () => {
+test("a new checkpoint replaces compacted changes", () => {
   const [up, down] = [change(100n, "ONLINE"), change(130n, "OFFLINE")];
-  const [proven, forgotten] = [after(up, down), after(up, down)];
-  for (const uptimes of [proven, forgotten]) uptimes.remove(up, "compaction");
+  const proven = after(up, down);
+  proven.remove(up, "compaction");
   proven.add(checkpoint(200n, 1000n));
   expect(proven.uptimeOf("alice", 260)).toBe(1000);
-  forgotten.remove(down, "removed");
-  expect(forgotten.uptimeOf("alice", 260)).toBe(0);
 });

@@ -8,7 +8,7 @@
 
 import { nsOfS, secondsOf } from "../base/nanoseconds.ts";
 import type { CheckpointPayload } from "../events/checkpoint.ts";
-import type { SyncEvent, SyncEventOf } from "../events/sync-event.ts";
+import { mentionsOf, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
 import { latestCheckpoint } from "../ledger/latest-checkpoint.ts";
 import type { ForgetReason } from "../ledger/ledger-types.ts";
 import { plausibleTimeS } from "./plausible.ts";
@@ -76,7 +76,7 @@ interface TotalOfDroppedChanges extends UptimeTotal {
  */
 export function createUptimes(
   trusted: TrustedReporters = allReportersCount,
-  isRemembered: (subject: string) => unknown = () => true,
+  isRemembered: (subject: string) => boolean = () => true,
 ): Uptimes {
   const histories = new Map<string, UptimeHistory>();
 
@@ -117,6 +117,12 @@ export function createUptimes(
     }
   };
 
+  /** A history without events may still have a total. It stays as long as the ledger remembers its nara. */
+  const deleteIfForgotten = (name: string): void => {
+    const history = histories.get(name);
+    if (history !== undefined && isEmpty(history) && !isRemembered(name)) histories.delete(name);
+  };
+
   const checkpointOf = (subject: string): SyncEventOf<"checkpoint"> | undefined =>
     latestCheckpoint(histories.get(subject)?.checkpoints ?? []);
 
@@ -135,21 +141,17 @@ export function createUptimes(
     },
     remove(event, reason) {
       const role = roleOf(event);
-      const subject = subjectOf(event);
-      const history = histories.get(subject);
-      if (history === undefined) return;
-      if (role === "change") {
-        if ((reason === "compaction" || reason === "capacity") && isTrusted(event)) {
-          history.totalOfDroppedChanges = totalUntil(trustedReports(history), event.tsNs);
-        }
-        history.changes.remove(event);
-      } else if (role !== undefined) {
-        removeById(role === "checkpoint" ? history.checkpoints : history.backfills, event.id);
+      const history = histories.get(subjectOf(event));
+      if (history !== undefined && role !== undefined) {
+        if (role === "change") {
+          if ((reason === "compaction" || reason === "capacity") && isTrusted(event))
+            history.totalOfDroppedChanges = totalUntil(trustedReports(history), event.tsNs);
+          history.changes.remove(event);
+        } else
+          removeById(role === "checkpoint" ? history.checkpoints : history.backfills, event.id);
+        history.cachedTotal = undefined;
       }
-      if (role !== undefined) history.cachedTotal = undefined;
-      const keepsTotal =
-        history.totalOfDroppedChanges && reason !== "removed" && isRemembered(subject);
-      if (isEmpty(history) && !keepsTotal) histories.delete(subject);
+      for (const name of mentionsOf(event)) deleteIfForgotten(name);
     },
     uptimeOf: (subject, nowS) => uptimeAt(totalOf(subject), nowS),
     isUp: (subject) => totalOf(subject).onlineSinceS !== undefined,
@@ -191,9 +193,7 @@ function roleOf(event: SyncEvent): "checkpoint" | "change" | "backfill" | undefi
 }
 
 function subjectOf(event: SyncEvent): string {
-  return event.kind === "checkpoint" || event.kind === "observation"
-    ? event.payload.subject
-    : event.emitter;
+  return event.kind === "checkpoint" || event.kind === "observation" ? event.payload.subject : "";
 }
 
 function removeById(events: { readonly id: string }[], id: string): void {
