@@ -75,8 +75,8 @@ async function fetchBeliefs(api: string): Promise<{ server: string; naras: reado
 }
 
 /**
- * Asks all naras with these web APIs, and counts their mistakes. They are present themselves since
- * the restart that they remember.
+ * Asks all naras with these web APIs, and counts their mistakes. Each of them counts as present since
+ * the start that it remembers, so they must never have restarted.
  *
  * @param knownAfterS start times and uptimes are checked for naras of this age
  */

@@ -4,7 +4,8 @@ import { scenario } from "../scenario.ts";
 import type { SimulatedNara } from "../simulated-nara.ts";
 
 /** Badges for the oldest and the youngest of all who are online (docs/protocol/identity.md §4). */
-const ageBadges = ["🧓", "🐤"];
+const oldestBadge = "🧓";
+const ageBadges = [oldestBadge, "🐤"];
 /** After this time everything about a nara should be known. */
 const knownAfterMs = 10 * 60_000;
 const toleranceMs = 60_000;
@@ -63,6 +64,12 @@ export const defaultInstall = scenario("default-install", {
           visitorState === "OFFLINE" || hasNeverMetVisitor,
           `${observer.name} knows that the visitor has left`,
         );
+        const { online } = observer.instance().runtime.projections;
+        const reportedState = online.latestPresenceOf(visitor?.name ?? "")?.state;
+        expect(
+          reportedState !== "ONLINE",
+          `${observer.name} has no report that the visitor is back`,
+        );
         expect(me.lastStartAtMs > 0, `${observer.name} knows its own age`);
         for (const subject of present) {
           const upMs = nowMs - (startedAtMs.get(subject) ?? 0);
@@ -87,6 +94,11 @@ export const defaultInstall = scenario("default-install", {
       for (const badge of ageBadges) {
         const owners = present.filter((nara) => nara.instance().view().me.flair.includes(badge));
         expect(owners.length === 1, `exactly one nara wears ${badge}, not ${owners.length}`);
+        const candidates = badge === oldestBadge ? residents : [late];
+        expect(
+          candidates.some((nara) => nara === owners[0]),
+          `the right nara wears ${badge}`,
+        );
       }
       const proven = residents.flatMap((resident) =>
         chainOf(resident.instance().runtime, resident.name).map((one) => ({ ...one, resident })),

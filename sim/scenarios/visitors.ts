@@ -1,3 +1,4 @@
+import { nsOfMs } from "../../src/nara/base/nanoseconds.ts";
 import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
 import { type ScenarioParts, scenario } from "../scenario.ts";
 import type { SimulatedNara } from "../simulated-nara.ts";
@@ -47,7 +48,14 @@ const visitsAllDay = ({ isAttacked }: { readonly isAttacked: boolean }): Scenari
           // The attacker publishes old newspapers again. A nara without a mesh cannot fetch the chau of their author.
           const mayBeMisled =
             (isAttacked && !observer.canBeCalled) || nowMs - leftMs <= newsTakesMs;
-          if (life.online === "ONLINE" && !mayBeMisled) believedOnline.add(belief);
+          const reported = observer.instance().runtime.projections.online.latestPresenceOf(name);
+          // Go naras believe such a report, even if this nara does not.
+          const isReportedOnline =
+            reported?.kind === "observation" &&
+            reported.state === "ONLINE" &&
+            reported.tsNs > world.clock.nowNs() - nsOfMs(nowMs - leftMs);
+          if ((life.online === "ONLINE" && !mayBeMisled) || isReportedOnline)
+            believedOnline.add(belief);
         }
       }
     };
@@ -56,6 +64,7 @@ const visitsAllDay = ({ isAttacked }: { readonly isAttacked: boolean }): Scenari
       leftAtMs.set(page.name, world.clock.monotonicMs());
     };
 
+    // The residents have no guides, as on a remote plaza. So the voters get standing, unlike in a default install.
     // The first resident gets a checkpoint. Its voters tell the others, leave, and never come back.
     const [oldest, ...otherResidents] = residents;
     if (oldest === undefined) throw new Error("there are no residents");
