@@ -257,3 +257,20 @@ test("the author of a chau that is fetched later was last seen when it left", as
   await clock.pass({ seconds: 15 });
   expect(recordOf(alice, "visitor")).toMatchObject({ online: "OFFLINE", lastSeenS: leftAtS });
 });
+
+test("a hey_there counts although a server that stopped has published a chau that is dated later", async () => {
+  const network = createFastNetwork();
+  const { clock, broker, crypto } = network;
+  const alice = network.join("alice");
+  await clock.pass({ minutes: 3 });
+  const page = inventedNara("page", crypto);
+  broker.inject("nara/plaza/hey_there", page.heyThere(clock.nowNs()));
+  await clock.pass({ minutes: 1 });
+  broker.inject("nara/plaza/chau", page.chau(clock.nowNs() + nsOfS(20n)));
+  await clock.pass({ seconds: 10 });
+  broker.inject("nara/plaza/hey_there", page.heyThere(clock.nowNs()));
+  await clock.pass({ seconds: 1 });
+  expect(recordOf(alice, "page")).toMatchObject({ online: "ONLINE", restarts: 1 });
+  await clock.pass({ minutes: 1 });
+  expect(recordOf(alice, "page")).toMatchObject({ online: "ONLINE", restarts: 1 });
+});

@@ -67,7 +67,7 @@ export interface Standing {
   setGuides(publicKeys: readonly string[]): void;
   /** Replaces what a guide has reported before. */
   setReports(guide: string, reports: readonly GuideReport[]): void;
-  /** A vote of this nara has proved a checkpoint. It may have left, so it may be no neighbour. */
+  /** The owner of this key has voted in a proven checkpoint. It may have left, so it may be no neighbour. */
   meetVoter(publicKey: string): void;
   /** To be called every minute with all neighbours. */
   minutePassed(neighbours: readonly { readonly name: string; readonly isOnline: boolean }[]): void;

@@ -353,8 +353,8 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
       const mine = figuresAbout(request.subject);
       const proposed = toFigures(request);
       // An unknown start is 0, so the first minute of 1970 would be near enough.
-      const claimsUnknownStart = mine.startTimeS === 0n && proposed.startTimeS !== 0n;
-      const approved = agrees(proposed, mine) && !claimsUnknownStart;
+      const cannotConfirmStart = mine.startTimeS === 0n && proposed.startTimeS !== 0n;
+      const approved = agrees(proposed, mine) && !cannotConfirmStart;
       // Without any figures of its own, this nara does not vote.
       if (!approved && latest === undefined && isUnknown(mine)) return;
       const figures = approved ? proposed : mine;

@@ -199,13 +199,19 @@ export function createMessageHandlers(
     peers.addHint(name, previousAddress);
   };
 
+  /**
+   * Whether the author has sent a later hey_there or chau. After a restart, the ledger has only the last one of
+   * a visitor, so it accepts older ones again. A chau that a stopping server has published may be dated ahead.
+   */
+  const isSuperseded = ({ emitter, tsNs }: SyncEvent): boolean =>
+    (["chau", "hey-there"] as const).some((kind) => {
+      const latestNs = latestEventNs(state, kind, emitter);
+      return tsNs < latestNs && latestNs <= clock.nowNs();
+    });
+
   const onHeyThere = (event: SyncEventOf<"hey-there">, arrival: EventArrival): void => {
     const { From: from, PublicKey: publicKey, MeshIP: meshIp } = event.payload;
-    // After a restart, the ledger has only the last hey_there or chau of a visitor. So older ones are no duplicates.
-    const isSuperseded =
-      event.tsNs < latestEventNs(state, "chau", from) ||
-      event.tsNs < latestEventNs(state, "hey-there", from);
-    if (isSuperseded || !isAboutPresent(event, arrival)) {
+    if (isSuperseded(event) || !isAboutPresent(event, arrival)) {
       preferAddressInHeyThere(from);
       return;
     }
