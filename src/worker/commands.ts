@@ -31,6 +31,7 @@ import type { SentPostcard } from "./outbox.ts";
 import { settingChange } from "./settings.ts";
 import type { NamedSoul } from "./soul-store.ts";
 import { hiddenTime, type LastVisit } from "./visits.ts";
+import { wholeNumber } from "./whole-number.ts";
 
 const text = v.pipe(
   v.string(),
@@ -41,6 +42,8 @@ const nameOfNara = v.object({ name: text });
 /** `name` "" stands for the name that the soul itself generates. */
 const soulWithName = v.object({ soul: text, name: text });
 /** See moving/moving-code.ts. */
+const textList = (maxLength: number): v.GenericSchema<readonly string[]> =>
+  v.pipe(v.array(text), v.maxLength(maxLength));
 const movingCode = v.pipe(text, v.check(isMovingCode, "this is not a code"));
 const parcelWithCode = v.object({
   code: movingCode,
@@ -125,20 +128,18 @@ export const commands = {
   /** Remembered events, page by page. */
   recall: takes(
     v.object({
-      kinds: v.pipe(v.array(text), v.maxLength(32), v.readonly()),
+      kinds: textList(32),
       name: text,
       words: text,
-      jokeKeys: v.optional(v.pipe(v.array(text), v.maxLength(256), v.readonly())),
+      jokeKeys: v.optional(textList(256)),
       cursor: text,
-      limit: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
+      limit: wholeNumber(1),
     }),
   ).returns<MemoryPage>(),
   /** One remembered event; null if the nara does not remember it. */
   event: takes(v.object({ id: text })).returns<EventView | null>(),
   /** The opinions about a nara, now (`agoMs` 0) or earlier, and the events behind them. */
-  beliefs: takes(
-    v.object({ name: text, agoMs: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) }),
-  ).returns<readonly BeliefView[]>(),
+  beliefs: takes(v.object({ name: text, agoMs: wholeNumber(0) })).returns<readonly BeliefView[]>(),
   /** What this nara and another one have done together. */
   acquaintance: takes(nameOfNara).returns<AcquaintanceView>(),
   /** How a nara lives, this one or another one. */

@@ -6,16 +6,22 @@ import {
   memoryModeForRam,
   memoryProfile,
 } from "../nara/identity/memory-mode.ts";
+import { wholeNumber } from "./whole-number.ts";
 
 export const memoryChoice = v.object({
   /** `auto`: depends on the memory of the device. */
   mode: v.picklist(["auto", "short", "medium", "hog", "custom"]),
   /** The most events in mode `custom`. The other modes ignore it. */
   maxEvents: v.pipe(
-    v.number(),
-    v.safeInteger(),
-    v.minValue(minMemoryEvents, `a nara must remember at least ${minMemoryEvents} events`),
-    v.maxValue(maxMemoryEvents, `a nara can remember at most ${maxMemoryEvents} events`),
+    wholeNumber(),
+    v.check(
+      (events) => events >= minMemoryEvents,
+      `a nara must remember at least ${minMemoryEvents} events`,
+    ),
+    v.check(
+      (events) => events <= maxMemoryEvents,
+      `a nara can remember at most ${maxMemoryEvents} events`,
+    ),
   ),
 });
 export type MemoryChoice = Readonly<v.InferOutput<typeof memoryChoice>>;

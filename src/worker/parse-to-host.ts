@@ -6,6 +6,7 @@ import type { Texts } from "../nara/texts/texts.ts";
 import { type CommandName, commands, memoryDump } from "./commands.ts";
 import { earlierLife } from "./moving/earlier-life.ts";
 import type { CommandCall, ToHost } from "./protocol.ts";
+import { wholeNumber } from "./whole-number.ts";
 
 export type ParsedMessage =
   | ToHost
@@ -21,7 +22,7 @@ const webOrigin = v.pipe(
 
 const hello = v.object({
   type: v.literal("hello"),
-  protocol: v.pipe(v.number(), v.safeInteger()),
+  protocol: wholeNumber(),
   pageLock: text,
   outlivesPages: v.boolean(),
   origin: webOrigin,
@@ -33,14 +34,14 @@ const hello = v.object({
 /** The hello of another protocol version may look different, but it always has the number. */
 const otherProtocolHello = v.object({
   type: v.literal("hello"),
-  protocol: v.pipe(v.number(), v.safeInteger()),
+  protocol: wholeNumber(),
 });
 
 const leaving = v.object({ type: v.literal("leaving") });
 
 const envelope = v.object({
   type: v.literal("command"),
-  id: v.pipe(v.number(), v.safeInteger()),
+  id: wholeNumber(),
   name: text,
   input: v.unknown(),
 });

@@ -9,8 +9,9 @@ import { type Manners, openManners } from "../nara/identity/manners.ts";
 import { cleanNickname } from "../nara/identity/nickname.ts";
 import { type TransportChoice, transportChoices } from "../nara/mesh/transport-mode.ts";
 import { autoMemory, type MemoryChoice, memoryChoice } from "./memory-choice.ts";
+import { wholeNumber } from "./whole-number.ts";
 
-const minuteOfDay = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(1439));
+const minuteOfDay = wholeNumber(0, 1439);
 
 export const settings = {
   /** Address of a broker, `wss://` or `ws://`; "" for the plaza of the page's server. */

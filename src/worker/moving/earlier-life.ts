@@ -1,7 +1,8 @@
 /** The life that a nara takes along to another device or worker. */
 import * as v from "valibot";
+import { wholeNumber } from "../whole-number.ts";
 
-const seconds = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const seconds = wholeNumber(0);
 
 export const earlierLife = v.object({
   startTimeS: seconds,
