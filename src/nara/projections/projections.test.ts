@@ -109,11 +109,13 @@ test("after any history, the projections are the same as if the remaining events
     fc.property(history, fc.integer({ min: 1, max: 30 }), anyName, (steps, capacity, left) => {
       const ledger = createLedger({ capacity });
       const incremental = createProjections(ledger, giver, clock);
-      // The uptime of these naras also has the total of changes that a full ledger has forgotten.
+      // The uptime of these naras also has the total of events that a full ledger has forgotten.
       const withTotal = new Set<string>();
       ledger.onForget(({ event, reason }) => {
-        const isChange = event.kind === "observation" && event.payload.type === "status-change";
-        if (isChange && reason === "capacity") withTotal.add(event.payload.subject);
+        const isCounted =
+          event.kind === "checkpoint" ||
+          (event.kind === "observation" && event.payload.type === "status-change");
+        if (isCounted && reason === "capacity") withTotal.add(event.payload.subject);
       });
       for (const [index, { event, voucher }] of steps.entries()) {
         take(ledger, event, voucher);

@@ -113,3 +113,11 @@ test("a new checkpoint replaces compacted changes", () => {
   proven.add(checkpoint(200n, 1000n));
   expect(proven.uptimeOf("alice", 260)).toBe(1000);
 });
+
+test("the uptime in a checkpoint still counts if a full ledger forgets the checkpoint", () => {
+  const proof = checkpoint(200n, 1000n);
+  const uptimes = after(change(100n, "ONLINE"), proof, change(300n, "ONLINE"));
+  uptimes.remove(proof, "capacity");
+  expect(uptimes.checkpointOf("alice")).toBeUndefined();
+  expect(uptimes.uptimeOf("alice", 330)).toBe(1030);
+});

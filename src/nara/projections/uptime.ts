@@ -63,9 +63,8 @@ interface UptimeTotal {
   readonly onlineSinceS: number | undefined;
 }
 
-/** The total until the latest change that the ledger has dropped. */
+/** The total until the latest change or checkpoint that the ledger has dropped. */
 interface TotalOfDroppedChanges extends UptimeTotal {
-  readonly afterNs: bigint;
   /** See `baseIdOf`. The total is only valid with the same base. */
   readonly baseId: string | undefined;
 }
@@ -147,8 +146,15 @@ export function createUptimes(
           if ((reason === "compaction" || reason === "capacity") && isTrusted(event))
             history.totalOfDroppedChanges = totalUntil(trustedReports(history), event.tsNs);
           history.changes.remove(event);
-        } else
+        } else {
+          const before = startingTotal(trustedReports(history));
           removeById(role === "checkpoint" ? history.checkpoints : history.backfills, event.id);
+          if (role === "checkpoint" && reason === "capacity")
+            history.totalOfDroppedChanges = {
+              ...before,
+              baseId: baseIdOf(trustedReports(history)),
+            };
+        }
         history.cachedTotal = undefined;
       }
       for (const name of mentionsOf(event)) deleteIfForgotten(name);
