@@ -7,7 +7,7 @@ import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { votesPerMinuteOfGroup } from "../../src/nara/services/checkpoints/checkpoints.ts";
-import type { Figures } from "../../src/nara/services/checkpoints/figures.ts";
+import { type Figures, figuresOf } from "../../src/nara/services/checkpoints/figures.ts";
 import {
   type Attestation,
   type Proposal,
@@ -194,6 +194,25 @@ test("free keys that have used up the votes of the residents cannot dictate the 
   await stay(network, keys, 12);
   expect(chainOf(ana.runtime, "alice")).toEqual([]);
   expect(alice.view().me.restarts).toBe(0);
+});
+
+test("an absence that begins right after a checkpoint is no uptime", async () => {
+  const { network, clock, ana } = await startResidents();
+  const visitor = freeKey(network, "visitor");
+  visitor.greet();
+  visitor.claimId();
+  await clock.pass({ seconds: 15 });
+  const uptimeS = () =>
+    ana.runtime.projections.uptimes.uptimeOf("visitor", Number(clock.nowNs() / nsPerS));
+  const proposed = visitor.propose(figuresOf(ana.runtime, "visitor", clock.nowNs() / nsPerS));
+  await clock.pass({ seconds: 4 });
+  publishCheckpoint(network, proposed, [proposed, ...votesOn(network)]);
+  visitor.leave();
+  await clock.pass({ minutes: 3 });
+  expect(chainOf(ana.runtime, "visitor")).toHaveLength(1);
+  const beforeS = uptimeS();
+  await stay(network, [visitor], 1);
+  expect((uptimeS() - beforeS) / 60).toBeCloseTo(1, 0);
 });
 
 test("a backdated hey_there does not turn an absence into uptime", async () => {

@@ -4,7 +4,6 @@
  */
 
 import { setNewest } from "../../base/bounded-map.ts";
-import { newForMs } from "../../base/limits.ts";
 import { nsOfMs, nsOfS, nsPerS, secondsOf } from "../../base/nanoseconds.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
 import { eventKinds } from "../../events/event-kinds.ts";
@@ -56,6 +55,8 @@ export interface ReportsParts {
  * After this time, zines have brought what others observed of a new nara (events-and-ledger §7).
  */
 const zinesArrivedMs = 300_000;
+/** A nara may hear of a return this much later. */
+const lateNewsNs = 600_000_000_000n;
 /** In a new network, all naras start within this time. */
 const startTogetherNs = 60_000_000_000n;
 /** No message is on its way for longer than this, and clocks differ less. */
@@ -228,8 +229,7 @@ export function createReports(
   /**
    * The time of the first hey_there after a nara's last chau, if that is after the last reported change. The
    * report of its absence may have arrived minutes after its return. Without any reported change, only a
-   * hey_there since the start of this nara counts, unless it is backdated. One that is dated well before the
-   * end of an absence that this nara has watched never counts.
+   * hey_there since the start of this nara counts, unless it is backdated.
    */
   const firstHeyThereAfter = (name: string, changedNs: bigint | undefined): bigint | undefined => {
     const leftNs = latestEventNs(state, "chau", name);
@@ -237,7 +237,6 @@ export function createReports(
       (event) =>
         event.tsNs > (changedNs ?? startedNs) &&
         event.tsNs > leftNs &&
-        event.tsNs > (seenAbsentNs.get(name) ?? 0n) - nsOfMs(newForMs) &&
         (changedNs || !isBackdated(nara, event)),
     )?.tsNs;
   };
@@ -318,7 +317,10 @@ export function createReports(
     const checkpointNs = checkpointNsOf(name);
     // A nara is online when it asks for a checkpoint. The reference only counts changes after it.
     const changedNs = uptimes.lastChangeNs(name);
-    const isSinceCheckpoint = checkpointNs > startedNs && changedNs === undefined;
+    const isSinceCheckpoint =
+      checkpointNs > startedNs &&
+      checkpointNs > latestEventNs(state, "chau", name) &&
+      changedNs === undefined;
     const returnedNs = presence === "ONLINE" ? firstHeyThereAfter(name, changedNs) : undefined;
     // A hey_there shows that a nara has just started. Others may have been here for long.
     const hasJustStarted = latest.kind === "hey-there" || (returnedNs ?? 0n) > startedNs;
@@ -330,7 +332,9 @@ export function createReports(
     const sinceNs =
       returnedNs ?? (changedNs === undefined ? runningSinceNs(name, life) : undefined);
     const atNs = isSinceCheckpoint ? checkpointNs + nsPerS : (sinceNs ?? latest.tsNs);
-    reportChange(name, presence, atNs);
+    // A backdated hey_there or a checkpoint must not turn an absence that this nara has watched into uptime.
+    const wasAbsentThen = atNs + lateNewsNs < (seenAbsentNs.get(name) ?? 0n);
+    reportChange(name, presence, wasAbsentThen ? latest.tsNs : atNs);
   };
 
   const reportStartIfUnknown = ({ name, life }: Neighbour, inNewNetwork: boolean): void => {
