@@ -29,13 +29,13 @@ const unknownStart: Figures = { ...bornIn1970, startTimeS: 0n };
 
 const identityOf = (name: string) => createNetwork({ crypto }).join(name).runtime.me;
 
-async function startResidents() {
+async function startResidents(minutes = 12) {
   const guides = residentNames.map((name) => ({ name, publicKey: identityOf(name).publicKey }));
   const network = createNetwork({ crypto, plazaLatencyMs: 20 });
   const [ana] = residentNames.map((name, at) =>
     network.join(name, { meshIp: `100.64.0.${at + 1}`, guides }),
   );
-  await network.clock.pass({ minutes: 12 });
+  await network.clock.pass({ minutes });
   const openPage = (name: string): Nara => network.join(name, { meshIp: "100.64.1.1", guides });
   return { network, clock: network.clock, ana: ana!, openPage };
 }
@@ -105,8 +105,9 @@ function publishCheckpoint(
   { broker, clock }: Network,
   proposed: Proposal,
   signers: readonly Signer[],
+  atNs = clock.nowNs(),
 ): void {
-  const event = newSyncEvent("checkpoint", clock.nowNs(), {
+  const event = newSyncEvent("checkpoint", atNs, {
     ...toCheckpoint(proposed),
     round: 1n,
     voter_ids: signers.map(({ attester_id }) => attester_id),
@@ -229,4 +230,38 @@ test("a backdated hey_there does not turn an absence into uptime", async () => {
   await stay(network, [mallory], 3);
   const nowS = Number(clock.nowNs() / nsPerS);
   expect(ana.runtime.projections.uptimes.uptimeOf("mallory", nowS) / 60).toBeCloseTo(15, 0);
+});
+
+test("a checkpoint that is withheld until its subject has left does not erase the uptime after it", async () => {
+  const { network, clock, ana } = await startResidents();
+  const visitor = freeKey(network, "visitor");
+  visitor.greet();
+  visitor.claimId();
+  await stay(network, [visitor], 8);
+  const proposed = visitor.propose(figuresOf(ana.runtime, "visitor", clock.nowNs() / nsPerS));
+  await stay(network, [visitor], 10);
+  visitor.leave();
+  await clock.pass({ minutes: 1 });
+  expect(votesOn(network)).toHaveLength(residentNames.length);
+  publishCheckpoint(
+    network,
+    proposed,
+    [proposed, ...votesOn(network)],
+    proposed.as_of_time * nsPerS,
+  );
+  await clock.pass({ minutes: 1 });
+  const nowS = Number(clock.nowNs() / nsPerS);
+  expect(ana.runtime.projections.uptimes.uptimeOf("visitor", nowS) / 60).toBeCloseTo(18, 0);
+});
+
+test("a key that greets new residents with an old date gets no age and no uptime for it", async () => {
+  const { network, clock, ana } = await startResidents(1);
+  const mallory = freeKey(network, "mallory");
+  mallory.greet(clock.nowNs() - 300_000_000n * nsPerS);
+  mallory.claimId();
+  await stay(network, [mallory], 12);
+  const nowS = Number(clock.nowNs() / nsPerS);
+  const { startTimeS, totalUptimeS } = ana.runtime.projections.opinions.opinionOf("mallory", nowS);
+  expect(nowS - startTimeS).toBeLessThan(800);
+  expect(totalUptimeS).toBeLessThan(800);
 });

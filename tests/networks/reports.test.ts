@@ -274,3 +274,22 @@ test("a hey_there counts although a server that stopped has published a chau tha
   await clock.pass({ minutes: 1 });
   expect(recordOf(alice, "page")).toMatchObject({ online: "ONLINE", restarts: 1 });
 });
+
+test("a newcomer that arrives after hundreds of others is reported when there is room again", async () => {
+  const network = createFastNetwork();
+  const { clock, broker, crypto } = network;
+  const alice = network.join("alice");
+  await clock.pass({ minutes: 12 });
+  for (let at = 0; at < 505; at++) {
+    const invented = inventedNara(`free-${at}`, crypto);
+    broker.inject("nara/plaza/hey_there", invented.heyThere(clock.nowNs()));
+    await clock.pass({ ms: 25 });
+    broker.inject("nara/plaza/chau", invented.chau(clock.nowNs()));
+    await clock.pass({ ms: 25 });
+  }
+  const bornAtS = nowS(network);
+  network.join("bob");
+  await clock.pass({ minutes: 9 });
+  const { startTimeS } = alice.runtime.projections.opinions.opinionOf("bob", nowS(network));
+  expect(Math.abs(startTimeS - bornAtS)).toBeLessThan(10);
+});

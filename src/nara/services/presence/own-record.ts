@@ -29,6 +29,7 @@ export interface OwnRecord {
    * False if a guide sent the checkpoint. Otherwise true in these cases:
    * - Its start time is earlier than any nara.
    * - Neither the subject nor this nara has signed it, and this nara has guides or a record.
+   * - It has been withheld, and this nara has guides.
    * - It contradicts the record.
    */
   refusesCheckpoint(checkpoint: SignedFigures, source?: IntakeSource): boolean;
@@ -197,6 +198,14 @@ export function createOwnRecord(
     );
   };
 
+  /**
+   * Whether this nara was listening at the time of a checkpoint, and has heard of a much later change since.
+   * Nobody would report that the subject was online after the checkpoint, so this uptime would be lost.
+   */
+  const wasWithheld = ({ subject, as_of_time }: SignedFigures): boolean =>
+    as_of_time > listening.sinceS() &&
+    secondsOf(nara.projections.uptimes.lastChangeNs(subject) ?? 0n) - uptimeToleranceS > as_of_time;
+
   /** Whether a checkpoint has fewer restarts than the one before it, beyond the tolerance of voters. */
   const erasesRestarts = ({ subject, as_of_time, observation }: SignedFigures): boolean => {
     const previous = nara.projections.uptimes.checkpointOf(subject)?.payload;
@@ -259,8 +268,10 @@ export function createOwnRecord(
       // Anybody can make Go naras vote about another nara's id. The gate has verified the signatures of
       // the subject and of this nara.
       const isSignedBySubjectOrMe = voter_ids?.some((id) => id === subject_id || id === me.id);
+      const hasGuides = nara.mesh.guides().length > 0;
+      if (hasGuides && (!isSignedBySubjectOrMe || wasWithheld(checkpoint))) return true;
       const life = recordOf(subject);
-      if (life === undefined) return !isSignedBySubjectOrMe && nara.mesh.guides().length > 0;
+      if (life === undefined) return false;
       if (!isSignedBySubjectOrMe) return true;
       const claim = {
         subject,

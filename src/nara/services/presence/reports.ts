@@ -120,7 +120,7 @@ export function createReports(
   const { online, uptimes } = nara.projections;
   const isWithinRate = createRateLimit(clock, 1);
   const scheduledNewcomers = new Set<string>();
-  /** Newcomers that were away when their first-seen was due. */
+  /** Newcomers that were away when their first-seen was due, or came when too many were scheduled. */
   const postponedNewcomers = new Map<string, true>();
   const startedNs = clock.nowNs();
   /** By this monotonic time, this nara has heard of the naras that were here before it. */
@@ -160,7 +160,7 @@ export function createReports(
     const latest = online.latestPresenceOf(subject);
     const isHere = neighbourhood.get(subject)?.life.online === "ONLINE";
     if (!isHere || latest?.state !== "ONLINE") {
-      setNewest(postponedNewcomers, subject, true, maxScheduledNewcomers);
+      setNewest(postponedNewcomers, subject, true, maxNeighbours);
       return;
     }
     postponedNewcomers.delete(subject);
@@ -176,7 +176,11 @@ export function createReports(
   };
 
   const scheduleFirstSeen = (subject: string, seenAtS: number, inNewNetwork = false): void => {
-    if (scheduledNewcomers.has(subject) || scheduledNewcomers.size >= maxScheduledNewcomers) return;
+    if (scheduledNewcomers.has(subject)) return;
+    if (scheduledNewcomers.size >= maxScheduledNewcomers) {
+      setNewest(postponedNewcomers, subject, true, maxNeighbours);
+      return;
+    }
     scheduledNewcomers.add(subject);
     const waitMs = inNewNetwork ? 0 : zinesArrivedMs;
     const crowd = inNewNetwork ? neighbourhood.all().length : 0;
@@ -199,7 +203,10 @@ export function createReports(
    */
   const firstEventS = (name: string): number => {
     // While this nara was listening, it would have heard of the older events when they were new.
-    const wasListening = (nara.keyring.pinnedAtMs(name) ?? 0) > settledAtMs && !hasJustReturned();
+    // Guides have listened since their plaza began.
+    const wasListening =
+      nara.mesh.guides().length > 0 ||
+      ((nara.keyring.pinnedAtMs(name) ?? 0) > settledAtMs && !hasJustReturned());
     const first = ownEventsOf(name).find((event) => !wasListening || !isBackdated(nara, event));
     if (first === undefined) return 0;
     const canAskOthers = nara.mesh.address() !== "";
@@ -338,7 +345,8 @@ export function createReports(
   };
 
   const reportStartIfUnknown = ({ name, life }: Neighbour, inNewNetwork: boolean): void => {
-    if (postponedNewcomers.has(name) && startTimeOf(name) === 0)
+    if (scheduledNewcomers.size >= maxScheduledNewcomers) return;
+    if (postponedNewcomers.has(name) && life.startTimeS > 0 && startTimeOf(name) === 0)
       emitFirstSeen(name, life.startTimeS);
     if (life.online !== "ONLINE" || own.booting() || scheduledNewcomers.has(name)) return;
     const storedS = nara.standing.storedLifeOf(name)?.startTimeS;
