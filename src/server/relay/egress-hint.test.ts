@@ -4,6 +4,9 @@ import { warningsTo } from "../testing.ts";
 import type { Addressing } from "./addressing.ts";
 import { parseAuthority } from "./authority.ts";
 import { createEgressHint } from "./egress-hint.ts";
+import { createEgressRules } from "./egress-rules.ts";
+import { egressLimits } from "./limits.ts";
+import { createAnnouncedNarasWith } from "./testing.ts";
 
 const ports: Addressing = { mode: "ports", range: { first: 7500, last: 7999 } };
 
@@ -39,4 +42,20 @@ test("there is no hint for other addresses, or for naras of this server that hav
   };
   expect(warningsAbout(["127.1.0.7:7433"], prefix)).toEqual([]);
   expect(warningsAbout(["127.2.0.7:7433"], prefix)).toHaveLength(1);
+});
+
+test("the hint is also given for a nara that sent its hey_there before this server started", () => {
+  const lines: LogLine[] = [];
+  const rules = createEgressRules({
+    nowMs: () => 0,
+    limits: egressLimits,
+    allowed: { authorities: [], ranges: [] },
+    announced: createAnnouncedNarasWith(),
+    openInternet: async () => () => false,
+    resolve: async () => [],
+    hint: createEgressHint(warningsTo(lines), ports),
+  });
+  const ping = { method: "GET", target: "/ping", authority: "127.0.0.1:9001", fields: [] };
+  expect(rules.targetOf(ping).ok).toBe(false);
+  expect(lines.map(({ text }) => text).join()).toContain("--allow-egress 127.0.0.0/8");
 });

@@ -18,7 +18,7 @@ const isPrivate = createRanges([
   { address: "fc00::", bits: 7 },
 ]);
 
-/** Called for each announced IP address that naras may not call. */
+/** Called for each IP address that naras may not call. */
 export type EgressHint = (target: Authority) => void;
 
 /** @param addressing how naras of this server get their addresses. */

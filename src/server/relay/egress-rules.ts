@@ -108,6 +108,8 @@ export function createEgressRules(parts: EgressRulesParts): EgressRules {
     const { host, port } = authority;
     if (isListed(authority, host)) return accept(authority);
     if (!announced.has(authority.text)) {
+      // The nara there may have sent its hey_there before this server started.
+      if (isIP(host) !== 0) parts.hint(authority);
       return refuse({ counted: "egress: announced by nobody", reason: "forbidden" });
     }
     return isSystemPort(port)
