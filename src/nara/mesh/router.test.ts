@@ -222,6 +222,20 @@ test("an import only warns about events that are not proven, not about ignored o
   });
 });
 
+test("the answer to an import says how many checkpoints could not be proved", async () => {
+  const checkpoint = newSyncEvent("checkpoint", clock.nowNs(), {
+    ...{ version: 2n, subject: "dave", subject_id: "id-of-dave" },
+    ...{ voter_ids: ["one", "two"], signatures: ["", ""] },
+    as_of_time: clock.nowNs() / 1_000_000_000n,
+  });
+  const body = writeImportRequest([checkpoint], bob.keyPair, clock.nowNs());
+  const answer = await nara.ask(unsigned("/api/events/import", "POST", body));
+  expect(JSON.parse(textOf(answer))).toEqual({
+    ...{ success: true, imported: 0, duplicates: 0 },
+    error: "checkpoints whose subjects or voters are not known well enough: 1",
+  });
+});
+
 test("the key of an unknown caller is looked up before it gets an answer", async () => {
   const lookUpKey = async (name: string): Promise<void> =>
     void nara.keyring.pin(name, alice.id, alice.publicKey);

@@ -35,6 +35,12 @@ export const importAnswer = struct({
   error: omitEmpty(text),
 });
 
+const reasonsOfUnprovedCheckpoints = [
+  "unknown_subject",
+  "unknown_voter",
+  "untrusted_voters",
+] as const;
+
 export type EventsImportParts = Pick<
   EndpointParts,
   "me" | "keyPair" | "clock" | "crypto" | "intake" | "countDrop"
@@ -108,12 +114,19 @@ export function createImportAnswerer(parts: EventsImportParts): Endpoint["answer
     for (const [reason, count] of dropped) {
       if (reason === "unknown_sender" || isSuspicious(reason)) warnings += count;
     }
+    const unproved = reasonsOfUnprovedCheckpoints.reduce(
+      (sum, reason) => sum + (dropped.get(reason) ?? 0),
+      0,
+    );
     return answered(200, {
       success: true,
       imported: added,
       duplicates: dropped.get("duplicate") ?? 0,
       warnings,
-      error: "",
+      error:
+        unproved === 0
+          ? ""
+          : `checkpoints whose subjects or voters are not known well enough: ${unproved}`,
     });
   };
 }
