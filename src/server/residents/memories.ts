@@ -13,6 +13,7 @@ import { maxFrameBytes } from "../../nara/base/limits.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { decodeSyncEvent, isSigned, type SyncEvent } from "../../nara/events/sync-event.ts";
+import { countUnprovedCheckpoints } from "../../nara/trust/unproved-checkpoints.ts";
 import { dropTexts } from "../../ui/texts/en/drops.ts";
 import { errorReason } from "../error-code.ts";
 import type { Options } from "../options.ts";
@@ -158,7 +159,7 @@ function summary({ events, remembered, refused }: RestoreReport): string {
 }
 
 const hasRefusedCheckpoints = ({ refused }: RestoreReport): boolean =>
-  "unknown_subject" in refused || "unknown_voter" in refused || "untrusted_voters" in refused;
+  countUnprovedCheckpoints((reason) => refused[reason]) > 0;
 
 const refusedCheckpointsText = (file: string): string =>
   `some checkpoints in ${file} were refused, because their naras or voters are unknown here. Residents need their old souls to believe old checkpoints and reports`;

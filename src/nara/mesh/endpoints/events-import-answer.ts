@@ -20,6 +20,7 @@ import {
   readImportRequest,
 } from "../../sync/import-request.ts";
 import { runInTurns } from "../../sync/list-message.ts";
+import { countUnprovedCheckpoints } from "../../trust/unproved-checkpoints.ts";
 import { jsonAnswer, methodNotAllowed } from "../wire/answers.ts";
 import type { Endpoint, EndpointParts } from "./endpoint.ts";
 
@@ -34,12 +35,6 @@ export const importAnswer = struct({
   warnings: omitEmpty(safeInt),
   error: omitEmpty(text),
 });
-
-const reasonsOfUnprovedCheckpoints = [
-  "unknown_subject",
-  "unknown_voter",
-  "untrusted_voters",
-] as const;
 
 export type EventsImportParts = Pick<
   EndpointParts,
@@ -114,10 +109,7 @@ export function createImportAnswerer(parts: EventsImportParts): Endpoint["answer
     for (const [reason, count] of dropped) {
       if (reason === "unknown_sender" || isSuspicious(reason)) warnings += count;
     }
-    const unproved = reasonsOfUnprovedCheckpoints.reduce(
-      (sum, reason) => sum + (dropped.get(reason) ?? 0),
-      0,
-    );
+    const unproved = countUnprovedCheckpoints((reason) => dropped.get(reason));
     return answered(200, {
       success: true,
       imported: added,
