@@ -352,7 +352,7 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
       }
       const mine = figuresAbout(request.subject);
       const proposed = toFigures(request);
-      // An unknown start is 0, so the first minute of 1970 would be near enough.
+      // An unknown start is 0. Without this check, a start in the first minute of 1970 would agree with it.
       const cannotConfirmStart = mine.startTimeS === 0n && proposed.startTimeS !== 0n;
       const approved = agrees(proposed, mine) && !cannotConfirmStart;
       // Without any figures of its own, this nara does not vote.

@@ -27,7 +27,7 @@ export interface OwnRecord {
   refusesReport(report: SyncEventOf<"observation">, source: IntakeSource): boolean;
   /**
    * False if a guide sent the checkpoint. Otherwise true in these cases:
-   * - Its start time is earlier than any nara.
+   * - Its start time is before 2001.
    * - Neither the subject nor this nara has signed it, and this nara has guides or a record.
    * - It has been withheld, and this nara has guides.
    * - It contradicts the record.
@@ -35,7 +35,7 @@ export interface OwnRecord {
   refusesCheckpoint(checkpoint: SignedFigures, source?: IntakeSource): boolean;
 }
 
-/** Values that hearsay cannot change, unlike those of the record. Otherwise it could move a start time in small steps. */
+/** Values that hearsay cannot change, unlike those of the record. Otherwise many small lies could move a start time. */
 interface Baseline {
   startTimeS: number;
   /** The start of the latest gap in listening, and the record at the first check after it. */
@@ -68,7 +68,7 @@ const uptimeToleranceS = Number(voterTolerance.startTimeS + voterTolerance.total
 const maxStartDelayS = 120;
 
 /**
- * In 2001, long before the first nara. A Go nara that knows nothing of a proposer takes 0 for its start,
+ * A time in 2001, long before the first nara. A Go nara that knows nothing of a proposer takes 0 for its start,
  * and signs any time near that.
  */
 const earliestStartS = 1e9;

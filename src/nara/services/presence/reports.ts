@@ -55,7 +55,7 @@ export interface ReportsParts {
  * After this time, zines have brought what others observed of a new nara (events-and-ledger §7).
  */
 const zinesArrivedMs = 300_000;
-/** A nara may hear of a return this much later. */
+/** The longest time until a nara hears that a neighbour is back. */
 const lateNewsNs = 600_000_000_000n;
 /** In a new network, all naras start within this time. */
 const startTogetherNs = 60_000_000_000n;
@@ -203,7 +203,7 @@ export function createReports(
    */
   const firstEventS = (name: string): number => {
     // While this nara was listening, it would have heard of the older events when they were new.
-    // Guides have listened since their plaza began.
+    // If it has guides, they were listening before it, and have reported the true starts.
     const wasListening =
       nara.mesh.guides().length > 0 ||
       ((nara.keyring.pinnedAtMs(name) ?? 0) > settledAtMs && !hasJustReturned());
