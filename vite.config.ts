@@ -1,7 +1,9 @@
+import { fileURLToPath } from "node:url";
 import { minify } from "terser";
 import { defineConfig, type Plugin } from "vite";
 import { VitePWA } from "vite-plugin-pwa";
 import solid from "vite-plugin-solid";
+import { internalMethods, sourcesIn } from "./scripts/internal-methods.ts";
 
 /**
  * The nara's worker has the same name in all builds, so that pages of the last build and of this one
@@ -47,22 +49,35 @@ const nthVariableName = (index: number): string =>
     ? ""
     : nthVariableName(Math.floor(index / lettersByFrequency.length) - 1));
 
-/** Variable names of common letters save 0.1 KB gzip. This runs last, because Vite's minifier renames all variables. */
-const renameVariables: Plugin = {
-  name: "rename-variables",
+const sourcesOf = (folder: string): string =>
+  sourcesIn(fileURLToPath(new URL(`src/${folder}`, import.meta.url)));
+
+/**
+ * Variable names of common letters save 0.1 KB gzip, and short names of internal methods 1.5 KB.
+ * This runs last, because Vite's minifier renames all variables.
+ */
+const shortenNames: Plugin = {
+  name: "shorten-names",
   apply: "build",
   async generateBundle(_, files) {
-    for (const file of Object.values(files)) {
-      if (file.type !== "chunk" || file.name !== "nara-worker") continue;
-      const mangle = { nth_identifier: { get: nthVariableName } };
-      const { code } = await minify(file.code, {
-        module: true,
-        ecma: 2020,
-        compress: false,
-        mangle,
-      });
-      file.code = code ?? file.code;
-    }
+    const scripts = Object.values(files).filter((file) => file.type === "chunk");
+    const worker = scripts.find(({ name }) => name === "nara-worker");
+    if (worker === undefined) return;
+    const laterCode = scripts.filter((script) => script !== worker).map(({ code }) => code);
+    const methods = internalMethods({
+      declarations: sourcesOf("nara"),
+      script: worker.code,
+      otherCode: [...laterCode, sourcesOf("ui"), sourcesOf("worker")].join("\n"),
+    });
+    const nth_identifier = { get: nthVariableName };
+    const regex = new RegExp(`^(${methods.join("|")})$`);
+    const { code } = await minify(worker.code, {
+      module: true,
+      ecma: 2020,
+      compress: false,
+      mangle: { nth_identifier, properties: { regex, nth_identifier } },
+    });
+    worker.code = code ?? worker.code;
   },
 };
 
@@ -131,7 +146,7 @@ export default defineConfig({
   },
   worker: {
     format: "es",
-    plugins: () => [terse, renameVariables],
+    plugins: () => [terse, shortenNames],
     rolldownOptions: {
       checks: { pluginTimings: false },
       // Remove unused property reads and inline constants. Both make the worker smaller.

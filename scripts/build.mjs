@@ -33,6 +33,7 @@ const sources = [
   "public",
   "scripts/build.mjs",
   "scripts/bundle.mjs",
+  "scripts/internal-methods.ts",
   "src",
   "tsconfig.json",
   "village.html",

@@ -1,0 +1,24 @@
+import { expect, test } from "vitest";
+import { internalMethods } from "../scripts/internal-methods.ts";
+
+const declarations = `
+interface Keyring {
+  keyOf(name: string): string;
+  onConflict?(name: string): void;
+  forget(name: string): void;
+  readonly publicKey: string;
+}`;
+const methodsWith = (script: string, otherCode: string) =>
+  internalMethods({ declarations, script, otherCode });
+
+test("methods with several words are shortened, and data is not", () => {
+  expect(methodsWith("", "")).toEqual(["keyOf", "onConflict"]);
+});
+
+test("a method that other code names keeps its name", () => {
+  expect(methodsWith("", "const{keyOf:e}=t")).toEqual(["onConflict"]);
+});
+
+test("a method that is looked up by a string keeps its name", () => {
+  expect(methodsWith('forward(e,"keyOf",`onConflict`)', "")).toEqual([]);
+});
