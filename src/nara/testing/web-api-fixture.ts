@@ -44,13 +44,16 @@ export interface WebApiFixtureSettings {
   readonly myName?: string;
   /** The neighbours to use instead of bob and carol. The first one was teased. */
   readonly names?: readonly string[];
+  /** Default: everybody has standing. */
+  readonly hasStanding?: (name: string) => boolean;
   readonly more?: Partial<WebApiParts>;
 }
 
 export function createWebApiFixture(settings: WebApiFixtureSettings = {}): WebApiFixture {
   const clock = createVirtualClock();
   const alice = personNamed(settings.myName ?? "alice");
-  const ledger = createLedger({ capacity: 1000 });
+  const { hasStanding = () => true } = settings;
+  const ledger = createLedger({ capacity: 1000, hasStanding });
   const averagePersonality = { chill: 50, sociability: 50, agreeableness: 50 };
   const projections = createProjections(
     ledger,

@@ -42,8 +42,10 @@ const listedNeighbours = (parts: WebApiParts): readonly Neighbour[] =>
 export function recordsOf({ name, status }: ListedNara, parts: WebApiParts): Records {
   if (name === parts.me.name) return status.observations ?? new Map();
   const records = new Map<string, LifeRecord>();
-  for (const { kind, payload } of oldestFirst(parts.ledger.about(name))) {
+  for (const { id, kind, payload } of oldestFirst(parts.ledger.about(name))) {
     if (kind !== "observation" || payload.observer !== name) continue;
+    // Anybody can write this name into an unsigned report.
+    if (parts.ledger.trustOf(id)?.tier === "vouched" && !parts.ledger.isTrusted(id)) continue;
     const { subject, online_state, start_time, restart_num, last_restart } = payload;
     const before = records.get(subject) ?? recordWithBarrio(subject, parts);
     records.set(subject, {

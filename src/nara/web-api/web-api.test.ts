@@ -118,6 +118,14 @@ test("a profile contains what a neighbour has reported about others, with their 
   });
 });
 
+test("a profile lacks reports that a stranger has sent in the name of the neighbour", async () => {
+  const { get, ledger, clock } = createWebApiFixture({ hasStanding: (name) => name !== "mallory" });
+  const lie = { observer: "bob", subject: "carol", type: "status-change", online_state: "MISSING" };
+  const event = newSyncEvent("observation", clock.nowNs(), { ...lie, importance: 2n });
+  addEvent(ledger, event, { tier: "vouched", voucher: "mallory" });
+  expect(JSON.parse(textOf(await get("/profile/bob.json"))).observations).toEqual({});
+});
+
 test("the stash is only shown for signed requests", async () => {
   const { get, post } = createWebApiFixture();
   expect((await get("/api/stash/status")).status).toBe(401);
