@@ -64,6 +64,7 @@ export function createNaraRequests(parts: NaraRequestsParts): NaraRequests {
     keyring,
     ledger,
     clout: projections.clout,
+    uptimes: projections.uptimes,
     extraEndpoints: parts.extraEndpoints,
     intake,
     meshIp: mesh.address,

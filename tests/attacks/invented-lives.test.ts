@@ -5,6 +5,7 @@ import { nsPerS } from "../../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { oldestFirst } from "../../src/nara/events/time-order.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { votesPerMinuteOfGroup } from "../../src/nara/services/checkpoints/checkpoints.ts";
 import { type Figures, figuresOf } from "../../src/nara/services/checkpoints/figures.ts";
@@ -264,4 +265,68 @@ test("a key that greets new residents with an old date gets no age and no uptime
   const { startTimeS, totalUptimeS } = ana.runtime.projections.opinions.opinionOf("mallory", nowS);
   expect(nowS - startTimeS).toBeLessThan(800);
   expect(totalUptimeS).toBeLessThan(800);
+});
+
+const uptimeMinutesOf = ({ runtime }: Nara, name: string, { clock }: Network): number =>
+  runtime.projections.uptimes.uptimeOf(name, Number(clock.nowNs() / nsPerS)) / 60;
+
+test("old reports of a guide that a stranger has chosen do not turn an absence into uptime", async () => {
+  const { network, clock, ana } = await startResidents();
+  const visitor = freeKey(network, "visitor");
+  for (let visit = 0; visit < 2; visit++) {
+    visitor.greet();
+    await stay(network, [visitor], 2);
+    visitor.leave();
+    await clock.pass({ minutes: 20 });
+  }
+  const changes = oldestFirst(ana.runtime.ledger.targeting("observation", "visitor")).filter(
+    ({ emitter, payload }) => emitter !== "ana" && payload.type === "status-change",
+  );
+  ana.runtime.ledger.removeNaras(["visitor"]);
+  const takeFrom = async (from: string) => {
+    const chosen = [changes[0]!, changes.at(-1)!];
+    const taking = ana.runtime.intake.take(chosen, { path: "sync", from });
+    await clock.pass({ ms: 1 });
+    return taking;
+  };
+  expect((await takeFrom("visitor")).dropped).toEqual(new Map([["stale", 2]]));
+  expect(uptimeMinutesOf(ana, "visitor", network)).toBe(0);
+  expect((await takeFrom("cleo")).added).toBe(2);
+});
+
+test("two old hey_theres of a new key do not turn the silence after them into uptime", async () => {
+  const { network, clock, ana } = await startResidents();
+  const mallory = freeKey(network, "mallory");
+  for (const ageS of [530n, 540n]) {
+    mallory.greet(clock.nowNs() - ageS * nsPerS);
+    await clock.pass({ seconds: 1 });
+  }
+  await clock.pass({ minutes: 40 });
+  mallory.greet();
+  await stay(network, [mallory], 3);
+  expect(uptimeMinutesOf(ana, "mallory", network)).toBeCloseTo(3, 0);
+});
+
+test.for([2, 7, 30])(
+  "the owner of a name does not inherit the life of an earlier newspaper (%i minutes earlier)",
+  async (minutes) => {
+    const { network, clock, ana, openPage } = await startResidents();
+    freeKey(network, "alice").claimId();
+    await clock.pass({ minutes });
+    const bornS = Number(clock.nowNs() / nsPerS);
+    const alice = openPage("alice");
+    await clock.pass({ minutes: 12 });
+    const { life, status } = ana.neighbour("alice")!;
+    expect(life.startTimeS).toBeGreaterThanOrEqual(bornS);
+    expect([life.restarts, alice.view().me.restarts]).toEqual([0, 0]);
+    expect(status.id).toBe(alice.runtime.me.id);
+    expect(uptimeMinutesOf(ana, "alice", network)).toBeCloseTo(12, 0);
+  },
+);
+
+test("an old hey_there of a stranger does not delay the first figures of a new network", async () => {
+  const { network, clock, ana } = await startResidents(1);
+  freeKey(network, "mallory").greet(clock.nowNs() - 3600n * nsPerS);
+  await clock.pass({ seconds: 130 });
+  expect(ana.neighbour("bob")?.life.startTimeS).toBeGreaterThan(0);
 });

@@ -384,3 +384,24 @@ test.each([{ downHours: 0 }, { downHours: 8 }])(
     }
   },
 );
+
+test("a visitor keeps the uptime of all its visits when the server restarts twice", async () => {
+  const server = createServer();
+  const uptimeKnownTo = (nara: Nara | undefined) =>
+    nara?.runtime.projections.uptimes.uptimeOf("heidi", secondsOf(server.clock.nowNs()));
+  const [witness] = await server.start();
+  await server.clock.pass({ minutes: 6 });
+  for (let visit = 0; visit < 12; visit++) {
+    const page = server.openPage("heidi");
+    await server.clock.pass({ minutes: 1 });
+    await Promise.all([page.stop(), server.clock.pass({ minutes: 1 })]);
+  }
+  const uptimeS = uptimeKnownTo(witness);
+  expect(uptimeS).toBeGreaterThanOrEqual(12 * 55);
+  for (const pageName of ["ivan", "judy"]) {
+    await server.stop();
+    const naras = [...(await server.start()), server.openPage(pageName)];
+    await server.clock.pass({ minutes: 3 });
+    expect(naras.map(uptimeKnownTo)).toEqual(naras.map(() => uptimeS));
+  }
+});

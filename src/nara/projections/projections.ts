@@ -5,7 +5,7 @@
  * Both take the same time in a small and in a large ledger. The result is always the same as if all
  * remaining events had been added anew, in the order in which they came
  * (docs/protocol/events-and-ledger.md §8; docs/differences.md). The exception is the uptime,
- * which still counts status changes that the ledger has compacted, or had no room for.
+ * which still counts status changes that the ledger has compacted, or had no room for, and can adopt a summary.
  *
  * Unsigned events (hearsay) count only in opinions.
  */

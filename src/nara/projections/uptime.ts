@@ -4,6 +4,7 @@
  *
  * The ledger keeps only the latest changes of each observer (ledger/retention.ts). When it drops an
  * older one, or has no room for it, the total until that change is kept. Otherwise a flood could erase uptimes.
+ * A nara that starts later cannot fetch the dropped changes, so it adopts a summary (docs/decisions/uptime-summaries.md).
  */
 
 import { nsOfS, secondsOf } from "../base/nanoseconds.ts";
@@ -16,6 +17,14 @@ import type { Reason } from "./reasons.ts";
 import { allReportersCount, type TrustedReporters } from "./reports.ts";
 import { byTime, createSortedList, type SortedList } from "./sorted-list.ts";
 
+/** The result of all status changes of a nara, up to and including the last one. */
+export interface UptimeSummary {
+  /** The time of the last change, Unix nanoseconds. */
+  readonly untilNs: bigint;
+  readonly uptimeS: number;
+  readonly isUp: boolean;
+}
+
 export interface Uptimes {
   add(event: SyncEvent): void;
   /** Removes an event that the ledger has forgotten. */
@@ -26,6 +35,12 @@ export interface Uptimes {
   isUp(subject: string): boolean;
   /** The time of the last status change; undefined if none was reported after the latest checkpoint. */
   lastChangeNs(subject: string): bigint | undefined;
+  /** All naras about whose uptime something is known. */
+  names(): readonly string[];
+  /** Undefined if there is no last change, or no uptime before the present run. */
+  summaryOf(subject: string): UptimeSummary | undefined;
+  /** Counts on from this summary instead of older events. Does nothing if the ledger does not remember the nara. */
+  adoptSummary(subject: string, summary: UptimeSummary): void;
   /** The latest checkpoint about a nara. Of two with the same time the first that arrived. */
   checkpointOf(subject: string): SyncEventOf<"checkpoint"> | undefined;
   /** The events behind the uptime, the newest first. */
@@ -40,6 +55,7 @@ interface UptimeReports {
   readonly checkpoints: readonly SyncEventOf<"checkpoint">[];
   readonly backfills: readonly SyncEventOf<"observation">[];
   readonly totalOfDroppedChanges: TotalOfDroppedChanges | undefined;
+  readonly summary?: UptimeSummary | undefined;
 }
 
 interface UptimeHistory {
@@ -48,6 +64,8 @@ interface UptimeHistory {
   readonly checkpoints: SyncEventOf<"checkpoint">[];
   readonly backfills: SyncEventOf<"observation">[];
   totalOfDroppedChanges: TotalOfDroppedChanges | undefined;
+  /** The summary that was adopted last. */
+  summary?: UptimeSummary;
   /** Undefined if it must be added up again. */
   cachedTotal: UptimeTotal | undefined;
   /** See `TrustedReporters`. */
@@ -100,11 +118,13 @@ export function createUptimes(
     checkpoints,
     backfills,
     totalOfDroppedChanges,
+    summary,
   }: UptimeHistory): UptimeReports => ({
     changes: changes.items().filter(isTrusted),
     checkpoints,
     backfills: backfills.filter(isTrusted),
     totalOfDroppedChanges,
+    summary,
   });
 
   /** Most changes arrive in order of time. Then the earlier ones need not be added up again. */
@@ -114,6 +134,28 @@ export function createUptimes(
     if (history.cachedTotal !== undefined && isTrusted(change)) {
       history.cachedTotal = withChange(history.cachedTotal, change);
     }
+  };
+
+  const removeChange = (history: UptimeHistory, change: SyncEvent, reason?: ForgetReason): void => {
+    if ((reason === "compaction" || reason === "capacity") && isTrusted(change))
+      history.totalOfDroppedChanges = totalUntil(trustedReports(history), change.tsNs);
+    history.changes.remove(change);
+  };
+
+  const removeCheckpoint = (history: UptimeHistory, id: string, reason?: ForgetReason): void => {
+    const before = startingTotal(trustedReports(history));
+    removeById(history.checkpoints, id);
+    if (reason === "capacity")
+      history.totalOfDroppedChanges = { ...before, baseId: baseIdOf(trustedReports(history)) };
+  };
+
+  const lastChangeNs = (subject: string): bigint | undefined => {
+    const history = histories.get(subject);
+    if (history === undefined) return undefined;
+    const reports = trustedReports(history);
+    const last = reports.changes.at(-1);
+    if (last && isAfter(totalOf(subject), last.tsNs)) return last.tsNs;
+    return (totalOfSummary(reports) ?? validTotalOfDropped(reports))?.afterNs;
   };
 
   /** A history without events may still have a total. It stays as long as the ledger remembers its nara. */
@@ -142,33 +184,28 @@ export function createUptimes(
       const role = roleOf(event);
       const history = histories.get(subjectOf(event));
       if (history !== undefined && role !== undefined) {
-        if (role === "change") {
-          if ((reason === "compaction" || reason === "capacity") && isTrusted(event))
-            history.totalOfDroppedChanges = totalUntil(trustedReports(history), event.tsNs);
-          history.changes.remove(event);
-        } else {
-          const before = startingTotal(trustedReports(history));
-          removeById(role === "checkpoint" ? history.checkpoints : history.backfills, event.id);
-          if (role === "checkpoint" && reason === "capacity")
-            history.totalOfDroppedChanges = {
-              ...before,
-              baseId: baseIdOf(trustedReports(history)),
-            };
-        }
+        if (role === "change") removeChange(history, event, reason);
+        else if (role === "checkpoint") removeCheckpoint(history, event.id, reason);
+        else removeById(history.backfills, event.id);
         history.cachedTotal = undefined;
       }
       for (const name of mentionsOf(event)) deleteIfForgotten(name);
     },
     uptimeOf: (subject, nowS) => uptimeAt(totalOf(subject), nowS),
     isUp: (subject) => totalOf(subject).onlineSinceS !== undefined,
-    lastChangeNs(subject) {
-      const history = histories.get(subject);
-      if (history === undefined) return undefined;
-      const reports = trustedReports(history);
-      const last = reports.changes.at(-1);
-      return last && isAfter(totalOf(subject), last.tsNs)
-        ? last.tsNs
-        : validTotalOfDropped(reports)?.afterNs;
+    lastChangeNs,
+    names: () => [...histories.keys()],
+    summaryOf(subject) {
+      const [total, untilNs] = [totalOf(subject), lastChangeNs(subject)];
+      if (untilNs === undefined || total.pastS === 0) return undefined;
+      const uptimeS = uptimeAt(total, secondsOf(untilNs));
+      return { untilNs, uptimeS, isUp: total.onlineSinceS !== undefined };
+    },
+    adoptSummary(subject, summary) {
+      if (!isRemembered(subject)) return;
+      const history = historyOf(subject);
+      history.summary = summary;
+      history.cachedTotal = undefined;
     },
     checkpointOf,
     why(subject) {
@@ -227,7 +264,18 @@ const validTotalOfDropped = (reports: UptimeReports): TotalOfDroppedChanges | un
     : undefined;
 
 /** The total to which the changes are added. */
-function startingTotal(reports: UptimeReports): UptimeTotal {
+const startingTotal = (reports: UptimeReports): UptimeTotal =>
+  totalOfSummary(reports) ?? startingTotalOfEvents(reports);
+
+/** Undefined without a summary, or if a checkpoint or a dropped change is later. */
+function totalOfSummary(reports: UptimeReports): UptimeTotal | undefined {
+  if (reports.summary === undefined) return undefined;
+  const { untilNs, uptimeS, isUp } = reports.summary;
+  if (untilNs < (startingTotalOfEvents(reports).afterNs ?? 0n)) return undefined;
+  return { afterNs: untilNs, pastS: uptimeS, onlineSinceS: isUp ? secondsOf(untilNs) : undefined };
+}
+
+function startingTotalOfEvents(reports: UptimeReports): UptimeTotal {
   const checkpoint = latestCheckpoint(reports.checkpoints)?.payload;
   return (
     validTotalOfDropped(reports) ??
@@ -296,7 +344,7 @@ function reasonsOf(history: UptimeHistory, reports: UptimeReports): readonly Rea
     const value = plausibleTimeS(payload.start_time, tsNs);
     reasons.push({ id, status, reporter: payload.observer, value });
   });
-  const first = startingTotal(reports);
+  const first = startingTotalOfEvents(reports);
   let wasOnline = first.onlineSinceS !== undefined;
   for (const change of history.changes.items()) {
     const value = secondsOf(change.tsNs);

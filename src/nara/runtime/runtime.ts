@@ -126,8 +126,6 @@ export function createRuntime(parts: RuntimeParts): Runtime {
   const keyring = createKeyring(me, clock.monotonicMs, {
     onConflict: parts.onConflict,
     hasStanding: (publicKey) => standing.hasKey(publicKey),
-    // Otherwise the reports of an earlier key would get the standing of the new one.
-    onKeyPinned: (name, publicKey) => ledger.forgetOnNewKey(name, publicKey),
   });
   const standing = createStanding({ me: me.publicKey, keyring });
   const ledger = createLedger({
@@ -136,6 +134,8 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     hasStanding: standing.has,
     hasStayed: standing.hasStayed,
   });
+  // Otherwise the reports of an earlier key would get the standing of the new one.
+  keyring.onKeyPinned(({ name, publicKey }) => ledger.forgetOnNewKey(name, publicKey));
   const projections = createProjections(ledger, parts.identity, clock, standing);
   const drops = createDropCounters(parts.onDrop);
   const log = createLogger(ports.log, "runtime");

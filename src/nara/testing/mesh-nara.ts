@@ -97,6 +97,7 @@ export function createMeshNara(settings: MeshNaraSettings): MeshNara {
     standing,
     lifeOf: () => undefined,
     clout: { scores: () => new Map() },
+    uptimes: { names: () => [], summaryOf: () => undefined },
     extraEndpoints: residentEndpoints,
     zineContents: () => zineContentsAt(clock.nowNs()),
     lookUpKey: async () => {},

@@ -8,6 +8,7 @@
  * (docs/decisions/standing.md).
  */
 import type { DropReason } from "../base/drops.ts";
+import { createListeners } from "../base/listeners.ts";
 import type { Guide } from "../base/mesh-transport.ts";
 import { createClaimedIds, type IdOwner, maxIdLength } from "./claimed-ids.ts";
 
@@ -90,6 +91,8 @@ export interface Keyring {
   isProven(name: string): boolean;
   /** Returns what `pin` would return, but changes and records nothing. */
   judge(name: string, id: string, publicKey: string, nameIsSigned?: boolean): PinVerdict;
+  /** Calls the listener when a name gets a key. The name may have had another one before. */
+  onKeyPinned(listener: (owner: IdOwner) => void): void;
   conflictsOf(name: string): number;
   forget(name: string): void;
   /**
@@ -134,8 +137,6 @@ export interface KeyringOptions {
   readonly onConflict?: ((conflict: KeyConflict) => void) | undefined;
   /** Whether the owner of this key, base64, has standing (standing.ts). Default: nobody has. */
   hasStanding?(publicKey: string): boolean;
-  /** Called when a name gets a key. The name may have had another one before. */
-  onKeyPinned?(name: string, publicKey: string): void;
 }
 
 /**
@@ -145,7 +146,7 @@ export interface KeyringOptions {
 export function createKeyring(
   self: { readonly name: string; readonly id: string; readonly publicKey: string },
   nowMs: () => number,
-  { onConflict, hasStanding = () => false, onKeyPinned }: KeyringOptions = {},
+  { onConflict, hasStanding = () => false }: KeyringOptions = {},
 ): Keyring {
   const byName = new Map<string, PinnedKey>();
   const nameOfId = new Map<string, string>();
@@ -154,6 +155,7 @@ export function createKeyring(
   const conflicts = new Map<string, number>();
   const claimedIds = createClaimedIds(hasStanding);
   const voters = createClaimedIds(hasStanding);
+  const pinListeners = createListeners<IdOwner>();
   let guideNames: ReadonlySet<string> = new Set();
   byName.set(self.name, {
     publicKey: self.publicKey,
@@ -230,7 +232,7 @@ export function createKeyring(
       pin = { publicKey, atMs: nowMs(), id: "", isNameProven: false, introducer };
       byName.set(name, pin);
       countIntroduced(introducer, 1);
-      onKeyPinned?.(name, publicKey);
+      pinListeners.notify({ name, publicKey });
     }
     if (!mainNameOfKey.has(publicKey)) mainNameOfKey.set(publicKey, name);
     return pin;
@@ -320,6 +322,7 @@ export function createKeyring(
       guideNames = new Set(guides.map(({ name }) => name));
     },
     confirm,
+    onKeyPinned: pinListeners.add,
     isProven: (name) => byName.get(name)?.isNameProven === true,
     conflictsOf: (name) => conflicts.get(name) ?? 0,
     forget,

@@ -1,7 +1,8 @@
 /**
  * Remembers when visitors came and left, in a file beside the souls of the residents. After a restart, pages
  * have only some of the old reports. If the residents got only the report that a visitor came, they would count
- * its absence as uptime (docs/decisions/reports.md).
+ * its absence as uptime (docs/decisions/reports.md). The file has only the latest visits, and a summary of all
+ * (docs/decisions/uptime-summaries.md).
  */
 import type { Clock, Crypto, Log } from "../../nara/base/ports.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
@@ -9,6 +10,7 @@ import { newestFirst } from "../../nara/events/time-order.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { maxObservationsPerPair } from "../../nara/ledger/retention.ts";
 import { missingAfterNs } from "../../nara/projections/online-status.ts";
+import type { UptimeSummary } from "../../nara/projections/uptime.ts";
 import { createLineFile } from "./line-file.ts";
 import { createReportSigner, type RememberingResident, type WithRuntime } from "./report-signer.ts";
 
@@ -41,6 +43,10 @@ interface Change {
   readonly tsNs: bigint;
 }
 
+interface NamedSummary extends UptimeSummary {
+  readonly name: string;
+}
+
 /** A ledger keeps only so many reports of one observer about a nara. Some room remains for new ones. */
 const maxChangesOfVisitor = maxObservationsPerPair - 4;
 /** Each resident verifies this many signatures before it joins. */
@@ -64,7 +70,9 @@ export function createVisitorUptimes(parts: VisitorUptimesParts): VisitorUptimes
     const wasDownForLong = startedNs - tsNs > missingAfterNs;
     return hasOwnPlaza && wasDownForLong ? [{ name, state: "MISSING" as const, tsNs }] : [];
   };
-  const lines = lineFile.read(readChange);
+  const entries = lineFile.read((line) => readChange(line) ?? readSummary(line));
+  const lines = entries.filter((entry) => "state" in entry);
+  const storedSummaries = entries.filter((entry) => "uptimeS" in entry);
   const stored = lines.flatMap(withDowntime);
   const stayedUntilNs = new Map(
     lines.filter(({ state }) => state === "STAYED").map(({ name, tsNs }) => [name, tsNs]),
@@ -107,6 +115,8 @@ export function createVisitorUptimes(parts: VisitorUptimesParts): VisitorUptimes
     async introduceTo({ remember, runtime }) {
       const known = stored.filter(({ name }) => runtime.keyring.keyOf(name) !== undefined);
       await remember(known.flatMap(({ name, state, tsNs }) => statusChange(name, state, tsNs)));
+      for (const { name, ...summary } of storedSummaries)
+        runtime.projections.uptimes.adoptSummary(name, summary);
     },
     async write(joined) {
       const [witness] = joined;
@@ -127,7 +137,11 @@ export function createVisitorUptimes(parts: VisitorUptimesParts): VisitorUptimes
         (name) => standing.acquaintanceWith(name).onlineMinutes,
       );
       changes = kept.filter(({ state }) => state !== "STAYED");
-      await lineFile.write(kept.map(lineOf));
+      const summaries = [...new Set(kept.map(({ name }) => name))].flatMap((name) => {
+        const summary = projections.uptimes.summaryOf(name);
+        return summary === undefined ? [] : [{ name, ...summary }];
+      });
+      await lineFile.write([...kept.map(lineOf), ...summaries.map(summaryLineOf)]);
     },
   };
 }
@@ -161,4 +175,15 @@ function readChange(line: string): Change | undefined {
   const [, time, text, name] = /^(\d{19}) (\S+) (.+)$/.exec(line) ?? [];
   const state = stateOf(text);
   return state && time && name ? { name, state, tsNs: BigInt(time) } : undefined;
+}
+
+/** `TIME UP SECONDS NAME` or `TIME DOWN SECONDS NAME`, with the time in Unix nanoseconds. */
+const summaryLineOf = ({ untilNs, isUp, uptimeS, name }: NamedSummary): string =>
+  `${untilNs} ${isUp ? "UP" : "DOWN"} ${uptimeS} ${name}`;
+
+/** @returns undefined if the line is no summary */
+function readSummary(line: string): NamedSummary | undefined {
+  const [, time, state, seconds, name] = /^(\d{19}) (UP|DOWN) (\d{1,10}) (.+)$/.exec(line) ?? [];
+  if (!time || !name) return undefined;
+  return { name, untilNs: BigInt(time), uptimeS: Number(seconds), isUp: state === "UP" };
 }

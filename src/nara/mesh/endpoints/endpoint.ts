@@ -8,6 +8,7 @@ import type { Coordinate } from "../../identity/barrio.ts";
 import type { Ledger } from "../../ledger/ledger-types.ts";
 import type { Clout } from "../../projections/clout.ts";
 import type { LifeFacts } from "../../projections/opinion.ts";
+import type { UptimeSummary, Uptimes } from "../../projections/uptime.ts";
 import type { PrintedEvent } from "../../sync/zine.ts";
 import type { IdOwner } from "../../trust/claimed-ids.ts";
 import type { Intake } from "../../trust/intake.ts";
@@ -70,6 +71,7 @@ export interface GuideEntry extends Omit<GuideReport, "name">, IdOwner {
   readonly id: string;
   /** The guide has pinned this id to this key. If not, somebody has only claimed it. */
   readonly isIdPinned: boolean;
+  readonly uptime?: UptimeSummary | undefined;
 }
 
 /** Two naras have given each other a zine. */
@@ -108,6 +110,7 @@ export interface EndpointParts {
     | "version"
   >;
   readonly clout: Pick<Clout, "scores">;
+  readonly uptimes: Pick<Uptimes, "names" | "summaryOf">;
   /** Endpoints that not every nara has. */
   readonly extraEndpoints?: readonly CreateEndpoint[] | undefined;
   readonly intake: Intake;

@@ -1,11 +1,20 @@
 /**
- * `/standing`: whom this nara believes, the start times and restarts that it knows, and the ids and keys of
+ * `/standing`: whom this nara believes, the start times, restarts and uptimes that it knows, and the ids and keys of
  * those that voted for checkpoints. A newcomer asks its guides for it (docs/decisions/standing.md). The
  * reference has no such request.
  */
 import { maxFrameBytes } from "../../base/limits.ts";
 import { convertedType } from "../../codec/converted-type.ts";
-import { bool, encodeGo, list, safeInt, struct, text } from "../../codec/go-types.ts";
+import {
+  bool,
+  encodeGo,
+  int64,
+  list,
+  omitEmpty,
+  safeInt,
+  struct,
+  text,
+} from "../../codec/go-types.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 import { jsonAnswer } from "../wire/answers.ts";
 import type { Endpoint, EndpointParts, GuideEntry } from "./endpoint.ts";
@@ -24,6 +33,10 @@ const guideEntry = convertedType(
     start_time: safeInt,
     restarts: safeInt,
     last_restart: safeInt,
+    /** These three are an `UptimeSummary`. */
+    uptime: omitEmpty(safeInt),
+    uptime_until: omitEmpty(int64),
+    is_up: omitEmpty(bool),
   }),
   (wire): GuideEntry => ({
     name: wire.name,
@@ -37,6 +50,10 @@ const guideEntry = convertedType(
       wire.start_time > 0
         ? { startTimeS: wire.start_time, restarts: wire.restarts, lastRestartS: wire.last_restart }
         : undefined,
+    uptime:
+      wire.uptime > 0
+        ? { uptimeS: wire.uptime, untilNs: wire.uptime_until, isUp: wire.is_up }
+        : undefined,
   }),
   (ours) => ({
     name: ours.name,
@@ -49,12 +66,15 @@ const guideEntry = convertedType(
     start_time: ours.life?.startTimeS ?? 0,
     restarts: ours.life?.restarts ?? 0,
     last_restart: ours.life?.lastRestartS ?? 0,
+    uptime: ours.uptime?.uptimeS ?? 0,
+    uptime_until: ours.uptime?.untilNs ?? 0n,
+    is_up: ours.uptime?.isUp ?? false,
   }),
 );
 
 export const standingAnswer = struct({ naras: list(guideEntry) });
 
-/** Bytes of all entries in one answer, with their commas. About 900 usual ones fit, and 200 of the longest. */
+/** Bytes of all entries in one answer, with their commas. About 800 usual ones fit, and 200 of the longest. */
 const maxEntriesBytes = maxFrameBytes - 100;
 
 export const standingEndpoint = (parts: EndpointParts): Endpoint => ({
@@ -86,8 +106,12 @@ function guideEntries({
   standing,
   neighbours,
   lifeOf,
+  uptimes,
 }: EndpointParts): readonly GuideEntry[] {
-  const met = [me, ...neighbours()].flatMap(({ name }) => {
+  const neighbourNames = [me, ...neighbours()].map(({ name }) => name);
+  // After a restart of the server, visitors that have not come back are no neighbours.
+  const namesWithUptime = uptimes.names().filter((name) => uptimes.summaryOf(name) !== undefined);
+  const met = [...new Set([...neighbourNames, ...namesWithUptime])].flatMap((name) => {
     const publicKey = keyring.keyOfMainName(name);
     return publicKey === undefined ? [] : [{ name, id: keyring.idOf(name), publicKey }];
   });
@@ -112,6 +136,7 @@ function guideEntries({
       publicKey,
       isIdPinned: keyring.keyOfId(id) === publicKey,
       life: lives.get(publicKey),
+      uptime: lives.has(publicKey) ? uptimes.summaryOf(name) : undefined,
       // `ownKeys` gets new neighbours only once a minute.
       hasStanding: ownKeys.has(publicKey) || standing.trustsEverybody(),
       ...standing.acquaintanceWithKey(publicKey),

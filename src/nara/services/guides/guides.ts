@@ -73,13 +73,16 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
       if (!entries.some(({ publicKey }) => publicKey === guide.publicKey))
         return nara.countDrop("invalid");
       standing.setReports(guide.publicKey, entries);
-      for (const { id, isIdPinned, name, publicKey } of entries) {
+      // Guides adopt no uptimes from each other. Otherwise they would keep each other's mistakes alive.
+      const amGuide = mesh.guides().some(({ name }) => name === me.name);
+      for (const { id, isIdPinned, name, publicKey, uptime } of entries) {
         adoptKeyOfMostGuides({ name, publicKey }, guide);
         keyring.claimId(id, { name, publicKey });
+        if (keyring.keyOf(name) !== publicKey) continue;
         // A checkpoint needs the id of its subject, whose next newspaper may take minutes.
         // The key is pinned already, so this adds only the id, and does not prove the name.
-        if (isIdPinned && keyring.keyOf(name) === publicKey)
-          keyring.pin(name, id, publicKey, false);
+        if (isIdPinned) keyring.pin(name, id, publicKey, false);
+        if (uptime && !amGuide) nara.projections.uptimes.adoptSummary(name, uptime);
       }
     };
 

@@ -14,6 +14,7 @@ import { hasToldStatus, type Neighbour } from "../../neighbours/neighbourhood.ts
 import { type LatestPresence, missingAfterNs } from "../../projections/online-status.ts";
 import type { Message } from "../../runtime/message.ts";
 import type { EventArrival } from "../../runtime/service.ts";
+import type { IdOwner } from "../../trust/claimed-ids.ts";
 import { withoutBadTrend } from "../trends/trend-names.ts";
 import { lifeFactsOf } from "./adopt-opinions.ts";
 import { receiveChau } from "./chau.ts";
@@ -97,6 +98,16 @@ export function createMessageHandlers(
     listener.onForgotten(name);
   };
 
+  const forget = (name: string): void => {
+    if (neighbourhood.remove(name)) forgetTraces(name);
+  };
+
+  /** Anybody can publish a newspaper under a free name. The owner of the name must not inherit that life. */
+  const forgetEarlierOwner = ({ name, publicKey }: IdOwner): void => {
+    const known = neighbourhood.get(name);
+    if (known?.isMet && known.status.publicKey !== publicKey) forget(name);
+  };
+
   /** Removes an id that belongs to another nara. */
   const withoutForeignId = (neighbour: Neighbour): Neighbour => {
     const owner = nara.keyring.nameOfId(neighbour.status.id);
@@ -169,6 +180,11 @@ export function createMessageHandlers(
     if (neighbourhood.get(emitter)?.life.online || own.booting()) return undefined;
     const latest = nara.projections.online.latestPresenceOf(emitter, id);
     if (latest === undefined || latest.tsNs > tsNs) return undefined;
+    // Without a start time or an event of the author, the reports may be about an earlier owner of the name.
+    const hasLivedBefore =
+      lifeFactsOf(state, emitter).startTimeS > 0 ||
+      nara.ledger.about(emitter).some((other) => other.emitter === emitter && other.id !== id);
+    if (!hasLivedBefore) return undefined;
     if (latest.state !== "ONLINE") return latest;
     const silentNs = latest.tsNs + missingAfterNs;
     if (silentNs > tsNs || listening.hasMissedMessages()) return undefined;
@@ -398,10 +414,9 @@ export function createMessageHandlers(
       // After a restart, a nara sends a hey_there. This one was only out of reach.
       applyChange(name, seenAlive(withoutRestart(known), true, atS, receiverFor(name)));
     },
-    forget(name) {
-      if (neighbourhood.remove(name)) forgetTraces(name);
-    },
+    forget,
     listen() {
+      nara.keyring.onKeyPinned(forgetEarlierOwner);
       nara.preview(heyThere, {
         onArrival(text) {
           const [, from] = /"hey_there":{"From":"([^"\\]{1,252})"/.exec(text) ?? [];

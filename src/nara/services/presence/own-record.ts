@@ -18,6 +18,11 @@ import { nowS, type PresenceState } from "./state.ts";
 
 export interface OwnRecord {
   /**
+   * Whether a nara without standing passes on an old status change. It could leave out the changes between
+   * two visits, and the absence would count as uptime.
+   */
+  isOldChangeFromStranger(report: SyncEventOf<"observation">, source: IntakeSource): boolean;
+  /**
    * False if a guide has signed the report. Otherwise true in these cases:
    * - It is unsigned, and says that this nara restarted more than `maxStartDelayS` after its real start.
    * - It contradicts the record.
@@ -235,6 +240,10 @@ export function createOwnRecord(
   };
 
   return {
+    isOldChangeFromStranger: ({ payload, tsNs }, source) =>
+      payload.type === "status-change" &&
+      msOf(clock.nowNs() - tsNs) > newForMs &&
+      !("from" in source ? standing.has(source.from) : standing.trustsEverybody()),
     refusesReport(report, { path }) {
       const signer = isSigned(report) ? report.emitter : undefined;
       // Signers without standing are checked too, because their reports count once they have it.

@@ -238,9 +238,10 @@ export function createPresence(parts: PresenceParts): Presence {
         nara.refuseFalse(chau, ({ payload, tsNs }) =>
           payload.From === nara.me.name ? announcer.whyChauIsFalse(tsNs) : undefined,
         );
-        nara.refuseFalse(observation, (report, source) =>
-          ownRecord.refusesReport(report, source) ? "not_as_observed" : undefined,
-        );
+        nara.refuseFalse(observation, (report, source) => {
+          if (ownRecord.refusesReport(report, source)) return "not_as_observed";
+          return ownRecord.isOldChangeFromStranger(report, source) ? "stale" : undefined;
+        });
         if (state.gossipsOnly) announcer.plazaOpened();
         // Neighbours with a stored life are checked after one minute, because their earlier count is known.
         nara.after(catchingUpMs, () => {

@@ -116,11 +116,11 @@ export function createReports(
   { askAbout, hasJustReturned }: ReportsParts,
 ): Reports {
   const { nara, neighbourhood, own } = state;
-  const { clock, ledger, me, random } = nara;
+  const { clock, keyring, ledger, me, random } = nara;
   const { online, uptimes } = nara.projections;
   const isWithinRate = createRateLimit(clock, 1);
   const scheduledNewcomers = new Set<string>();
-  /** Newcomers that were away when their first-seen was due, or came when too many were scheduled. */
+  /** Newcomers that were away or unproven when their first-seen was due, or came when too many were scheduled. */
   const postponedNewcomers = new Map<string, true>();
   const startedNs = clock.nowNs();
   /** By this monotonic time, this nara has heard of the naras that were here before it. */
@@ -130,7 +130,7 @@ export function createReports(
 
   /** The time of the last chau whose absence is reported, by this nara or by others. */
   const reportedChauNs = new Map<string, bigint>();
-  /** The last time at which this nara was listening, and a neighbour was absent. */
+  /** The last time at which this nara was listening, and a neighbour was absent or not met yet; 0 for never. */
   const seenAbsentNs = new Map<string, bigint>();
   let checks = 0;
 
@@ -159,7 +159,7 @@ export function createReports(
     // Others take a first-seen as proof that the nara was online at that time.
     const latest = online.latestPresenceOf(subject);
     const isHere = neighbourhood.get(subject)?.life.online === "ONLINE";
-    if (!isHere || latest?.state !== "ONLINE") {
+    if (!isHere || latest?.state !== "ONLINE" || !keyring.isProven(subject)) {
       setNewest(postponedNewcomers, subject, true, maxNeighbours);
       return;
     }
@@ -185,9 +185,12 @@ export function createReports(
     const waitMs = inNewNetwork ? 0 : zinesArrivedMs;
     const crowd = inNewNetwork ? neighbourhood.all().length : 0;
     const crowdMs = Math.min(crowdSpread.maxMs, crowd * crowdSpread.perNaraMs);
+    const publicKey = keyring.keyOf(subject);
     nara.after(waitMs + random.fraction() * Math.max(spreadMs, crowdMs), () => {
       scheduledNewcomers.delete(subject);
-      void reportFirstSeen(subject, seenAtS);
+      // The name may have got another owner meanwhile.
+      const startS = keyring.keyOf(subject) === publicKey ? seenAtS : firstEventS(subject);
+      if (startS > 0) void reportFirstSeen(subject, startS);
     });
   };
 
@@ -206,7 +209,7 @@ export function createReports(
     // If it has guides, they were listening before it, and have reported the true starts.
     const wasListening =
       nara.mesh.guides().length > 0 ||
-      ((nara.keyring.pinnedAtMs(name) ?? 0) > settledAtMs && !hasJustReturned());
+      ((keyring.pinnedAtMs(name) ?? 0) > settledAtMs && !hasJustReturned());
     const first = ownEventsOf(name).find((event) => !wasListening || !isBackdated(nara, event));
     if (first === undefined) return 0;
     const canAskOthers = nara.mesh.address() !== "";
@@ -225,11 +228,11 @@ export function createReports(
     hasJustReturned() || clock.nowNs() - startedNs < nsOfMs(zinesArrivedMs);
 
   /**
-   * Whether the whole network has started with this nara, because nobody has told it anything older.
+   * Whether the whole network has started with this nara, because no nara with standing has told it anything older.
    * Then others cannot know more about the neighbours.
    */
   const isNetworkNew = (): boolean => {
-    const [oldest] = ledger.since(0n, 1);
+    const [oldest] = ledger.since(0n, 1, ({ id }) => ledger.isTrusted(id));
     return oldest !== undefined && oldest.tsNs > startedNs - startTogetherNs;
   };
 
@@ -315,6 +318,12 @@ export function createReports(
     }
   };
 
+  const noteIfAbsent = ({ name, life }: Neighbour): void => {
+    const beforeNs = seenAbsentNs.get(name);
+    const wasAbsent = (beforeNs === undefined || life.online !== "ONLINE") && !mayLearnMore();
+    setNewest(seenAbsentNs, name, wasAbsent ? clock.nowNs() : (beforeNs ?? 0n), maxNeighbours);
+  };
+
   const reportIfItCameOrLeft = ({ name, life }: Neighbour): void => {
     const presence = life.online;
     const latest = online.latestPresenceOf(name);
@@ -386,8 +395,9 @@ export function createReports(
         reportChange(me.name, "ONLINE", checkpointNsOf(me.name) + nsPerS);
       for (const neighbour of neighbourhood.all()) {
         if (!neighbour.isMet) continue;
-        if (neighbour.life.online !== "ONLINE" && !mayLearnMore())
-          setNewest(seenAbsentNs, neighbour.name, clock.nowNs(), maxNeighbours);
+        noteIfAbsent(neighbour);
+        // A name that is known only from newspapers may get another owner, who would inherit the reports.
+        if (!keyring.isProven(neighbour.name)) continue;
         if (searchesAbsences) reportMissedAbsences(neighbour.name, neighbour.life);
         reportIfItCameOrLeft(neighbour);
         reportStartIfUnknown(neighbour, inNewNetwork);

@@ -165,7 +165,7 @@ export function createRecovery(parts: RecoveryParts): Recovery {
     const begin = (): void => {
       const plan = planFor(parts.memory().mode, nara.ledger.capacity);
       const newSources = createMemorySources({
-        candidates: reachableNames,
+        candidates: () => reachableNames().toSorted(guidesFirst),
         max: plan.maxPeers,
         monotonicMs: nara.clock.monotonicMs,
       });

@@ -1,0 +1,34 @@
+/** A page that comes more often than a ledger keeps reports of it. */
+import { expect, test } from "vitest";
+import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
+import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createNetwork } from "../support/network.ts";
+
+const crypto = createSimulatedCrypto();
+const guides = ["ana", "bob", "cleo"].map((name) => {
+  const { publicKey } = createNetwork({ crypto }).join(name).runtime.me;
+  return { name, publicKey };
+});
+
+test("after 25 visits, the visitor and a new page count the same uptime as the residents", async () => {
+  const { clock, join } = createNetwork({ crypto, plazaLatencyMs: 20 });
+  const residents = guides.map(({ name }, at) =>
+    join(name, { meshIp: `100.64.0.${at + 1}`, guides }),
+  );
+  await clock.pass({ minutes: 12 });
+  const openAlice = (visit: number) => join("alice", { meshIp: `100.64.1.${visit}`, guides });
+  for (let visit = 1; visit < 25; visit++) {
+    const alice = openAlice(visit);
+    await clock.pass({ minutes: 2 });
+    void alice.stop();
+    await clock.pass({ minutes: 2 });
+  }
+  const pages = [openAlice(25), join("judy", { meshIp: "100.64.2.1", guides })];
+  await clock.pass({ minutes: 2 });
+  const uptimesS = [...residents, ...pages].map(({ runtime }) =>
+    runtime.projections.uptimes.uptimeOf("alice", secondsOf(clock.nowNs())),
+  );
+  // Each visit begins with a hey_there, up to five seconds after the start.
+  expect(Math.min(...uptimesS)).toBeGreaterThanOrEqual(25 * 115);
+  expect(Math.max(...uptimesS)).toBeLessThanOrEqual(25 * 120);
+});
