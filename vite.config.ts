@@ -1,4 +1,3 @@
-import { fileURLToPath } from "node:url";
 import { minify } from "terser";
 import { defineConfig, type Plugin } from "vite";
 import { VitePWA } from "vite-plugin-pwa";
@@ -49,11 +48,8 @@ const nthVariableName = (index: number): string =>
     ? ""
     : nthVariableName(Math.floor(index / lettersByFrequency.length) - 1));
 
-const sourcesOf = (folder: string): string =>
-  sourcesIn(fileURLToPath(new URL(`src/${folder}`, import.meta.url)));
-
 /**
- * Variable names of common letters save 0.1 KB gzip, and short names of internal methods 1.5 KB.
+ * Variable names of common letters save 0.1 KB gzip, and short names of internal methods more than 1 KB.
  * This runs last, because Vite's minifier renames all variables.
  */
 const shortenNames: Plugin = {
@@ -65,9 +61,9 @@ const shortenNames: Plugin = {
     if (worker === undefined) return;
     const laterCode = scripts.filter((script) => script !== worker).map(({ code }) => code);
     const methods = internalMethods({
-      declarations: sourcesOf("nara"),
+      declarations: sourcesIn("nara"),
       script: worker.code,
-      otherCode: [...laterCode, sourcesOf("ui"), sourcesOf("worker")].join("\n"),
+      otherCode: [...laterCode, ...["ui", "worker", "tunnel"].map(sourcesIn)].join("\n"),
     });
     const nth_identifier = { get: nthVariableName };
     const regex = new RegExp(`^(${methods.join("|")})$`);

@@ -1,29 +1,39 @@
 /** Finds the methods whose names the build may shorten in the worker (docs/decisions/worker-size.md). */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 
 export interface MethodUses {
   /** TypeScript with the interfaces that declare the methods. */
   readonly declarations: string;
   /** The script in which the names are shortened. */
   readonly script: string;
-  /** All code that shares objects or messages with this script. */
+  /** Code that shares objects or messages with this script. */
   readonly otherCode: string;
 }
 
 /** A line of an interface, such as `  keyOf(name: string): string;`. Names of one word are too common. */
 const methodDeclaration = /(?<=^ {2})[a-z]+[A-Z]\w*(?=\??\(.*\): .*;$)/gm;
+/** A field of a type, or a key of a schema. Such data may be sent or stored. */
+const dataField =
+  /(?<=readonly )\w+(?=\??:)|\w+(?=: (v\.|(bool|text|raw|safeInt|u?int64|float64|list|map|pointer|struct|omitEmpty)\b))/g;
 const quotedWord = /(?<=["'`])\w+(?=["'`])/g;
 
-/** The declared methods that no other code names, and that the script never looks up by a string. */
+/** The declared methods whose names occur neither in other code, nor as data, nor as a string in the script. */
 export function internalMethods({ declarations, script, otherCode }: MethodUses): string[] {
-  const kept = new Set([...(otherCode.match(/\w+/g) ?? []), ...(script.match(quotedWord) ?? [])]);
+  const kept = new Set([
+    ...(otherCode.match(/\w+/g) ?? []),
+    ...(script.match(quotedWord) ?? []),
+    ...(declarations.match(dataField) ?? []),
+  ]);
   return [...new Set(declarations.match(methodDeclaration))].filter((name) => !kept.has(name));
 }
 
-/** The text of all TypeScript files in a folder and its subfolders, without tests. */
-export const sourcesIn = (folder: string): string =>
-  readdirSync(folder, { recursive: true, encoding: "utf8" })
+/** The text of all TypeScript files in a folder of `src` and its subfolders, without tests. */
+export function sourcesIn(folderName: string): string {
+  const folder = fileURLToPath(new URL(`../src/${folderName}`, import.meta.url));
+  return readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((name) => /\.tsx?$/.test(name) && !/\.test\.|testing/.test(name))
     .map((name) => readFileSync(join(folder, name), "utf8"))
     .join("\n");
+}

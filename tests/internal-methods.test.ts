@@ -11,7 +11,7 @@ interface Keyring {
 const methodsWith = (script: string, otherCode: string) =>
   internalMethods({ declarations, script, otherCode });
 
-test("methods with several words are shortened, and data is not", () => {
+test("methods with several words are shortened", () => {
   expect(methodsWith("", "")).toEqual(["keyOf", "onConflict"]);
 });
 
@@ -21,4 +21,10 @@ test("a method that other code names keeps its name", () => {
 
 test("a method that is looked up by a string keeps its name", () => {
   expect(methodsWith('forward(e,"keyOf",`onConflict`)', "")).toEqual([]);
+});
+
+test("a name that is also a field of a type or a key of a schema is kept", () => {
+  const data = "interface View { readonly keyOf?: string }; struct({ onConflict: bool });";
+  const uses = { declarations: `${declarations}\n${data}`, script: "", otherCode: "" };
+  expect(internalMethods(uses)).toEqual([]);
 });
