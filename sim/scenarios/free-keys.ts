@@ -1,4 +1,6 @@
 import type { Guide } from "../../src/nara/base/mesh-transport.ts";
+import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
+import { voterTolerance } from "../../src/nara/events/checkpoint.ts";
 import type { Opinion } from "../../src/nara/projections/opinion.ts";
 import { createFreeKeys } from "../free-keys.ts";
 import { doAgree } from "../judge.ts";
@@ -37,7 +39,8 @@ export const freeKeys = scenario("free-keys", {
     for (const nara of honest.filter(({ canBeCalled }) => canBeCalled)) {
       expect(nara.hasAnswerFromGuide(), `${nara.name} has an answer from a guide`);
     }
-    const before = opinionsOf(honest);
+    const beforeS = secondsOf(world.clock.nowNs());
+    const before = opinionsOf(honest, beforeS);
     // All must agree before the attack. Otherwise a later correction would look like a successful attack.
     for (const { name } of honest) {
       const opinions = [...before].filter(([pair]) => pair.endsWith(` ${name}`));
@@ -82,13 +85,19 @@ export const freeKeys = scenario("free-keys", {
     }
 
     expect(refusedReports() > refusedBefore, "honest naras received lies");
-    const after = opinionsOf(honest);
+    const afterS = secondsOf(world.clock.nowNs());
+    const after = opinionsOf(honest, afterS);
     expect(before.size > 0, "honest naras have opinions before the attack");
     for (const [pair, opinion] of before) {
       const now = after.get(pair);
       expect(
         now !== undefined && doAgree(now, opinion),
         `${pair} stays ${lifeText(opinion)}, not ${lifeText(now)}`,
+      );
+      const errorS = (now?.totalUptimeS ?? 0) - opinion.totalUptimeS - (afterS - beforeS);
+      expect(
+        Math.abs(errorS) <= voterTolerance.totalUptimeS,
+        `${pair} has gained the time of the attack as uptime, with an error of ${errorS} s`,
       );
     }
   },
@@ -98,12 +107,12 @@ const lifeText = (opinion: Opinion | undefined): string =>
   `${opinion?.restarts} restarts since ${opinion?.startTimeS}`;
 
 /** What each nara believes about each other one, by a description of the pair. */
-function opinionsOf(naras: readonly SimulatedNara[]): ReadonlyMap<string, Opinion> {
+function opinionsOf(naras: readonly SimulatedNara[], nowS: number): ReadonlyMap<string, Opinion> {
   const opinions = new Map<string, Opinion>();
   for (const observer of naras) {
     const { projections } = observer.instance().runtime;
     for (const { name } of naras) {
-      const opinion = projections.opinions.opinionOf(name, 0);
+      const opinion = projections.opinions.opinionOf(name, nowS);
       const isKnown = name !== observer.name && opinion.startTimeS > 0;
       if (isKnown) opinions.set(`what ${observer.name} believes about ${name}`, opinion);
     }
