@@ -12,11 +12,13 @@ import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.t
 import { createResidentUptimes } from "../../src/server/residents/resident-uptimes.ts";
 import { createVisitorUptimes } from "../../src/server/residents/visitor-uptimes.ts";
 import { createVisitors } from "../../src/server/residents/visitors.ts";
+import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 
-const names = ["alice", "bob", "carol", "dave", "erin", "frank", "grace"];
+const allNames = ["alice", "bob", "carol", "dave", "erin", "frank", "grace"];
 
-function createServer({ hasGuides = true } = {}) {
+function createServer({ hasGuides = true, residentCount = allNames.length } = {}) {
+  const names = allNames.slice(0, residentCount);
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
   const { clock, broker, mesh } = network;
@@ -75,6 +77,7 @@ function createServer({ hasGuides = true } = {}) {
   };
   return {
     clock,
+    network,
     write,
     async start(): Promise<readonly Nara[]> {
       files = openFiles(files.length === 0);
@@ -181,7 +184,9 @@ test("a new page soon has the checkpoints from before two restarts", async () =>
   await server.clock.pass({ minutes: 4 });
   const { runtime } = server.openPage("heidi");
   await server.clock.pass({ seconds: 60 });
-  expect(names.filter((name) => runtime.projections.uptimes.checkpointOf(name))).toEqual(names);
+  expect(allNames.filter((name) => runtime.projections.uptimes.checkpointOf(name))).toEqual(
+    allNames,
+  );
 });
 
 test("the first checkpoint contains all earlier runs, also very short ones", async () => {
@@ -404,4 +409,46 @@ test("a visitor keeps the uptime of all its visits when the server restarts twic
     await server.clock.pass({ minutes: 3 });
     expect(naras.map(uptimeKnownTo)).toEqual(naras.map(() => uptimeS));
   }
+});
+
+/** A small server on which heidi has stayed for twelve minutes. */
+async function serverAfterVisit() {
+  const server = createServer({ residentCount: 2 });
+  await server.start();
+  await server.clock.pass({ minutes: 6 });
+  const page = server.openPage("heidi");
+  await server.clock.pass({ minutes: 12 });
+  await Promise.all([page.stop(), server.clock.pass({ minutes: 1 })]);
+  await server.write();
+  const uptimeMinutesAfterRestart = async (): Promise<number> => {
+    await server.stop();
+    const [resident] = await server.start();
+    const nowS = secondsOf(server.clock.nowNs());
+    return resident!.runtime.projections.uptimes.uptimeOf("heidi", nowS) / 60;
+  };
+  return { ...server, uptimeMinutesAfterRestart };
+}
+
+test("keys that come and go do not push the uptime of a visitor out of the file", async () => {
+  const { clock, network, write, uptimeMinutesAfterRestart } = await serverAfterVisit();
+  const keys = Array.from({ length: 70 }, (_, at) => inventedNara(`free-${at}`, network.crypto));
+  for (let visit = 0; visit < 9; visit++) {
+    for (const key of keys)
+      network.broker.inject("nara/plaza/hey_there", key.heyThere(clock.nowNs()));
+    await clock.pass({ minutes: 2 });
+    for (const key of keys) network.broker.inject("nara/plaza/chau", key.chau(clock.nowNs()));
+    await clock.pass({ minutes: 1 });
+    await write();
+  }
+  expect(await uptimeMinutesAfterRestart()).toBeCloseTo(12, 0);
+});
+
+test("a visitor that was forgotten and has begun a new life does not get its old uptime back", async () => {
+  const server = await serverAfterVisit();
+  await server.sleep(25);
+  await server.clock.pass({ minutes: 15 });
+  await server.write();
+  server.openPage("heidi");
+  await server.clock.pass({ minutes: 8 });
+  expect(await server.uptimeMinutesAfterRestart()).toBeCloseTo(8, 0);
 });

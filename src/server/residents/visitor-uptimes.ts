@@ -4,7 +4,9 @@
  * its absence as uptime (docs/decisions/reports.md). The file has only the latest visits, and a summary of all
  * (docs/decisions/uptime-summaries.md).
  */
+import { secondsOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock, Crypto, Log } from "../../nara/base/ports.ts";
+import { voterTolerance } from "../../nara/events/checkpoint.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import { newestFirst } from "../../nara/events/time-order.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
@@ -13,6 +15,7 @@ import { missingAfterNs } from "../../nara/projections/online-status.ts";
 import type { UptimeSummary } from "../../nara/projections/uptime.ts";
 import { createLineFile } from "./line-file.ts";
 import { createReportSigner, type RememberingResident, type WithRuntime } from "./report-signer.ts";
+import { maxVisitors } from "./visitors.ts";
 
 export interface VisitorUptimes {
   /** Tells a resident about the earlier visits. To be called before it joins. Never rejects. */
@@ -71,13 +74,14 @@ export function createVisitorUptimes(parts: VisitorUptimesParts): VisitorUptimes
     return hasOwnPlaza && wasDownForLong ? [{ name, state: "MISSING" as const, tsNs }] : [];
   };
   const entries = lineFile.read((line) => readChange(line) ?? readSummary(line));
-  const lines = entries.filter((entry) => "state" in entry);
+  const changesInFile = entries.filter((entry) => "state" in entry);
   const storedSummaries = entries.filter((entry) => "uptimeS" in entry);
-  const stored = lines.flatMap(withDowntime);
+  const stored = changesInFile.flatMap(withDowntime);
   const stayedUntilNs = new Map(
-    lines.filter(({ state }) => state === "STAYED").map(({ name, tsNs }) => [name, tsNs]),
+    changesInFile.filter(({ state }) => state === "STAYED").map(({ name, tsNs }) => [name, tsNs]),
   );
   let changes: readonly Change[] = stored;
+  let summaries: readonly NamedSummary[] = storedSummaries;
 
   const visitorsOf = ({ runtime }: WithRuntime): readonly string[] =>
     runtime.projections.online.names().filter((name) => !residentNames.has(name));
@@ -111,6 +115,35 @@ export function createVisitorUptimes(parts: VisitorUptimesParts): VisitorUptimes
     });
   };
 
+  /** A visitor that the residents have forgotten begins a new life when it returns. */
+  const isInPresentLife = ({ runtime }: WithRuntime, name: string, atNs: bigint): boolean => {
+    const { startTimeS } = runtime.projections.opinions.opinionOf(name, secondsOf(clock.nowNs()));
+    const isKnown = runtime.keyring.keyOf(name) !== undefined;
+    return isKnown && startTimeS - secondsOf(atNs) <= voterTolerance.startTimeS;
+  };
+
+  /** One summary for each visitor, also if its changes have no room in the file. */
+  const summariesKnownTo = (witness: WithRuntime, kept: readonly Change[]): NamedSummary[] => {
+    const { uptimes } = witness.runtime.projections;
+    const nowNs = clock.nowNs();
+    const namesWithChanges = new Set(kept.map(({ name }) => name));
+    const earlier = summaries.filter(({ name, untilNs }) =>
+      isInPresentLife(witness, name, untilNs),
+    );
+    const byName = new Map(earlier.map((summary) => [summary.name, summary]));
+    for (const name of visitorsOf(witness)) {
+      // Without its line `STAYED`, the downtime of the server would count as uptime.
+      const endsNow = uptimes.isUp(name) && !namesWithChanges.has(name);
+      const summary = endsNow
+        ? { untilNs: nowNs, uptimeS: uptimes.uptimeOf(name, secondsOf(nowNs)), isUp: false }
+        : uptimes.summaryOf(name);
+      if (summary !== undefined) byName.set(name, { name, ...summary });
+    }
+    return [...byName.values()]
+      .sort((one, other) => other.uptimeS - one.uptimeS)
+      .slice(0, maxVisitors);
+  };
+
   return {
     async introduceTo({ remember, runtime }) {
       const known = stored.filter(({ name }) => runtime.keyring.keyOf(name) !== undefined);
@@ -132,15 +165,13 @@ export function createVisitorUptimes(parts: VisitorUptimesParts): VisitorUptimes
           ? { name, state: "OFFLINE", tsNs: latest.tsNs }
           : { name, state: "STAYED", tsNs: clock.nowNs() };
       });
+      const earlier = changes.filter(({ name, tsNs }) => isInPresentLife(witness, name, tsNs));
       const kept = mostImportant(
-        [...changes, ...visitors.flatMap((name) => changesKnownTo(witness, name)), ...unreported],
+        [...earlier, ...visitors.flatMap((name) => changesKnownTo(witness, name)), ...unreported],
         (name) => standing.acquaintanceWith(name).onlineMinutes,
       );
       changes = kept.filter(({ state }) => state !== "STAYED");
-      const summaries = [...new Set(kept.map(({ name }) => name))].flatMap((name) => {
-        const summary = projections.uptimes.summaryOf(name);
-        return summary === undefined ? [] : [{ name, ...summary }];
-      });
+      summaries = summariesKnownTo(witness, kept);
       await lineFile.write([...kept.map(lineOf), ...summaries.map(summaryLineOf)]);
     },
   };

@@ -45,7 +45,7 @@ export interface VisitorsParts {
 
 const weekNs = 7n * 86_400_000_000_000n;
 /** As many as a nara has places for neighbours. */
-const maxVisitors = 2000;
+export const maxVisitors = 2000;
 
 export function createVisitors(parts: VisitorsParts): Visitors {
   const { file, clock, log, hasOwnPlaza } = parts;
