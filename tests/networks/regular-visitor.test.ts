@@ -32,3 +32,19 @@ test("after 25 visits, the visitor and a new page count the same uptime as the r
   expect(Math.min(...uptimesS)).toBeGreaterThanOrEqual(25 * 115);
   expect(Math.max(...uptimesS)).toBeLessThanOrEqual(25 * 120);
 });
+
+test.for([0, 1, 2])("one guide (number %i) cannot outvote the two others", async (wrongAt) => {
+  const { clock, join } = createNetwork({ crypto, plazaLatencyMs: 20 });
+  const residents = guides.map(({ name }, at) =>
+    join(name, { meshIp: `100.64.0.${at + 1}`, guides }),
+  );
+  await clock.pass({ minutes: 6 });
+  const alice = join("alice", { meshIp: "100.64.1.1", guides });
+  await clock.pass({ minutes: 4 });
+  await Promise.all([alice.stop(), clock.pass({ minutes: 1 })]);
+  const wrong = { untilNs: clock.nowNs(), uptimeS: 10, isUp: false };
+  residents[wrongAt]?.runtime.projections.uptimes.adoptSummary("alice", wrong);
+  const { uptimes } = join("judy", { meshIp: "100.64.2.1", guides }).runtime.projections;
+  await clock.pass({ minutes: 2 });
+  expect(uptimes.uptimeOf("alice", secondsOf(clock.nowNs())) / 60).toBeCloseTo(4, 0);
+});

@@ -171,8 +171,8 @@ export interface Ledger extends LedgerReader {
    */
   removeNaras(names: readonly string[]): number;
   /**
-   * To be called when a name gets a key. Forgets its hey_theres and chaus with other keys, and all observations that it
-   * has signed or vouches for. Hearsay with other vouchers is added again.
+   * To be called when a name gets a key. Forgets all observations that it has signed or vouches for, and all its
+   * events if one of them contains another key. Hearsay with other vouchers is added again.
    */
   forgetOnNewKey(name: string, publicKey: string): void;
   /** A number that increases whenever events are forgotten, but not when events are added. */

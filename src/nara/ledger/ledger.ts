@@ -227,11 +227,13 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
   };
 
   const forgetOnNewKey = (name: string, publicKey: string): void => {
-    const outdated = [...store.byActor(name)].filter((slot) => {
-      const event = store.eventAt(slot);
-      if (event.kind === "observation") return event.emitter === name;
-      const keyInEvent = kindOf(event).embeddedKey?.(event.payload);
-      return keyInEvent !== undefined && keyInEvent !== publicKey;
+    const slots = [...store.byActor(name)];
+    const hadOtherKey = eventsAt(slots).some(
+      (event) => (kindOf(event).embeddedKey?.(event.payload) ?? publicKey) !== publicKey,
+    );
+    const outdated = slots.filter((slot) => {
+      const { kind, emitter } = store.eventAt(slot);
+      return emitter === name && (hadOtherKey || kind === "observation");
     });
     for (const forgotten of forgetAll([...outdated, ...store.vouchedBy(name)], "removed")) {
       forgets.notify(forgotten);

@@ -121,3 +121,23 @@ test("the uptime in a checkpoint still counts if a full ledger forgets the check
   expect(uptimes.checkpointOf("alice")).toBeUndefined();
   expect(uptimes.uptimeOf("alice", 330)).toBe(1030);
 });
+
+const summary = { untilNs: 300n * second, uptimeS: 70, isUp: true };
+
+test("a summary replaces older changes and checkpoints, and later changes are added to it", () => {
+  const uptimes = after(checkpoint(50n, 5n), change(100n, "ONLINE"), change(320n, "OFFLINE"));
+  uptimes.adoptSummary("alice", summary);
+  expect(uptimes.summaryOf("alice")).toEqual({ untilNs: 320n * second, uptimeS: 90, isUp: false });
+});
+
+test("a later checkpoint replaces a summary", () => {
+  const uptimes = after(checkpoint(400n, 200n));
+  uptimes.adoptSummary("alice", summary);
+  expect(uptimes.uptimeOf("alice", 400)).toBe(200);
+});
+
+test("a summary about a nara that the ledger does not remember is not kept", () => {
+  const uptimes = createUptimes(undefined, () => false);
+  uptimes.adoptSummary("alice", summary);
+  expect(uptimes.names()).toEqual([]);
+});

@@ -5,6 +5,7 @@
  * The ledger keeps only the latest changes of each observer (ledger/retention.ts). When it drops an
  * older one, or has no room for it, the total until that change is kept. Otherwise a flood could erase uptimes.
  * A nara that starts later cannot fetch the dropped changes, so it adopts a summary (docs/decisions/uptime-summaries.md).
+ * The count begins with the latest of the three: the checkpoint, the kept total or the summary.
  */
 
 import { nsOfS, secondsOf } from "../base/nanoseconds.ts";
@@ -37,9 +38,9 @@ export interface Uptimes {
   lastChangeNs(subject: string): bigint | undefined;
   /** All naras about whose uptime something is known. */
   names(): readonly string[];
-  /** Undefined if there is no last change, or no uptime before the present run. */
+  /** Undefined without a last change, and during a first run, which a single change describes. */
   summaryOf(subject: string): UptimeSummary | undefined;
-  /** Counts on from this summary instead of older events. Does nothing if the ledger does not remember the nara. */
+  /** Continues counting from this summary instead of older events. Does nothing if the ledger does not remember the nara. */
   adoptSummary(subject: string, summary: UptimeSummary): void;
   /** The latest checkpoint about a nara. Of two with the same time the first that arrived. */
   checkpointOf(subject: string): SyncEventOf<"checkpoint"> | undefined;

@@ -111,7 +111,7 @@ function guideEntries({
   const neighbourNames = [me, ...neighbours()].map(({ name }) => name);
   // After a restart of the server, visitors that have not come back are no neighbours.
   const namesWithUptime = uptimes.names().filter((name) => uptimes.summaryOf(name) !== undefined);
-  const met = [...new Set([...neighbourNames, ...namesWithUptime])].flatMap((name) => {
+  const pinned = [...new Set([...neighbourNames, ...namesWithUptime])].flatMap((name) => {
     const publicKey = keyring.keyOfMainName(name);
     return publicKey === undefined ? [] : [{ name, id: keyring.idOf(name), publicKey }];
   });
@@ -122,9 +122,14 @@ function guideEntries({
     keyring.ownersOfId(id).map((owner) => ({ ...owner, id })),
   );
   // Ids of neighbours are pinned, so they replace those that were only claimed.
-  const withId = met.filter(({ id }) => id !== "");
-  const byKey = new Map([...met, ...voters, ...withId].map((nara) => [nara.publicKey, nara]));
-  const lives = new Map(met.map(({ name, publicKey }) => [publicKey, lifeOf(name)]));
+  const withId = pinned.filter(({ id }) => id !== "");
+  const byKey = new Map([...pinned, ...voters, ...withId].map((nara) => [nara.publicKey, nara]));
+  const pasts = new Map(
+    pinned.map(({ name, publicKey }) => [
+      publicKey,
+      { life: lifeOf(name), uptime: uptimes.summaryOf(name) },
+    ]),
+  );
   const ownKeys = standing.ownKeys();
   const minutesOf = (publicKey: string) => standing.acquaintanceWithKey(publicKey).onlineMinutes;
   const others = [...byKey.keys()].sort((one, other) => minutesOf(other) - minutesOf(one));
@@ -135,8 +140,7 @@ function guideEntries({
       id,
       publicKey,
       isIdPinned: keyring.keyOfId(id) === publicKey,
-      life: lives.get(publicKey),
-      uptime: lives.has(publicKey) ? uptimes.summaryOf(name) : undefined,
+      ...pasts.get(publicKey),
       // `ownKeys` gets new neighbours only once a minute.
       hasStanding: ownKeys.has(publicKey) || standing.trustsEverybody(),
       ...standing.acquaintanceWithKey(publicKey),

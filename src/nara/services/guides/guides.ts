@@ -8,6 +8,7 @@ import { accept } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { standingAnswer } from "../../mesh/endpoints/standing.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
+import type { UptimeSummary } from "../../projections/uptime.ts";
 import { type Service, service } from "../../runtime/service.ts";
 import type { IdOwner } from "../../trust/claimed-ids.ts";
 
@@ -64,6 +65,19 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
       keyring.pinIntroduced(name, publicKey, guide.name, false);
     };
 
+    /** The summaries in the last answer of each guide, by the key of their subject. */
+    const summariesByGuide = new Map<string, ReadonlyMap<string, UptimeSummary | undefined>>();
+
+    /** Guides adopt no uptimes from each other. Otherwise they would keep each other's mistakes alive. */
+    const adoptMedianUptime = ({ name, publicKey }: IdOwner): void => {
+      if (mesh.guides().some((guide) => guide.name === me.name)) return;
+      const longestFirst = guides()
+        .flatMap((guide) => summariesByGuide.get(guide.name)?.get(publicKey) ?? [])
+        .sort((one, other) => other.uptimeS - one.uptimeS);
+      const median = longestFirst[Math.floor(guides().length / 2)];
+      if (median !== undefined) nara.projections.uptimes.adoptSummary(name, median);
+    };
+
     const ask = async (guide: Guide): Promise<void> => {
       await find(guide);
       const answer = await mesh.client.askGuide(guide.name, "/standing", standingAnswer);
@@ -73,16 +87,15 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
       if (!entries.some(({ publicKey }) => publicKey === guide.publicKey))
         return nara.countDrop("invalid");
       standing.setReports(guide.publicKey, entries);
-      // Guides adopt no uptimes from each other. Otherwise they would keep each other's mistakes alive.
-      const amGuide = mesh.guides().some(({ name }) => name === me.name);
-      for (const { id, isIdPinned, name, publicKey, uptime } of entries) {
+      summariesByGuide.set(guide.name, new Map(entries.map((one) => [one.publicKey, one.uptime])));
+      for (const { id, isIdPinned, name, publicKey } of entries) {
         adoptKeyOfMostGuides({ name, publicKey }, guide);
         keyring.claimId(id, { name, publicKey });
         if (keyring.keyOf(name) !== publicKey) continue;
         // A checkpoint needs the id of its subject, whose next newspaper may take minutes.
         // The key is pinned already, so this adds only the id, and does not prove the name.
         if (isIdPinned) keyring.pin(name, id, publicKey, false);
-        if (uptime && !amGuide) nara.projections.uptimes.adoptSummary(name, uptime);
+        adoptMedianUptime({ name, publicKey });
       }
     };
 

@@ -18,8 +18,8 @@ import { nowS, type PresenceState } from "./state.ts";
 
 export interface OwnRecord {
   /**
-   * Whether a nara without standing passes on an old status change. It could leave out the changes between
-   * two visits, and the absence would count as uptime.
+   * Whether an old status change arrives without a list that a nara with standing has signed. Its sender could
+   * leave out the changes between two visits, and the absence would count as uptime.
    */
   isOldChangeFromStranger(report: SyncEventOf<"observation">, source: IntakeSource): boolean;
   /**

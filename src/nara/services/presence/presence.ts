@@ -162,7 +162,11 @@ export function createPresence(parts: PresenceParts): Presence {
       listening,
       askWhetherLeft: parts.askWhetherLeft,
     });
-    const reports = createReports(state, { askAbout: parts.askAbout, hasJustReturned });
+    const reports = createReports(state, {
+      askAbout: parts.askAbout,
+      hasJustReturned,
+      listensSinceS: listening.sinceS,
+    });
     const keptKeys = createKeptKeys(state, parts.keepsNoteOf);
     const isContinued = parts.earlierLife !== undefined;
     const handlers = createMessageHandlers(state, {

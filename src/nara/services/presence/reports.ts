@@ -49,6 +49,8 @@ export interface ReportsParts {
   askAbout(subject: string, isEnough: () => boolean): Promise<void>;
   /** See `Listening`. */
   hasJustReturned(): boolean;
+  /** See `Listening.sinceS`. */
+  listensSinceS(): number;
 }
 
 /**
@@ -113,7 +115,7 @@ export const isReportedMissing = (
 
 export function createReports(
   state: PresenceState,
-  { askAbout, hasJustReturned }: ReportsParts,
+  { askAbout, hasJustReturned, listensSinceS }: ReportsParts,
 ): Reports {
   const { nara, neighbourhood, own } = state;
   const { clock, keyring, ledger, me, random } = nara;
@@ -268,6 +270,10 @@ export function createReports(
     return secondsOf(greetedNs) > secondsOf(checkpointNs) ? greetedNs : checkpointNs + nsPerS;
   };
 
+  /** Whether a return at this time would turn an absence that this nara has watched into uptime. */
+  const wasSeenAbsentAfter = (name: string, returnedNs: bigint): boolean =>
+    returnedNs + lateNewsNs < (seenAbsentNs.get(name) ?? 0n);
+
   const emitChange = (name: string, presence: OnlineState, atNs: bigint): void => {
     setNewest(reportedNs, name, atNs, maxNeighbours);
     emitObservation(
@@ -302,7 +308,8 @@ export function createReports(
       const next = events[at + 1];
       if (kind !== "chau" || next?.kind !== "hey-there" || leftNs <= doneUntilNs) continue;
       const isLatest = leftNs === lastChauNs && next.tsNs > startedNs - startTogetherNs;
-      if (!isLatest && !isEveryChauReal) continue;
+      const isCredible = isLatest && next.tsNs > leftNs && !wasSeenAbsentAfter(name, next.tsNs);
+      if (!isCredible && !isEveryChauReal) continue;
       const lastChange = lastChangeBefore(state, name, next.tsNs);
       const isReported = lastChange !== undefined && lastChange.tsNs >= leftNs;
       if (!isReported) {
@@ -318,9 +325,11 @@ export function createReports(
     }
   };
 
-  const noteIfAbsent = ({ name, life }: Neighbour): void => {
+  /** A first sight counts like an absence until now, because a new key can backdate its hey_there. */
+  const updateSeenAbsent = ({ name, life }: Neighbour): void => {
     const beforeNs = seenAbsentNs.get(name);
-    const wasAbsent = (beforeNs === undefined || life.online !== "ONLINE") && !mayLearnMore();
+    const isFirstSight = beforeNs === undefined;
+    const wasAbsent = (isFirstSight || life.online !== "ONLINE") && !mayLearnMore();
     setNewest(seenAbsentNs, name, wasAbsent ? clock.nowNs() : (beforeNs ?? 0n), maxNeighbours);
   };
 
@@ -347,10 +356,27 @@ export function createReports(
     if (presence === "ONLINE" && isOld && !isSinceCheckpoint) return;
     const sinceNs =
       returnedNs ?? (changedNs === undefined ? runningSinceNs(name, life) : undefined);
-    const atNs = isSinceCheckpoint ? checkpointNs + nsPerS : (sinceNs ?? latest.tsNs);
-    // A backdated hey_there or a checkpoint must not turn an absence that this nara has watched into uptime.
-    const wasAbsentThen = atNs + lateNewsNs < (seenAbsentNs.get(name) ?? 0n);
-    reportChange(name, presence, wasAbsentThen ? latest.tsNs : atNs);
+    // A hey_there may be dated ahead. The time in `latest` is never later than the arrival.
+    const eventNs = sinceNs !== undefined && sinceNs < latest.tsNs ? sinceNs : latest.tsNs;
+    const atNs = isSinceCheckpoint ? checkpointNs + nsPerS : eventNs;
+    reportChange(name, presence, wasSeenAbsentAfter(name, atNs) ? latest.tsNs : atNs);
+  };
+
+  /**
+   * Ends an uptime that no other report has ended. The nara may have lost its place as a neighbour, or its dates
+   * may contradict each other.
+   */
+  const endUptimeIfGone = (name: string): void => {
+    const isHere = name === me.name || neighbourhood.get(name)?.life.online === "ONLINE";
+    if (isHere || !uptimes.isUp(name)) return;
+    const latest = online.latestPresenceOf(name);
+    if (latest === undefined || secondsOf(latest.tsNs) < listensSinceS()) return;
+    const isOnlySilent = latest.state === "ONLINE";
+    if (isOnlySilent && clock.nowNs() - latest.tsNs < lateNewsNs) return;
+    const goneNs = isOnlySilent ? latest.tsNs + missingAfterNs : latest.tsNs;
+    const changedNs = uptimes.lastChangeNs(name) ?? 0n;
+    const atNs = goneNs > changedNs ? goneNs : changedNs + 1n;
+    reportChange(name, isOnlySilent ? "MISSING" : latest.state, atNs);
   };
 
   const reportStartIfUnknown = ({ name, life }: Neighbour, inNewNetwork: boolean): void => {
@@ -389,13 +415,16 @@ export function createReports(
     check() {
       const inNewNetwork = isNetworkNew();
       const searchesAbsences = ++checks % checksPerSearch === 0 && !mayLearnMore();
-      if (searchesAbsences) reportMissedAbsences(me.name, own.life());
+      if (searchesAbsences) {
+        reportMissedAbsences(me.name, own.life());
+        for (const name of uptimes.names()) endUptimeIfGone(name);
+      }
       // The reports of others would reach this nara only minutes after its checkpoint.
       if (checkpointNsOf(me.name) > startedNs && !uptimes.isUp(me.name))
         reportChange(me.name, "ONLINE", checkpointNsOf(me.name) + nsPerS);
       for (const neighbour of neighbourhood.all()) {
         if (!neighbour.isMet) continue;
-        noteIfAbsent(neighbour);
+        updateSeenAbsent(neighbour);
         // A name that is known only from newspapers may get another owner, who would inherit the reports.
         if (!keyring.isProven(neighbour.name)) continue;
         if (searchesAbsences) reportMissedAbsences(neighbour.name, neighbour.life);
