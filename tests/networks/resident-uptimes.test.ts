@@ -452,3 +452,32 @@ test("a visitor that was forgotten and has begun a new life does not get its old
   await server.clock.pass({ minutes: 8 });
   expect(await server.uptimeMinutesAfterRestart()).toBeCloseTo(8, 0);
 });
+
+test.for(["restart", "sleep"])(
+  "a backdated hey_there right after a %s of the server gives no uptime",
+  async (pause) => {
+    const server = createServer({ residentCount: 2 });
+    const { clock, broker, crypto } = server.network;
+    const mallory = inventedNara("mallory", crypto);
+    const greet = (atNs: bigint) => broker.inject("nara/plaza/hey_there", mallory.heyThere(atNs));
+    let [resident] = await server.start();
+    await clock.pass({ minutes: 6 });
+    greet(clock.nowNs());
+    await clock.pass({ minutes: 2 });
+    const leftNs = clock.nowNs();
+    broker.inject("nara/plaza/chau", mallory.chau(leftNs));
+    await clock.pass({ minutes: 1 });
+    if (pause === "sleep") await server.sleep(10);
+    else {
+      await server.stop();
+      await clock.pass({ hours: 10 });
+      [resident] = await server.start();
+    }
+    await clock.pass({ seconds: 40 });
+    greet(leftNs + 20_000_000_000n);
+    greet(clock.nowNs());
+    await clock.pass({ minutes: 3 });
+    const { uptimes } = resident!.runtime.projections;
+    expect(uptimes.uptimeOf("mallory", secondsOf(clock.nowNs())) / 60).toBeCloseTo(5, 0);
+  },
+);

@@ -141,3 +141,12 @@ test("a summary about a nara that the ledger does not remember is not kept", () 
   uptimes.adoptSummary("alice", summary);
   expect(uptimes.names()).toEqual([]);
 });
+
+test("an old checkpoint that arrives late does not erase dropped changes after a summary", () => {
+  const left = change(320n, "OFFLINE");
+  const uptimes = after(left, change(900n, "ONLINE"));
+  uptimes.adoptSummary("alice", summary);
+  uptimes.remove(left, "compaction");
+  uptimes.add(checkpoint(50n, 5n));
+  expect(uptimes.uptimeOf("alice", 910)).toBe(100);
+});

@@ -65,7 +65,7 @@ interface UptimeHistory {
   readonly checkpoints: SyncEventOf<"checkpoint">[];
   readonly backfills: SyncEventOf<"observation">[];
   totalOfDroppedChanges: TotalOfDroppedChanges | undefined;
-  /** The summary that was adopted last. */
+  /** The summary that was adopted last, with the changes that were dropped since. */
   summary?: UptimeSummary;
   /** Undefined if it must be added up again. */
   cachedTotal: UptimeTotal | undefined;
@@ -137,9 +137,19 @@ export function createUptimes(
     }
   };
 
+  const keepTotalUntil = (history: UptimeHistory, untilNs: bigint): void => {
+    const reports = trustedReports(history);
+    if (!isAfter(startingTotal(reports), untilNs)) return;
+    const changes = reports.changes.filter(({ tsNs }) => tsNs <= untilNs);
+    const total = addUp({ ...reports, changes });
+    history.totalOfDroppedChanges = { ...total, afterNs: untilNs, baseId: baseIdOf(reports) };
+    // An old checkpoint that arrives late makes that total invalid, but not the summary.
+    if (totalOfSummary(reports) !== undefined) history.summary = summaryAt(total, untilNs);
+  };
+
   const removeChange = (history: UptimeHistory, change: SyncEvent, reason?: ForgetReason): void => {
-    if ((reason === "compaction" || reason === "capacity") && isTrusted(change))
-      history.totalOfDroppedChanges = totalUntil(trustedReports(history), change.tsNs);
+    const lacksRoom = reason === "compaction" || reason === "capacity";
+    if (lacksRoom && isTrusted(change)) keepTotalUntil(history, change.tsNs);
     history.changes.remove(change);
   };
 
@@ -198,9 +208,7 @@ export function createUptimes(
     names: () => [...histories.keys()],
     summaryOf(subject) {
       const [total, untilNs] = [totalOf(subject), lastChangeNs(subject)];
-      if (untilNs === undefined || total.pastS === 0) return undefined;
-      const uptimeS = uptimeAt(total, secondsOf(untilNs));
-      return { untilNs, uptimeS, isUp: total.onlineSinceS !== undefined };
+      return untilNs === undefined || total.pastS === 0 ? undefined : summaryAt(total, untilNs);
     },
     adoptSummary(subject, summary) {
       if (!isRemembered(subject)) return;
@@ -294,12 +302,6 @@ function startingTotalOfEvents(reports: UptimeReports): UptimeTotal {
 const addUp = (reports: UptimeReports): UptimeTotal =>
   reports.changes.reduce(withChange, startingTotal(reports));
 
-function totalUntil(reports: UptimeReports, untilNs: bigint): TotalOfDroppedChanges | undefined {
-  if (!isAfter(startingTotal(reports), untilNs)) return reports.totalOfDroppedChanges;
-  const changes = reports.changes.filter(({ tsNs }) => tsNs <= untilNs);
-  return { ...addUp({ ...reports, changes }), afterNs: untilNs, baseId: baseIdOf(reports) };
-}
-
 const isAfter = ({ afterNs }: UptimeTotal, tsNs: bigint): boolean =>
   afterNs === undefined || tsNs > afterNs;
 
@@ -320,6 +322,12 @@ const noUptime: UptimeTotal = { pastS: 0, onlineSinceS: undefined };
 
 const uptimeAt = ({ pastS, onlineSinceS }: UptimeTotal, nowS: number): number =>
   onlineSinceS === undefined ? pastS : pastS + Math.max(0, nowS - onlineSinceS);
+
+const summaryAt = (total: UptimeTotal, untilNs: bigint): UptimeSummary => ({
+  untilNs,
+  uptimeS: uptimeAt(total, secondsOf(untilNs)),
+  isUp: total.onlineSinceS !== undefined,
+});
 
 const isOnlineChange = (change: SyncEvent): boolean =>
   change.kind === "observation" && change.payload.online_state === "ONLINE";

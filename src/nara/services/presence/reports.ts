@@ -270,9 +270,18 @@ export function createReports(
     return secondsOf(greetedNs) > secondsOf(checkpointNs) ? greetedNs : checkpointNs + nsPerS;
   };
 
-  /** Whether a return at this time would turn an absence that this nara has watched into uptime. */
-  const wasSeenAbsentAfter = (name: string, returnedNs: bigint): boolean =>
-    returnedNs + lateNewsNs < (seenAbsentNs.get(name) ?? 0n);
+  /**
+   * Whether a return at this time would turn an absence that this nara has watched into uptime. With guides, a return
+   * from before this nara listened is too early as well: either they have reported it, or their server was down.
+   */
+  const isReturnTooEarly = (name: string, returnedNs: bigint): boolean => {
+    const heardByNs = returnedNs + lateNewsNs;
+    const hasGuides = nara.mesh.guides().length > 0;
+    return (
+      heardByNs < (seenAbsentNs.get(name) ?? 0n) ||
+      (hasGuides && secondsOf(heardByNs) < listensSinceS())
+    );
+  };
 
   const emitChange = (name: string, presence: OnlineState, atNs: bigint): void => {
     setNewest(reportedNs, name, atNs, maxNeighbours);
@@ -308,7 +317,7 @@ export function createReports(
       const next = events[at + 1];
       if (kind !== "chau" || next?.kind !== "hey-there" || leftNs <= doneUntilNs) continue;
       const isLatest = leftNs === lastChauNs && next.tsNs > startedNs - startTogetherNs;
-      const isCredible = isLatest && next.tsNs > leftNs && !wasSeenAbsentAfter(name, next.tsNs);
+      const isCredible = isLatest && next.tsNs > leftNs && !isReturnTooEarly(name, next.tsNs);
       if (!isCredible && !isEveryChauReal) continue;
       const lastChange = lastChangeBefore(state, name, next.tsNs);
       const isReported = lastChange !== undefined && lastChange.tsNs >= leftNs;
@@ -359,7 +368,7 @@ export function createReports(
     // A hey_there may be dated ahead. The time in `latest` is never later than the arrival.
     const eventNs = sinceNs !== undefined && sinceNs < latest.tsNs ? sinceNs : latest.tsNs;
     const atNs = isSinceCheckpoint ? checkpointNs + nsPerS : eventNs;
-    reportChange(name, presence, wasSeenAbsentAfter(name, atNs) ? latest.tsNs : atNs);
+    reportChange(name, presence, isReturnTooEarly(name, atNs) ? latest.tsNs : atNs);
   };
 
   /**
