@@ -17,6 +17,9 @@ const methodDeclaration = /(?<=^ {2})[a-z]+[A-Z]\w*(?=\??\(.*\): .*;$)/gm;
 /** A field of a type, or a key of a schema. Such data may be sent or stored. */
 const dataField =
   /(?<=readonly )\w+(?=\??:)|\w+(?=: (v\.|(bool|text|raw|safeInt|u?int64|float64|list|map|pointer|struct|omitEmpty)\b))/g;
+/** Strings that the script puts before or after a variable, for example "Changed" in `view-feed.ts`. */
+const composedPrefix = /(?<=["'`])[a-z]\w+(?=\$\{|["'`]\+)/g;
+const composedSuffix = /(?<=\}|\+["'`])[A-Z]\w+(?=["'`])/g;
 const quotedWord = /(?<=["'`])\w+(?=["'`])/g;
 
 /** The declared methods whose names occur neither in other code, nor as data, nor as a string in the script. */
@@ -26,7 +29,13 @@ export function internalMethods({ declarations, script, otherCode }: MethodUses)
     ...(script.match(quotedWord) ?? []),
     ...(declarations.match(dataField) ?? []),
   ]);
-  return [...new Set(declarations.match(methodDeclaration))].filter((name) => !kept.has(name));
+  const prefixes = script.match(composedPrefix) ?? [];
+  const suffixes = script.match(composedSuffix) ?? [];
+  const mayBeComposed = (name: string): boolean =>
+    prefixes.some((part) => name.startsWith(part)) || suffixes.some((part) => name.endsWith(part));
+  return [...new Set(declarations.match(methodDeclaration))].filter(
+    (name) => !kept.has(name) && !mayBeComposed(name),
+  );
 }
 
 /** The text of all TypeScript files in a folder of `src` and its subfolders, without tests. */

@@ -28,3 +28,10 @@ test("a name that is also a field of a type or a key of a schema is kept", () =>
   const uses = { declarations: `${declarations}\n${data}`, script: "", otherCode: "" };
   expect(internalMethods(uses)).toEqual([]);
 });
+
+test("a method whose name the script may compose from parts keeps its name", () => {
+  expect(methodsWith(`[\`\${part}Of\`]`, "")).toEqual(["onConflict"]);
+  expect(methodsWith('[part+"Of"]', "")).toEqual(["onConflict"]);
+  expect(methodsWith(`[\`on\${part}\`]`, "")).toEqual(["keyOf"]);
+  expect(methodsWith('["on"+part]', "")).toEqual(["keyOf"]);
+});
