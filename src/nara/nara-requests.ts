@@ -77,7 +77,9 @@ export function createNaraRequests(parts: NaraRequestsParts): NaraRequests {
     neighbours: () => presence.neighbours().map(toMeshNeighbour),
     standing: runtime.standing,
     lifeOf: (name) =>
-      name === runtime.me.name ? presence.own.life() : presence.neighbour(name)?.life,
+      name === runtime.me.name
+        ? presence.own.life()
+        : (presence.neighbour(name)?.life ?? runtime.standing.storedLifeOf(name)),
     onSignOfLife: presence.signOfLife,
     onZine: gossip.countExchange,
     zineContents: gossip.zineContents,

@@ -48,3 +48,16 @@ test.for([0, 1, 2])("one guide (number %i) cannot outvote the two others", async
   await clock.pass({ minutes: 2 });
   expect(uptimes.uptimeOf("alice", secondsOf(clock.nowNs())) / 60).toBeCloseTo(4, 0);
 });
+
+test("a new page learns of a restart that its guides have counted in their first minutes", async () => {
+  const { clock, join } = createNetwork({ crypto, plazaLatencyMs: 20 });
+  const [ana] = guides.map(({ name }, at) => join(name, { meshIp: `100.64.0.${at + 1}`, guides }));
+  const alice = join("alice", { meshIp: "100.64.1.1", guides });
+  await clock.pass({ minutes: 1 });
+  await Promise.all([alice.stop(), clock.pass({ seconds: 30 })]);
+  join("alice", { meshIp: "100.64.1.2", guides });
+  await clock.pass({ minutes: 3 });
+  const judy = join("judy", { meshIp: "100.64.2.1", guides });
+  await clock.pass({ seconds: 70 });
+  expect([ana, judy].map((nara) => nara?.neighbour("alice")?.life.restarts)).toEqual([1, 1]);
+});

@@ -481,3 +481,14 @@ test.for(["restart", "sleep"])(
     expect(uptimes.uptimeOf("mallory", secondsOf(clock.nowNs())) / 60).toBeCloseTo(5, 0);
   },
 );
+
+test("a page that opens right after a restart soon has a start time, and knows that of an earlier visitor", async () => {
+  const server = await serverAfterVisit();
+  await server.stop();
+  const [resident] = await server.start();
+  await server.clock.pass({ seconds: 100 });
+  const page = server.openPage("ivan");
+  await server.clock.pass({ minutes: 2 });
+  expect.soft(resident?.neighbour("ivan")?.life.startTimeS).toBeGreaterThan(0);
+  expect(page.runtime.standing.reportWithLifeOf("heidi")?.life?.startTimeS).toBeGreaterThan(0);
+});

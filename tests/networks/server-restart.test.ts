@@ -254,8 +254,13 @@ test("the checkpoints of residents count a restart that nobody has reported, als
   await home.clock.pass({ minutes: 1 });
   await Promise.all([...before.map((nara) => nara.stop()), home.clock.pass({ minutes: 90 })]);
   const chaus = before.flatMap(({ runtime, name }) => runtime.ledger.targeting("chau", name));
+  // A nara that is not in its own list of guides waits five minutes before it reports start times.
   const after = names.map((name, at) =>
-    home.join(name, { meshIp: `100.64.0.${at + 1}`, guides, checkpointSchedule: "early" }),
+    home.join(name, {
+      meshIp: `100.64.0.${at + 1}`,
+      guides: guides.filter((guide) => guide.name !== name),
+      checkpointSchedule: "early",
+    }),
   );
   await Promise.all([
     ...after.map((nara) => nara.remember(chaus)),

@@ -122,7 +122,7 @@ export interface EndpointParts {
   coordinates(): Coordinate | undefined;
   neighbour(name: string): MeshNeighbour | undefined;
   neighbours(): Iterable<MeshNeighbour>;
-  /** The start time and restarts of a neighbour, or of this nara. */
+  /** The start time and restarts of a neighbour, of an earlier visitor, or of this nara. */
   lifeOf(name: string): LifeFacts | undefined;
   /**
    * A nara has sent something of its own, so it is online.

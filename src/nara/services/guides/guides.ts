@@ -7,6 +7,7 @@ import type { Guide } from "../../base/mesh-transport.ts";
 import { accept } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { standingAnswer } from "../../mesh/endpoints/standing.ts";
+import { isOwnGuide } from "../../mesh/is-own-guide.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import type { UptimeSummary } from "../../projections/uptime.ts";
 import { type Service, service } from "../../runtime/service.ts";
@@ -70,7 +71,7 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
 
     /** Guides adopt no uptimes from each other. Otherwise they would keep each other's mistakes alive. */
     const adoptMedianUptime = ({ name, publicKey }: IdOwner): void => {
-      if (mesh.guides().some((guide) => guide.name === me.name)) return;
+      if (isOwnGuide(nara)) return;
       const longestFirst = guides()
         .flatMap((guide) => summariesByGuide.get(guide.name)?.get(publicKey) ?? [])
         .sort((one, other) => other.uptimeS - one.uptimeS);

@@ -8,6 +8,7 @@
  */
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { isSigned } from "../../events/sync-event.ts";
+import { isOwnGuide } from "../../mesh/is-own-guide.ts";
 import { isAbsent } from "../../neighbours/life-record.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import type { LifeFacts } from "../../projections/opinion.ts";
@@ -58,17 +59,21 @@ function restartsProvedByOwnChau(state: PresenceState, believed: number): number
   );
 }
 
-/** Prefers the stored life, then the ledger, then a guide. A higher number of restarts in the ledger always counts. */
+/**
+ * Prefers the stored life, then the ledger, then a guide. A higher number of restarts in the ledger always counts.
+ * For a page, so does a higher number of its guide, because guides report no restarts in their first two minutes.
+ */
 export function lifeFactsOf(state: Pick<PresenceState, "nara">, name: string): LifeFacts {
-  const { opinions } = state.nara.projections;
-  const { startTimeS, lastRestartS } = opinions.opinionOf(name, nowS(state));
+  const { projections, standing } = state.nara;
+  const { startTimeS, lastRestartS } = projections.opinions.opinionOf(name, nowS(state));
   const restarts = believedRestarts(state, name);
-  const { standing } = state.nara;
+  const fromGuide = standing.reportWithLifeOf(name)?.life;
   // After a restart of their server, guides may know a life that none of them has reported.
-  const fromGuide = startTimeS === 0 ? standing.reportWithLifeOf(name)?.life : undefined;
-  const known = standing.storedLifeOf(name) ?? fromGuide;
+  const known = standing.storedLifeOf(name) ?? (startTimeS === 0 ? fromGuide : undefined);
   if (known !== undefined && known.restarts >= restarts) return known;
-  return { startTimeS: known?.startTimeS || startTimeS, restarts, lastRestartS };
+  const life = { startTimeS: known?.startTimeS || startTimeS, restarts, lastRestartS };
+  const hasGuideCountedMore = fromGuide && fromGuide.restarts > restarts && !isOwnGuide(state.nara);
+  return hasGuideCountedMore ? { ...fromGuide, startTimeS: life.startTimeS } : life;
 }
 
 function believedRestarts({ nara }: Pick<PresenceState, "nara">, name: string): number {

@@ -12,6 +12,7 @@ import { observation } from "../../events/observation.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import { oldestFirst } from "../../events/time-order.ts";
 import type { OnlineState } from "../../identity/looks.ts";
+import { isOwnGuide } from "../../mesh/is-own-guide.ts";
 import type { LifeRecord } from "../../neighbours/life-record.ts";
 import { maxNeighbours, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import { missingAfterNs } from "../../projections/online-status.ts";
@@ -177,15 +178,15 @@ export function createReports(
     );
   };
 
-  const scheduleFirstSeen = (subject: string, seenAtS: number, inNewNetwork = false): void => {
+  const scheduleFirstSeen = (subject: string, seenAtS: number, nobodyKnowsMore = false): void => {
     if (scheduledNewcomers.has(subject)) return;
     if (scheduledNewcomers.size >= maxScheduledNewcomers) {
       setNewest(postponedNewcomers, subject, true, maxNeighbours);
       return;
     }
     scheduledNewcomers.add(subject);
-    const waitMs = inNewNetwork ? 0 : zinesArrivedMs;
-    const crowd = inNewNetwork ? neighbourhood.all().length : 0;
+    const waitMs = nobodyKnowsMore ? 0 : zinesArrivedMs;
+    const crowd = nobodyKnowsMore ? neighbourhood.all().length : 0;
     const crowdMs = Math.min(crowdSpread.maxMs, crowd * crowdSpread.perNaraMs);
     const publicKey = keyring.keyOf(subject);
     nara.after(waitMs + random.fraction() * Math.max(spreadMs, crowdMs), () => {
@@ -388,7 +389,7 @@ export function createReports(
     reportChange(name, isOnlySilent ? "MISSING" : latest.state, atNs);
   };
 
-  const reportStartIfUnknown = ({ name, life }: Neighbour, inNewNetwork: boolean): void => {
+  const reportStartIfUnknown = ({ name, life }: Neighbour, nobodyKnowsMore: boolean): void => {
     if (scheduledNewcomers.size >= maxScheduledNewcomers) return;
     if (postponedNewcomers.has(name) && life.startTimeS > 0 && startTimeOf(name) === 0)
       emitFirstSeen(name, life.startTimeS);
@@ -398,7 +399,7 @@ export function createReports(
     const isKnown = (storedS === undefined ? life.startTimeS : startTimeOf(name)) > 0;
     if (isKnown) return;
     const startS = storedS ?? firstEventS(name);
-    if (startS > 0) scheduleFirstSeen(name, startS, inNewNetwork);
+    if (startS > 0) scheduleFirstSeen(name, startS, nobodyKnowsMore);
   };
 
   /** Only trusted reports count, because others could invent restarts in advance. */
@@ -422,7 +423,7 @@ export function createReports(
   return {
     reportChange,
     check() {
-      const inNewNetwork = isNetworkNew();
+      const nobodyKnowsMore = isOwnGuide(nara) || isNetworkNew();
       const searchesAbsences = ++checks % checksPerSearch === 0 && !mayLearnMore();
       if (searchesAbsences) {
         reportMissedAbsences(me.name, own.life());
@@ -438,7 +439,7 @@ export function createReports(
         if (!keyring.isProven(neighbour.name)) continue;
         if (searchesAbsences) reportMissedAbsences(neighbour.name, neighbour.life);
         reportIfItCameOrLeft(neighbour);
-        reportStartIfUnknown(neighbour, inNewNetwork);
+        reportStartIfUnknown(neighbour, nobodyKnowsMore);
       }
     },
     schedule(report) {
