@@ -257,3 +257,13 @@ test("only observers with standing count", () => {
   const kept = whyOpinion(opinions, "alice", "restarts").filter(({ status }) => status === "kept");
   expect(kept.map(({ reporter }) => reporter)).toEqual(["bob"]);
 });
+
+test("an observer that has long stopped reporting does not keep the number of restarts low", () => {
+  const restart = (observer: string, atS: bigint, restart_num: bigint) =>
+    observedBy(observer, atS, { restart_num, last_restart: atS });
+  const current = [restart("bob", 9000n, 80n), restart("carol", 9001n, 80n)];
+  const { opinions, ofAlice } = after(restart("dave", 2000n, 20n), ...current);
+  expect(ofAlice().restarts).toBe(80);
+  expect(whyOpinion(opinions, "alice", "restarts").at(-1)?.status).toBe("superseded");
+  expect(after(restart("dave", 9002n, 20n), ...current).ofAlice().restarts).toBe(60);
+});

@@ -5,13 +5,14 @@
  * | value | without a checkpoint | with a checkpoint |
  * |---|---|---|
  * | start time | trimmed mean of the reporters (reports.ts) | the checkpoint's |
- * | restarts | trimmed mean of the reporters; the highest number if there is only one reporter | the checkpoint's and the restarts since then, or more if two reporters have counted more |
+ * | restarts | trimmed mean of the reporters that are not outdated; the highest number if there is only one reporter | the checkpoint's and the restarts since then, or more if two reporters have counted more |
  * | last restart | the latest that anybody reported | the same |
  * | uptime | uptime.ts | the same |
  *
  * Checkpoints in the ledger are verified. Several naras agreed on them, so they count more than single
  * reporters (docs/differences.md, Projections).
  */
+import { voterTolerance } from "../events/checkpoint.ts";
 import type { SyncEvent, SyncEventOf } from "../events/sync-event.ts";
 import { plausibleTimeS } from "./plausible.ts";
 import {
@@ -183,6 +184,8 @@ interface FoundRestarts {
   readonly confirmed: number;
   /** Set if the number is the mean of the reporters. */
   readonly mean?: TrimmedMean;
+  /** The reporters that `mean` leaves out. */
+  readonly outdated?: ReadonlySet<Reporter>;
   /** Set if there is a checkpoint: the start times after it. */
   readonly laterStarts?: ReadonlySet<number>;
 }
@@ -192,7 +195,7 @@ export function restartsFrom(
   checkpoint: Checkpoint | undefined,
 ): FoundRestarts {
   const reporters = reports.reporters();
-  const mean = trimmedMeanPositive(reporters.map(({ restarts }) => restarts));
+  const mean = meanRestarts(reporters);
   const confirmed = confirmedRestarts(reporters, mean);
   if (checkpoint !== undefined) {
     // Every later start time is one more restart. If at least two reporters have counted more, their
@@ -204,11 +207,41 @@ export function restartsFrom(
     return { restarts, confirmed, laterStarts };
   }
   if (reporters.filter(({ restarts }) => restarts > 0).length > 1) {
-    return { restarts: mean.mean, confirmed, mean };
+    const outdated = outdatedReporters(reporters, confirmed);
+    const currentMean =
+      outdated.size === 0 ? mean : meanRestarts(reporters.filter((one) => !outdated.has(one)));
+    return { restarts: currentMean.mean, confirmed, mean: currentMean, outdated };
   }
   // The highest number counts if there is only one reporter, because there is nothing to compare.
   const restarts = reporters.reduce((most, { mostRestarts }) => Math.max(most, mostRestarts), 0);
   return { restarts, confirmed };
+}
+
+const meanRestarts = (reporters: readonly Reporter[]): TrimmedMean =>
+  trimmedMeanPositive(reporters.map(({ restarts }) => restarts));
+
+/** Reports about the same restart name times that differ by less than this. */
+const sameRestartWithinS = 600;
+
+/** Reporters whose last number is about an earlier restart, and far below the confirmed one. */
+function outdatedReporters(
+  reporters: readonly Reporter[],
+  confirmed: number,
+): ReadonlySet<Reporter> {
+  const confirmedAtS = reporters
+    .filter(
+      ({ restarts, restartsStatement }) => restarts === confirmed && restartsStatement?.isSigned,
+    )
+    .reduce((latestS, { lastRestartS }) => Math.max(latestS, lastRestartS), 0);
+  const earlierS = confirmedAtS - sameRestartWithinS;
+  return new Set(
+    reporters.filter(
+      ({ restarts, lastRestartS }) =>
+        lastRestartS > 0 &&
+        lastRestartS < earlierS &&
+        confirmed - restarts > voterTolerance.restarts,
+    ),
+  );
 }
 
 /**

@@ -39,12 +39,12 @@ function whyRestarts(
   reports: SubjectReports,
   checkpoint: Checkpoint | undefined,
 ): readonly Reason[] {
-  const { restarts, confirmed, mean, laterStarts } = restartsFrom(reports, checkpoint);
+  const { restarts, confirmed, mean, outdated, laterStarts } = restartsFrom(reports, checkpoint);
   if (checkpoint === undefined) {
     return reasonsFrom(reports, (statement, by) => {
       const value = statement.restarts;
       if (mean === undefined) return { value, status: value === restarts ? "kept" : "superseded" };
-      const isLatest = statement === by.restartsStatement;
+      const isLatest = statement === by.restartsStatement && !outdated?.has(by);
       return { value, status: isLatest ? statusWithin(mean, value) : "superseded" };
     });
   }

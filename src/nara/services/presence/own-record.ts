@@ -8,7 +8,8 @@ import { setNewest } from "../../base/bounded-map.ts";
 import { newForMs } from "../../base/limits.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { type SignedFigures, voterTolerance } from "../../events/checkpoint.ts";
-import { isSigned, type SyncEventOf } from "../../events/sync-event.ts";
+import { isSigned, type SyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
+import { oldestFirst } from "../../events/time-order.ts";
 import { maxNeighbours } from "../../neighbours/neighbourhood.ts";
 import type { LifeFacts } from "../../projections/opinion.ts";
 import { uptimePeriods } from "../../projections/uptime-periods.ts";
@@ -43,6 +44,8 @@ export interface OwnRecord {
 /** Values that hearsay cannot change, unlike those of the record. Otherwise many small lies could move a start time. */
 interface Baseline {
   startTimeS: number;
+  /** The restarts in the record at the first check, and the time until which they are counted, Unix seconds. */
+  readonly firstCount: { readonly restarts: number; readonly untilS: number };
   /** The start of the latest gap in listening, and the record at the first check after it. */
   gap?: { readonly sinceNs: bigint; readonly life: LifeFacts };
 }
@@ -58,6 +61,7 @@ interface LifeClaim {
   readonly restartTolerance: number;
   /** The number includes no restart after this time, Unix seconds. */
   readonly countsRestartsUntilS: number;
+  readonly isSignedReport?: boolean;
 }
 
 /** After this time, a nara has fetched the earlier reports about a new neighbour. */
@@ -68,6 +72,9 @@ const historyFetchedAfterMs = 120_000;
  */
 const reliableShareOfOwnCount = 0.8;
 const uptimeToleranceS = Number(voterTolerance.startTimeS + voterTolerance.totalUptimeS);
+
+/** Two chaus within this time end the same run. Go naras say it twice. */
+const repeatedChauNs = 15_000_000_000n;
 
 /** Others take the first hey_there of a nara for its start. It can come this much later. */
 const maxStartDelayS = 120;
@@ -127,8 +134,12 @@ export function createOwnRecord(
     return isSameLife && knownAtReportMs >= historyFetchedAfterMs ? life : undefined;
   };
 
-  const baselineOf = (subject: string, { startTimeS }: LifeFacts): Baseline => {
-    const baseline = baselines.get(subject) ?? { startTimeS };
+  const baselineOf = (
+    subject: string,
+    { startTimeS, restarts, lastRestartS }: LifeFacts,
+  ): Baseline => {
+    const untilS = lastRestartS || (restarts === 0 ? startTimeS : nowS(state));
+    const baseline = baselines.get(subject) ?? { startTimeS, firstCount: { restarts, untilS } };
     // Only guides can move the start time further than the tolerance.
     if (!isNearStart(baseline.startTimeS, startTimeS)) baseline.startTimeS = startTimeS;
     setNewest(baselines, subject, baseline, maxNeighbours);
@@ -158,12 +169,31 @@ export function createOwnRecord(
     return Math.max(life.restarts, restarts + Math.min(countNew("chau"), countNew("hey-there")));
   };
 
+  /**
+   * The first count, and one more for each return after a chau since then. This nara may have lost the
+   * hey_there without notice. Then the next chau shows the return.
+   */
+  const restartsShownBySubject = (subject: string, { firstCount }: Baseline): number => {
+    const events = oldestFirst<SyncEvent>([
+      ...ledger.targeting("chau", subject),
+      ...ledger.targeting("hey-there", subject),
+    ]).filter(({ tsNs }) => secondsOf(tsNs) > firstCount.untilS);
+    const returns = events.filter(({ kind, tsNs }, at) => {
+      const before = events[at - 1];
+      return before?.kind === "chau" && (kind !== "chau" || tsNs - before.tsNs > repeatedChauNs);
+    });
+    return firstCount.restarts + returns.length;
+  };
+
   const contradicts = (claim: LifeClaim, life: LifeFacts): boolean => {
     const { subject, startTimeS, restarts, countedAtS, restartTolerance } = claim;
     const baseline = baselineOf(subject, life);
+    const hasTooManyRestarts =
+      restarts - restartTolerance > possibleRestarts(claim, life, baseline) &&
+      !(claim.isSignedReport && restarts <= restartsShownBySubject(subject, baseline));
     return (
       (startTimeS > 0 && !isNearStart(startTimeS, baseline.startTimeS)) ||
-      restarts - restartTolerance > possibleRestarts(claim, life, baseline) ||
+      hasTooManyRestarts ||
       (restarts < life.restarts && countedAtS > life.lastRestartS)
     );
   };
@@ -263,6 +293,7 @@ export function createOwnRecord(
         restarts: Number(restart_num),
         countedAtS: type === "restart" ? reportedAtS : 0,
         restartTolerance: 0,
+        isSignedReport: signer !== undefined,
         countsRestartsUntilS: Number(last_restart + voterTolerance.startTimeS),
       };
       return (

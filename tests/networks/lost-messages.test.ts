@@ -1,0 +1,43 @@
+/** One nara does not receive a message that all others receive. It does not know that it has missed it. */
+import { expect, test } from "vitest";
+import type { Plaza } from "../../src/nara/base/ports.ts";
+import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { inventedNara } from "../support/invented-nara.ts";
+import { createNetwork } from "../support/network.ts";
+
+async function startNaras() {
+  const crypto = createSimulatedCrypto();
+  const { clock, broker, join } = createNetwork({ crypto, plazaLatencyMs: 20 });
+  const lostTopics = new Set<string>();
+  const plaza: Plaza = {
+    ...broker.plaza,
+    connect: (attempt) =>
+      broker.plaza.connect({
+        ...attempt,
+        onFrame(frame) {
+          if (!lostTopics.delete(frame.topic)) attempt.onFrame(frame);
+        },
+      }),
+  };
+  const ana = join("ana", { meshIp: "100.64.0.1", plaza });
+  for (const [at, name] of ["bob", "cleo", "dan"].entries())
+    join(name, { meshIp: `100.64.1.${at + 1}` });
+  await clock.pass({ minutes: 12 });
+  const alice = inventedNara("alice", crypto);
+  const visit = async (minutesAway: number): Promise<void> => {
+    broker.inject("nara/plaza/hey_there", alice.heyThere(clock.nowNs()));
+    await clock.pass({ seconds: 20 });
+    broker.inject("nara/plaza/chau", alice.chau(clock.nowNs()));
+    await clock.pass({ minutes: minutesAway });
+  };
+  return { ana, visit, loseNext: (topic: string) => lostTopics.add(`nara/plaza/${topic}`) };
+}
+
+test("a nara without guides that has missed a hey_there catches up with the restarts that others count", async () => {
+  const { ana, visit, loseNext } = await startNaras();
+  for (let restarts = 0; restarts <= 8; restarts++) {
+    if (restarts === 3 || restarts === 5) loseNext("hey_there");
+    await visit(8);
+  }
+  expect(ana.neighbour("alice")?.life.restarts).toBe(8);
+});
