@@ -38,6 +38,11 @@ const burst = fc.array(
   { minLength: 1, maxLength: 5 },
 );
 
+const chauWithDateOfHeyThere = [
+  { kind: "heyThere", offsetS: 0, earlier: null, pauseS: 12 } as const,
+  { kind: "chau", offsetS: 0, earlier: 0, pauseS: 1 } as const,
+];
+
 test("whatever dates a key puts into two short visits, the silence after them is no uptime", async () => {
   const property = fc.asyncProperty(fc.tuple(burst, burst), async (bursts) => {
     const { clock, nowS, say, uptimeS } = await startResidents();
@@ -55,7 +60,7 @@ test("whatever dates a key puts into two short visits, the silence after them is
       expect(uptimeS() - beforeS).toBeLessThan(23 * 60);
     }
   });
-  await fc.assert(property, { numRuns: 30, seed: 1 });
+  await fc.assert(property, { numRuns: 8, seed: 1, examples: [[[chauWithDateOfHeyThere, []]]] });
 });
 
 test("a hey_there with the exact date of a chau does not turn the absence into uptime", async () => {

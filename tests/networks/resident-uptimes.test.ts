@@ -443,15 +443,18 @@ test("keys that come and go do not push the uptime of a visitor out of the file"
   expect(await uptimeMinutesAfterRestart()).toBeCloseTo(12, 0);
 });
 
-test("a visitor that was forgotten and has begun a new life does not get its old uptime back", async () => {
-  const server = await serverAfterVisit();
-  await server.sleep(25);
-  await server.clock.pass({ minutes: 15 });
-  await server.write();
-  server.openPage("heidi");
-  await server.clock.pass({ minutes: 8 });
-  expect(await server.uptimeMinutesAfterRestart()).toBeCloseTo(8, 0);
-});
+test.for([2, 8])(
+  "a forgotten visitor that has been back for %i minutes does not get its old uptime back",
+  async (minutes) => {
+    const server = await serverAfterVisit();
+    await server.sleep(25);
+    await server.clock.pass({ minutes: 15 });
+    await server.write();
+    server.openPage("heidi");
+    await server.clock.pass({ minutes });
+    expect(await server.uptimeMinutesAfterRestart()).toBeCloseTo(minutes, 0);
+  },
+);
 
 test.for(["restart", "sleep"])(
   "a backdated hey_there right after a %s of the server gives no uptime",

@@ -248,26 +248,29 @@ test("an outage is no uptime if the residents learn only later that they were on
   expect(["alice", "bob", "erin"].map(minutesOf)).toEqual([13, 13, 13]);
 });
 
-test("the checkpoints of residents count a restart that nobody has reported, also in a second round", async () => {
-  const home = createHome();
-  const before = startAll(home);
-  await home.clock.pass({ minutes: 1 });
-  await Promise.all([...before.map((nara) => nara.stop()), home.clock.pass({ minutes: 90 })]);
-  const chaus = before.flatMap(({ runtime, name }) => runtime.ledger.targeting("chau", name));
-  // A nara that is not in its own list of guides waits five minutes before it reports start times.
-  const after = names.map((name, at) =>
-    home.join(name, {
-      meshIp: `100.64.0.${at + 1}`,
-      guides: guides.filter((guide) => guide.name !== name),
-      checkpointSchedule: "early",
-    }),
-  );
-  await Promise.all([
-    ...after.map((nara) => nara.remember(chaus)),
-    home.clock.pass({ minutes: 10 }),
-  ]);
-  // The reports of their start times have not reached all of them, so some need a second round.
-  expect(home.published("nara/checkpoint/propose").length).toBeGreaterThan(names.length);
-  const restarted = { checkpoint: { observation: { restarts: 1 } } };
-  expect(home.published("nara/checkpoint/final")).toMatchObject(names.map(() => restarted));
-});
+test.for([false, true])(
+  "the checkpoints of residents count a restart that nobody has reported (second round: %s)",
+  async (needsSecondRound) => {
+    const home = createHome();
+    const before = startAll(home);
+    await home.clock.pass({ minutes: 1 });
+    await Promise.all([...before.map((nara) => nara.stop()), home.clock.pass({ minutes: 90 })]);
+    const chaus = before.flatMap(({ runtime, name }) => runtime.ledger.targeting("chau", name));
+    // A nara that is not in its own list of guides waits five minutes before it reports start times.
+    // These reports then do not reach everybody before the first round.
+    const after = names.map((name, at) =>
+      home.join(name, {
+        meshIp: `100.64.0.${at + 1}`,
+        guides: guides.filter((guide) => !needsSecondRound || guide.name !== name),
+        checkpointSchedule: "early",
+      }),
+    );
+    await Promise.all([
+      ...after.map((nara) => nara.remember(chaus)),
+      home.clock.pass({ minutes: 10 }),
+    ]);
+    expect(home.published("nara/checkpoint/propose").length > names.length).toBe(needsSecondRound);
+    const restarted = { checkpoint: { observation: { restarts: 1 } } };
+    expect(home.published("nara/checkpoint/final")).toMatchObject(names.map(() => restarted));
+  },
+);

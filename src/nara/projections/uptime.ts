@@ -38,7 +38,7 @@ export interface Uptimes {
   lastChangeNs(subject: string): bigint | undefined;
   /** All naras about whose uptime something is known. */
   names(): readonly string[];
-  /** Undefined without a last change, and during a first run, which a single change describes. */
+  /** Undefined if no change is known, or if the nara is still in its first run. */
   summaryOf(subject: string): UptimeSummary | undefined;
   /** Continues counting from this summary instead of older events. Does nothing if the ledger does not remember the nara. */
   adoptSummary(subject: string, summary: UptimeSummary): void;

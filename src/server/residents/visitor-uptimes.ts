@@ -11,11 +11,14 @@ import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import { newestFirst } from "../../nara/events/time-order.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { maxObservationsPerPair } from "../../nara/ledger/retention.ts";
+import type { Nara } from "../../nara/nara.ts";
 import { missingAfterNs } from "../../nara/projections/online-status.ts";
 import type { UptimeSummary } from "../../nara/projections/uptime.ts";
 import { createLineFile } from "./line-file.ts";
 import { createReportSigner, type RememberingResident, type WithRuntime } from "./report-signer.ts";
 import { maxVisitors } from "./visitors.ts";
+
+type Witness = RememberingResident & Pick<Nara, "neighbour">;
 
 export interface VisitorUptimes {
   /** Tells a resident about the earlier visits. To be called before it joins. Never rejects. */
@@ -24,7 +27,7 @@ export interface VisitorUptimes {
    * Reports visitors that have not come back after the restart. Then writes the visits that these residents
    * know, and the earlier ones. Never rejects.
    */
-  write(residents: readonly RememberingResident[]): Promise<void>;
+  write(residents: readonly Witness[]): Promise<void>;
 }
 
 export interface VisitorUptimesParts {
@@ -76,11 +79,11 @@ export function createVisitorUptimes(parts: VisitorUptimesParts): VisitorUptimes
   const entries = lineFile.read((line) => readChange(line) ?? readSummary(line));
   const changesInFile = entries.filter((entry) => "state" in entry);
   const storedSummaries = entries.filter((entry) => "uptimeS" in entry);
-  const stored = changesInFile.flatMap(withDowntime);
+  const changesAtStart = changesInFile.flatMap(withDowntime);
   const stayedUntilNs = new Map(
     changesInFile.filter(({ state }) => state === "STAYED").map(({ name, tsNs }) => [name, tsNs]),
   );
-  let changes: readonly Change[] = stored;
+  let changes: readonly Change[] = changesAtStart;
   let summaries: readonly NamedSummary[] = storedSummaries;
 
   const visitorsOf = ({ runtime }: WithRuntime): readonly string[] =>
@@ -96,7 +99,7 @@ export function createVisitorUptimes(parts: VisitorUptimesParts): VisitorUptimes
     });
 
   /**
-   * Residents report only neighbours that they have heard in this run. So the server reports the others, or their
+   * Residents report only naras that they have heard in this run (`endUptimeIfGone`). So the server reports the others, or their
    * uptime would never end.
    */
   const reportsOfLostVisitors = (resident: WithRuntime): readonly SyncEvent[] => {
@@ -116,14 +119,18 @@ export function createVisitorUptimes(parts: VisitorUptimesParts): VisitorUptimes
   };
 
   /** A visitor that the residents have forgotten begins a new life when it returns. */
-  const isInPresentLife = ({ runtime }: WithRuntime, name: string, atNs: bigint): boolean => {
-    const { startTimeS } = runtime.projections.opinions.opinionOf(name, secondsOf(clock.nowNs()));
+  const isInPresentLife = (
+    { runtime, neighbour }: Witness,
+    name: string,
+    atNs: bigint,
+  ): boolean => {
+    const startTimeS = neighbour(name)?.life.startTimeS ?? 0;
     const isKnown = runtime.keyring.keyOf(name) !== undefined;
     return isKnown && startTimeS - secondsOf(atNs) <= voterTolerance.startTimeS;
   };
 
   /** One summary for each visitor, also if its changes have no room in the file. */
-  const summariesKnownTo = (witness: WithRuntime, kept: readonly Change[]): NamedSummary[] => {
+  const summariesKnownTo = (witness: Witness, kept: readonly Change[]): NamedSummary[] => {
     const { uptimes } = witness.runtime.projections;
     const nowNs = clock.nowNs();
     const namesWithChanges = new Set(kept.map(({ name }) => name));
@@ -132,7 +139,7 @@ export function createVisitorUptimes(parts: VisitorUptimesParts): VisitorUptimes
     );
     const byName = new Map(earlier.map((summary) => [summary.name, summary]));
     for (const name of visitorsOf(witness)) {
-      // Without its line `STAYED`, the downtime of the server would count as uptime.
+      // If the file has no room for its changes, its uptime ends now. Otherwise the downtime would count.
       const endsNow = uptimes.isUp(name) && !namesWithChanges.has(name);
       const summary = endsNow
         ? { untilNs: nowNs, uptimeS: uptimes.uptimeOf(name, secondsOf(nowNs)), isUp: false }
@@ -146,7 +153,7 @@ export function createVisitorUptimes(parts: VisitorUptimesParts): VisitorUptimes
 
   return {
     async introduceTo({ remember, runtime }) {
-      const known = stored.filter(({ name }) => runtime.keyring.keyOf(name) !== undefined);
+      const known = changesAtStart.filter(({ name }) => runtime.keyring.keyOf(name) !== undefined);
       await remember(known.flatMap(({ name, state, tsNs }) => statusChange(name, state, tsNs)));
       for (const { name, ...summary } of storedSummaries)
         runtime.projections.uptimes.adoptSummary(name, summary);

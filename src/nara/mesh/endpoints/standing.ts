@@ -124,7 +124,7 @@ function guideEntries({
   // Ids of neighbours are pinned, so they replace those that were only claimed.
   const withId = pinned.filter(({ id }) => id !== "");
   const byKey = new Map([...pinned, ...voters, ...withId].map((nara) => [nara.publicKey, nara]));
-  const pasts = new Map(
+  const lifeAndUptimeByKey = new Map(
     pinned.map(({ name, publicKey }) => [
       publicKey,
       { life: lifeOf(name), uptime: uptimes.summaryOf(name) },
@@ -140,7 +140,7 @@ function guideEntries({
       id,
       publicKey,
       isIdPinned: keyring.keyOfId(id) === publicKey,
-      ...pasts.get(publicKey),
+      ...lifeAndUptimeByKey.get(publicKey),
       // `ownKeys` gets new neighbours only once a minute.
       hasStanding: ownKeys.has(publicKey) || standing.trustsEverybody(),
       ...standing.acquaintanceWithKey(publicKey),

@@ -75,6 +75,7 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
       const longestFirst = guides()
         .flatMap((guide) => summariesByGuide.get(guide.name)?.get(publicKey) ?? [])
         .sort((one, other) => other.uptimeS - one.uptimeS);
+      // A guide without a summary counts as the shortest. So more than half of the guides must have one.
       const median = longestFirst[Math.floor(guides().length / 2)];
       if (median !== undefined) nara.projections.uptimes.adoptSummary(name, median);
     };

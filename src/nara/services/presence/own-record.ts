@@ -43,7 +43,7 @@ export interface OwnRecord {
 
 /** Values that hearsay cannot change, unlike those of the record. Otherwise many small lies could move a start time. */
 interface Baseline {
-  startTimeS: number;
+  readonly startTimeS: number;
   /** The restarts in the record at the first check, and the time until which they are counted, Unix seconds. */
   readonly firstCount: { readonly restarts: number; readonly untilS: number };
   /** The start of the latest gap in listening, and the record at the first check after it. */
@@ -139,9 +139,10 @@ export function createOwnRecord(
     { startTimeS, restarts, lastRestartS }: LifeFacts,
   ): Baseline => {
     const untilS = lastRestartS || (restarts === 0 ? startTimeS : nowS(state));
-    const baseline = baselines.get(subject) ?? { startTimeS, firstCount: { restarts, untilS } };
-    // Only guides can move the start time further than the tolerance.
-    if (!isNearStart(baseline.startTimeS, startTimeS)) baseline.startTimeS = startTimeS;
+    const known = baselines.get(subject);
+    // The start time moves further than the tolerance only if guides correct it, or if a new life begins.
+    const isSameLife = known !== undefined && isNearStart(known.startTimeS, startTimeS);
+    const baseline = isSameLife ? known : { startTimeS, firstCount: { restarts, untilS } };
     setNewest(baselines, subject, baseline, maxNeighbours);
     return baseline;
   };

@@ -68,7 +68,7 @@ const maxTransitMs = 5_000;
 const restartNoticedWithinS = 60;
 /** The reports of many naras are spread over this time. */
 const spreadMs = 30_000;
-/** In a new network, everybody reports about everybody without waiting. A crowd needs more time for that. */
+/** Guides, and the naras of a new network, report about everybody without waiting. A crowd needs more time for that. */
 const crowdSpread = { perNaraMs: 3_000, maxMs: 180_000 };
 /** New naras of the last five minutes that are reported. */
 const maxScheduledNewcomers = 500;
