@@ -2,6 +2,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { nsOfS, secondsOf } from "../../src/nara/base/nanoseconds.ts";
+import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
+import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork } from "../support/network.ts";
@@ -24,7 +27,7 @@ async function startResidents() {
       inventedNara(name, crypto)[kind](nsOfS(BigInt(atS))),
     );
   const uptimeS = (name = "mallory") => ana!.runtime.projections.uptimes.uptimeOf(name, nowS());
-  return { clock, join, ana: ana!, nowS, say, uptimeS };
+  return { clock, broker, join, ana: ana!, nowS, say, uptimeS };
 }
 
 const burst = fc.array(
@@ -125,4 +128,34 @@ test("the uptime of a visitor ends with its chau, also if a flood has taken its 
   say("chau", leftS, "alice");
   await clock.pass({ minutes: 5 });
   expect(uptimeS("alice")).toBe(leftS - cameS);
+});
+
+test("a hey_there from the future in an answer about a missed restart is ignored", async () => {
+  const { clock, broker, join, ana, nowS, say } = await startResidents();
+  // This nara answers for mallory. It must not react to the chau.
+  const { runtime } = join("mallory", {
+    seed: "mallory",
+    meshIp: "100.64.1.1",
+    guides,
+    plaza: {
+      ...broker.plaza,
+      connect: (attempt) =>
+        broker.plaza.connect({
+          ...attempt,
+          onFrame: (frame) => (frame.topic.endsWith("chau") ? undefined : attempt.onFrame(frame)),
+        }),
+    },
+  });
+  await clock.pass({ minutes: 12 });
+  say("chau");
+  await clock.pass({ ms: 1100 });
+  say("signOfLife");
+  await clock.pass({ ms: 59_990 });
+  const future = inventedNara("mallory", crypto).heyThere(2n * clock.nowNs());
+  const decoded = decodeSyncEvent(fromUtf8(future));
+  if (!decoded.ok) throw new Error("the hey_there is invalid");
+  runtime.ledger.removeNaras(["mallory"]);
+  addEvent(runtime.ledger, decoded.value);
+  await clock.pass({ minutes: 2 });
+  expect(ana.neighbour("mallory")?.life.lastRestartS).toBeLessThan(nowS());
 });

@@ -330,3 +330,36 @@ test("an old hey_there of a stranger does not delay the first figures of a new n
   await clock.pass({ seconds: 130 });
   expect(ana.neighbour("bob")?.life.startTimeS).toBeGreaterThan(0);
 });
+
+/** A visitor proposes a checkpoint after eight minutes, and stays. Nobody publishes the result yet. */
+async function withholdCheckpoint(minutes: number) {
+  const scene = await startResidents();
+  const { network, clock, ana } = scene;
+  const visitor = freeKey(network, "visitor");
+  visitor.greet();
+  visitor.claimId();
+  await stay(network, [visitor], 8);
+  const proposed = visitor.propose(figuresOf(ana.runtime, "visitor", clock.nowNs() / nsPerS));
+  await stay(network, [visitor], minutes);
+  const signers = [proposed, ...votesOn(network)];
+  const publish = () => publishCheckpoint(network, proposed, signers, proposed.as_of_time * nsPerS);
+  return { ...scene, visitor, publish };
+}
+
+test("a withheld checkpoint right after the chau of its subject erases no uptime", async () => {
+  const { network, clock, ana, visitor, publish } = await withholdCheckpoint(6);
+  visitor.leave();
+  await clock.pass({ ms: 300 });
+  publish();
+  await clock.pass({ minutes: 1 });
+  expect(uptimeMinutesOf(ana, "visitor", network)).toBeCloseTo(14, 0);
+});
+
+test("a page that has opened after the vote refuses a withheld checkpoint", async () => {
+  const { network, clock, openPage, visitor, publish } = await withholdCheckpoint(12);
+  const page = openPage("judy");
+  await stay(network, [visitor], 2);
+  publish();
+  await clock.pass({ seconds: 1 });
+  expect(uptimeMinutesOf(page, "visitor", network)).toBeCloseTo(22, 0);
+});

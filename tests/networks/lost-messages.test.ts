@@ -20,8 +20,9 @@ async function startNaras() {
       }),
   };
   const ana = join("ana", { meshIp: "100.64.0.1", plaza });
-  for (const [at, name] of ["bob", "cleo", "dan"].entries())
-    join(name, { meshIp: `100.64.1.${at + 1}` });
+  const [bob] = ["bob", "cleo", "dan"].map((name, at) =>
+    join(name, { meshIp: `100.64.1.${at + 1}` }),
+  );
   await clock.pass({ minutes: 12 });
   const alice = inventedNara("alice", crypto);
   const visit = async (minutesAway: number): Promise<void> => {
@@ -30,7 +31,13 @@ async function startNaras() {
     broker.inject("nara/plaza/chau", alice.chau(clock.nowNs()));
     await clock.pass({ minutes: minutesAway });
   };
-  return { ana, visit, loseNext: (topic: string) => lostTopics.add(`nara/plaza/${topic}`) };
+  return {
+    clock,
+    ana,
+    bob: bob!,
+    visit,
+    loseNext: (topic: string) => lostTopics.add(`nara/plaza/${topic}`),
+  };
 }
 
 test("a nara without guides that has missed a hey_there catches up with the restarts that others count", async () => {
@@ -40,4 +47,15 @@ test("a nara without guides that has missed a hey_there catches up with the rest
     await visit(8);
   }
   expect(ana.neighbour("alice")?.life.restarts).toBe(8);
+});
+
+test("a nara that has missed a chau fetches it when it gets a report of the departure", async () => {
+  const { clock, ana, bob, visit, loseNext } = await startNaras();
+  loseNext("chau");
+  await visit(0.2);
+  expect(ana.neighbour("alice")?.life.online).toBe("ONLINE");
+  const reports = bob.runtime.ledger.targeting("observation", "alice");
+  void ana.runtime.intake.take(reports, { path: "zine", from: "bob" });
+  await clock.pass({ seconds: 1 });
+  expect(ana.neighbour("alice")?.life.online).toBe("OFFLINE");
 });

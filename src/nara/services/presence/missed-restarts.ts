@@ -2,6 +2,7 @@
  * Counts the restarts of neighbours that have left or crashed while this nara missed messages, and have sent
  * a hey_there since. Nobody else may have noticed: if a server restarts with its plaza, all others lose it.
  */
+import { maxFutureNs } from "../../base/limits.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import { oldestFirst } from "../../events/time-order.ts";
@@ -98,5 +99,7 @@ async function restartSince(
   if (!answer.ok) return undefined;
   const said = answer.value.events.filter(({ emitter, tsNs }) => emitter === name && tsNs > leftNs);
   const [first] = oldestFirst(said);
-  return first?.kind === "hey-there" ? first : undefined;
+  return first?.kind === "hey-there" && first.tsNs <= nara.clock.nowNs() + maxFutureNs
+    ? first
+    : undefined;
 }

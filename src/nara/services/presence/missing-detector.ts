@@ -7,6 +7,8 @@
  */
 
 import { secondsOf } from "../../base/nanoseconds.ts";
+import { createRateLimit } from "../../base/rate-limit.ts";
+import type { SyncEventOf } from "../../events/sync-event.ts";
 import { maxSilenceUncallableS, missingAfterS } from "../../neighbours/evidence.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import { canCall } from "../../neighbours/reachable.ts";
@@ -19,6 +21,11 @@ import type { Verification } from "./verification.ts";
 export interface MissingDetector {
   /** Checks which neighbours have fallen silent. To be called once a second. */
   check(): void;
+  /**
+   * If a nara with standing reports that an online neighbour has left, asks others for the chau. The plaza may have
+   * lost it, and a report alone is no proof.
+   */
+  fetchLostChau(report: SyncEventOf<"observation">): Promise<void>;
 }
 
 export interface MissingDetectorParts {
@@ -43,6 +50,8 @@ const maxSilenceForCallS = 3600;
 const buzzOfMissing = 10;
 /** Longest wait before a status change is reported (presence-and-life §5). */
 const maxReportDelayMs = 10_000;
+/** Chaus are rarely lost, and false reports must not cause much traffic. */
+const lostChausPerMinute = 3;
 
 export function createMissingDetector(
   state: PresenceState,
@@ -56,6 +65,7 @@ export function createMissingDetector(
   let missingNames: string[] = [];
   /** The neighbours that are being called, or about which others are being asked. */
   const calledNames = new Set<string>();
+  const isWithinRate = createRateLimit(clock, 1);
 
   /**
    * Whether the ledger contains recent evidence. A neighbour that comes back this way did not
@@ -147,6 +157,16 @@ export function createMissingDetector(
   };
 
   return {
+    async fetchLostChau({ emitter, tsNs, payload: { subject, online_state } }) {
+      if (online_state !== "OFFLINE" || !nara.standing.has(emitter)) return;
+      const life = neighbourhood.get(subject)?.life;
+      const isNews = life?.online === "ONLINE" && secondsOf(tsNs) >= life.lastSeenS;
+      if (!isNews || calledNames.has(subject) || !isWithinRate("chau", lostChausPerMinute)) return;
+      calledNames.add(subject);
+      await askWhetherLeft(subject, listening.sinceS());
+      calledNames.delete(subject);
+      adoptLateChaus(state, listening.sinceS());
+    },
     check() {
       if (!listening.mayCallSilent()) return;
       const nowNs = clock.nowNs();

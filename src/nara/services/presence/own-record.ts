@@ -6,7 +6,7 @@
  */
 import { setNewest } from "../../base/bounded-map.ts";
 import { newForMs } from "../../base/limits.ts";
-import { msOf, secondsOf } from "../../base/nanoseconds.ts";
+import { msOf, nsOfS, secondsOf } from "../../base/nanoseconds.ts";
 import { type SignedFigures, voterTolerance } from "../../events/checkpoint.ts";
 import { isSigned, type SyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
 import { oldestFirst } from "../../events/time-order.ts";
@@ -15,7 +15,7 @@ import type { LifeFacts } from "../../projections/opinion.ts";
 import { uptimePeriods } from "../../projections/uptime-periods.ts";
 import type { IntakeSource } from "../../trust/judgement.ts";
 import type { Listening } from "./listening.ts";
-import { nowS, type PresenceState } from "./state.ts";
+import { latestEventNs, nowS, type PresenceState } from "./state.ts";
 
 export interface OwnRecord {
   /**
@@ -35,7 +35,7 @@ export interface OwnRecord {
    * False if a guide sent the checkpoint. Otherwise true in these cases:
    * - Its start time is before 2001.
    * - Neither the subject nor this nara has signed it, and this nara has guides or a record.
-   * - It has been withheld, and this nara has guides.
+   * - This nara has guides, and the checkpoint has been withheld, or is old and comes from a stranger.
    * - It contradicts the record.
    */
   refusesCheckpoint(checkpoint: SignedFigures, source?: IntakeSource): boolean;
@@ -235,12 +235,20 @@ export function createOwnRecord(
   };
 
   /**
-   * Whether this nara was listening at the time of a checkpoint, and has heard of a much later change since.
+   * Whether this nara was listening at the time of a checkpoint, and has heard of a much later change or chau since.
    * Nobody would report that the subject was online after the checkpoint, so this uptime would be lost.
    */
   const wasWithheld = ({ subject, as_of_time }: SignedFigures): boolean =>
     as_of_time > listening.sinceS() &&
-    secondsOf(nara.projections.uptimes.lastChangeNs(subject) ?? 0n) - uptimeToleranceS > as_of_time;
+    [
+      nara.projections.uptimes.lastChangeNs(subject) ?? 0n,
+      latestEventNs(state, "chau", subject),
+    ].some((changedNs) => secondsOf(changedNs) - uptimeToleranceS > as_of_time);
+
+  /** Whether something old arrives without a list that a nara with standing has signed. */
+  const isOldAndFromStranger = (tsNs: bigint, source: IntakeSource): boolean =>
+    msOf(clock.nowNs() - tsNs) > newForMs &&
+    !("from" in source ? standing.has(source.from) : standing.trustsEverybody());
 
   /** Whether a checkpoint has fewer restarts than the one before it, beyond the tolerance of voters. */
   const erasesRestarts = ({ subject, as_of_time, observation }: SignedFigures): boolean => {
@@ -272,9 +280,7 @@ export function createOwnRecord(
 
   return {
     isOldChangeFromStranger: ({ payload, tsNs }, source) =>
-      payload.type === "status-change" &&
-      msOf(clock.nowNs() - tsNs) > newForMs &&
-      !("from" in source ? standing.has(source.from) : standing.trustsEverybody()),
+      payload.type === "status-change" && isOldAndFromStranger(tsNs, source),
     refusesReport(report, { path }) {
       const signer = isSigned(report) ? report.emitter : undefined;
       // Signers without standing are checked too, because their reports count once they have it.
@@ -310,7 +316,9 @@ export function createOwnRecord(
       // the subject and of this nara.
       const isSignedBySubjectOrMe = voter_ids?.some((id) => id === subject_id || id === me.id);
       const hasGuides = nara.mesh.guides().length > 0;
-      if (hasGuides && (!isSignedBySubjectOrMe || wasWithheld(checkpoint))) return true;
+      const mayBeWithheld = source && isOldAndFromStranger(nsOfS(checkpoint.as_of_time), source);
+      if (hasGuides && (!isSignedBySubjectOrMe || mayBeWithheld || wasWithheld(checkpoint)))
+        return true;
       const life = recordOf(subject);
       if (life === undefined) return false;
       if (!isSignedBySubjectOrMe) return true;

@@ -243,6 +243,8 @@ export function createPresence(parts: PresenceParts): Presence {
           payload.From === nara.me.name ? announcer.whyChauIsFalse(tsNs) : undefined,
         );
         nara.refuseFalse(observation, (report, source) => {
+          // This comes first, because the report is refused while the chau is missing.
+          void missingDetector.fetchLostChau(report);
           if (ownRecord.refusesReport(report, source)) return "not_as_observed";
           return ownRecord.isOldChangeFromStranger(report, source) ? "stale" : undefined;
         });
