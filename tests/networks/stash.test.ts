@@ -282,3 +282,18 @@ test("a nara holds as many owners as its memory mode allows", async () => {
   expect(countKeptBy(keeper)).toBeLessThanOrEqual(5);
   for (const owner of owners) expect(confidantsOf(owner)).toHaveLength(3);
 });
+
+test.for([15, 270])(
+  "confidants that restart together after %i s soon get the note again",
+  async (downS) => {
+    const { network, of, join } = await startNaras("alice", ...friends);
+    await writeNote(network, of("alice"), "water the fern");
+    await Promise.all([...friends.map((name) => of(name).stop()), network.clock.advance(1000)]);
+    for (const at of friends.keys()) network.mesh.unplug(`100.64.0.${at + 2}`);
+    await network.clock.pass({ seconds: downS });
+    for (const at of friends.keys()) network.mesh.plugIn(`100.64.0.${at + 2}`);
+    const restarted = friends.map((name) => join(name));
+    await network.clock.advance(40_000);
+    expect(restarted.map(countKeptBy)).toEqual([1, 1, 1]);
+  },
+);

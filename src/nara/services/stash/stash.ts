@@ -161,6 +161,8 @@ export function createStash(parts: StashParts): Stash {
     nara.on(heyThere, ({ payload, tsNs }, { claimedId }) => {
       const { From: name } = payload;
       if (clock.nowNs() - tsNs > maxHeyThereAgeNs) return;
+      // A possible confidant is back, for example after a restart of its server.
+      if (nara.standing.hasStayed(name)) checkAfterMs = distributePeriodMs;
       if (keeper.of(claimedId)?.owner.name === name) returns.push(claimedId);
       if (own.confidants().some((confidant) => confidant.name === name)) {
         own.mayHaveLost(name, msOf(tsNs));
