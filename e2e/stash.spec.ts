@@ -71,5 +71,15 @@ test("a soul that is imported in another browser gets its note back", async ({ b
   const again = await openNotebook(second.page);
   await expect(again.getByLabel("Your note")).toHaveValue(words, { timeout: recoveryMs });
   await expect(confidants(again)).toHaveCount(3, { timeout: recoveryMs });
+
+  await test.step("the page warns when all friends have gone", async () => {
+    await again.getByRole("button", { name: "Save" }).click();
+    await expect(again.getByText("Saved.", { exact: true })).toBeVisible();
+    await server.stop();
+    await expect(confidants(again)).toHaveCount(0, { timeout: recoveryMs });
+    await expect(again.getByText("Saved.", { exact: true })).toHaveCount(0);
+    await second.page.keyboard.press("Escape");
+    await expect(second.page.getByText("or your note may be lost")).toBeVisible();
+  });
   await second.context.close();
 });

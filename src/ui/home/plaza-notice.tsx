@@ -30,6 +30,9 @@ export const PlazaNotice = () => {
           <Notice icon="🌫️">
             {isLeftOnPurpose(offline()) ? texts.offThePlaza : noConnection()}
           </Notice>
+          <Show when={client.view.stash.savedAtMs > 0 && client.view.stash.confidants.length === 0}>
+            <Notice icon="📓">{texts.noteInDanger}</Notice>
+          </Show>
         </Show>
         <Show when={skew()}>{(line) => <Notice icon="🕰️">{line()}</Notice>}</Show>
       </div>

@@ -31,6 +31,14 @@ export const Notebook = () => {
     setEarlier(result.value.earlier?.text);
   };
   createEffect(on([() => stash.savedAtMs, () => stash.hasEarlier], () => void read()));
+  createEffect(
+    on(
+      () => stash.confidants.length,
+      (count) => {
+        if (count === 0 && !answer.refused()) answer.show("");
+      },
+    ),
+  );
 
   const save = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();

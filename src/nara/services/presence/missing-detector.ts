@@ -51,7 +51,7 @@ const buzzOfMissing = 10;
 /** Longest wait before a status change is reported (presence-and-life §5). */
 const maxReportDelayMs = 10_000;
 /** Chaus are rarely lost, and false reports must not cause much traffic. */
-const lostChausPerMinute = 3;
+const maxChauFetchesPerMinute = 3;
 
 export function createMissingDetector(
   state: PresenceState,
@@ -160,8 +160,13 @@ export function createMissingDetector(
     async fetchLostChau({ emitter, tsNs, payload: { subject, online_state } }) {
       if (online_state !== "OFFLINE" || !nara.standing.has(emitter)) return;
       const life = neighbourhood.get(subject)?.life;
-      const isNews = life?.online === "ONLINE" && secondsOf(tsNs) >= life.lastSeenS;
-      if (!isNews || calledNames.has(subject) || !isWithinRate("chau", lostChausPerMinute)) return;
+      const isAfterLastSeen = life?.online === "ONLINE" && secondsOf(tsNs) >= life.lastSeenS;
+      if (
+        !isAfterLastSeen ||
+        calledNames.has(subject) ||
+        !isWithinRate("chau", maxChauFetchesPerMinute)
+      )
+        return;
       calledNames.add(subject);
       await askWhetherLeft(subject, listening.sinceS());
       calledNames.delete(subject);

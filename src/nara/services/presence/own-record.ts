@@ -245,7 +245,7 @@ export function createOwnRecord(
       latestEventNs(state, "chau", subject),
     ].some((changedNs) => secondsOf(changedNs) - uptimeToleranceS > as_of_time);
 
-  /** Whether something old arrives without a list that a nara with standing has signed. */
+  /** Whether something is older than ten minutes, and its sender is unknown or has no standing. */
   const isOldAndFromStranger = (tsNs: bigint, source: IntakeSource): boolean =>
     msOf(clock.nowNs() - tsNs) > newForMs &&
     !("from" in source ? standing.has(source.from) : standing.trustsEverybody());

@@ -15,7 +15,7 @@ export const notebook: typeof notebookTexts = {
     searching: "Pidiendo tu nota a tus amigos…",
     noNote: "Ningún amigo te guarda una nota todavía.",
     notKept:
-      "Ningún amigo guarda tu nota todavía. Deja la página abierta hasta que alguno lo haga, o la nota se perderá.",
+      "Ningún amigo guarda tu nota en este momento. Deja la página abierta hasta que alguno lo haga, o la nota se perderá.",
     keptByFew: (count, wanted) =>
       `${count} de ${wanted} amigos ${count === 1 ? "guarda" : "guardan"} tu nota. Buscando más.`,
     safe: "Tu nota está a salvo mientras uno de estos amigos siga en línea.",

@@ -8,6 +8,7 @@ export const notices: typeof noticesTexts = {
   notUpToDate: (why) => `Esta página no está al día. ${why}`,
   offThePlaza: "Tu nara no está en la plaza.",
   noConnection: "Sin conexión.",
+  noteInDanger: "Deja esta página abierta, o tu nota podría perderse.",
   noConnectionBecause: (reason) => `Sin conexión: ${reason}.`,
   offlineOnPurpose: "Lo elegiste en los ajustes.",
   nextTryIn: (offlineMs, waitMs) =>
