@@ -363,12 +363,3 @@ test("a page that has opened after the vote refuses a withheld checkpoint", asyn
   await clock.pass({ seconds: 1 });
   expect(uptimeMinutesOf(page, "visitor", network)).toBeCloseTo(22, 0);
 });
-
-test("a newspaper of an unknown nara does not take the badge from the oldest one", async () => {
-  const { network, clock, ana } = await startResidents(1);
-  const newspaper = inventedNara("mallory", crypto).newspaper("", 0, "gossip");
-  network.broker.inject("nara/newspaper/mallory", newspaper);
-  await clock.pass({ minutes: 11 });
-  const flairs = [ana.view().me, ...ana.view().neighbours].map(({ flair }) => flair);
-  expect(flairs.filter((flair) => flair.includes("🧓"))).toHaveLength(1);
-});

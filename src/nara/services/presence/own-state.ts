@@ -91,8 +91,6 @@ export interface OwnStateParts extends OwnFacts {
   readonly ledger: Ledger;
   readonly roundTrips: Pick<RoundTrips, "gridMs">;
   readonly neighbourhood: Neighbourhood;
-  /** See `Keyring.isProven`. */
-  isProven(name: string): boolean;
   readonly mesh: Pick<Mesh, "address">;
 }
 
@@ -132,12 +130,10 @@ export function createOwnState(parts: OwnStateParts): OwnState {
     });
   /**
    * The life record of this nara for its flair. While the age of a neighbour is unknown, nobody can
-   * say which of them is the oldest. Unproven names do not count, because nobody reports their age.
+   * say which of them is the oldest.
    */
   const comparedSelf = (peers: readonly Neighbour[]): LifeRecord => {
-    const canCompare = peers.every(
-      ({ name, life }) => life.online !== "ONLINE" || life.startTimeS > 0 || !parts.isProven(name),
-    );
+    const canCompare = peers.every(({ life }) => life.online !== "ONLINE" || life.startTimeS > 0);
     return canCompare ? self : { ...self, startTimeS: 0 };
   };
   const flair = (): string => {

@@ -137,7 +137,6 @@ export function createPresence(parts: PresenceParts): Presence {
       ledger,
       roundTrips: nara.projections.roundTrips,
       neighbourhood,
-      isProven: nara.keyring.isProven,
       mesh,
     });
     const state = createState(nara, own, neighbourhood);
