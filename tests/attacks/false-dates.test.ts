@@ -7,6 +7,7 @@ import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { inventedNara } from "../support/invented-nara.ts";
+import { lossyPlaza } from "../support/lossy-plaza.ts";
 import { createNetwork } from "../support/network.ts";
 
 const crypto = createSimulatedCrypto();
@@ -137,14 +138,7 @@ test("a hey_there from the future in an answer about a missed restart is ignored
     seed: "mallory",
     meshIp: "100.64.1.1",
     guides,
-    plaza: {
-      ...broker.plaza,
-      connect: (attempt) =>
-        broker.plaza.connect({
-          ...attempt,
-          onFrame: (frame) => (frame.topic.endsWith("chau") ? undefined : attempt.onFrame(frame)),
-        }),
-    },
+    plaza: lossyPlaza(broker.plaza, (topic) => topic.endsWith("chau")),
   });
   await clock.pass({ minutes: 12 });
   say("chau");

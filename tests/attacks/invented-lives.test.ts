@@ -234,25 +234,13 @@ test("a backdated hey_there does not turn an absence into uptime", async () => {
 });
 
 test("a checkpoint that is withheld until its subject has left does not erase the uptime after it", async () => {
-  const { network, clock, ana } = await startResidents();
-  const visitor = freeKey(network, "visitor");
-  visitor.greet();
-  visitor.claimId();
-  await stay(network, [visitor], 8);
-  const proposed = visitor.propose(figuresOf(ana.runtime, "visitor", clock.nowNs() / nsPerS));
-  await stay(network, [visitor], 10);
+  const { network, clock, ana, visitor, publish } = await withholdCheckpoint(10);
   visitor.leave();
   await clock.pass({ minutes: 1 });
   expect(votesOn(network)).toHaveLength(residentNames.length);
-  publishCheckpoint(
-    network,
-    proposed,
-    [proposed, ...votesOn(network)],
-    proposed.as_of_time * nsPerS,
-  );
+  publish();
   await clock.pass({ minutes: 1 });
-  const nowS = Number(clock.nowNs() / nsPerS);
-  expect(ana.runtime.projections.uptimes.uptimeOf("visitor", nowS) / 60).toBeCloseTo(18, 0);
+  expect(uptimeMinutesOf(ana, "visitor", network)).toBeCloseTo(18, 0);
 });
 
 test("a key that greets new residents with an old date gets no age and no uptime for it", async () => {

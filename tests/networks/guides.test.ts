@@ -12,6 +12,7 @@ import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
 import { inventedNara } from "../support/invented-nara.ts";
+import { lossyPlaza } from "../support/lossy-plaza.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 
 const guideOf = ({ runtime: { me } }: Nara) => ({ name: me.name, publicKey: me.publicKey });
@@ -67,16 +68,7 @@ test("a newcomer proves checkpoints within a minute, before it has read a newspa
     guides: [guideOf(bob)],
     // If judy asked for its stash, it would learn the ids from the answers.
     mayHaveNote: false,
-    plaza: {
-      ...plaza,
-      connect: (attempt) =>
-        plaza.connect({
-          ...attempt,
-          onFrame(frame) {
-            if (!frame.topic.startsWith("nara/newspaper/")) attempt.onFrame(frame);
-          },
-        }),
-    },
+    plaza: lossyPlaza(plaza, (topic) => topic.startsWith("nara/newspaper/")),
   });
   await network.clock.pass({ minutes: 1 });
   expect(checkpointsOf(judy, "alice")).toEqual(checkpointsOf(alice, "alice"));

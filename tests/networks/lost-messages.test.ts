@@ -1,24 +1,15 @@
 /** One nara does not receive a message that all others receive. It does not know that it has missed it. */
 import { expect, test } from "vitest";
-import type { Plaza } from "../../src/nara/base/ports.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { inventedNara } from "../support/invented-nara.ts";
+import { lossyPlaza } from "../support/lossy-plaza.ts";
 import { createNetwork } from "../support/network.ts";
 
 async function startNaras() {
   const crypto = createSimulatedCrypto();
   const { clock, broker, join } = createNetwork({ crypto, plazaLatencyMs: 20 });
   const lostTopics = new Set<string>();
-  const plaza: Plaza = {
-    ...broker.plaza,
-    connect: (attempt) =>
-      broker.plaza.connect({
-        ...attempt,
-        onFrame(frame) {
-          if (!lostTopics.delete(frame.topic)) attempt.onFrame(frame);
-        },
-      }),
-  };
+  const plaza = lossyPlaza(broker.plaza, (topic) => lostTopics.delete(topic));
   const ana = join("ana", { meshIp: "100.64.0.1", plaza });
   const [bob] = ["bob", "cleo", "dan"].map((name, at) =>
     join(name, { meshIp: `100.64.1.${at + 1}` }),

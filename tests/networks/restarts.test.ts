@@ -1,11 +1,11 @@
 /** How often naras believe that others have restarted (docs/decisions/reports.md). */
 import { expect, test } from "vitest";
-import type { Plaza } from "../../src/nara/base/ports.ts";
 import { newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { inventedNara } from "../support/invented-nara.ts";
+import { lossyPlaza } from "../support/lossy-plaza.ts";
 import { createNetwork, type Network, seedOf } from "../support/network.ts";
 import { openTab } from "../support/tab.ts";
 
@@ -177,16 +177,10 @@ test("a report that is dated before a nara's chau cannot make it count its resta
 test("a nara counts a restart whose hey_there was lost on the plaza", async () => {
   const { clock, broker, join } = createFastNetwork();
   let losesHeyTheres = false;
-  const plaza: Plaza = {
-    ...broker.plaza,
-    connect: (attempt) =>
-      broker.plaza.connect({
-        ...attempt,
-        onFrame(frame) {
-          if (!losesHeyTheres || frame.topic !== "nara/plaza/hey_there") attempt.onFrame(frame);
-        },
-      }),
-  };
+  const plaza = lossyPlaza(
+    broker.plaza,
+    (topic) => losesHeyTheres && topic === "nara/plaza/hey_there",
+  );
   const alice = join("alice", { meshIp: "100.64.0.1", plaza });
   join("carol", { meshIp: "100.64.0.3" });
   let bob = join("bob", { meshIp: "100.64.0.2" });

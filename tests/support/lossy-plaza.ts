@@ -1,0 +1,13 @@
+import type { Plaza } from "../../src/nara/base/ports.ts";
+
+/** A plaza that does not deliver some messages. `isLost` is called once for each message that arrives. */
+export const lossyPlaza = (plaza: Plaza, isLost: (topic: string) => boolean): Plaza => ({
+  ...plaza,
+  connect: (attempt) =>
+    plaza.connect({
+      ...attempt,
+      onFrame(frame) {
+        if (!isLost(frame.topic)) attempt.onFrame(frame);
+      },
+    }),
+});
