@@ -220,7 +220,7 @@ export function restartsFrom(
 const meanRestarts = (reporters: readonly Reporter[]): TrimmedMean =>
   trimmedMeanPositive(reporters.map(({ restarts }) => restarts));
 
-/** Reports about the same restart name times that differ by less than this. */
+/** Two reported times belong to the same restart if they differ by less than this. */
 const sameRestartWithinS = 600;
 
 /** Reporters whose last number is about an earlier restart, and far below the confirmed one. */

@@ -31,6 +31,7 @@ export const Notebook = () => {
     setEarlier(result.value.earlier?.text);
   };
   createEffect(on([() => stash.savedAtMs, () => stash.hasEarlier], () => void read()));
+  // "Saved." is no longer true when no friend keeps the note.
   createEffect(
     on(
       () => stash.confidants.length,

@@ -61,7 +61,7 @@ function restartsProvedByOwnChau(state: PresenceState, believed: number): number
 
 /**
  * Prefers the stored life, then the ledger, then a guide. A higher number of restarts in the ledger always counts.
- * For a nara that is no guide, so does a higher number of its guide, because guides report no restarts in their first two minutes.
+ * Guides report no restarts in their first two minutes. So other naras also take a higher number from a guide's answer.
  */
 export function lifeFactsOf(state: Pick<PresenceState, "nara">, name: string): LifeFacts {
   const { projections, standing } = state.nara;

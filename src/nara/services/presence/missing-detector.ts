@@ -160,13 +160,8 @@ export function createMissingDetector(
     async fetchLostChau({ emitter, tsNs, payload: { subject, online_state } }) {
       if (online_state !== "OFFLINE" || !nara.standing.has(emitter)) return;
       const life = neighbourhood.get(subject)?.life;
-      const isAfterLastSeen = life?.online === "ONLINE" && secondsOf(tsNs) >= life.lastSeenS;
-      if (
-        !isAfterLastSeen ||
-        calledNames.has(subject) ||
-        !isWithinRate("chau", maxChauFetchesPerMinute)
-      )
-        return;
+      if (life?.online !== "ONLINE" || secondsOf(tsNs) < life.lastSeenS) return;
+      if (calledNames.has(subject) || !isWithinRate("chau", maxChauFetchesPerMinute)) return;
       calledNames.add(subject);
       await askWhetherLeft(subject, listening.sinceS());
       calledNames.delete(subject);

@@ -19,7 +19,7 @@ import { latestEventNs, nowS, type PresenceState } from "./state.ts";
 
 export interface OwnRecord {
   /**
-   * Whether an old status change arrives without a list that a nara with standing has signed. Its sender could
+   * Whether an old status change comes from a sender that is unknown or has no standing. This sender could
    * leave out the changes between two visits, and the absence would count as uptime.
    */
   isOldChangeFromStranger(report: SyncEventOf<"observation">, source: IntakeSource): boolean;

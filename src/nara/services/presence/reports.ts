@@ -335,7 +335,7 @@ export function createReports(
     }
   };
 
-  /** A first sight counts like an absence until now, because a new key can backdate its hey_there. */
+  /** A new neighbour counts as absent until this nara first sees it, because a new key can backdate its hey_there. */
   const updateSeenAbsent = ({ name, life }: Neighbour): void => {
     const beforeNs = seenAbsentNs.get(name);
     const isFirstSight = beforeNs === undefined;
