@@ -11,12 +11,14 @@ import { createNetwork, type Network } from "../support/network.ts";
 const crypto = createSimulatedCrypto();
 
 const friends = ["bob", "carol", "dave"];
+const addressOf = (name: string): string =>
+  `100.64.0.${["alice", ...friends, "erin", "frank"].indexOf(name) + 1}`;
 
 async function startNaras(...who: readonly string[]) {
   const network = createNetwork({ crypto });
   const naras = new Map<string, Nara>();
   const join = (name: string, seed?: string): Nara => {
-    const meshIp = `100.64.0.${["alice", ...friends, "erin", "frank"].indexOf(name) + 1}`;
+    const meshIp = addressOf(name);
     const nara = network.join(name, { meshIp, ...(seed === undefined ? {} : { seed }) });
     naras.set(name, nara);
     return nara;
@@ -283,17 +285,61 @@ test("a nara holds as many owners as its memory mode allows", async () => {
   for (const owner of owners) expect(confidantsOf(owner)).toHaveLength(3);
 });
 
-test.for([15, 270])(
-  "confidants that restart together after %i s soon get the note again",
-  async (downS) => {
-    const { network, of, join } = await startNaras("alice", ...friends);
-    await writeNote(network, of("alice"), "water the fern");
-    await Promise.all([...friends.map((name) => of(name).stop()), network.clock.advance(1000)]);
-    for (const at of friends.keys()) network.mesh.unplug(`100.64.0.${at + 2}`);
+/** Alice has a note, and her friends are the residents of one server. */
+async function startServerWithNote() {
+  const { network, of, join } = await startNaras("alice", ...friends);
+  await writeNote(network, of("alice"), "water the fern");
+  const addresses = friends.map(addressOf);
+  return {
+    network,
+    alice: of("alice"),
+    unplug: () => addresses.forEach(network.mesh.unplug),
+    stop: () =>
+      Promise.all([...friends.map((name) => of(name).stop()), network.clock.advance(100)]),
+    restart() {
+      addresses.forEach(network.mesh.plugIn);
+      return friends.map((name) => join(name));
+    },
+  };
+}
+
+test("confidants that have said chau are no longer listed after a few seconds", async () => {
+  const { network, alice, unplug, stop } = await startServerWithNote();
+  await network.clock.pass({ seconds: 7 });
+  unplug();
+  await stop();
+  await network.clock.pass({ seconds: 5 });
+  expect(confidantsOf(alice)).toEqual([]);
+});
+
+test.for([
+  { downS: 15, saysChau: true },
+  { downS: 500, saysChau: true },
+  { downS: 15, saysChau: false },
+  { downS: 270, saysChau: false },
+])(
+  "residents get the note again after their server was down for $downS s (chau: $saysChau)",
+  async ({ downS, saysChau }) => {
+    const { network, unplug, stop, restart } = await startServerWithNote();
+    unplug();
+    if (!saysChau) network.broker.down();
+    await stop();
+    network.broker.down();
     await network.clock.pass({ seconds: downS });
-    for (const at of friends.keys()) network.mesh.plugIn(`100.64.0.${at + 2}`);
-    const restarted = friends.map((name) => join(name));
-    await network.clock.advance(40_000);
+    network.broker.up();
+    const restarted = restart();
+    await network.clock.pass({ seconds: 60 });
     expect(restarted.map(countKeptBy)).toEqual([1, 1, 1]);
   },
 );
+
+test("a friend that could not be reached is asked again as soon as it has restarted", async () => {
+  const { network, alice, unplug, stop, restart } = await startServerWithNote();
+  unplug();
+  void alice.stash.write("feed the cat");
+  await network.clock.pass({ seconds: 31 });
+  await stop();
+  const restarted = restart();
+  await network.clock.pass({ seconds: 25 });
+  expect(restarted.map(countKeptBy)).toEqual([1, 1, 1]);
+});

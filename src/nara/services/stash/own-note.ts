@@ -65,6 +65,7 @@ export interface OwnNote {
   mayHaveLost(name: string, sentAtMs: number): void;
   /** Stores the note with other naras, until three of them keep it. */
   distribute(): Promise<void>;
+  isDistributing(): boolean;
   /** The naras with which the note should be stored before this one stops. */
   missingHoldersAtShutdown(): readonly Addressee[];
 }
@@ -72,8 +73,14 @@ export interface OwnNote {
 interface Holder extends Confidant {
   /** `savedAtMs` of its copy; -1 if it may have lost the copy. */
   readonly version: number;
-  /** Its last restart that was known when it stored the note, in Unix seconds. */
+  /** Its last restart that was known when it was sent the note, in Unix seconds. */
   readonly restartedAtS: number;
+}
+
+/** A nara that has refused the note, or has not answered. */
+interface Unwilling extends Pick<Holder, "restartedAtS"> {
+  /** It is asked again at this monotonic time, or after its next restart. */
+  readonly untilMs: number;
 }
 
 /** Number of neighbours with which the note may be stored in one round. */
@@ -94,7 +101,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
   const { nara, confidantClient, onChange } = parts;
   const { me, clock } = nara;
   const holders = new Map<string, Holder>();
-  const unwilling = new Map<string, number>();
+  const unwilling = new Map<string, Unwilling>();
   const asked = new Set<string>();
   let note: Note | undefined;
   let earlier: Note | undefined;
@@ -120,7 +127,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
   const storeWith = async (candidate: Candidate): Promise<void> => {
     if (note === undefined) return;
     const { savedAtMs } = note;
-    const { name, id } = candidate;
+    const { name, id, life } = candidate;
     const stored = await confidantClient.storeWith(
       { name, id },
       nara.seal(notePlaintext(note, me.id)),
@@ -132,13 +139,22 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     }
     nara.log.info(`${name} does not keep the note: ${stored.refusal}`);
     const retryAfterMs = stored.isDeclined === true ? retryAfterRefusalMs : retryAfterSilenceMs;
-    unwilling.set(id, clock.monotonicMs() + retryAfterMs);
+    unwilling.set(id, {
+      untilMs: clock.monotonicMs() + retryAfterMs,
+      restartedAtS: life.lastRestartS,
+    });
     if (holders.delete(id)) onChange();
+  };
+
+  const forgetUnwilling = (online: ReadonlyMap<string, Candidate>): void => {
+    for (const [id, { untilMs, restartedAtS }] of unwilling) {
+      const hasRestarted = (online.get(id)?.life.lastRestartS ?? 0) > restartedAtS;
+      if (hasRestarted || untilMs <= clock.monotonicMs()) unwilling.delete(id);
+    }
   };
 
   /** Removes confidants that have left, and marks those that have restarted and lost the note. */
   const forgetLost = (online: ReadonlyMap<string, Candidate>): void => {
-    for (const [id, until] of unwilling) if (until <= clock.monotonicMs()) unwilling.delete(id);
     for (const [id, holder] of holders) {
       const candidate = online.get(id);
       if (candidate === undefined) holders.delete(id);
@@ -153,6 +169,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     if (note === undefined) return;
     const candidates = rankedCandidates();
     const online = new Map(candidates.map((candidate) => [candidate.id, candidate]));
+    forgetUnwilling(online);
     forgetLost(online);
     const { savedAtMs } = note;
     const outdated = candidates.filter(({ id }) => {
@@ -231,6 +248,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     checkConfidants,
     receiveCopy,
     distribute,
+    isDistributing: () => distributing !== undefined,
 
     async write(text) {
       if (utf8Length(text) > maxNoteBytes) {

@@ -19,6 +19,7 @@
 
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome } from "../../base/outcome.ts";
+import { chau } from "../../events/chau.ts";
 import { heyThere } from "../../events/hey-there.ts";
 import { social } from "../../events/social.ts";
 import type { MemoryProfile } from "../../identity/memory-mode.ts";
@@ -26,6 +27,7 @@ import { type Neighbours, reachableNeighbours } from "../../neighbours/reachable
 import type { StashFigures } from "../../neighbours/status.ts";
 import type { Message } from "../../runtime/message.ts";
 import { forward, type Service, type ServiceContext, service } from "../../runtime/service.ts";
+import { createConfidantChecks } from "./confidant-checks.ts";
 import { createConfidantClient, readReturnedNote } from "./confidant-client.ts";
 import { type Candidate, wantedConfidants } from "./confidants.ts";
 import { createKeeper, maxOwners } from "./keeper.ts";
@@ -83,17 +85,6 @@ const searches = [
 ] as const;
 /** Start of the searches for naras that do not use the plaza. */
 const withoutPlazaMs = 10_000;
-/**
- * Time between two checks of the confidants. It doubles up to the maximum while no more confidants
- * are found.
- */
-const distributePeriodMs = 15_000;
-const maxDistributePeriodMs = 240_000;
-/**
- * Time from a hey_there or a recovery to the next check. By then, both naras know each other's
- * keys.
- */
-const settledMs = 4000;
 /** An older hey_there was recovered from others. Its author has not just returned. */
 const maxHeyThereAgeNs = 300_000_000_000n;
 /** An older stash-refresh was answered already. */
@@ -124,6 +115,9 @@ export function createStash(parts: StashParts): Stash {
       onRecovered: (count) => void nara.emit(stashRecovered, { count }),
       onChange,
     });
+    const checks = createConfidantChecks(nara, own);
+    const isConfidant = (name: string): boolean =>
+      own.confidants().some((confidant) => confidant.name === name);
 
     // ── Notes of others ──────────────────────────────────────────────────────────────────────
 
@@ -161,23 +155,25 @@ export function createStash(parts: StashParts): Stash {
     nara.on(heyThere, ({ payload, tsNs }, { claimedId }) => {
       const { From: name } = payload;
       if (clock.nowNs() - tsNs > maxHeyThereAgeNs) return;
-      // A possible confidant is back, for example after a restart of its server.
-      if (nara.standing.hasStayed(name)) checkAfterMs = distributePeriodMs;
       if (keeper.of(claimedId)?.owner.name === name) returns.push(claimedId);
-      if (own.confidants().some((confidant) => confidant.name === name)) {
+      if (isConfidant(name)) {
         own.mayHaveLost(name, msOf(tsNs));
-        nara.after(settledMs, distributeNote);
+        checks.soon();
       }
     });
 
     // ── The note of this nara ────────────────────────────────────────────────────────────────
+
+    nara.on(chau, ({ payload }) => {
+      if (isConfidant(payload.From)) checks.soon();
+    });
 
     nara.on(stashResponse, (message) => {
       const given = readReturnedNote(message.payload);
       if (message.payload.owner_id !== me.id) nara.countDrop("not_for_me");
       else if (given !== undefined) {
         own.receiveCopy(given, ownerOf(nara, message));
-        nara.after(settledMs, distributeNote);
+        checks.soon();
       }
     });
     // An acknowledgement gets here only if nobody waits for it any more.
@@ -202,25 +198,11 @@ export function createStash(parts: StashParts): Stash {
           nara.emit(stashRefresh, { owner_id: me.id, owner: me.name });
         }
         const outcome = await own.askConfidants();
-        if (outcome.ok) nara.after(settledMs, distributeNote);
+        if (outcome.ok) checks.soon();
         else nara.log.info(outcome.refusal);
       }
       if (isLast) own.endSearch();
     };
-
-    let checkAfterMs = distributePeriodMs;
-    let sinceCheckMs = 0;
-    function distributeNote(): void {
-      sinceCheckMs = 0;
-      void own.distribute().then(() => {
-        checkAfterMs =
-          own.checkConfidants().ok || own.note() === undefined
-            ? distributePeriodMs
-            : checkAfterMs * 2;
-        checkAfterMs = Math.min(maxDistributePeriodMs, checkAfterMs);
-        onChange();
-      });
-    }
 
     return {
       write: own.write,
@@ -240,13 +222,7 @@ export function createStash(parts: StashParts): Stash {
       start() {
         nara.onPlazaOpen(search);
         nara.after(withoutPlazaMs, search);
-        nara.every(
-          () => distributePeriodMs,
-          () => {
-            sinceCheckMs += distributePeriodMs;
-            if (own.note() !== undefined && sinceCheckMs >= checkAfterMs) distributeNote();
-          },
-        );
+        checks.start();
         return accept(undefined);
       },
       stop: () => sendBeforeShutdown(nara, own),
