@@ -6,8 +6,10 @@ import { startServer, type TestServer } from "./support/server.ts";
 
 let server: TestServer;
 
+const residents = ["--residents", "3", "--calm-residents", "--mesh-host", "127.0.0.1"];
+
 test.beforeEach(async () => {
-  server = await startServer("--residents", "3", "--calm-residents", "--mesh-host", "127.0.0.1");
+  server = await startServer(...residents);
 });
 
 test.afterEach(async () => {
@@ -72,6 +74,7 @@ test("a soul that is imported in another browser gets its note back", async ({ b
   await expect(again.getByLabel("Your note")).toHaveValue(words, { timeout: recoveryMs });
   await expect(confidants(again)).toHaveCount(3, { timeout: recoveryMs });
 
+  const warning = second.page.getByText("Leave this page open until one does.");
   await test.step("the page warns when all friends have gone", async () => {
     await again.getByRole("button", { name: "Save" }).click();
     await expect(again.getByText("Saved.", { exact: true })).toBeVisible();
@@ -79,7 +82,19 @@ test("a soul that is imported in another browser gets its note back", async ({ b
     await expect(confidants(again)).toHaveCount(0, { timeout: recoveryMs });
     await expect(again.getByText("Saved.", { exact: true })).toHaveCount(0);
     await second.page.keyboard.press("Escape");
-    await expect(second.page.getByText("or your note may be lost")).toBeVisible();
+    await expect(warning).toBeVisible();
+  });
+
+  await test.step("the warning stays until a friend keeps the note again", async () => {
+    const port = ["--port", new URL(server.url).port];
+    const noConnection = second.page.locator(".notice", { hasText: "No connection" });
+    await expect(noConnection).toBeVisible();
+    server = await startServer(...port, "--residents", "0");
+    await expect(noConnection).toHaveCount(0, { timeout: recoveryMs });
+    await expect(warning).toBeVisible();
+    await server.stop();
+    server = await startServer(...port, ...residents);
+    await expect(warning).toHaveCount(0, { timeout: friendsMs });
   });
   await second.context.close();
 });

@@ -1,10 +1,11 @@
-/** Warns about a lost connection and a wrong clock. */
+/** Warns about a lost connection, a note that nobody keeps, and a wrong clock. */
 import { createMemo, Show } from "solid-js";
 import { isLeftOnPurpose } from "../left-on-purpose.ts";
 import { Notice } from "../notice.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { noticesTexts } from "../texts/en/notices.ts";
 import { Link } from "../views/navigation.tsx";
+import { NoteNotice } from "./note-notice.tsx";
 import { clockSkewText, offlineText } from "./plaza-warnings.ts";
 
 export const PlazaNotice = () => {
@@ -30,10 +31,8 @@ export const PlazaNotice = () => {
           <Notice icon="🌫️">
             {isLeftOnPurpose(offline()) ? texts.offThePlaza : noConnection()}
           </Notice>
-          <Show when={client.view.stash.savedAtMs > 0 && client.view.stash.confidants.length === 0}>
-            <Notice icon="📓">{texts.noteInDanger}</Notice>
-          </Show>
         </Show>
+        <NoteNotice />
         <Show when={skew()}>{(line) => <Notice icon="🕰️">{line()}</Notice>}</Show>
       </div>
       <Show when={offline()}>

@@ -18,7 +18,7 @@ test("the text says how safe a note is", () => {
   expect(noteSafety(texts, { ...kept(0, 0), search: "nothing" }, false)).toContain(
     "No friend keeps a note",
   );
-  expect(noteSafety(texts, kept(0), false)).toContain("or the note is lost");
+  expect(noteSafety(texts, kept(0), false)).toContain("or the note will be lost");
   expect(noteSafety(texts, kept(1), false)).toBe(
     "1 of 3 friends keeps your note. Looking for more.",
   );

@@ -31,12 +31,13 @@ export const Notebook = () => {
     setEarlier(result.value.earlier?.text);
   };
   createEffect(on([() => stash.savedAtMs, () => stash.hasEarlier], () => void read()));
-  // "Saved." is no longer true when no friend keeps the note.
+  // "Saved." is no longer true when no friend keeps the note. A refusal is no longer true when one does.
   createEffect(
     on(
       () => stash.confidants.length,
       (count) => {
-        if (count === 0 && !answer.refused()) answer.show("");
+        const isOutdated = answer.refused() ? count > 0 : count === 0;
+        if (isOutdated) answer.show("");
       },
     ),
   );

@@ -15,7 +15,7 @@ export const notebookTexts = {
     searching: "Asking your friends for your note…",
     noNote: "No friend keeps a note for you yet.",
     notKept:
-      "No friend keeps your note at the moment. Leave the page open until one does, or the note is lost.",
+      "No friend keeps your note at the moment. Leave the page open until one does, or the note will be lost.",
     keptByFew: (count: number, wanted: number) =>
       `${count} of ${wanted} friends ${count === 1 ? "keeps" : "keep"} your note. Looking for more.`,
     safe: "Your note is safe as long as one of these friends stays online.",
@@ -25,7 +25,7 @@ export const notebookTexts = {
   friendsTitle: "Friends who keep it",
   friendsCount: (count: number, wanted: number) => `${count} of ${wanted}`,
   friendsList: "Friends who keep the note",
-  noFriends: "None yet.",
+  noFriends: "None at the moment.",
   confirmed: (ago: string) => `confirmed ${ago}`,
   keptForOthers: (owners: number, room: number) => {
     if (owners === 0) return `Your nara keeps no notes of others. It has room for ${room}.`;

@@ -25,7 +25,7 @@ export const notebook: typeof notebookTexts = {
   friendsTitle: "Amigos que la guardan",
   friendsCount: (count, wanted) => `${count} de ${wanted}`,
   friendsList: "Amigos que guardan la nota",
-  noFriends: "Ninguno todavía.",
+  noFriends: "Ninguno en este momento.",
   confirmed: (ago) => `confirmó ${ago}`,
   keptForOthers: (owners, room) => {
     if (owners === 0) return `Tu nara no guarda notas de otros. Tiene espacio para ${room}.`;
