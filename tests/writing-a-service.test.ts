@@ -50,9 +50,9 @@ test("all names and files in backticks exist", () => {
   expect(said.filter((name) => !exists(name))).toEqual([]);
 });
 
-test("the whole example has about 220 lines", () => {
-  const lines = ["messages", "../../base/hands", "rules", "scores", "rock-paper-scissors"].map(
-    (file) => read(`${folder}${file}.ts`).split("\n").length - 1,
-  );
-  expect(lines.reduce((sum, count) => sum + count, 0)).toBeLessThan(240);
+test("the example is as long as the page says", () => {
+  const files = readdirSync(folder).filter((file) => !file.endsWith(".test.ts"));
+  const code = files.map((file) => read(folder + file)).join("");
+  const saidLines = Number(page.match(/about (\d+) lines/)?.[1]);
+  expect(Math.abs(code.split("\n").length - saidLines)).toBeLessThan(10);
 });

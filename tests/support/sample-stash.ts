@@ -20,8 +20,11 @@ import { stashPayloads } from "../../src/nara/services/stash/messages.ts";
 
 export const payloads = stashPayloads;
 
-/** A message from one nara to another, like `MeshRequest` in the reference. */
-export function peerMessage<Payload>(kind: string, payload: GoType<Payload>): Behaviour<Payload> {
+/** A message from one nara to another, with only the checks of the reference. */
+export function lenientRequest<Payload>(
+  kind: string,
+  payload: GoType<Payload>,
+): Behaviour<Payload> {
   return behaviour(kind, {
     envelope: runtimeMessage({ 1: payload }),
     emit: [signed, toPeer],
@@ -29,8 +32,11 @@ export function peerMessage<Payload>(kind: string, payload: GoType<Payload>): Be
   });
 }
 
-export const stashStore = peerMessage("stash:store", payloads["stash:store"]);
-export const stashAck = peerMessage("stash:ack", payloads["stash:ack"]);
+export const stashAck = lenientRequest("stash:ack", payloads["stash:ack"]);
+export const stashStore = {
+  ...lenientRequest("stash:store", payloads["stash:store"]),
+  answer: stashAck,
+};
 export const stashRecovered = behaviour("stash:recovered", {
   envelope: runtimeMessage({ 1: struct({ count: safeInt }) }),
   emit: [toListeners],
@@ -52,14 +58,14 @@ export function sampleStash(): {
     recovered: (count) => recovered(count),
     service: service("stash", [stashStore, stashAck, stashRecovered], (nara) => {
       recovered = (count) => void nara.emit(stashRecovered, { count });
-      nara.on(stashStore, (message) => {
+      nara.answer(stashStore, (message) => {
         kept.set(message.fromId, message.payload);
-        nara.reply(message, stashAck, {
+        return {
           owner_id: message.payload.owner_id,
           stored_at: Number(nara.clock.nowNs() / 1_000_000_000n),
           success: true,
           reason: "",
-        });
+        };
       });
       return { start: () => accept(undefined) };
     }),

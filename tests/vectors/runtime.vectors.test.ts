@@ -28,7 +28,7 @@ import {
   whyStoreIsInvalid,
 } from "../../src/nara/services/stash/messages.ts";
 import { createMockRuntime } from "../../src/nara/testing/mock-runtime.ts";
-import { payloads, peerMessage } from "../support/sample-stash.ts";
+import { lenientRequest, payloads } from "../support/sample-stash.ts";
 import { payloadOf } from "./payloads.ts";
 import type { Person } from "./signers.ts";
 import { checkStashSequence, type StashSequence } from "./stash-sequences.ts";
@@ -114,8 +114,8 @@ async function checkReceive(vector: ReceiveCase): Promise<void> {
   const handled: string[] = [];
   const behaviours = Object.entries(payloads).map(([kind, type]) =>
     kind === "stash-refresh"
-      ? { ...peerMessage(kind, type as GoType<unknown>), receive: [] }
-      : peerMessage(kind, type as GoType<unknown>),
+      ? { ...lenientRequest(kind, type as GoType<unknown>), receive: [] }
+      : lenientRequest(kind, type as GoType<unknown>),
   );
   const listener = service("listener", behaviours, (nara) => {
     for (const behaviour of behaviours) {

@@ -69,6 +69,12 @@ export interface Behaviour<Payload = unknown> {
   readonly alsoOverPlaza: boolean;
 }
 
+/** A kind of message that its receiver answers with a message of the kind `answer`. */
+export interface BehaviourWithAnswer<Payload = unknown, Answer = unknown>
+  extends Behaviour<Payload> {
+  readonly answer: Behaviour<Answer>;
+}
+
 /** The arguments of {@link behaviour}. Some of them have defaults. */
 export type BehaviourParts<Payload> = Pick<Behaviour<Payload>, "envelope" | "emit" | "receive"> &
   Partial<Omit<Behaviour<Payload>, "kind" | "type">>;

@@ -1,6 +1,7 @@
 /**
- * A call is a message to one peer that expects an answer. Only an answer from this peer counts. The
- * reference accepts answers from anybody (docs/differences.md, Runtime messages).
+ * A call is a message to one peer that expects an answer. The answer must come from this peer and
+ * have the declared kind. The reference accepts answers from anybody
+ * (docs/differences.md, Runtime messages).
  */
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { Cancel, Clock } from "../base/ports.ts";
@@ -11,21 +12,20 @@ export type CallRefusal =
   | { readonly type: "not-sent"; readonly why: string }
   | { readonly type: "stopped" };
 
-export type CallOutcome = Outcome<Message, CallRefusal>;
+export type CallOutcome<Answer = unknown> = Outcome<Message<Answer>, CallRefusal>;
+
+type ExpectedAnswer = Pick<Message, "kind" | "fromId">;
 
 export interface Calls {
-  /**
-   * Waits for the answer of `toId` to the message `id`. Must be called before the message is sent.
-   */
-  expect(id: string, toId: string, timeoutMs: number): Promise<CallOutcome>;
+  /** Waits for the answer to the message `id`. Must be called before the message is sent. */
+  expect(id: string, expected: ExpectedAnswer, timeoutMs: number): Promise<CallOutcome>;
   /** Passes a verified answer to the call that waits for it. Returns false if there is none. */
   answer(message: Message): boolean;
   cancel(id: string, refusal: CallRefusal): void;
   cancelAll(): void;
 }
 
-interface Pending {
-  readonly toId: string;
+interface Pending extends ExpectedAnswer {
   readonly settle: (outcome: CallOutcome) => void;
   readonly stopTimer: Cancel;
 }
@@ -42,14 +42,14 @@ export function createCalls(clock: Clock): Calls {
   };
 
   return {
-    expect: (id, toId, timeoutMs) =>
+    expect: (id, expected, timeoutMs) =>
       new Promise((resolve) => {
         const stopTimer = clock.after(timeoutMs, () => settle(id, refuse({ type: "timed-out" })));
-        pending.set(id, { toId, settle: resolve, stopTimer });
+        pending.set(id, { ...expected, settle: resolve, stopTimer });
       }),
     answer(message) {
       const call = pending.get(message.inReplyTo);
-      if (call === undefined || call.toId !== message.fromId) return false;
+      if (call?.fromId !== message.fromId || call.kind !== message.kind) return false;
       settle(message.inReplyTo, accept(message));
       return true;
     },

@@ -18,7 +18,7 @@ import type { Ledger } from "../ledger/ledger.ts";
 import type { IgnoredTeases } from "../trust/ignored-teases.ts";
 import { remembers } from "../trust/personality-filter.ts";
 import type { Behaviour, StageTools } from "./behaviour.ts";
-import type { Calls } from "./calls.ts";
+import type { CallOutcome, Calls } from "./calls.ts";
 import type { EventBehaviour } from "./event-behaviour.ts";
 import type { Logger } from "./log.ts";
 import type { Draft, Message } from "./message.ts";
@@ -45,7 +45,7 @@ export interface EmitterParts {
   publish: PlazaConnection["publish"];
 }
 
-export type Emitter = Pick<ServiceContext, "emit" | "sign" | "publish" | "call" | "reply">;
+export type Emitter = Pick<ServiceContext, "emit" | "sign" | "publish" | "call">;
 
 export function createEmitter(parts: EmitterParts): Emitter {
   const { clock, tools, registry, ledger, calls, drops, isReadOnly } = parts;
@@ -144,14 +144,11 @@ export function createEmitter(parts: EmitterParts): Emitter {
       const id = behaviour.envelope.id(draft);
       // Register the call before sending. Within one process, the answer may arrive while the
       // message is being sent.
-      const answer = calls.expect(id, to.id, timeoutMs);
+      const answer = calls.expect(id, { kind: behaviour.answer.kind, fromId: to.id }, timeoutMs);
       const sent = emitMessage(behaviour, draft);
       if (!sent.ok) calls.cancel(id, { type: "not-sent", why: sent.refusal });
-      return answer;
-    },
-    reply({ id: inReplyTo, from, fromId }, behaviour, payload) {
-      const to = { name: from, id: fromId };
-      return emitMessage(behaviour, draftOf(behaviour, payload, { to, inReplyTo }));
+      // Only a message of the expected kind ends the call, so its payload has the type of that kind.
+      return answer as Promise<CallOutcome<never>>;
     },
   };
 }

@@ -4,7 +4,7 @@
  *
  * | declaration | the message |
  * |---|---|
- * | `peerMessage` | is sent to one nara over the mesh. With `alsoOverPlaza`, naras without a mesh get it, too |
+ * | `meshRequest` | is sent to one nara over the mesh. With `alsoOverPlaza`, naras without a mesh get it, too |
  * | `ephemeral` | is published on the plaza, and nobody remembers it |
  * | `local` | goes from one service to another one in the same nara |
  *
@@ -12,7 +12,13 @@
  */
 import type { GoType } from "../codec/go-types.ts";
 import type { JsonLimits } from "../codec/json-reader.ts";
-import { type Behaviour, behaviour, type ErrorStrategy, type ReceiveStage } from "./behaviour.ts";
+import {
+  type Behaviour,
+  type BehaviourWithAnswer,
+  behaviour,
+  type ErrorStrategy,
+  type ReceiveStage,
+} from "./behaviour.ts";
 import { runtimeMessage } from "./runtime-message.ts";
 import {
   byIdOrName,
@@ -20,6 +26,7 @@ import {
   idBelongsToName,
   notFromFuture,
   notMyOwn,
+  notOlderThan,
   notRetained,
   once,
   rateLimited,
@@ -30,44 +37,65 @@ import {
   verified,
 } from "./stages.ts";
 
-interface PatternOptions {
+interface CheckOptions {
   /** Messages of one author that are accepted in a minute. */
   readonly perMinute: number;
+  /** Older messages are dropped. Default: no limit. */
+  readonly maxAgeMs?: number;
+}
+
+interface MeshOptions extends CheckOptions {
   /** Only for payloads that are larger than usual. */
   readonly limits?: JsonLimits;
   readonly onError?: ErrorStrategy;
   readonly alsoOverPlaza?: boolean;
 }
 
-const checks = (perMinute: number): readonly ReceiveStage[] => [
+const checks = ({
+  perMinute,
+  maxAgeMs = Number.POSITIVE_INFINITY,
+}: CheckOptions): readonly ReceiveStage[] => [
   ...[notRetained, notMyOwn, forMe, verified(byIdOrName), notFromFuture, idBelongsToName, once],
   rateLimited(perMinute),
+  notOlderThan(maxAgeMs),
 ];
 
-export const peerMessage = <Payload>(
+/** With an `answer`, services send the message with `nara.call`, and receive it with `nara.answer`. */
+export function meshRequest<Payload, Answer>(
   kind: string,
   payload: GoType<Payload>,
-  { perMinute, limits, onError, alsoOverPlaza = false }: PatternOptions,
-): Behaviour<Payload> =>
-  behaviour(kind, {
-    envelope: runtimeMessage({ 1: payload }, limits),
+  options: MeshOptions & { readonly answer: Behaviour<Answer> },
+): BehaviourWithAnswer<Payload, Answer>;
+export function meshRequest<Payload>(
+  kind: string,
+  payload: GoType<Payload>,
+  options: MeshOptions,
+): Behaviour<Payload>;
+export function meshRequest<Payload>(
+  kind: string,
+  payload: GoType<Payload>,
+  options: MeshOptions & { readonly answer?: Behaviour },
+) {
+  const declared = behaviour(kind, {
+    ...options,
+    envelope: runtimeMessage({ 1: payload }, options.limits),
     emit: [signed, toPeer],
-    receive: checks(perMinute),
-    ...(onError && { onError }),
-    alsoOverPlaza,
+    receive: checks(options),
   });
+  return { ...declared, answer: options.answer };
+}
 
 /** @param options `first`: a cheap check that comes before all others */
 export const ephemeral = <Payload>(
   kind: string,
   payload: GoType<Payload>,
-  options: { readonly topic: string; readonly perMinute: number; readonly first?: ReceiveStage },
+  options: CheckOptions & { readonly topic: string; readonly first?: ReceiveStage },
 ): Behaviour<Payload> =>
   behaviour(kind, {
     envelope: runtimeMessage({ 1: payload }),
     plaza: { filter: options.topic, topic: () => options.topic, qos: 0 },
     emit: [signed, toPlaza],
-    receive: [...(options.first ? [options.first] : []), ...checks(options.perMinute)],
+    receive: [...(options.first ? [options.first] : []), ...checks(options)],
   });
 
 export const local = <Payload>(kind: string, payload: GoType<Payload>): Behaviour<Payload> =>

@@ -27,7 +27,8 @@ export function createMessageReader(parts: MessageReaderParts): MessageReader {
     if (message.inReplyTo === "" || !calls.answer(message)) {
       const { kind, version } = message;
       if (version !== 1 || !handlers.has(kind)) {
-        return { type: "dropped", reason: "no_handler", kind };
+        // An answer is stale if no call waits for it any more.
+        return { type: "dropped", reason: message.inReplyTo === "" ? "no_handler" : "stale", kind };
       }
       handlers.deliver(kind, message);
     }

@@ -117,21 +117,36 @@ test("a stranger, a repetition, an unknown kind and a newer version are refused 
   expect(mock.runtime.drops.total).toBe(5);
 });
 
-test("a call is answered only by the peer that was asked", async () => {
-  const asked: Promise<unknown>[] = [];
-  let ask = (_to: { name: string; id: string }): void => {};
-  const caller = service("caller", [stashStore, stashAck], (nara) => {
-    ask = (to) => void asked.push(nara.call(stashStore, store, { to, timeoutMs: 30_000 }));
-    return {};
-  });
+/** Alice calls bob, and waits for a stash:ack. */
+function callBob() {
+  const caller = service("caller", [stashStore, stashAck], ({ call }) => ({ call }));
   const mock = createMockRuntime({ services: [caller], crypto });
-  const [bob, carol] = [mock.peer("bob"), mock.peer("carol")];
-  ask(bob);
-  const id: string = JSON.parse(mock.sent[0]?.text ?? "{}").id;
+  const bob = mock.peer("bob");
+  const answer = caller.running.call(stashStore, store, { to: bob, timeoutMs: 30_000 });
+  const inReplyTo: string = JSON.parse(mock.sent[0]?.text ?? "{}").id;
   const ack = { owner_id: bob.id, stored_at: 1, success: true, reason: "" };
-  await mock.deliver(carol, stashAck, ack, { inReplyTo: id });
-  await mock.deliver(bob, stashAck, ack, { inReplyTo: id });
-  expect(await asked[0]).toMatchObject({ ok: true, value: { from: "bob", inReplyTo: id } });
+  return { mock, bob, answer, inReplyTo, ack };
+}
+
+test("a call is answered only by the peer that was asked", async () => {
+  const { mock, bob, answer, inReplyTo, ack } = callBob();
+  await mock.deliver(mock.peer("carol"), stashAck, ack, { inReplyTo });
+  await mock.deliver(bob, stashAck, ack, { inReplyTo });
+  expect(await answer).toMatchObject({ ok: true, value: { from: "bob", inReplyTo } });
+});
+
+test("a call is answered only by a message of the declared kind", async () => {
+  const { mock, bob, answer, inReplyTo, ack } = callBob();
+  await mock.deliver(bob, stashStore, store, { inReplyTo });
+  await mock.deliver(bob, stashAck, ack, { inReplyTo });
+  expect(await answer).toMatchObject({ ok: true, value: { kind: "stash:ack", payload: ack } });
+});
+
+test("an answer that arrives too late is counted as stale", async () => {
+  const { mock, bob, inReplyTo, ack } = callBob();
+  await mock.clock.advance(30_000);
+  await mock.deliver(bob, stashAck, ack, { inReplyTo });
+  expect(mock.runtime.drops.of("stale")).toBe(1);
 });
 
 test("a call without an answer times out, and one that cannot be sent contains the reason", async () => {

@@ -332,6 +332,13 @@ export function createRuntime(parts: RuntimeParts): Runtime {
       if (behaviour.type === "event") return eventHandlers.add(behaviour.kind, name, handler);
       messageHandlers.add(behaviour.kind, name, handler);
     },
+    answer({ kind, answer }, handler) {
+      messageHandlers.add(kind, name, (message) => {
+        const payload = handler(message as never);
+        const to = { name: message.from, id: message.fromId };
+        if (payload !== undefined) emitter.emit(answer, payload, { to, inReplyTo: message.id });
+      });
+    },
     refuseFalse: ({ kind }, rule) => void whyFalse.set(kind, rule),
     preview: ({ kind }, preview) => void previews.set(kind, preview),
     inboxHandled: inbox.handled,

@@ -17,7 +17,7 @@ import type { Intake } from "../trust/intake.ts";
 import type { IntakeSource } from "../trust/judgement.ts";
 import type { Keyring } from "../trust/keyring.ts";
 import type { Standing } from "../trust/standing.ts";
-import type { Behaviour, Self } from "./behaviour.ts";
+import type { Behaviour, BehaviourWithAnswer, Self } from "./behaviour.ts";
 import type { CallOutcome } from "./calls.ts";
 import type { EventBehaviour } from "./event-behaviour.ts";
 import type { Logger } from "./log.ts";
@@ -145,17 +145,16 @@ export interface ServiceContext extends Vault {
     event: SyncEventOf<Kind>,
   ): void;
   /** Sends a message to one peer and waits for its answer. */
-  call<Payload>(
-    behaviour: Behaviour<Payload>,
+  call<Payload, Answer>(
+    behaviour: BehaviourWithAnswer<Payload, Answer>,
     payload: Payload,
     options: CallOptions,
-  ): Promise<CallOutcome>;
-  /** Answers a message. */
-  reply<Payload>(
-    to: Message,
-    behaviour: Behaviour<Payload>,
-    payload: Payload,
-  ): Outcome<Message<Payload>>;
+  ): Promise<CallOutcome<Answer>>;
+  /** Registers a handler for calls. It returns the payload of the answer, or undefined for no answer. */
+  answer<Payload, Answer>(
+    behaviour: BehaviourWithAnswer<Payload, Answer>,
+    handler: (message: Message<Payload>) => NoInfer<Answer> | undefined,
+  ): void;
   /** Runs a task after a delay, unless the service stops before. */
   after(delayMs: number, task: () => void): Cancel;
   /** Runs a task repeatedly until the service stops. `periodMs` is called before each period. */

@@ -96,6 +96,13 @@ export const notFromFuture: ReceiveStage = {
   },
 };
 
+/** Refuses old messages, which somebody else may have recorded and sent again. */
+export const notOlderThan = (maxAgeMs: number): ReceiveStage => ({
+  name: "recent",
+  run: ({ message, tools }) =>
+    msOf(tools.clock.nowNs() - message.tsNs) > maxAgeMs ? drop("stale") : proceed,
+});
+
 /**
  * Refuses repeated messages. Only verified ids are remembered, so it must come after `verified`.
  * Otherwise a forged message could block the real one.

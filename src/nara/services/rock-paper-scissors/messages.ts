@@ -1,16 +1,6 @@
-/**
- * The messages of rock-paper-scissors. Both players send a hash of their hand, the seal, before
- * either shows it. So nobody gains by waiting. The reference does not know these kinds.
- *
- * | kind | direction | content |
- * |---|---|---|
- * | rps:challenge | challenger → opponent | the seal of the challenger's hand |
- * | rps:commit | opponent → challenger | the seal of the opponent's hand. Without a seal, it does not play |
- * | rps:reveal | challenger → opponent | the challenger's hand |
- * | rps:result | opponent → challenger | the opponent's hand |
- */
+/** The messages of rock-paper-scissors (docs/writing-a-service.md). The reference has none of them. */
 import { struct, text, type ValueOf } from "../../codec/go-types.ts";
-import { peerMessage } from "../../runtime/message-patterns.ts";
+import { meshRequest } from "../../runtime/message-patterns.ts";
 
 /** `game` is a random text that identifies the game. `seal` is explained in rules.ts. */
 const sealedHand = struct({ game: text, seal: text });
@@ -21,9 +11,11 @@ export type ShownHand = ValueOf<typeof shownHand>;
 export const gamesPerMinute = 10;
 
 /** Guests on websites have no mesh, and play too. */
-const options = { perMinute: gamesPerMinute, alsoOverPlaza: true };
+const options = { perMinute: gamesPerMinute, maxAgeMs: 60_000, alsoOverPlaza: true };
 
-export const challenge = peerMessage("rps:challenge", sealedHand, options);
-export const commit = peerMessage("rps:commit", sealedHand, options);
-export const reveal = peerMessage("rps:reveal", shownHand, options);
-export const result = peerMessage("rps:result", shownHand, options);
+// First both players send a seal. An opponent that does not want to play sends an empty one.
+export const commit = meshRequest("rps:commit", sealedHand, options);
+export const challenge = meshRequest("rps:challenge", sealedHand, { ...options, answer: commit });
+// Then both show their hands.
+export const result = meshRequest("rps:result", shownHand, options);
+export const reveal = meshRequest("rps:reveal", shownHand, { ...options, answer: result });

@@ -4,10 +4,7 @@ import { compareHands, type Hand } from "../../base/hands.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
 import type { Personality } from "../../identity/looks.ts";
-import type { Behaviour } from "../../runtime/behaviour.ts";
-import type { CallOutcome } from "../../runtime/calls.ts";
-import { type Addressee, forward, type Service, service } from "../../runtime/service.ts";
-import type { GamesView } from "./games-view.ts";
+import { type Addressee, forward, service } from "../../runtime/service.ts";
 import { challenge, commit, gamesPerMinute, result, reveal, type ShownHand } from "./messages.ts";
 import { chooseHand, sealOf, unseal } from "./rules.ts";
 import { createScores } from "./scores.ts";
@@ -21,18 +18,7 @@ export interface GameResult {
   readonly outcome: "won" | "lost" | "drawn" | "forfeited";
 }
 
-export interface RockPaperScissors {
-  readonly service: Service;
-  /**
-   * Challenges a neighbour. A refusal is a sentence for people.
-   *
-   * @param claimedId the unsigned id from its hey_there or howdy. It is used until the neighbour has signed
-   * its id, because its next newspaper may be five minutes away.
-   */
-  play(name: string, hand: Hand, claimedId?: string): Promise<Outcome<GameResult>>;
-  /** The score since the start of this nara. */
-  view(): GamesView;
-}
+export type RockPaperScissors = ReturnType<typeof createRockPaperScissors>;
 
 export interface GameParts {
   readonly personality: Personality;
@@ -46,19 +32,15 @@ export interface GameParts {
 export const answerMs = 8000;
 /** Games that others have started and that have not ended. */
 export const maxOpenGames = 8;
-const maxChallengeAgeNs = 60_000_000_000n;
 
 type OpenGame = { readonly mine: ShownHand & { readonly hand: Hand }; readonly theirSeal: string };
 
-export function createRockPaperScissors(parts: GameParts): RockPaperScissors {
+export function createRockPaperScissors(parts: GameParts) {
   const scores = createScores();
 
   const game = service("rock-paper-scissors", [challenge, commit, reveal, result], (nara) => {
     const { me, clock, random, keyring } = nara;
-    /**
-     * Ids of the naras that this nara has challenged. They must not be able to request its hand, so
-     * they are not in `openGames`.
-     */
+    /** Ids of challenged naras. They are not in `openGames`, so they cannot request the hand. */
     const challenged = new Set<string>();
     /** Games that others have started, by the id of the challenger. */
     const openGames = new Map<string, OpenGame>();
@@ -78,24 +60,22 @@ export function createRockPaperScissors(parts: GameParts): RockPaperScissors {
     };
 
     const playWith = async (to: Addressee, hand: Hand): Promise<Outcome<GameResult>> => {
+      const { silentPlayer, unreachablePlayer, unwillingPlayer, stopped } = nara.texts().refusals;
       const mine = { game: randomText(), hand, nonce: randomText() };
-      const asked = { game: mine.game, seal: sealOf(me.id, mine) };
-      const answer = await nara.call(challenge, asked, { to, timeoutMs: answerMs });
-      if (!answer.ok && answer.refusal.type === "timed-out") {
-        return refuse(nara.texts().refusals.silentPlayer(to.name));
-      }
+      const sealed = { game: mine.game, seal: sealOf(me.id, mine) };
+      const answer = await nara.call(challenge, sealed, { to, timeoutMs: answerMs });
+      if (!answer.ok && answer.refusal.type === "timed-out") return refuse(silentPlayer(to.name));
       // A claimed id may belong to another nara.
-      if (!answer.ok || answer.value.from !== to.name)
-        return refuse(nara.texts().refusals.unreachablePlayer(to.name));
-      const theirSeal = payloadOf(commit, answer, mine.game)?.seal ?? "";
-      if (theirSeal === "") return refuse(nara.texts().refusals.unwillingPlayer(to.name));
+      if (!answer.ok || answer.value.from !== to.name) return refuse(unreachablePlayer(to.name));
+      const { game, seal: theirSeal } = answer.value.payload;
+      if (game !== mine.game || theirSeal === "") return refuse(unwillingPlayer(to.name));
       const shown = await nara.call(reveal, mine, { to, timeoutMs: answerMs });
-      if (!shown.ok && shown.refusal.type === "stopped")
-        return refuse(nara.texts().refusals.stopped);
-      return accept(finish(to, { mine, theirSeal }, payloadOf(result, shown, mine.game)));
+      if (!shown.ok && shown.refusal.type === "stopped") return refuse(stopped);
+      return accept(finish(to, { mine, theirSeal }, shown.ok ? shown.value.payload : undefined));
     };
 
-    const play: RockPaperScissors["play"] = async (name, hand, claimedId = "") => {
+    /** @param claimedId from the neighbour's hey_there or howdy; used until it has signed its id */
+    const play = async (name: string, hand: Hand, claimedId = ""): Promise<Outcome<GameResult>> => {
       const to = { name, id: keyring.idOf(name) || claimedId };
       if (to.id === "" || to.id === me.id) return refuse(nara.texts().refusals.unknownPlayer(name));
       if (isPlaying(to.id)) return refuse(nara.texts().refusals.stillPlaying(name));
@@ -104,41 +84,27 @@ export function createRockPaperScissors(parts: GameParts): RockPaperScissors {
       return playWith(to, hand).finally(() => challenged.delete(to.id));
     };
 
-    nara.on(challenge, (message) => {
-      const { fromId, tsNs } = message;
-      const { game, seal } = message.payload;
-      if (clock.nowNs() - tsNs > maxChallengeAgeNs) return nara.countDrop("stale");
-      const isTooMuch = isPlaying(fromId) || openGames.size >= maxOpenGames;
-      if (isTooMuch) nara.countDrop("rate_limited");
-      const notNow = { game, seal: "" };
-      if (isTooMuch || !parts.mayPlayNow()) return void nara.reply(message, commit, notNow);
+    nara.answer(challenge, ({ fromId, payload: { game, seal } }) => {
+      const isBusy = isPlaying(fromId) || openGames.size >= maxOpenGames;
+      if (isBusy) nara.countDrop("rate_limited");
+      if (isBusy || !parts.mayPlayNow()) return { game, seal: "" };
       const hand = chooseHand(parts.personality, random.fraction());
       const state = { mine: { game, hand, nonce: randomText() }, theirSeal: seal };
       openGames.set(fromId, state);
       nara.after(2 * answerMs, () => openGames.get(fromId) === state && openGames.delete(fromId));
-      nara.reply(message, commit, { game, seal: sealOf(me.id, state.mine) });
+      return { game, seal: sealOf(me.id, state.mine) };
     });
 
-    nara.on(reveal, (message) => {
-      const { fromId: id, payload } = message;
+    nara.answer(reveal, ({ fromId: id, from, payload }) => {
       const state = openGames.get(id);
-      if (state?.mine.game !== payload.game) return nara.countDrop("stale");
+      if (state?.mine.game !== payload.game) return void nara.countDrop("stale");
       openGames.delete(id);
-      nara.reply(message, result, state.mine);
-      finish({ id, name: keyring.nameOfId(id) ?? message.from }, state, payload);
+      finish({ id, name: keyring.nameOfId(id) ?? from }, state, payload);
+      return state.mine;
     });
 
-    // Answers go to the call that waits for them. Those that arrive here are too late.
-    nara.on(commit, () => nara.countDrop("stale"));
-    nara.on(result, () => nara.countDrop("stale"));
     return { play };
   });
 
   return { service: game, ...forward(game, "play"), view: scores.view };
-}
-
-/** Checks the kind and the game, because no signature covers which message is answered. */
-function payloadOf<Payload>({ kind }: Behaviour<Payload>, answer: CallOutcome, game: string) {
-  const payload = answer.ok && answer.value.kind === kind ? answer.value.payload : undefined;
-  return (payload as ShownHand | undefined)?.game === game ? (payload as Payload) : undefined;
 }

@@ -6,16 +6,8 @@ import { secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Sealed } from "../../identity/seal.ts";
 import type { CallRefusal } from "../../runtime/calls.ts";
-import type { Message } from "../../runtime/message.ts";
 import type { Addressee, ServiceContext } from "../../runtime/service.ts";
-import {
-  type AckPayload,
-  type ResponsePayload,
-  stashAck,
-  stashRequest,
-  stashResponse,
-  stashStore,
-} from "./messages.ts";
+import { type ResponsePayload, stashRequest, stashStore } from "./messages.ts";
 
 /** An encrypted note that a confidant has sent back. */
 export interface ReturnedNote extends Sealed {
@@ -52,9 +44,7 @@ export function createConfidantClient(
       const payload = { owner_id: me.id, owner: me.name, nonce, ciphertext, ts: latestS };
       const answer = await nara.call(stashStore, payload, { to, timeoutMs: answerMs });
       if (!answer.ok) return refuse(`store request: ${whyNot(answer.refusal, to)}`);
-      if (answer.value.kind !== stashAck.kind) return refuse(unexpected(answer.value));
-      // This kind has this type of payload.
-      const ack = answer.value.payload as AckPayload;
+      const ack = answer.value.payload;
       if (ack.success) return accept(undefined);
       return { ...refuse(`store failed: ${ack.reason}`), isDeclined: true };
     },
@@ -64,8 +54,7 @@ export function createConfidantClient(
       const payload = { owner_id: me.id, request_id: "" };
       const answer = await nara.call(stashRequest, payload, { to, timeoutMs: answerMs });
       if (!answer.ok) return refuse(`request: ${whyNot(answer.refusal, to)}`);
-      if (answer.value.kind !== stashResponse.kind) return refuse(unexpected(answer.value));
-      const given = readReturnedNote(answer.value.payload as ResponsePayload);
+      const given = readReturnedNote(answer.value.payload);
       return given === undefined ? refuse(`confidant ${to.id} has no stash for us`) : accept(given);
     },
   };
@@ -79,8 +68,6 @@ export function readReturnedNote(response: ResponsePayload): ReturnedNote | unde
 }
 
 const noTarget = "mesh-only message has no target (ToID is empty)";
-
-const unexpected = ({ kind }: Message): string => `unexpected response type: ${kind}`;
 
 function whyNot(refusal: CallRefusal, { id }: Addressee): string {
   switch (refusal.type) {

@@ -17,7 +17,7 @@ import { bool, omitEmpty, safeInt, struct, text, type ValueOf } from "../../code
 import { type JsonLimits, plazaLimits } from "../../codec/json-reader.ts";
 import { nonceLength } from "../../identity/seal.ts";
 import { drop, proceed } from "../../runtime/behaviour.ts";
-import { ephemeral, local, peerMessage } from "../../runtime/message-patterns.ts";
+import { ephemeral, local, meshRequest } from "../../runtime/message-patterns.ts";
 
 /** The fields have the order in which they are signed. Times are Unix seconds. */
 export const stashPayloads = {
@@ -92,21 +92,23 @@ const noOwner = "owner_id required";
 
 // ── Behaviours ──────────────────────────────────────────────────────────────────────────────
 
-export const stashStore = peerMessage("stash:store", stashPayloads["stash:store"], {
-  perMinute: perMinute.store,
-  limits: stashLimits,
-});
-export const stashAck = peerMessage("stash:ack", stashPayloads["stash:ack"], {
+export const stashAck = meshRequest("stash:ack", stashPayloads["stash:ack"], {
   perMinute: perMinute.ack,
 });
-export const stashRequest = peerMessage("stash:request", stashPayloads["stash:request"], {
-  perMinute: perMinute.request,
+export const stashStore = meshRequest("stash:store", stashPayloads["stash:store"], {
+  perMinute: perMinute.store,
+  limits: stashLimits,
+  answer: stashAck,
 });
 /** Sent again if it is refused: an owner that has just returned knows no keys yet. */
-export const stashResponse = peerMessage("stash:response", stashPayloads["stash:response"], {
+export const stashResponse = meshRequest("stash:response", stashPayloads["stash:response"], {
   perMinute: perMinute.response,
   limits: stashLimits,
   onError: "retry",
+});
+export const stashRequest = meshRequest("stash:request", stashPayloads["stash:request"], {
+  perMinute: perMinute.request,
+  answer: stashResponse,
 });
 
 export const refreshTopic = "nara/plaza/stash_refresh";
@@ -120,6 +122,8 @@ export const createStashRefresh = (keepsFor: (ownerId: string) => boolean) =>
   ephemeral("stash-refresh", stashPayloads["stash-refresh"], {
     topic: refreshTopic,
     perMinute: perMinute.refresh,
+    // An older one was answered already.
+    maxAgeMs: 60_000,
     first: {
       name: "kept",
       // This kind has this type of payload.

@@ -33,7 +33,6 @@ import { type Candidate, wantedConfidants } from "./confidants.ts";
 import { createKeeper, maxOwners } from "./keeper.ts";
 import {
   createStashRefresh,
-  stashAck,
   stashBehaviours,
   stashRecovered,
   stashRequest,
@@ -87,8 +86,6 @@ const searches = [
 const withoutPlazaMs = 10_000;
 /** An older hey_there was recovered from others. Its author has not just returned. */
 const maxHeyThereAgeNs = 300_000_000_000n;
-/** An older stash-refresh was answered already. */
-const maxRefreshAgeNs = 60_000_000_000n;
 
 export function createStash(parts: StashParts): Stash {
   const { neighbours, onChange } = parts;
@@ -121,34 +118,33 @@ export function createStash(parts: StashParts): Stash {
 
     // ── Notes of others ──────────────────────────────────────────────────────────────────────
 
-    nara.on(stashStore, (message) => {
+    nara.answer(stashStore, (message) => {
       const { owner_id } = message.payload;
       const owner = ownerOf(nara, message);
       const outcome = keeper.store(owner, message.payload, nowS());
       const ack = { owner_id, stored_at: nowS(), success: outcome.ok };
-      nara.reply(message, stashAck, { ...ack, reason: outcome.ok ? "" : outcome.refusal.why });
       if (!outcome.ok) {
         nara.countDrop(outcome.refusal.reason);
         nara.log.info(`refuses the note of ${owner.name}: ${outcome.refusal.why}`);
-        return;
+        return { ...ack, reason: outcome.refusal.why };
       }
       nara.log.info(`keeps a note for ${owner.name}`);
       if (outcome.value.isNew) emitStashStored(nara, owner.name);
       onChange();
+      return { ...ack, reason: "" };
     });
 
-    nara.on(stashRequest, (message) => {
+    nara.answer(stashRequest, (message) => {
       const { owner_id, request_id } = message.payload;
       const isOwn =
         whyRequestIsInvalid(message.payload) === undefined && owner_id === message.fromId;
       if (!isOwn) nara.countDrop(owner_id === "" ? "invalid" : "not_its_author");
       const kept = isOwn ? keeper.of(owner_id) : undefined;
-      nara.reply(message, stashResponse, responseOf(owner_id, request_id, kept));
+      return responseOf(owner_id, request_id, kept);
     });
 
-    nara.on(stashRefresh, ({ payload, fromId, tsNs }) => {
+    nara.on(stashRefresh, ({ payload, fromId }) => {
       if (payload.owner_id !== fromId) nara.countDrop("not_its_author");
-      else if (clock.nowNs() - tsNs > maxRefreshAgeNs) nara.countDrop("stale");
       else returns.push(fromId);
     });
 
@@ -176,8 +172,6 @@ export function createStash(parts: StashParts): Stash {
         checks.soon();
       }
     });
-    // An acknowledgement gets here only if nobody waits for it any more.
-    nara.on(stashAck, () => nara.countDrop("stale"));
 
     let hasStarted = false;
     const search = (): void => {
