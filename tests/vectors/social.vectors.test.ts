@@ -13,7 +13,7 @@ import {
 } from "../../src/nara/events/sync-event.ts";
 import { isForgettable } from "../../src/nara/services/presence/forgetting-rules.ts";
 import { markOnline, worthReporting } from "../../src/nara/services/presence/mark-online.ts";
-import { isReportedMissing } from "../../src/nara/services/presence/reports.ts";
+import { isReportedMissing } from "../../src/nara/services/presence/observations.ts";
 import {
   isNiceNumber,
   noticeability,

@@ -14,7 +14,7 @@ import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import { canCall } from "../../neighbours/reachable.ts";
 import { adoptLateChaus } from "./late-news.ts";
 import type { Listening } from "./listening.ts";
-import { emitObservation, isReportedMissing } from "./reports.ts";
+import { emitObservation, isReportedMissing } from "./observations.ts";
 import { changeNeighbour, nowS, type PresenceState } from "./state.ts";
 import type { Verification } from "./verification.ts";
 
