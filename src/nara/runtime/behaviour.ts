@@ -24,7 +24,6 @@ export interface Decoded<Payload = unknown> {
 
 /** Converts a message to text and back. It also defines the id and the signed bytes. */
 export interface Envelope<Payload = unknown> {
-  readonly name: string;
   id(draft: Draft<Payload>): string;
   signedBytes(message: Message<Payload>): Uint8Array;
   encode(message: Message<Payload>): string;
@@ -183,5 +182,5 @@ export interface ReceiveStage {
    */
   prepare?(context: ReceiveContext): StageResult;
   /** Runs in the order in which the messages arrived. */
-  run(context: ReceiveContext): StageResult | Promise<StageResult>;
+  run?(context: ReceiveContext): StageResult | Promise<StageResult>;
 }

@@ -13,6 +13,7 @@ import {
   type Behaviour,
   drop,
   fail,
+  proceed,
   type ReceiveContext,
   type StageResult,
   type StageTools,
@@ -56,10 +57,10 @@ export type Refused =
 /** Calls `prepare` of all receive stages for one message of a batch. */
 export function prepare(context: ReceiveContext): StageResult {
   for (const stage of context.behaviour.receive) {
-    const result = runSafely(() => stage.prepare?.(context) ?? { type: "continue" });
+    const result = runSafely(() => stage.prepare?.(context) ?? proceed);
     if (result.type !== "continue") return result;
   }
-  return { type: "continue" };
+  return proceed;
 }
 
 /** Runs the receive stages in order. */
@@ -69,7 +70,7 @@ export async function runReceive(context: ReceiveContext): Promise<Outcome<Messa
   for (const stage of behaviour.receive) {
     let result: StageResult;
     try {
-      result = await stage.run(current);
+      result = (await stage.run?.(current)) ?? proceed;
     } catch (error) {
       result = fail(`${stage.name}: ${errorMessage(error)}`);
     }

@@ -45,7 +45,6 @@ export function runtimeMessage<Payload>(
   };
 
   return {
-    name: "runtime message",
     id: (draft) => messageId(draft.kind, draft.fromId, timeText(draft.tsNs), print(draft)),
     signedBytes: (message) => signedText(message, timeText(message.tsNs), print(message)),
     encode: (message) =>

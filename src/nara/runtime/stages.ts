@@ -65,14 +65,12 @@ export const notRetained: ReceiveStage = {
   name: "live",
   prepare: ({ arrival }) =>
     arrival.path === "plaza" && arrival.retained ? drop("retained") : proceed,
-  run: () => proceed,
 };
 
 /** Refuses messages of this nara, which the plaza sends back. */
 export const notMyOwn: ReceiveStage = {
   name: "from another",
   prepare: ({ message, tools }) => (message.from === tools.me.name ? drop("own_echo") : proceed),
-  run: () => proceed,
 };
 
 /** Refuses messages to other naras. The signature covers the id of the receiver. */
@@ -80,7 +78,6 @@ export const forMe: ReceiveStage = {
   name: "for me",
   prepare: ({ message, tools }) =>
     message.toId === "" || message.toId === tools.me.id ? proceed : drop("not_for_me"),
-  run: () => proceed,
 };
 
 /**
@@ -125,7 +122,7 @@ export type KeyFinder = (
 ) => { readonly publicKey: string } | { readonly reason: DropReason };
 
 /** Verifies the signature with the key that `keyFor` finds. */
-export function verified(keyFor: KeyFinder): ReceiveStage {
+export function verified(keyFor: KeyFinder): Required<ReceiveStage> {
   const begin = (context: ReceiveContext): DropReason | undefined => {
     const { message, tools } = context;
     if (message.signature === "") return "unsigned";

@@ -137,14 +137,13 @@ export const signedText = (payload: Attestation): string =>
   });
 
 const envelopeOf = <Payload extends Attestation & { readonly round: bigint }>(
-  name: string,
+  kind: string,
   type: GoType<Payload>,
   idPrefixOf: (payload: Payload) => string | bigint,
 ): Envelope<Payload> => {
   const idOf = (payload: Payload): string =>
     hashId(`${idPrefixOf(payload)}:${signedText(payload)}`);
   return {
-    name,
     id: ({ payload }) => idOf(payload),
     signedBytes: ({ payload }) => utf8(signedText(payload)),
     encode: ({ payload, signature }) => encodeGo(type, { ...payload, signature }),
@@ -154,7 +153,7 @@ const envelopeOf = <Payload extends Attestation & { readonly round: bigint }>(
       const payload = read.value;
       const message: Message<Payload> = {
         ...onlyInRuntimeMessages,
-        kind: name,
+        kind,
         id: idOf(payload),
         payload,
         from: payload.attester,

@@ -47,7 +47,7 @@ export function exchangeMessages(me: string): {
 } {
   return {
     request: behaviour<LegacyRequest>("ledger-request", {
-      envelope: textEnvelope("ledger request", writeLedgerRequest, readLedgerRequest),
+      envelope: textEnvelope("ledger-request", writeLedgerRequest, readLedgerRequest),
       plaza: {
         filter: ledgerRequestTopic(me),
         topic: ({ to }) => ledgerRequestTopic(to),
@@ -58,7 +58,7 @@ export function exchangeMessages(me: string): {
     }),
     response: behaviour<LedgerAnswer>("ledger-response", {
       envelope: textEnvelope<LedgerAnswer>(
-        "ledger response",
+        "ledger-response",
         (answer) => ("text" in answer ? answer.text : ""),
         readLedgerResponse,
       ),
@@ -81,12 +81,11 @@ const sharedRateLimit: ReceiveStage = {
 
 /** An envelope without an id and a signature. */
 function textEnvelope<Payload>(
-  name: string,
+  kind: string,
   write: (payload: Payload) => string,
   read: (text: string) => Outcome<Payload & { readonly from: string }, DropReason>,
 ): Envelope<Payload> {
   return {
-    name,
     id: ({ payload }) => hashId(write(payload)),
     signedBytes: () => new Uint8Array(),
     encode: ({ payload }) => write(payload),
@@ -97,7 +96,7 @@ function textEnvelope<Payload>(
       return accept({
         message: {
           ...onlyInRuntimeMessages,
-          kind: name.replace(" ", "-"),
+          kind,
           id: hashId(text),
           tsNs: atNs,
           from,

@@ -8,6 +8,7 @@ import { decodeGo, safeInt, struct, text, type ValueOf } from "../../codec/go-ty
 import { hashId } from "../../codec/hash-id.ts";
 import { utf8 } from "../../codec/utf8.ts";
 import { type Behaviour, behaviour, type Envelope, type Self } from "../../runtime/behaviour.ts";
+import { onlyInRuntimeMessages } from "../../runtime/message.ts";
 import { notRetained, once, signed, toPlaza, verified } from "../../runtime/stages.ts";
 
 const openingFields = {
@@ -27,7 +28,6 @@ export const openingTopic = (publicKey: string): string => `nara/opening/${hashI
 export function openingMessage(me: Pick<Self, "name" | "publicKey">): Behaviour<Opening> {
   const topic = openingTopic(me.publicKey);
   const envelope: Envelope<Opening> = {
-    name: "opening",
     id: ({ payload }) => hashId(signedText(payload)),
     signedBytes: ({ payload }) => utf8(signedText(payload)),
     encode: ({ payload, signature }) => signedOpening.print({ ...payload, signature }),
@@ -36,16 +36,11 @@ export function openingMessage(me: Pick<Self, "name" | "publicKey">): Behaviour<
       if (!read.ok) return read;
       const { signature, ...payload } = read.value;
       const message = {
+        ...onlyInRuntimeMessages,
         kind: "opening",
-        version: 1,
         id: hashId(signedText(payload)),
-        contentKey: "",
         tsNs: atNs,
         from: me.name,
-        fromId: "",
-        to: "",
-        toId: "",
-        inReplyTo: "",
         payload,
         signature,
       };

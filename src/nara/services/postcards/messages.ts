@@ -34,7 +34,6 @@ export const journeyComplete = (isPending: (id: string) => boolean): Behaviour<J
   });
 
 const envelope: Envelope<JourneyNotice> = {
-  name: "journey notice",
   id: ({ payload }) => payload.journey_id,
   signedBytes: ({ payload }) => welcomeDigest(payload),
   encode: ({ payload }) => encodeGo(journeyNotice, payload),

@@ -51,7 +51,6 @@ function stagesWithOwnKey<Payload>(introduction: (message: Message<Payload>) => 
 
 /** Only `From`, `To` and `Seq` are signed. The id is the hash of the whole text. */
 const howdyEnvelope: Envelope<Howdy> = {
-  name: "howdy",
   id: (draft) => hashId(encodeHowdy({ ...draft.payload, signature: "" })),
   signedBytes: ({ payload }) => utf8(howdyText(payload)),
   encode: (message) => encodeHowdy({ ...message.payload, signature: message.signature }),
@@ -86,7 +85,6 @@ export const howdy = behaviour<Howdy>("howdy", {
 
 /** The signature covers the text of the Status exactly as it was sent. */
 const newspaperEnvelope: Envelope<Newspaper> = {
-  name: "newspaper",
   id: (draft) => newspaperId(draft.payload),
   signedBytes: ({ payload }) => utf8(payload.statusText),
   encode: (message) => encodeNewspaper({ ...message.payload, signature: message.signature }),

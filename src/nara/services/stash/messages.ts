@@ -47,7 +47,6 @@ export const stashPayloads = {
 };
 
 export type StorePayload = ValueOf<(typeof stashPayloads)["stash:store"]>;
-export type AckPayload = ValueOf<(typeof stashPayloads)["stash:ack"]>;
 export type RequestPayload = ValueOf<(typeof stashPayloads)["stash:request"]>;
 type RefreshPayload = ValueOf<(typeof stashPayloads)["stash-refresh"]>;
 export type ResponsePayload = ValueOf<(typeof stashPayloads)["stash:response"]>;
@@ -129,7 +128,6 @@ export const createStashRefresh = (keepsFor: (ownerId: string) => boolean) =>
       // This kind has this type of payload.
       prepare: ({ message }) =>
         keepsFor((message.payload as RefreshPayload).owner_id) ? proceed : drop("not_for_me"),
-      run: () => proceed,
     },
   });
 
@@ -141,5 +139,9 @@ export const stashRecovered = local("stash:recovered", struct({ count: safeInt }
 
 /** All kinds except stash-refresh, which needs to know whose notes are kept. */
 export const stashBehaviours = [
-  ...[stashStore, stashAck, stashRequest, stashResponse, stashRecovered],
+  stashStore,
+  stashAck,
+  stashRequest,
+  stashResponse,
+  stashRecovered,
 ] as const;
