@@ -92,6 +92,13 @@ test("the web API answers at the mesh address if it is on, and is missing if it 
   expect(bob.webApi).toBeUndefined();
 });
 
+test("the inspector shows a hey_there with the id of its author", async () => {
+  const { alice, bob, ask } = await aliceAndBob();
+  const [heyThere] = alice.runtime.ledger.targeting("hey-there", "bob");
+  const answer = textOf(await ask(7001, `/api/inspector/event/${heyThere?.id}`));
+  expect(JSON.parse(answer).event.hey_there.ID).toBe(bob.runtime.me.id);
+});
+
 test("naras of a restored backup are listed, and have a profile", async () => {
   const { clock, alice, ask } = await aliceAndBob();
   const keyPair = realCrypto.keyPair(utf8("carol of the seed".padEnd(32, ".")));

@@ -49,7 +49,6 @@ test("in two hours five naras with unusual names publish only messages that are 
     expect(onlineStates(nara)).toEqual(
       Object.fromEntries(others.map((name) => [name, name === names[4] ? "OFFLINE" : "ONLINE"])),
     );
-    // Naras may ignore teases that do not fit their personality. They accept everything else.
-    expect(nara.view().drops.filter(({ reason }) => reason !== "filtered")).toEqual([]);
+    expect(nara.view().drops).toEqual([]);
   }
 });

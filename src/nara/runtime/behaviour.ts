@@ -66,9 +66,10 @@ export interface Behaviour<Payload = unknown> {
   readonly onError: ErrorStrategy;
   /** If a peer has no address, messages of this kind go to it over the plaza. */
   readonly alsoOverPlaza: boolean;
+  /** The kind of message with which the receiver answers. */
+  readonly answer?: Behaviour;
 }
 
-/** A kind of message that its receiver answers with a message of the kind `answer`. */
 export interface BehaviourWithAnswer<Payload = unknown, Answer = unknown>
   extends Behaviour<Payload> {
   readonly answer: Behaviour<Answer>;
@@ -85,12 +86,10 @@ export function behaviour<Payload>(
   return {
     type: "message",
     kind,
-    envelope: parts.envelope,
-    plaza: parts.plaza,
-    emit: parts.emit,
-    receive: parts.receive,
-    onError: parts.onError ?? "drop",
-    alsoOverPlaza: parts.alsoOverPlaza ?? false,
+    plaza: undefined,
+    onError: "drop",
+    alsoOverPlaza: false,
+    ...parts,
   };
 }
 

@@ -16,6 +16,7 @@ import {
   type Behaviour,
   type BehaviourWithAnswer,
   behaviour,
+  drop,
   type ErrorStrategy,
   type ReceiveStage,
 } from "./behaviour.ts";
@@ -76,13 +77,12 @@ export function meshRequest<Payload>(
   payload: GoType<Payload>,
   options: MeshOptions & { readonly answer?: Behaviour },
 ) {
-  const declared = behaviour(kind, {
+  return behaviour(kind, {
     ...options,
     envelope: runtimeMessage({ 1: payload }, options.limits),
     emit: [signed, toPeer],
     receive: checks(options),
   });
-  return { ...declared, answer: options.answer };
 }
 
 /** @param options `first`: a cheap check that comes before all others */
@@ -102,5 +102,5 @@ export const local = <Payload>(kind: string, payload: GoType<Payload>): Behaviou
   behaviour(kind, {
     envelope: runtimeMessage({ 1: payload }),
     emit: [toListeners],
-    receive: [],
+    receive: [{ name: "local", prepare: () => drop("unknown_kind") }],
   });

@@ -41,6 +41,7 @@ export function createMessageReader(parts: MessageReaderParts): MessageReader {
     const decoded = envelope.decode(text, { topic, atNs: clock.nowNs() });
     if (!decoded.ok) return { type: "dropped", reason: decoded.refusal, kind };
     const { message, signedBytes } = decoded.value;
+    if (message.kind !== kind) return { type: "dropped", reason: "wrong_topic", kind };
     const context = { message: frozen(message), signedBytes, behaviour, arrival, tools };
     const prepared = prepare(context);
     if (prepared.type === "drop") return { type: "dropped", reason: prepared.reason, kind };

@@ -192,6 +192,8 @@ export interface ServiceWith<Functions> extends Service {
 /**
  * Declares a service. `setup` registers the handlers, and its closure contains the state of the
  * service. It returns the functions that others can call, and `start` and `stop` if necessary.
+ *
+ * @param behaviours the kinds of its messages. The kinds of their answers are added.
  */
 export function service<Functions extends object>(
   name: string,
@@ -201,7 +203,7 @@ export function service<Functions extends object>(
   let running: Functions | undefined;
   return {
     name,
-    behaviours,
+    behaviours: [...new Set(behaviours.flatMap((each) => [each, each.answer ?? each]))],
     setup(nara) {
       const functions = setup(nara);
       running = functions;

@@ -203,6 +203,15 @@ test("each belief comes with its evidence as text", () => {
   expect(heard.recall.beliefs("nobody", 0).every(({ total }) => total === 0)).toBe(true);
 });
 
+test("pings that newer ones have replaced do not count as forgotten", () => {
+  const pings = Array.from({ length: 12 }, (_, at) =>
+    newSyncEvent("ping", BigInt(at + 1) * s, { observer: "ann", target: "bob", rtt: at + 1 }),
+  );
+  expect(memoryOf(pings).recall.memory("medium").kinds).toEqual([
+    { kind: "ping", held: 5, forgotten: {} },
+  ]);
+});
+
 test("for each kind, remembered and forgotten events are counted, with the reasons", () => {
   const { recall, ledger } = memoryOf(
     Array.from({ length: 12 }, (_, at) => tease(at + 1, "ann", "bob")),

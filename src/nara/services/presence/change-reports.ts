@@ -7,7 +7,7 @@ import type { LifeRecord } from "../../neighbours/life-record.ts";
 import { maxNeighbours, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import { missingAfterNs } from "../../projections/online-status.ts";
 import { isBackdated } from "./backdated.ts";
-import { emitObservation, ownEventsOf } from "./observations.ts";
+import { emitObservation, eventsEmittedBy } from "./observations.ts";
 import { lastChangeBefore, latestEventNs, type PresenceState } from "./state.ts";
 
 export interface ChangeReports {
@@ -128,7 +128,7 @@ export function createChangeReports(
     const lastChauNs = latestEventNs(state, "chau", name);
     const doneUntilNs = reportedChauNs.get(name) ?? 0n;
     if (lastChauNs <= doneUntilNs || lastChauNs < checkpointNsOf(name)) return;
-    const events = ownEventsOf(state, name);
+    const events = eventsEmittedBy(state, name);
     for (const [at, { kind, tsNs: leftNs }] of events.entries()) {
       const next = events[at + 1];
       if (kind !== "chau" || next?.kind !== "hey-there" || leftNs <= doneUntilNs) continue;

@@ -43,7 +43,7 @@ export const isReportedMissing = (
   );
 
 /** What a nara has said, the oldest first. Observations are left out, because they may be backdated. */
-export const ownEventsOf = (
+export const eventsEmittedBy = (
   { nara }: Pick<PresenceState, "nara">,
   name: string,
 ): readonly SyncEvent[] =>

@@ -5,12 +5,12 @@ import { createRateLimit } from "../../base/rate-limit.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import { maxNeighbours, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import { isBackdated, msBeforeFirstContact } from "./backdated.ts";
-import { emitObservation, ownEventsOf } from "./observations.ts";
+import { emitObservation, eventsEmittedBy } from "./observations.ts";
 import { changeNeighbour, nowS, type PresenceState } from "./state.ts";
 
-/** With `nobodyKnowsMore`, a report does not wait for the reports of others. */
 export interface StartReports {
   firstEventS(name: string): number;
+  /** @param nobodyKnowsMore the report does not wait for the reports of others */
   scheduleFirstSeen(subject: string, seenAtS: number, nobodyKnowsMore?: boolean): void;
   reportStartIfUnknown(neighbour: Neighbour, nobodyKnowsMore: boolean): void;
 }
@@ -119,7 +119,7 @@ export function createStartReports(
     const wasListening =
       nara.mesh.guides().length > 0 ||
       ((keyring.pinnedAtMs(name) ?? 0) > settledAtMs && !hasJustReturned());
-    const first = ownEventsOf(state, name).find(
+    const first = eventsEmittedBy(state, name).find(
       (event) => !wasListening || !isBackdated(nara, event),
     );
     if (first === undefined) return 0;

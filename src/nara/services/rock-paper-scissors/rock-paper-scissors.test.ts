@@ -84,6 +84,20 @@ test("a player that shows another hand than the sealed one loses, and this is co
   expect(its.game.view()).toMatchObject({ won: 1, lost: 0, drawn: 0 });
 });
 
+test("a player cannot seal two hands, and hide the worse one in the name of the game", async () => {
+  const { game: games, mock, bob, last, pass } = scene();
+  const playing = games.play("bob", "rock");
+  await pass();
+  const { id, payload } = last("rps:challenge");
+  const { game } = payload;
+  const seal = sealOf(bob.id, { game, hand: "scissors", nonce: `${bob.id} paper nonce` });
+  await mock.deliver(bob, commit, { game, seal }, { inReplyTo: id });
+  await pass();
+  const shown = { game: `${game} ${bob.id} scissors`, hand: "paper", nonce: "nonce" };
+  await mock.deliver(bob, result, shown, { inReplyTo: last("rps:reveal").id });
+  expect(await playing).toMatchObject({ value: { outcome: "forfeited" } });
+});
+
 test("a copied seal is invalid", async () => {
   const its = scene();
   const playing = its.game.play("bob", "rock");

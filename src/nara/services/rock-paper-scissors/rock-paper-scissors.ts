@@ -5,7 +5,7 @@ import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
 import type { Personality } from "../../identity/looks.ts";
 import { type Addressee, forward, service } from "../../runtime/service.ts";
-import { challenge, commit, gamesPerMinute, result, reveal, type ShownHand } from "./messages.ts";
+import { challenge, gamesPerMinute, reveal, type ShownHand } from "./messages.ts";
 import { chooseHand, sealOf, unseal } from "./rules.ts";
 import { createScores } from "./scores.ts";
 
@@ -38,7 +38,7 @@ type OpenGame = { readonly mine: ShownHand & { readonly hand: Hand }; readonly t
 export function createRockPaperScissors(parts: GameParts) {
   const scores = createScores();
 
-  const game = service("rock-paper-scissors", [challenge, commit, reveal, result], (nara) => {
+  const game = service("rock-paper-scissors", [challenge, reveal], (nara) => {
     const { me, clock, random, keyring } = nara;
     /** Ids of challenged naras. They are not in `openGames`, so they cannot request the hand. */
     const challenged = new Set<string>();
@@ -49,8 +49,9 @@ export function createRockPaperScissors(parts: GameParts) {
     const randomText = (): string => bytesToHex(random.bytes(16));
 
     const finish = ({ id, name }: Addressee, state: OpenGame, shown?: ShownHand): GameResult => {
-      const { hand: mine } = state.mine;
-      const theirs = shown && unseal(id, state.theirSeal, shown);
+      const { game, hand: mine } = state.mine;
+      // With a `game` of its own choice, the opponent could open one seal in several ways.
+      const theirs = shown && unseal(id, state.theirSeal, { ...shown, game });
       if (shown !== undefined && theirs === undefined) nara.countDrop("broken_seal");
       const outcome = theirs === undefined ? "forfeited" : compareHands(mine, theirs);
       scores.count(name, outcome === "forfeited" ? "won" : outcome);

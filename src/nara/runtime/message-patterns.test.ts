@@ -1,0 +1,72 @@
+import { expect, test } from "vitest";
+import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
+import { struct, text } from "../codec/go-types.ts";
+import { utf8 } from "../codec/utf8.ts";
+import { createMockRuntime } from "../testing/mock-runtime.ts";
+import { ephemeral, local, meshRequest } from "./message-patterns.ts";
+import { service } from "./service.ts";
+
+const crypto = createNobleCrypto();
+const words = struct({ words: text });
+const hello = { words: "hello" };
+
+test("a service that lists a request can send its answer", async () => {
+  const answer = meshRequest("echo", words, { perMinute: 1 });
+  const shout = meshRequest("shout", words, { perMinute: 1, answer });
+  const cave = service("cave", [shout], (nara) => {
+    nara.answer(shout, ({ payload }) => payload);
+    return {};
+  });
+  const mock = createMockRuntime({ services: [cave], crypto });
+  await mock.deliver(mock.peer("bob"), shout, hello);
+  await mock.clock.advance(0);
+  expect(mock.sent.map((sent) => JSON.parse(sent.text))).toMatchObject([
+    { kind: "echo", to: "bob", payload: hello },
+  ]);
+});
+
+test.for([
+  { onError: "drop", tries: 1, logLines: 0 },
+  { onError: "log", tries: 1, logLines: 1 },
+  { onError: "retry", tries: 4, logLines: 1 },
+] as const)("an unreachable peer with the strategy $onError", async ({ onError, ...expected }) => {
+  const greeting = meshRequest("greeting", words, { perMinute: 1, onError });
+  const greeter = service("greeter", [greeting], ({ emit }) => ({ emit }));
+  let tries = 0;
+  const mesh = { send: async () => `try ${++tries} failed` };
+  const mock = createMockRuntime({ services: [greeter], crypto, mesh });
+  greeter.running.emit(greeting, hello, { to: mock.peer("bob") });
+  await mock.clock.advance(60_000);
+  expect({ tries, logLines: mock.log.length }).toEqual(expected);
+});
+
+/** A nara that has one public and one local kind of message. */
+async function startListener() {
+  const rumour = ephemeral("rumour", words, { topic: "nara/plaza/rumour", perMinute: 10 });
+  const thought = local("thought", words);
+  const heard: string[] = [];
+  const listener = service("listener", [rumour, thought], (nara) => {
+    for (const each of [rumour, thought]) nara.on(each, ({ kind }) => void heard.push(kind));
+    return {};
+  });
+  const mock = createMockRuntime({ services: [listener], crypto });
+  await mock.runtime.start();
+  await mock.clock.advance(1000);
+  return { mock, rumour, thought, heard };
+}
+
+test("a message on the topic of another kind is refused", async () => {
+  const { mock, rumour, thought, heard } = await startListener();
+  const bob = mock.peer("bob");
+  for (const each of [rumour, thought])
+    mock.plaza.inject("nara/plaza/rumour", utf8(bob.say(each, hello)));
+  await mock.clock.advance(1000);
+  expect(heard).toEqual(["rumour"]);
+  expect(mock.runtime.drops.of("wrong_topic")).toBe(1);
+});
+
+test("another nara cannot send a local message", async () => {
+  const { mock, thought, heard } = await startListener();
+  await mock.deliver(mock.peer("bob"), thought, hello);
+  expect(heard).toEqual([]);
+});
