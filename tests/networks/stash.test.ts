@@ -343,3 +343,13 @@ test("a friend that could not be reached is asked again as soon as it has restar
   await network.clock.pass({ seconds: 25 });
   expect(restarted.map(countKeptBy)).toEqual([1, 1, 1]);
 });
+
+test("confidants that return soon get the note again, also if a third one has stayed", async () => {
+  const { network, of, join } = await startNaras("alice", ...friends);
+  await writeNote(network, of("alice"), "water the fern");
+  for (const name of ["bob", "carol"]) await stopNara(network, of(name));
+  await network.clock.pass({ seconds: 280 });
+  for (const name of ["bob", "carol"]) join(name);
+  await network.clock.pass({ seconds: 30 });
+  expect(confidantsOf(of("alice"))).toEqual(friends);
+});

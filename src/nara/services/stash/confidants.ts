@@ -27,6 +27,16 @@ export interface Candidate {
 export const reliability = ({ knownMinutes, onlineMinutes }: Acquaintance): number =>
   knownMinutes === 0 ? 0 : onlineMinutes ** 2 / knownMinutes;
 
+/** Sorts the most reliable candidate first. */
+export const byReliability = (one: Candidate, other: Candidate): number =>
+  reliability(other.acquaintance) - reliability(one.acquaintance);
+
+/** In a young network, a few minutes of difference mean nothing. */
+const marginMinutes = 10;
+
+export const isMuchMoreReliable = (one: Candidate, other: Candidate): boolean =>
+  reliability(one.acquaintance) > 2 * reliability(other.acquaintance) + marginMinutes;
+
 /**
  * Sorts the candidates in the order in which they are asked. The most reliable one comes first.
  * Then the better half follows in random order, so that not all naras choose the same few. The
@@ -36,9 +46,7 @@ export function rankByReliability<Nara extends Candidate>(
   candidates: readonly Nara[],
   random: Pick<Random, "fraction">,
 ): readonly Nara[] {
-  const ranked = shuffled(candidates, random).toSorted(
-    (one, other) => reliability(other.acquaintance) - reliability(one.acquaintance),
-  );
+  const ranked = shuffled(candidates, random).toSorted(byReliability);
   const betterCount = Math.max(wantedConfidants, Math.ceil(ranked.length / 2));
   const [first, rest] = [ranked.slice(0, 1), ranked.slice(betterCount)];
   return [...first, ...shuffled(ranked.slice(1, betterCount), random), ...rest];

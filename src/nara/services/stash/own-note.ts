@@ -11,7 +11,13 @@ import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 import type { Addressee, ServiceContext } from "../../runtime/service.ts";
 import type { ConfidantClient, ReturnedNote } from "./confidant-client.ts";
-import { type Candidate, rankByReliability, wantedConfidants } from "./confidants.ts";
+import {
+  byReliability,
+  type Candidate,
+  isMuchMoreReliable,
+  rankByReliability,
+  wantedConfidants,
+} from "./confidants.ts";
 import { type Note, notePlaintext, readNote } from "./note.ts";
 import { maxNoteBytes } from "./note-size.ts";
 
@@ -65,7 +71,6 @@ export interface OwnNote {
   mayHaveLost(name: string, sentAtMs: number): void;
   /** Stores the note with other naras, until three of them keep it. */
   distribute(): Promise<void>;
-  isDistributing(): boolean;
   /** The naras with which the note should be stored before this one stops. */
   missingHoldersAtShutdown(): readonly Addressee[];
 }
@@ -102,18 +107,21 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
   const { me, clock } = nara;
   const holders = new Map<string, Holder>();
   const unwilling = new Map<string, Unwilling>();
+  /** Requests to store the note that wait for their answer, by id. */
+  const storing = new Map<string, Promise<void>>();
   const asked = new Set<string>();
   let note: Note | undefined;
   let earlier: Note | undefined;
   let wasWrittenHere = false;
   let copies = 0;
   let search: SearchState = "searching";
-  let distributing: Promise<void> | undefined;
+  let finding: Promise<void> | undefined;
   let onKept: () => void = () => {};
 
   const nowMs = (): number => msOf(clock.nowNs());
   const upToDateHolders = (): readonly Holder[] =>
     [...holders.values()].filter(({ version }) => version === note?.savedAtMs);
+  const isHolder = ({ id }: Candidate): boolean => holders.has(id);
   const rankedCandidates = (): readonly Candidate[] =>
     rankByReliability(parts.candidates(), nara.random);
 
@@ -121,10 +129,13 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     const restartedAtS = life.lastRestartS;
     holders.set(id, { name, id, version, keptAtMs: nowMs(), restartedAtS });
     unwilling.delete(id);
+    // Anybody who has seen the encrypted note can send it back. Only the most reliable naras count.
+    const ranked = parts.candidates().filter(isHolder).toSorted(byReliability);
+    for (const extra of ranked.slice(wantedConfidants)) holders.delete(extra.id);
     onChange();
   };
 
-  const storeWith = async (candidate: Candidate): Promise<void> => {
+  const storeLatestWith = async (candidate: Candidate): Promise<void> => {
     if (note === undefined) return;
     const { savedAtMs } = note;
     const { name, id, life } = candidate;
@@ -135,6 +146,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     if (stored.ok) {
       addHolder(candidate, savedAtMs);
       if (note.savedAtMs === savedAtMs) onKept();
+      else await storeLatestWith(candidate);
       return;
     }
     nara.log.info(`${name} does not keep the note: ${stored.refusal}`);
@@ -144,6 +156,14 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
       restartedAtS: life.lastRestartS,
     });
     if (holders.delete(id)) onChange();
+  };
+
+  /** Sends one request at a time to each nara. */
+  const storeWith = (candidate: Candidate): Promise<void> => {
+    const { id } = candidate;
+    const request = storing.get(id) ?? storeLatestWith(candidate).finally(() => storing.delete(id));
+    storing.set(id, request);
+    return request;
   };
 
   const forgetUnwilling = (online: ReadonlyMap<string, Candidate>): void => {
@@ -165,9 +185,31 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     }
   };
 
-  const distributeNow = async (): Promise<void> => {
+  /** One nara for each free place, and the best one if it is much more reliable than all confidants. */
+  const nextToAsk = (): readonly Candidate[] => {
+    const ranked = rankedCandidates();
+    const isMuchBetter = (candidate: Candidate): boolean =>
+      candidate === ranked[0] &&
+      ranked.filter(isHolder).every((holder) => isMuchMoreReliable(candidate, holder));
+    return ranked
+      .filter(({ id }) => !holders.has(id) && !unwilling.has(id))
+      .filter((candidate, at) => at < wantedConfidants - holders.size || isMuchBetter(candidate));
+  };
+
+  const findConfidants = async (): Promise<void> => {
+    let tries = 0;
+    while (tries < maxTries) {
+      const next = nextToAsk();
+      if (next.length === 0) return;
+      tries += next.length;
+      await Promise.all(next.map(storeWith));
+    }
+  };
+
+  /** Silent naras can delay `findConfidants` for minutes, so the present confidants do not wait for it. */
+  const distribute = async (): Promise<void> => {
     if (note === undefined) return;
-    const candidates = rankedCandidates();
+    const candidates = parts.candidates();
     const online = new Map(candidates.map((candidate) => [candidate.id, candidate]));
     forgetUnwilling(online);
     forgetLost(online);
@@ -178,20 +220,10 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
       return holder.version !== savedAtMs || nowMs() - holder.keptAtMs > renewMs;
     });
     await Promise.all(outdated.map(storeWith));
-    const willing = candidates
-      .filter(({ id }) => !holders.has(id) && !unwilling.has(id))
-      .slice(0, maxTries);
-    while (holders.size < wantedConfidants && willing.length > 0) {
-      await Promise.all(willing.splice(0, wantedConfidants - holders.size).map(storeWith));
-    }
-  };
-
-  const distribute = async (): Promise<void> => {
-    while (distributing !== undefined) await distributing;
-    distributing = distributeNow().finally(() => {
-      distributing = undefined;
+    finding ??= findConfidants().finally(() => {
+      finding = undefined;
     });
-    await distributing;
+    await finding;
   };
 
   const checkConfidants = (): Outcome<void> => {
@@ -248,7 +280,6 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     checkConfidants,
     receiveCopy,
     distribute,
-    isDistributing: () => distributing !== undefined,
 
     async write(text) {
       if (utf8Length(text) > maxNoteBytes) {

@@ -27,7 +27,6 @@ import { type Neighbours, reachableNeighbours } from "../../neighbours/reachable
 import type { StashFigures } from "../../neighbours/status.ts";
 import type { Message } from "../../runtime/message.ts";
 import { forward, type Service, type ServiceContext, service } from "../../runtime/service.ts";
-import { createConfidantChecks } from "./confidant-checks.ts";
 import { createConfidantClient, readReturnedNote } from "./confidant-client.ts";
 import { type Candidate, wantedConfidants } from "./confidants.ts";
 import { createKeeper, maxOwners } from "./keeper.ts";
@@ -84,6 +83,10 @@ const searches = [
 ] as const;
 /** Start of the searches for naras that do not use the plaza. */
 const withoutPlazaMs = 10_000;
+/** Time between two checks of the confidants. */
+const distributePeriodMs = 15_000;
+/** Time from news about a confidant to a check. By then, one that has returned knows this nara's key. */
+const settledMs = 4000;
 /** An older hey_there was recovered from others. Its author has not just returned. */
 const maxHeyThereAgeNs = 300_000_000_000n;
 
@@ -112,7 +115,8 @@ export function createStash(parts: StashParts): Stash {
       onRecovered: (count) => void nara.emit(stashRecovered, { count }),
       onChange,
     });
-    const checks = createConfidantChecks(nara, own);
+    const distributeNote = (): void => void own.distribute();
+    const distributeSoon = () => nara.after(settledMs, distributeNote);
     const isConfidant = (name: string): boolean =>
       own.confidants().some((confidant) => confidant.name === name);
 
@@ -154,14 +158,14 @@ export function createStash(parts: StashParts): Stash {
       if (keeper.of(claimedId)?.owner.name === name) returns.push(claimedId);
       if (isConfidant(name)) {
         own.mayHaveLost(name, msOf(tsNs));
-        checks.soon();
+        distributeSoon();
       }
     });
 
     // ── The note of this nara ────────────────────────────────────────────────────────────────
 
     nara.on(chau, ({ payload }) => {
-      if (isConfidant(payload.From)) checks.soon();
+      if (isConfidant(payload.From)) distributeSoon();
     });
 
     nara.on(stashResponse, (message) => {
@@ -169,7 +173,7 @@ export function createStash(parts: StashParts): Stash {
       if (message.payload.owner_id !== me.id) nara.countDrop("not_for_me");
       else if (given !== undefined) {
         own.receiveCopy(given, ownerOf(nara, message));
-        checks.soon();
+        distributeSoon();
       }
     });
 
@@ -192,7 +196,7 @@ export function createStash(parts: StashParts): Stash {
           nara.emit(stashRefresh, { owner_id: me.id, owner: me.name });
         }
         const outcome = await own.askConfidants();
-        if (outcome.ok) checks.soon();
+        if (outcome.ok) distributeSoon();
         else nara.log.info(outcome.refusal);
       }
       if (isLast) own.endSearch();
@@ -216,7 +220,7 @@ export function createStash(parts: StashParts): Stash {
       start() {
         nara.onPlazaOpen(search);
         nara.after(withoutPlazaMs, search);
-        checks.start();
+        nara.every(() => distributePeriodMs, distributeNote);
         return accept(undefined);
       },
       stop: () => sendBeforeShutdown(nara, own),

@@ -1,0 +1,102 @@
+/** Who gets the note, if some neighbours are silent or want it too much. */
+import { expect, test } from "vitest";
+import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
+import { accept, refuse } from "../../base/outcome.ts";
+import type { Sealed } from "../../identity/seal.ts";
+import { service } from "../../runtime/service.ts";
+import { createMockRuntime } from "../../testing/mock-runtime.ts";
+import type { ConfidantClient } from "./confidant-client.ts";
+import type { Candidate } from "./confidants.ts";
+import { createOwnNote } from "./own-note.ts";
+
+const silentKeys = Array.from({ length: 12 }, (_, at) => `silent-${at}`);
+const freeKeys = ["free-1", "free-2", "free-3"];
+const friends = ["bob", "carol", "dave"];
+
+/** Friends have been online for an hour, and all others for a minute. */
+function candidate(name: string): Candidate {
+  const minutes = friends.includes(name) ? 60 : 1;
+  const acquaintance = { knownMinutes: minutes, onlineMinutes: minutes };
+  return { name, id: name, life: { lastRestartS: 0 }, acquaintance };
+}
+
+/** Alice has written a note while these naras were online. */
+async function writeAmong(...names: readonly string[]) {
+  const online = new Set(names);
+  const sent: { readonly to: string; readonly sealed: Sealed }[] = [];
+  const confidantClient: ConfidantClient = {
+    requestFrom: async () => refuse("no note"),
+    storeWith: ({ name }, sealed) =>
+      new Promise((resolve) => {
+        sent.push({ to: name, sealed });
+        if (silentKeys.includes(name)) clock.after(30_000, () => resolve(refuse("no answer")));
+        else clock.after(100, () => resolve(accept(undefined)));
+      }),
+  };
+  const candidates = () => [...online].map(candidate);
+  const owner = service("owner", [], (nara) => ({
+    own: createOwnNote({ nara, confidantClient, candidates, onRecovered() {}, onChange() {} }),
+  }));
+  const { clock } = createMockRuntime({ services: [owner], crypto: createNobleCrypto() });
+  const { own } = owner.running;
+  void own.write("water the fern");
+  await clock.advance(1000);
+  return {
+    ...{ own, clock, online, sent },
+    confidants: () => own.confidants().map(({ name }) => name),
+    async meet(newcomers: readonly string[]) {
+      for (const name of newcomers) online.add(name);
+      void own.distribute();
+      await clock.advance(1000);
+    },
+  };
+}
+
+test("confidants get a changed note while the nara waits for silent keys", async () => {
+  const { own, clock, meet, confidants } = await writeAmong("bob", "carol");
+  await meet(silentKeys);
+  const writing = own.write("feed the cat");
+  await clock.advance(1000);
+  expect(confidants()).toEqual(["bob", "carol"]);
+  expect(await writing).toMatchObject({ ok: true });
+});
+
+test("a confidant that has left is removed while the nara waits for silent keys", async () => {
+  const { own, online, meet, confidants } = await writeAmong("bob", "carol");
+  await meet(silentKeys);
+  online.delete("bob");
+  void own.distribute();
+  expect(confidants()).toEqual(["carol"]);
+});
+
+test("a friend that returns is asked before the remaining silent keys", async () => {
+  const { clock, meet, confidants } = await writeAmong(...silentKeys);
+  await meet(["bob"]);
+  await clock.advance(30_000);
+  expect(confidants()).toEqual(["bob"]);
+});
+
+test("free keys do not become confidants by sending a copy of the note", async () => {
+  const { own, sent, meet, confidants } = await writeAmong(...friends);
+  await meet(freeKeys);
+  for (const name of freeKeys) {
+    for (const { sealed } of sent) own.receiveCopy({ ...sealed, storedAtS: 1 }, candidate(name));
+  }
+  expect(confidants()).toEqual(friends);
+});
+
+test("a much more reliable nara replaces one of three free keys", async () => {
+  const { meet, confidants } = await writeAmong(...freeKeys);
+  await meet(["bob"]);
+  expect(confidants()).toEqual(["bob", "free-1", "free-2"]);
+});
+
+test("each version is sent once, also if the note changes before its confidants answer", async () => {
+  const { own, clock, sent, confidants } = await writeAmong(...friends);
+  void own.write("feed the cat");
+  void own.distribute();
+  void own.write("feed the dog");
+  await clock.advance(1000);
+  expect(confidants()).toEqual(friends);
+  expect(sent.filter(({ to }) => to === "bob")).toHaveLength(3);
+});
