@@ -14,6 +14,8 @@ export interface MethodUses {
 
 /** A line of an interface, such as `  keyOf(name: string): string;`. Names of one word are too common. */
 const methodDeclaration = /(?<=^ {2})[a-z]+[A-Z]\w*(?=\??\(.*\): .*;$)/gm;
+/** A field that is a function, such as `readonly keyOf: (name: string) => string;`. */
+const functionField = /readonly (\w+\??): (\([^()\n]*\)) => /g;
 /** A field of a type, or a key of a schema. Such data may be sent or stored. */
 const dataField =
   /(?<=readonly )\w+(?=\??:)|\w+(?=: (v\.|(bool|text|raw|safeInt|u?int64|float64|list|map|pointer|struct|omitEmpty)\b))/g;
@@ -24,16 +26,17 @@ const quotedWord = /(?<=["'`])\w+(?=["'`])/g;
 
 /** The declared methods whose names occur neither in other code, nor as data, nor as a string in the script. */
 export function internalMethods({ declarations, script, otherCode }: MethodUses): string[] {
+  const declared = declarations.replaceAll(functionField, "$1$2: ");
   const kept = new Set([
     ...(otherCode.match(/\w+/g) ?? []),
     ...(script.match(quotedWord) ?? []),
-    ...(declarations.match(dataField) ?? []),
+    ...(declared.match(dataField) ?? []),
   ]);
   const prefixes = script.match(composedPrefix) ?? [];
   const suffixes = script.match(composedSuffix) ?? [];
   const mayBeComposed = (name: string): boolean =>
     prefixes.some((part) => name.startsWith(part)) || suffixes.some((part) => name.endsWith(part));
-  return [...new Set(declarations.match(methodDeclaration))].filter(
+  return [...new Set(declared.match(methodDeclaration))].filter(
     (name) => !kept.has(name) && !mayBeComposed(name),
   );
 }

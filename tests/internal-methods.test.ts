@@ -15,6 +15,12 @@ test("methods with several words are shortened", () => {
   expect(methodsWith("", "")).toEqual(["keyOf", "onConflict"]);
 });
 
+test("a field that is a function counts as a method", () => {
+  const fields =
+    "  readonly onOpen?: (name: string) => void;\n  readonly allNames: (string | 0)[];";
+  expect(internalMethods({ declarations: fields, script: "", otherCode: "" })).toEqual(["onOpen"]);
+});
+
 test("a method that other code names keeps its name", () => {
   expect(methodsWith("", "const{keyOf:e}=t")).toEqual(["onConflict"]);
 });
