@@ -24,6 +24,7 @@ export const PlazaNotice = () => {
   return (
     <>
       <div role="status">
+        <NoteNotice />
         <Show when={client.trouble()}>
           {(why) => <Notice icon="💤">{texts.notUpToDate(why())}</Notice>}
         </Show>
@@ -32,7 +33,6 @@ export const PlazaNotice = () => {
             {isLeftOnPurpose(offline()) ? texts.offThePlaza : noConnection()}
           </Notice>
         </Show>
-        <NoteNotice />
         <Show when={skew()}>{(line) => <Notice icon="🕰️">{line()}</Notice>}</Show>
       </div>
       <Show when={offline()}>

@@ -42,3 +42,7 @@ test("the size of a note is counted in UTF-8 bytes", () => {
   expect(excessBytes("abc", 3)).toBe(0);
   expect(excessBytes("ünü", 3)).toBe(2);
 });
+
+test("without a connection, the note is not called safe", () => {
+  expect(noteSafety(texts, kept(3), true)).toContain("cannot reach");
+});

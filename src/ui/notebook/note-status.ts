@@ -16,6 +16,7 @@ export function noteSafety(
     return search === "searching" ? safety.searching : safety.noNote;
   }
   if (count === 0) return safety.notKept;
+  if (isOffline) return safety.unreachable;
   return count < wanted ? safety.keptByFew(count, wanted) : safety.safe;
 }
 

@@ -14,6 +14,8 @@ export const notebookTexts = {
     offline: "No connection. Your nara asks your friends for your note when it is back.",
     searching: "Asking your friends for your note…",
     noNote: "No friend keeps a note for you yet.",
+    unreachable:
+      "Your nara cannot reach its friends. Leave the page open, in case they have lost your note.",
     notKept:
       "No friend keeps your note at the moment. Leave the page open until one does, or the note will be lost.",
     keptByFew: (count: number, wanted: number) =>

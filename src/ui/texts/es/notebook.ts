@@ -14,6 +14,8 @@ export const notebook: typeof notebookTexts = {
     offline: "Sin conexión. Cuando vuelva, tu nara pedirá tu nota a tus amigos.",
     searching: "Pidiendo tu nota a tus amigos…",
     noNote: "Ningún amigo te guarda una nota todavía.",
+    unreachable:
+      "Tu nara no puede contactar con sus amigos. Deja la página abierta, por si han perdido tu nota.",
     notKept:
       "Ningún amigo guarda tu nota en este momento. Deja la página abierta hasta que alguno lo haga, o la nota se perderá.",
     keptByFew: (count, wanted) =>
