@@ -353,3 +353,21 @@ test("confidants that return soon get the note again, also if a third one has st
   await network.clock.pass({ seconds: 30 });
   expect(confidantsOf(of("alice"))).toEqual(friends);
 });
+
+test("an old copy that comes back first does not overwrite the newer ones", async () => {
+  const { network, of, join } = await startNaras("alice", ...friends);
+  await writeNote(network, of("alice"), "first");
+  network.mesh.cut(addressOf("bob"));
+  await writeNote(network, of("alice"), "second");
+  await stopNara(network, of("alice"));
+  await network.clock.pass({ minutes: 1 });
+  network.mesh.restore(addressOf("bob"));
+  const withNewerCopy = ["carol", "dave"].map(addressOf);
+  withNewerCopy.forEach(network.mesh.unplug);
+  const alice = join("alice");
+  await network.clock.pass({ minutes: 2 });
+  withNewerCopy.forEach(network.mesh.plugIn);
+  await network.clock.pass({ minutes: 3 });
+  expect(alice.stash.note()?.text).toBe("second");
+  expect(confidantsOf(alice)).toEqual(friends);
+});

@@ -14,18 +14,20 @@ export type CallRefusal =
 
 export type CallOutcome<Answer = unknown> = Outcome<Message<Answer>, CallRefusal>;
 
-type ExpectedAnswer = Pick<Message, "kind" | "fromId">;
+/** The id of a message does not cover its receiver, so equal calls to two peers can have the same one. */
+export const callId = (messageId: string, peerId: string): string => `${messageId} ${peerId}`;
 
 export interface Calls {
-  /** Waits for the answer to the message `id`. Must be called before the message is sent. */
-  expect(id: string, expected: ExpectedAnswer, timeoutMs: number): Promise<CallOutcome>;
+  /** Waits for an answer of this kind to the call `id`. Must be called before the message is sent. */
+  expect(id: string, kind: string, timeoutMs: number): Promise<CallOutcome>;
   /** Passes a verified answer to the call that waits for it. Returns false if there is none. */
   answer(message: Message): boolean;
   cancel(id: string, refusal: CallRefusal): void;
   cancelAll(): void;
 }
 
-interface Pending extends ExpectedAnswer {
+interface Pending {
+  readonly kind: string;
   readonly settle: (outcome: CallOutcome) => void;
   readonly stopTimer: Cancel;
 }
@@ -42,15 +44,15 @@ export function createCalls(clock: Clock): Calls {
   };
 
   return {
-    expect: (id, expected, timeoutMs) =>
+    expect: (id, kind, timeoutMs) =>
       new Promise((resolve) => {
         const stopTimer = clock.after(timeoutMs, () => settle(id, refuse({ type: "timed-out" })));
-        pending.set(id, { ...expected, settle: resolve, stopTimer });
+        pending.set(id, { kind, settle: resolve, stopTimer });
       }),
     answer(message) {
-      const call = pending.get(message.inReplyTo);
-      if (call?.fromId !== message.fromId || call.kind !== message.kind) return false;
-      settle(message.inReplyTo, accept(message));
+      const id = callId(message.inReplyTo, message.fromId);
+      if (pending.get(id)?.kind !== message.kind) return false;
+      settle(id, accept(message));
       return true;
     },
     cancel: (id, refusal) => settle(id, refuse(refusal)),

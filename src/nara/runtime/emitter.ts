@@ -18,7 +18,7 @@ import type { Ledger } from "../ledger/ledger.ts";
 import type { IgnoredTeases } from "../trust/ignored-teases.ts";
 import { remembers } from "../trust/personality-filter.ts";
 import type { Behaviour, StageTools } from "./behaviour.ts";
-import type { CallOutcome, Calls } from "./calls.ts";
+import { type CallOutcome, type Calls, callId } from "./calls.ts";
 import type { EventBehaviour } from "./event-behaviour.ts";
 import type { Logger } from "./log.ts";
 import type { Draft, Message } from "./message.ts";
@@ -141,10 +141,10 @@ export function createEmitter(parts: EmitterParts): Emitter {
     publish,
     call(behaviour, payload, { to, timeoutMs }) {
       const draft = draftOf(behaviour, payload, { to });
-      const id = behaviour.envelope.id(draft);
+      const id = callId(behaviour.envelope.id(draft), to.id);
       // Register the call before sending. Within one process, the answer may arrive while the
       // message is being sent.
-      const answer = calls.expect(id, { kind: behaviour.answer.kind, fromId: to.id }, timeoutMs);
+      const answer = calls.expect(id, behaviour.answer.kind, timeoutMs);
       const sent = emitMessage(behaviour, draft);
       if (!sent.ok) calls.cancel(id, { type: "not-sent", why: sent.refusal });
       // Only a message of the expected kind ends the call, so its payload has the type of that kind.

@@ -26,7 +26,7 @@ import type { IntakeSource } from "../trust/judgement.ts";
 import { createKeyring, type KeyConflict, type Keyring } from "../trust/keyring.ts";
 import { createStanding, type Standing } from "../trust/standing.ts";
 import { proceed, type Self, type StageTools } from "./behaviour.ts";
-import { createCalls } from "./calls.ts";
+import { callId, createCalls } from "./calls.ts";
 import { createClockSkew } from "./clock-skew.ts";
 import { createEmitter } from "./emitter.ts";
 import { createEventReader } from "./event-reader.ts";
@@ -229,7 +229,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
           return;
         }
         if (onError !== "drop") log.warn(`${message.kind} did not reach ${message.to}: ${why}`);
-        calls.cancel(message.id, { type: "not-sent", why });
+        calls.cancel(callId(message.id, message.toId), { type: "not-sent", why });
       };
       void send(onError === "retry" ? retryDelaysMs : []);
     },

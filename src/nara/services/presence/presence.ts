@@ -293,7 +293,9 @@ export function createPresence(parts: PresenceParts): Presence {
     },
     ...forward(presence, "neighbour", "neighbours", "publishKeyFor"),
     ...forward(presence, "signOfLife", "certainPresenceOf", "noteRoundTrip"),
-    ...forward(presence, "hasJustReturned", "hasMissedMessages", "refusesCheckpoint"),
+    hasJustReturned: () => presence.running.hasJustReturned(),
+    hasMissedMessages: () => presence.running.hasMissedMessages(),
+    refusesCheckpoint: (...args) => presence.running.refusesCheckpoint(...args),
     ...forward(presence, "beginReadOnly", "endReadOnly", "omitChau"),
   };
 }

@@ -15,16 +15,14 @@ export interface ReturnedNote extends Sealed {
   readonly storedAtS: number;
 }
 
-export type StoreOutcome = Outcome<void> & {
-  /**
-   * The confidant has answered that it does not keep the note, for instance because it has no room.
-   */
+type ConfidantOutcome<Value> = Outcome<Value> & {
+  /** The confidant has answered that it does not keep the note: it has no room, or no copy. */
   readonly isDeclined?: boolean;
 };
 
 export interface ConfidantClient {
-  storeWith(confidant: Addressee, sealed: Sealed): Promise<StoreOutcome>;
-  requestFrom(confidant: Addressee): Promise<Outcome<ReturnedNote>>;
+  storeWith(confidant: Addressee, sealed: Sealed): Promise<ConfidantOutcome<void>>;
+  requestFrom(confidant: Addressee): Promise<ConfidantOutcome<ReturnedNote>>;
 }
 
 /** How long to wait for an answer (§4). */
@@ -55,7 +53,8 @@ export function createConfidantClient(
       const answer = await nara.call(stashRequest, payload, { to, timeoutMs: answerMs });
       if (!answer.ok) return refuse(`request: ${whyNot(answer.refusal, to)}`);
       const given = readReturnedNote(answer.value.payload);
-      return given === undefined ? refuse(`confidant ${to.id} has no stash for us`) : accept(given);
+      if (given !== undefined) return accept(given);
+      return { ...refuse(`confidant ${to.id} has no stash for us`), isDeclined: true };
     },
   };
 }

@@ -1,6 +1,7 @@
 /** Who gets the note, if some neighbours are silent or want it too much. */
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
+import { msOf } from "../../base/nanoseconds.ts";
 import { accept, refuse } from "../../base/outcome.ts";
 import type { Sealed } from "../../identity/seal.ts";
 import { service } from "../../runtime/service.ts";
@@ -13,10 +14,10 @@ const silentKeys = Array.from({ length: 12 }, (_, at) => `silent-${at}`);
 const freeKeys = ["free-1", "free-2", "free-3"];
 const friends = ["bob", "carol", "dave"];
 
-/** Friends have been online for an hour, and all others for a minute. */
+/** Friends have been online for an hour, the full nara for two, and all others for a minute. */
 function candidate(name: string): Candidate {
-  const minutes = friends.includes(name) ? 60 : 1;
-  const acquaintance = { knownMinutes: minutes, onlineMinutes: minutes };
+  const minutes = name === "full" ? 120 : friends.includes(name) ? 60 : 1;
+  const acquaintance = { knownMinutes: minutes, onlineMinutes: name === "newborn" ? 0 : minutes };
   return { name, id: name, life: { lastRestartS: 0 }, acquaintance };
 }
 
@@ -30,6 +31,7 @@ async function writeAmong(...names: readonly string[]) {
       new Promise((resolve) => {
         sent.push({ to: name, sealed });
         if (silentKeys.includes(name)) clock.after(30_000, () => resolve(refuse("no answer")));
+        else if (name === "full") resolve({ ...refuse("no room"), isDeclined: true });
         else clock.after(100, () => resolve(accept(undefined)));
       }),
   };
@@ -99,4 +101,27 @@ test("each version is sent once, also if the note changes before its confidants 
   await clock.advance(1000);
   expect(confidants()).toEqual(friends);
   expect(sent.filter(({ to }) => to === "bob")).toHaveLength(3);
+});
+
+test("if the most reliable nara is full, the next one replaces a free key", async () => {
+  const { meet, confidants } = await writeAmong(...freeKeys);
+  await meet(["full", "bob"]);
+  expect(confidants()).toContain("bob");
+});
+
+test("a newborn is asked before silent keys are asked again", async () => {
+  const { own, clock, meet, confidants } = await writeAmong("bob", "carol");
+  await meet([...silentKeys, "newborn"]);
+  for (let check = 0; check < 30; check += 1) {
+    void own.distribute();
+    await clock.advance(15_000);
+  }
+  expect(confidants()).toContain("newborn");
+});
+
+test("a confidant that restarts just after it has stored the note gets it again", async () => {
+  const { own, clock, sent } = await writeAmong(...friends);
+  own.mayHaveLost("bob", msOf(clock.nowNs()));
+  void own.distribute();
+  expect(sent.filter(({ to }) => to === "bob")).toHaveLength(2);
 });

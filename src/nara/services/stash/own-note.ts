@@ -99,8 +99,6 @@ const retryAfterSilenceMs = 60_000;
 const renewMs = 3_600_000;
 /** How long `write` waits for the first confidant. */
 const firstConfidantTimeoutMs = 12_000;
-/** A hey_there this soon after storing is not a restart. Both naras have just met. */
-const afterStoringMs = 20_000;
 
 export function createOwnNote(parts: OwnNoteParts): OwnNote {
   const { nara, confidantClient, onChange } = parts;
@@ -122,6 +120,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
   const upToDateHolders = (): readonly Holder[] =>
     [...holders.values()].filter(({ version }) => version === note?.savedAtMs);
   const isHolder = ({ id }: Candidate): boolean => holders.has(id);
+  const retryAtMs = ({ id }: Candidate): number => unwilling.get(id)?.untilMs ?? 0;
   const rankedCandidates = (): readonly Candidate[] =>
     rankByReliability(parts.candidates(), nara.random);
 
@@ -135,27 +134,33 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     onChange();
   };
 
+  const markUnwilling = ({ name, id, life }: Candidate, why: string, pauseMs: number): void => {
+    nara.log.info(`${name} does not keep the note: ${why}`);
+    unwilling.set(id, { untilMs: clock.monotonicMs() + pauseMs, restartedAtS: life.lastRestartS });
+    if (holders.delete(id)) onChange();
+  };
+
   const storeLatestWith = async (candidate: Candidate): Promise<void> => {
+    // A recovered note may be old. It must not overwrite a newer copy.
+    if (!wasWrittenHere && !isHolder(candidate)) {
+      const given = await confidantClient.requestFrom(candidate);
+      if (given.ok) receiveCopy(given.value, candidate);
+      else if (!given.isDeclined)
+        return markUnwilling(candidate, given.refusal, retryAfterSilenceMs);
+    }
     if (note === undefined) return;
     const { savedAtMs } = note;
-    const { name, id, life } = candidate;
     const stored = await confidantClient.storeWith(
-      { name, id },
+      candidate,
       nara.seal(notePlaintext(note, me.id)),
     );
-    if (stored.ok) {
-      addHolder(candidate, savedAtMs);
-      if (note.savedAtMs === savedAtMs) onKept();
-      else await storeLatestWith(candidate);
-      return;
+    if (!stored.ok) {
+      const pauseMs = stored.isDeclined ? retryAfterRefusalMs : retryAfterSilenceMs;
+      return markUnwilling(candidate, stored.refusal, pauseMs);
     }
-    nara.log.info(`${name} does not keep the note: ${stored.refusal}`);
-    const retryAfterMs = stored.isDeclined === true ? retryAfterRefusalMs : retryAfterSilenceMs;
-    unwilling.set(id, {
-      untilMs: clock.monotonicMs() + retryAfterMs,
-      restartedAtS: life.lastRestartS,
-    });
-    if (holders.delete(id)) onChange();
+    addHolder(candidate, savedAtMs);
+    if (note.savedAtMs === savedAtMs) onKept();
+    else await storeLatestWith(candidate);
   };
 
   /** Sends one request at a time to each nara. */
@@ -166,10 +171,10 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     return request;
   };
 
+  /** Forgets the failures of naras that have left or restarted. */
   const forgetUnwilling = (online: ReadonlyMap<string, Candidate>): void => {
-    for (const [id, { untilMs, restartedAtS }] of unwilling) {
-      const hasRestarted = (online.get(id)?.life.lastRestartS ?? 0) > restartedAtS;
-      if (hasRestarted || untilMs <= clock.monotonicMs()) unwilling.delete(id);
+    for (const [id, { restartedAtS }] of unwilling) {
+      if (online.get(id)?.life.lastRestartS !== restartedAtS) unwilling.delete(id);
     }
   };
 
@@ -186,20 +191,25 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
   };
 
   /** One nara for each free place, and the best one if it is much more reliable than all confidants. */
-  const nextToAsk = (): readonly Candidate[] => {
+  const nextToStoreWith = (): readonly Candidate[] => {
     const ranked = rankedCandidates();
+    // Those that have failed before come last, so that silent naras cannot take all turns.
+    const willing = ranked
+      .filter((candidate) => !isHolder(candidate) && retryAtMs(candidate) <= clock.monotonicMs())
+      .toSorted((one, other) => retryAtMs(one) - retryAtMs(other));
+    const [best] = willing.toSorted(byReliability);
     const isMuchBetter = (candidate: Candidate): boolean =>
-      candidate === ranked[0] &&
+      candidate === best &&
       ranked.filter(isHolder).every((holder) => isMuchMoreReliable(candidate, holder));
-    return ranked
-      .filter(({ id }) => !holders.has(id) && !unwilling.has(id))
-      .filter((candidate, at) => at < wantedConfidants - holders.size || isMuchBetter(candidate));
+    return willing.filter(
+      (candidate, at) => at < wantedConfidants - holders.size || isMuchBetter(candidate),
+    );
   };
 
   const findConfidants = async (): Promise<void> => {
     let tries = 0;
     while (tries < maxTries) {
-      const next = nextToAsk();
+      const next = nextToStoreWith();
       if (next.length === 0) return;
       tries += next.length;
       await Promise.all(next.map(storeWith));
@@ -326,8 +336,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
 
     mayHaveLost(name, sentAtMs) {
       for (const [id, holder] of holders) {
-        const isOlder = sentAtMs < holder.keptAtMs || nowMs() - holder.keptAtMs < afterStoringMs;
-        if (holder.name !== name || isOlder) continue;
+        if (holder.name !== name || sentAtMs < holder.keptAtMs) continue;
         holders.set(id, { ...holder, version: -1 });
         onChange();
       }
@@ -336,8 +345,12 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     missingHoldersAtShutdown() {
       if (note === undefined) return [];
       const keeping = new Set(upToDateHolders().map(({ id }) => id));
+      // There is no time to ask whether others have a newer copy than the recovered one.
+      if (!wasWrittenHere && keeping.size > 0) return [];
       return rankedCandidates()
-        .filter(({ id }) => !keeping.has(id) && !unwilling.has(id))
+        .filter(
+          (candidate) => !keeping.has(candidate.id) && retryAtMs(candidate) <= clock.monotonicMs(),
+        )
         .slice(0, Math.max(0, wantedConfidants - keeping.size));
     },
   };
