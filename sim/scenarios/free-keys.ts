@@ -50,6 +50,11 @@ export const freeKeys = scenario("free-keys", {
           firstOpinion !== undefined && doAgree(opinion, firstOpinion),
           `${pair} is ${lifeText(firstOpinion)} before the attack, not ${lifeText(opinion)}`,
         );
+        const differenceS = opinion.totalUptimeS - (firstOpinion?.totalUptimeS ?? 0);
+        expect(
+          Math.abs(differenceS) <= voterTolerance.totalUptimeS,
+          `${pair} has the same uptime as others before the attack, but differs by ${differenceS} s`,
+        );
       }
     }
     world.resetCounts();
