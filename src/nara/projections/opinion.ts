@@ -64,7 +64,7 @@ interface CombinedReports {
   readonly restarts: number;
   /** See `Opinions.confirmedRestartsOf`. */
   readonly confirmedRestarts: number;
-  readonly signerOfMostRestarts: Reporter | undefined;
+  readonly topReporter: Reporter | undefined;
   readonly lastRestartS: number;
   /** Id of the checkpoint that was used, "" without one. */
   readonly checkpointId: string;
@@ -126,7 +126,7 @@ export function createOpinions(
       return { startTimeS, restarts, lastRestartS, totalUptimeS };
     },
     confirmedRestartsOf: (name) => combinedReportsOf(name).confirmedRestarts,
-    signerOfMostRestarts: (name) => combinedReportsOf(name).signerOfMostRestarts,
+    signerOfMostRestarts: (name) => combinedReportsOf(name).topReporter,
     sourcesOf: (name) => [
       subjects.get(name)?.reports ?? createSubjectReports(trusted),
       uptimes.checkpointOf(name),
@@ -147,7 +147,7 @@ function combineReports(
     startTimeS: startTimeFrom(reports, checkpoint).startTimeS,
     restarts,
     confirmedRestarts: checkpoint !== undefined || reporters.length === 1 ? restarts : confirmed,
-    signerOfMostRestarts: reporters.reduce<Reporter | undefined>(
+    topReporter: reporters.reduce<Reporter | undefined>(
       (most, one) =>
         one.restartsStatement?.isSigned && one.restarts > (most?.restarts ?? 0) ? one : most,
       undefined,

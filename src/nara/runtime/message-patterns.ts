@@ -52,7 +52,10 @@ interface MeshOptions extends CheckOptions {
   readonly alsoOverPlaza?: boolean;
 }
 
-const checks = ({ perMinute, maxAgeMs = Infinity }: CheckOptions): readonly ReceiveStage[] => [
+const checks = ({
+  perMinute,
+  maxAgeMs = Number.POSITIVE_INFINITY,
+}: CheckOptions): readonly ReceiveStage[] => [
   ...[notRetained, notMyOwn, forMe, verified(byIdOrName), notFromFuture, idBelongsToName, once],
   rateLimited(perMinute),
   notOlderThan(maxAgeMs),

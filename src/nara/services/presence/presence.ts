@@ -295,7 +295,7 @@ export function createPresence(parts: PresenceParts): Presence {
     ...forward(presence, "signOfLife", "certainPresenceOf", "noteRoundTrip"),
     hasJustReturned: () => presence.running.hasJustReturned(),
     hasMissedMessages: () => presence.running.hasMissedMessages(),
-    refusesCheckpoint: (...args) => presence.running.refusesCheckpoint(...args),
+    ...forward(presence, "refusesCheckpoint"),
     ...forward(presence, "beginReadOnly", "endReadOnly", "omitChau"),
   };
 }
