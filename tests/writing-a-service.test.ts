@@ -55,4 +55,5 @@ test("the example is as long as the page says", () => {
   const code = files.map((file) => read(folder + file)).join("");
   const saidLines = Number(page.match(/about (\d+) lines/)?.[1]);
   expect(Math.abs(code.split("\n").length - saidLines)).toBeLessThan(10);
+  expect((code + read("src/nara/base/hands.ts")).split("\n").length).toBeLessThan(240);
 });

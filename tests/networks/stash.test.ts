@@ -333,6 +333,19 @@ test.for([
   },
 );
 
+test.for([15, 270])(
+  "confidants that restart together after %i s soon get the note again",
+  async (downS) => {
+    const { network, unplug, stop, restart } = await startServerWithNote();
+    await stop();
+    unplug();
+    await network.clock.pass({ seconds: downS });
+    const restarted = restart();
+    await network.clock.advance(40_000);
+    expect(restarted.map(countKeptBy)).toEqual([1, 1, 1]);
+  },
+);
+
 test("a friend that could not be reached is asked again as soon as it has restarted", async () => {
   const { network, alice, unplug, stop, restart } = await startServerWithNote();
   unplug();
