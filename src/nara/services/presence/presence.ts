@@ -293,6 +293,7 @@ export function createPresence(parts: PresenceParts): Presence {
     },
     ...forward(presence, "neighbour", "neighbours", "publishKeyFor"),
     ...forward(presence, "signOfLife", "certainPresenceOf", "noteRoundTrip"),
+    // These two do not use `forward`, so that the build can shorten their names.
     hasJustReturned: () => presence.running.hasJustReturned(),
     hasMissedMessages: () => presence.running.hasMissedMessages(),
     ...forward(presence, "refusesCheckpoint"),

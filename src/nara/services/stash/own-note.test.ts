@@ -1,4 +1,4 @@
-/** Who gets the note, if some neighbours are silent or want it too much. */
+/** The choice of confidants among silent, full and invented neighbours. */
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
 import { msOf } from "../../base/nanoseconds.ts";

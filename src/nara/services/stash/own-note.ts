@@ -78,7 +78,7 @@ export interface OwnNote {
 interface Holder extends Confidant {
   /** `savedAtMs` of its copy; -1 if it may have lost the copy. */
   readonly version: number;
-  /** Its last restart that was known when it was sent the note, in Unix seconds. */
+  /** Its last known restart at the time of the request, in Unix seconds. */
   readonly restartedAtS: number;
 }
 
@@ -121,6 +121,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     [...holders.values()].filter(({ version }) => version === note?.savedAtMs);
   const isHolder = ({ id }: Candidate): boolean => holders.has(id);
   const retryAtMs = ({ id }: Candidate): number => unwilling.get(id)?.untilMs ?? 0;
+  const mayAsk = (candidate: Candidate): boolean => retryAtMs(candidate) <= clock.monotonicMs();
   const rankedCandidates = (): readonly Candidate[] =>
     rankByReliability(parts.candidates(), nara.random);
 
@@ -195,7 +196,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     const ranked = rankedCandidates();
     // Those that have failed before come last, so that silent naras cannot take all turns.
     const willing = ranked
-      .filter((candidate) => !isHolder(candidate) && retryAtMs(candidate) <= clock.monotonicMs())
+      .filter((candidate) => !isHolder(candidate) && mayAsk(candidate))
       .toSorted((one, other) => retryAtMs(one) - retryAtMs(other));
     const [best] = willing.toSorted(byReliability);
     const isMuchBetter = (candidate: Candidate): boolean =>
@@ -348,9 +349,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
       // There is no time to ask whether others have a newer copy than the recovered one.
       if (!wasWrittenHere && keeping.size > 0) return [];
       return rankedCandidates()
-        .filter(
-          (candidate) => !keeping.has(candidate.id) && retryAtMs(candidate) <= clock.monotonicMs(),
-        )
+        .filter((candidate) => !keeping.has(candidate.id) && mayAsk(candidate))
         .slice(0, Math.max(0, wantedConfidants - keeping.size));
     },
   };

@@ -85,7 +85,7 @@ const searches = [
 const withoutPlazaMs = 10_000;
 /** Time between two checks of the confidants. */
 const distributePeriodMs = 15_000;
-/** Time from news about a confidant to a check. By then, one that has returned knows this nara's key. */
+/** A check waits this long after a message of a confidant. By then, both know each other's keys. */
 const settledMs = 4000;
 /** An older hey_there was recovered from others. Its author has not just returned. */
 const maxHeyThereAgeNs = 300_000_000_000n;
@@ -234,11 +234,7 @@ export function createStash(parts: StashParts): Stash {
       if (note === undefined) break;
       const sealed = nara.seal(notePlaintext(note, nara.me.id));
       const ts = secondsOf(nara.clock.nowNs());
-      nara.emit(
-        stashStore,
-        { owner_id: nara.me.id, owner: nara.me.name, ...sealed, ts },
-        { to: { name: to.name, id: to.id } },
-      );
+      nara.emit(stashStore, { owner_id: nara.me.id, owner: nara.me.name, ...sealed, ts }, { to });
     }
     const reachableNames = new Set(reachableNeighbours(nara, neighbours).map(({ name }) => name));
     for (const kept of keeper.all()) {
