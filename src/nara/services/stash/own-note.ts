@@ -319,10 +319,10 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     async askConfidants() {
       const next = rankedCandidates().filter(({ id }) => !asked.has(id));
       await Promise.all(
-        next.slice(0, askedAtOnce).map(async ({ name, id }) => {
-          asked.add(id);
-          const given = await confidantClient.requestFrom({ name, id });
-          if (given.ok) receiveCopy(given.value, { name, id });
+        next.slice(0, askedAtOnce).map(async (candidate) => {
+          asked.add(candidate.id);
+          const given = await confidantClient.requestFrom(candidate);
+          if (given.ok) receiveCopy(given.value, candidate);
         }),
       );
       if (note !== undefined) return accept(undefined);
