@@ -38,7 +38,7 @@ export interface Uptimes {
   lastChangeNs(subject: string): bigint | undefined;
   /** All naras about whose uptime something is known. */
   names(): readonly string[];
-  /** Undefined if no change is known, or if the nara is still in its first run. */
+  /** Undefined if no change is known, or if the nara was never reported online. */
   summaryOf(subject: string): UptimeSummary | undefined;
   /** Continues counting from this summary instead of older events. Does nothing if the ledger does not remember the nara. */
   adoptSummary(subject: string, summary: UptimeSummary): void;
@@ -208,7 +208,8 @@ export function createUptimes(
     names: () => [...histories.keys()],
     summaryOf(subject) {
       const [total, untilNs] = [totalOf(subject), lastChangeNs(subject)];
-      return untilNs === undefined || total.pastS === 0 ? undefined : summaryAt(total, untilNs);
+      const wasNeverUp = total.pastS === 0 && total.onlineSinceS === undefined;
+      return untilNs === undefined || wasNeverUp ? undefined : summaryAt(total, untilNs);
     },
     adoptSummary(subject, summary) {
       if (!isRemembered(subject)) return;

@@ -51,7 +51,7 @@ const guideEntry = convertedType(
         ? { startTimeS: wire.start_time, restarts: wire.restarts, lastRestartS: wire.last_restart }
         : undefined,
     uptime:
-      wire.uptime > 0
+      wire.uptime_until > 0n
         ? { uptimeS: wire.uptime, untilNs: wire.uptime_until, isUp: wire.is_up }
         : undefined,
   }),

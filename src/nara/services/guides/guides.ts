@@ -4,6 +4,7 @@
  * (docs/decisions/standing.md).
  */
 import type { Guide } from "../../base/mesh-transport.ts";
+import { secondsOf } from "../../base/nanoseconds.ts";
 import { accept } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { standingAnswer } from "../../mesh/endpoints/standing.ts";
@@ -69,12 +70,15 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
     /** The summaries in the last answer of each guide, by the key of their subject. */
     const summariesByGuide = new Map<string, ReadonlyMap<string, UptimeSummary | undefined>>();
 
+    const uptimeNowS = ({ uptimeS, untilNs, isUp }: UptimeSummary): number =>
+      uptimeS + (isUp ? secondsOf(nara.clock.nowNs() - untilNs) : 0);
+
     /** Guides adopt no uptimes from each other. Otherwise they would keep each other's mistakes alive. */
     const adoptMedianUptime = ({ name, publicKey }: IdOwner): void => {
       if (isOwnGuide(nara)) return;
       const longestFirst = guides()
         .flatMap((guide) => summariesByGuide.get(guide.name)?.get(publicKey) ?? [])
-        .sort((one, other) => other.uptimeS - one.uptimeS);
+        .sort((one, other) => uptimeNowS(other) - uptimeNowS(one));
       // A guide without a summary counts as the shortest. So more than half of the guides must have one.
       const median = longestFirst[Math.floor(guides().length / 2)];
       if (median !== undefined) nara.projections.uptimes.adoptSummary(name, median);

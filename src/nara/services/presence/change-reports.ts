@@ -3,6 +3,7 @@ import { setNewest } from "../../base/bounded-map.ts";
 import { nsOfS, nsPerS, secondsOf } from "../../base/nanoseconds.ts";
 import { oldestFirst } from "../../events/time-order.ts";
 import type { OnlineState } from "../../identity/looks.ts";
+import { isOwnGuide } from "../../mesh/is-own-guide.ts";
 import type { LifeRecord } from "../../neighbours/life-record.ts";
 import { maxNeighbours, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import { missingAfterNs } from "../../projections/online-status.ts";
@@ -17,7 +18,7 @@ export interface ChangeReports {
   reportMissedAbsences(name: string, life: LifeRecord): void;
   updateSeenAbsent(neighbour: Neighbour): void;
   endUptimeIfGone(name: string): void;
-  resumeOwnUptime(): void;
+  reportOwnUptime(): void;
 }
 
 export interface ChangeReportsParts {
@@ -204,10 +205,18 @@ export function createChangeReports(
     reportChange(name, isOnlySilent ? "MISSING" : latest.state, atNs);
   };
 
-  /** The reports of others would reach this nara only minutes after its checkpoint. */
-  const resumeOwnUptime = (): void => {
-    if (checkpointNsOf(me.name) > startedNs && !uptimes.isUp(me.name))
-      reportChange(me.name, "ONLINE", checkpointNsOf(me.name) + nsPerS);
+  /**
+   * After a checkpoint, the reports of others would take minutes to reach this nara. A guide also reports its own
+   * start, because no other nara with standing may have seen it.
+   */
+  const reportOwnUptime = (): void => {
+    if (uptimes.isUp(me.name)) return;
+    const checkpointNs = checkpointNsOf(me.name);
+    const greetedNs = latestEventNs(state, "hey-there", me.name);
+    const isUnreported =
+      greetedNs >= startedNs && greetedNs > (uptimes.lastChangeNs(me.name) ?? 0n);
+    if (checkpointNs > startedNs) reportChange(me.name, "ONLINE", checkpointNs + nsPerS);
+    else if (isOwnGuide(nara) && isUnreported) reportChange(me.name, "ONLINE", greetedNs);
   };
 
   return {
@@ -216,6 +225,6 @@ export function createChangeReports(
     reportMissedAbsences,
     updateSeenAbsent,
     endUptimeIfGone,
-    resumeOwnUptime,
+    reportOwnUptime,
   };
 }

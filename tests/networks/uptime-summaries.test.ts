@@ -1,5 +1,5 @@
-/** A page that comes more often than a ledger keeps reports of it. */
-import { expect, test } from "vitest";
+/** Pages lack some reports, and still count the same as their guides (docs/decisions/uptime-summaries.md). */
+import { assert, expect, test, vi } from "vitest";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createNetwork } from "../support/network.ts";
@@ -47,6 +47,47 @@ test.for([0, 1, 2])("one guide (number %i) cannot outvote the two others", async
   const { uptimes } = join("judy", { meshIp: "100.64.2.1", guides }).runtime.projections;
   await clock.pass({ minutes: 2 });
   expect(uptimes.uptimeOf("alice", secondsOf(clock.nowNs())) / 60).toBeCloseTo(4, 0);
+});
+
+test.for([0, 1, 2])("one guide (number %i) cannot backdate the first visit", async (wrongAt) => {
+  const { clock, join } = createNetwork({ crypto, plazaLatencyMs: 20 });
+  const residents = guides.map(({ name }, at) =>
+    join(name, { meshIp: `100.64.0.${at + 1}`, guides }),
+  );
+  const wrong = { untilNs: clock.nowNs(), uptimeS: 0, isUp: true };
+  await clock.pass({ minutes: 6 });
+  join("alice", { meshIp: "100.64.1.1", guides });
+  await clock.pass({ minutes: 4 });
+  const liar = residents[wrongAt];
+  assert(liar);
+  vi.spyOn(liar.runtime.projections.uptimes, "summaryOf").mockReturnValue(wrong);
+  const { uptimes } = join("judy", { meshIp: "100.64.2.1", guides }).runtime.projections;
+  await clock.pass({ minutes: 2 });
+  expect(uptimes.uptimeOf("alice", secondsOf(clock.nowNs())) / 60).toBeCloseTo(6, 0);
+});
+
+test("a page that lacks the report of a first arrival counts the whole visit", async () => {
+  const { clock, join } = createNetwork({ crypto, plazaLatencyMs: 20 });
+  for (const [at, { name }] of guides.entries())
+    join(name, { meshIp: `100.64.0.${at + 1}`, guides });
+  join("alice", { meshIp: "100.64.1.1", guides });
+  await clock.pass({ minutes: 20 });
+  const { ledger, projections } = join("judy", { meshIp: "100.64.2.1", guides }).runtime;
+  await clock.pass({ minutes: 2 });
+  // In a large network, the samples that a new page fetches can miss these reports.
+  for (const event of ledger.about("alice")) projections.uptimes.remove(event);
+  expect(projections.uptimes.uptimeOf("alice", secondsOf(clock.nowNs())) / 60).toBeCloseTo(22, 0);
+});
+
+test("the time in which a single resident was alone counts as its uptime", async () => {
+  const { clock, join } = createNetwork({ crypto, plazaLatencyMs: 20 });
+  const onlyAna = guides.slice(0, 1);
+  const ana = join("ana", { meshIp: "100.64.0.1", guides: onlyAna });
+  await clock.pass({ minutes: 20 });
+  const judy = join("judy", { meshIp: "100.64.2.1", guides: onlyAna });
+  await clock.pass({ minutes: 1 });
+  for (const { uptimes } of [ana.runtime.projections, judy.runtime.projections])
+    expect(uptimes.uptimeOf("ana", secondsOf(clock.nowNs())) / 60).toBeCloseTo(21, 0);
 });
 
 test("a new page learns of a restart that its guides have counted in their first minutes", async () => {
