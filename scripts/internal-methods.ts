@@ -13,9 +13,13 @@ export interface MethodUses {
 }
 
 /** A line of an interface, such as `  keyOf(name: string): string;`. Names of one word are too common. */
-const methodDeclaration = /(?<=^ {2})[a-z]+[A-Z]\w*(?=\??\(.*\): .*;$)/gm;
+const methodDeclaration =
+  /(?<=^ {2})[a-z]+[A-Z]\w*(?=\??(<.*>)?\((.*\): .*;|\n {4}\w+\??: .*,)$)/gm;
 /** A field that is a function, such as `readonly keyOf: (name: string) => string;`. */
 const functionField = /readonly (\w+\??): (\([^()\n]*\)) => /g;
+/** An interface that is not exported, or the parts that a function needs. Such objects are never sent or stored. */
+const internalInterface = /^(export interface \w+Parts\b|interface ).*\{$[\s\S]*?^\}/gm;
+const topField = /(?<=^ {2})readonly (\w+\??): /gm;
 /** A field of a type, or a key of a schema. Such data may be sent or stored. */
 const dataField =
   /(?<=readonly )\w+(?=\??:)|\w+(?=: (v\.|(bool|text|raw|safeInt|u?int64|float64|list|map|pointer|struct|omitEmpty)\b))/g;
@@ -24,9 +28,14 @@ const composedPrefix = /(?<=["'`])[a-z]\w+(?=\$\{|["'`]\+)/g;
 const composedSuffix = /(?<=\}|\+["'`])[A-Z]\w+(?=["'`])/g;
 const quotedWord = /(?<=["'`])\w+(?=["'`])/g;
 
-/** The declared methods whose names occur neither in other code, nor as data, nor as a string in the script. */
+/**
+ * The declared methods whose names occur neither in other code, nor as data, nor as a string in the script.
+ * Fields that are functions, and fields of internal interfaces, count as methods.
+ */
 export function internalMethods({ declarations, script, otherCode }: MethodUses): string[] {
-  const declared = declarations.replaceAll(functionField, "$1$2: ");
+  const declared = declarations
+    .replaceAll(functionField, "$1$2: ")
+    .replaceAll(internalInterface, (body) => body.replaceAll(topField, "$1(): "));
   const kept = new Set([
     ...(otherCode.match(/\w+/g) ?? []),
     ...(script.match(quotedWord) ?? []),

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { internalMethods } from "../scripts/internal-methods.ts";
 
 const declarations = `
-interface Keyring {
+export interface Keyring {
   keyOf(name: string): string;
   onConflict?(name: string): void;
   forget(name: string): void;
@@ -40,4 +40,24 @@ test("a method whose name the script may compose from parts keeps its name", () 
   expect(methodsWith('[part+"Of"]', "")).toEqual(["onConflict"]);
   expect(methodsWith(`[\`on\${part}\`]`, "")).toEqual(["keyOf"]);
   expect(methodsWith('["on"+part]', "")).toEqual(["keyOf"]);
+});
+
+test("a field of an internal interface counts as a method, unless exported data has the same name", () => {
+  const fields = `
+export interface StashParts {
+  readonly mayHaveNote: boolean;
+  readonly publicKey: string;
+}
+interface Holder {
+  readonly keptAtMs: number;
+}${declarations}`;
+  const methods = internalMethods({ declarations: fields, script: "", otherCode: "" });
+  expect(methods).toEqual(["mayHaveNote", "keptAtMs", "keyOf", "onConflict"]);
+});
+
+test("generic methods and those with one parameter on each line are shortened", () => {
+  const lines =
+    "  askGuide<Answer>(path: string): Answer;\n  sendTo(\n    name: string,\n  ): void;";
+  const methods = internalMethods({ declarations: lines, script: "", otherCode: "" });
+  expect(methods).toEqual(["askGuide", "sendTo"]);
 });

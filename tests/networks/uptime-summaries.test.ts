@@ -1,6 +1,7 @@
 /** Pages lack some reports, and still count the same as their guides (docs/decisions/uptime-summaries.md). */
 import { assert, expect, test, vi } from "vitest";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
+import type { Uptimes } from "../../src/nara/projections/uptime.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createNetwork } from "../support/network.ts";
 
@@ -75,8 +76,9 @@ test("a page that lacks the report of a first arrival counts the whole visit", a
   const { ledger, projections } = join("judy", { meshIp: "100.64.2.1", guides }).runtime;
   await clock.pass({ minutes: 2 });
   // In a large network, the samples that a new page fetches can miss these reports.
-  for (const event of ledger.about("alice")) projections.uptimes.remove(event);
-  expect(projections.uptimes.uptimeOf("alice", secondsOf(clock.nowNs())) / 60).toBeCloseTo(22, 0);
+  const uptimes = projections.uptimes as Uptimes;
+  for (const event of ledger.about("alice")) uptimes.remove(event);
+  expect(uptimes.uptimeOf("alice", secondsOf(clock.nowNs())) / 60).toBeCloseTo(22, 0);
 });
 
 test("the time in which a single resident was alone counts as its uptime", async () => {
