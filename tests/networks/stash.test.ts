@@ -71,7 +71,7 @@ test("a nara that lost everything but its soul gets its note back", async () => 
   expect(again.view().stash).toMatchObject({ search: "searching", savedAtMs: 0 });
   await network.clock.advance(30_000);
   expect(again.stash.note()?.text).toBe("water the fern");
-  expect(again.view().stash).toMatchObject({ search: "found", trouble: "" });
+  expect(again.view().stash.search).toBe("found");
   expect(confidantsOf(again)).toEqual(friends);
   expect(network.errors).toEqual([]);
 });
@@ -115,14 +115,12 @@ test("with fewer than three confidants a warning is shown, and they keep the not
   const { network, of, join } = await startNaras("alice", "bob", "carol");
   expect(await writeNote(network, of("alice"), "hello")).toEqual({
     ok: false,
-    refusal: "Nobody can keep your note right now. Try again in a minute.",
+    refusal: "Your note is not safe yet. Leave this page open until friends keep it.",
   });
   expect(confidantsOf(of("alice"))).toEqual(["bob", "carol"]);
-  expect(of("alice").view().stash.trouble).toBe("minimum 3 confidants required, only have 2");
   join("dave");
   await network.clock.advance(300_000);
   expect(confidantsOf(of("alice"))).toEqual(friends);
-  expect(of("alice").view().stash.trouble).toBe("");
 });
 
 test("a confidant that leaves is replaced", async () => {
@@ -383,4 +381,51 @@ test("an old copy that comes back first does not overwrite the newer ones", asyn
   await network.clock.pass({ minutes: 3 });
   expect(alice.stash.note()?.text).toBe("second");
   expect(confidantsOf(alice)).toEqual(friends);
+});
+
+test("a nara that returns waits for slow confidants, and leaves no more copies", async () => {
+  const network = createNetwork({ crypto });
+  const others = Array.from({ length: 14 }, (_, at) =>
+    network.join(`friend-${at}`, { meshIp: `100.64.1.${at + 1}` }),
+  );
+  const openAlice = (): Nara => network.join("alice", { meshIp: addressOf("alice") });
+  const keepers = () => others.filter((nara) => countKeptBy(nara) > 0);
+  const alice = openAlice();
+  await network.clock.pass({ minutes: 1 });
+  await writeNote(network, alice, "water the fern");
+  await stopNara(network, alice);
+  const [, ...slow] = keepers().map(({ runtime }) => runtime.mesh.address());
+  slow.forEach(network.mesh.unplug);
+  const again = openAlice();
+  await network.clock.pass({ seconds: 25 });
+  slow.forEach(network.mesh.plugIn);
+  await network.clock.pass({ minutes: 2 });
+  expect(keepers()).toHaveLength(3);
+  expect(confidantsOf(again)).toHaveLength(3);
+});
+
+test("in a small network, a short visit is enough to replace a confidant that has left", async () => {
+  const { network, of, join } = await startNaras("alice", ...friends);
+  await writeNote(network, of("alice"), "water the fern");
+  for (const name of ["alice", "bob"]) await stopNara(network, of(name));
+  join("erin");
+  await network.clock.pass({ minutes: 1 });
+  const again = join("alice");
+  await network.clock.pass({ seconds: 30 });
+  expect(confidantsOf(again)).toEqual(["carol", "dave", "erin"]);
+});
+
+test("an owner that restarts twice in a row gets its note without asking, as Go naras must", async () => {
+  const { network, of } = await startNaras("alice", ...friends);
+  const openAlice = () => network.join("alice", { meshIp: addressOf("alice"), mayHaveNote: false });
+  await writeNote(network, of("alice"), "water the fern");
+  await network.clock.pass({ minutes: 2 });
+  await stopNara(network, of("alice"));
+  const second = openAlice();
+  await network.clock.pass({ seconds: 20 });
+  expect(second.stash.note()?.text).toBe("water the fern");
+  await stopNara(network, second);
+  const third = openAlice();
+  await network.clock.pass({ seconds: 45 });
+  expect(third.stash.note()?.text).toBe("water the fern");
 });

@@ -141,7 +141,6 @@ test("the owner reads and writes the stash", async () => {
     savedAtMs: 5000,
     hasEarlier: false,
     wanted: 3,
-    trouble: "",
     confidants: [{ name: "bob", keptAtMs: 6000 }],
     keeping: { owners: 2, bytes: 300, room: 5 },
   };

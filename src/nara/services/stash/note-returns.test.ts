@@ -72,3 +72,10 @@ test("an unknown owner gets nothing", () => {
     refusal: "no stash for carol-id",
   });
 });
+
+test("a flood of hey_theres causes one more copy after 45 s", async () => {
+  const { mock, bob, triesMs, returns } = scene(0);
+  for (let count = 0; count < 100; count++) returns.pushAfterRestart(bob.id);
+  await mock.clock.advance(600_000);
+  expect(triesMs.map((atMs) => Math.floor(atMs / 1000))).toEqual([0, 45]);
+});

@@ -11,18 +11,21 @@ import { type ResponsePayload, stashResponse } from "./messages.ts";
 export interface NoteReturns {
   /** Sends the note to its owner after a short delay, unless it is being sent already. */
   push(ownerId: string): Outcome<void>;
+  /** Like `push`. But if the note is being sent already, it is sent again later: the owner may have lost it again. */
+  pushAfterRestart(ownerId: string): void;
 }
 
 const minDelayMs = 100;
 const spreadMs = 500;
 /** After this time, the note was accepted, or the runtime has stopped trying. */
-const returnMs = 45_000;
+export const returnMs = 45_000;
 
 export function createNoteReturns(
   nara: Pick<ServiceContext, "random" | "after" | "emit">,
   keeper: Pick<Keeper, "of">,
 ): NoteReturns {
   const openReturns = new Set<string>();
+  const restartedAgain = new Set<string>();
 
   const sendBack = (ownerId: string): void => {
     const kept = keeper.of(ownerId);
@@ -30,16 +33,23 @@ export function createNoteReturns(
       nara.emit(stashResponse, responseOf(ownerId, "", kept), { to: kept.owner });
   };
 
+  const push = (ownerId: string): Outcome<void> => {
+    if (keeper.of(ownerId) === undefined) return refuse(`no stash for ${ownerId}`);
+    if (openReturns.has(ownerId)) return accept(undefined);
+    openReturns.add(ownerId);
+    nara.after(minDelayMs + Math.floor(nara.random.fraction() * spreadMs), () => sendBack(ownerId));
+    nara.after(returnMs, () => {
+      openReturns.delete(ownerId);
+      if (restartedAgain.delete(ownerId)) push(ownerId);
+    });
+    return accept(undefined);
+  };
+
   return {
-    push(ownerId) {
-      if (keeper.of(ownerId) === undefined) return refuse(`no stash for ${ownerId}`);
-      if (openReturns.has(ownerId)) return accept(undefined);
-      openReturns.add(ownerId);
-      nara.after(minDelayMs + Math.floor(nara.random.fraction() * spreadMs), () =>
-        sendBack(ownerId),
-      );
-      nara.after(returnMs, () => openReturns.delete(ownerId));
-      return accept(undefined);
+    push,
+    pushAfterRestart(ownerId) {
+      if (openReturns.has(ownerId)) restartedAgain.add(ownerId);
+      else push(ownerId);
     },
   };
 }

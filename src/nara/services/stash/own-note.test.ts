@@ -87,6 +87,17 @@ test("free keys do not become confidants by sending a copy of the note", async (
   expect(confidants()).toEqual(friends);
 });
 
+test("free keys do not get the places of confidants that have left by sending a copy", async () => {
+  const { own, online, sent, confidants } = await writeAmong(...friends);
+  for (const name of ["carol", "dave"]) online.delete(name);
+  await own.distribute();
+  for (const name of freeKeys) {
+    online.add(name);
+    for (const { sealed } of sent) own.receiveCopy({ ...sealed, storedAtS: 1 }, candidate(name));
+  }
+  expect(confidants()).toEqual(["bob"]);
+});
+
 test("a much more reliable nara replaces one of three free keys", async () => {
   const { meet, confidants } = await writeAmong(...freeKeys);
   await meet(["bob"]);

@@ -19,6 +19,7 @@ import {
   wantedConfidants,
 } from "./confidants.ts";
 import { type Note, notePlaintext, readNote } from "./note.ts";
+import { returnMs } from "./note-returns.ts";
 import { maxNoteBytes } from "./note-size.ts";
 
 export interface OwnNoteParts {
@@ -55,6 +56,8 @@ export interface OwnNote {
   /** Whether three naras keep the note. A refusal is the reason why not. */
   checkConfidants(): Outcome<void>;
   search(): SearchState;
+  /** Whether this nara still looks for its note, or for the other confidants of a note that has just come back. */
+  lacksCopies(): boolean;
   /**
    * Requests the note from some neighbours that were not asked yet. Refused if nobody has sent a
    * note so far.
@@ -108,10 +111,14 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
   /** Requests to store the note that wait for their answer, by id. */
   const storing = new Map<string, Promise<void>>();
   const asked = new Set<string>();
+  /** The ids of those that have answered a search. */
+  const answered = new Set<string>();
   let note: Note | undefined;
   let earlier: Note | undefined;
   let wasWrittenHere = false;
   let copies = 0;
+  /** Until this monotonic time, the confidants of the last run may still send their copies. */
+  let recoversUntilMs = 0;
   let search: SearchState = "searching";
   let finding: Promise<void> | undefined;
   let onKept: () => void = () => {};
@@ -120,6 +127,9 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
   const upToDateHolders = (): readonly Holder[] =>
     [...holders.values()].filter(({ version }) => version === note?.savedAtMs);
   const isHolder = ({ id }: Candidate): boolean => holders.has(id);
+  const isRecovering = (): boolean => !wasWrittenHere && clock.monotonicMs() < recoversUntilMs;
+  const mayHaveCopy = (candidate: Candidate): boolean =>
+    !isHolder(candidate) && !answered.has(candidate.id);
   const retryAtMs = ({ id }: Candidate): number => unwilling.get(id)?.untilMs ?? 0;
   const mayAsk = (candidate: Candidate): boolean => retryAtMs(candidate) <= clock.monotonicMs();
   const rankedCandidates = (): readonly Candidate[] =>
@@ -231,6 +241,8 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
       return holder.version !== savedAtMs || nowMs() - holder.keptAtMs > renewMs;
     });
     await Promise.all(outdated.map(storeWith));
+    // Go naras never delete a note, so each unneeded confidant loses a place forever.
+    if (isRecovering() && candidates.some(mayHaveCopy)) return;
     finding ??= findConfidants().finally(() => {
       finding = undefined;
     });
@@ -247,6 +259,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
 
   const adoptCopy = (copy: Note): void => {
     if (wasWrittenHere && note !== undefined && note.text !== copy.text) earlier = note;
+    if (note === undefined) recoversUntilMs = clock.monotonicMs() + returnMs;
     note = copy;
     wasWrittenHere = false;
     copies = 0;
@@ -274,7 +287,8 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
       return;
     }
     const candidate = parts.candidates().find(({ id }) => id === from.id);
-    if (candidate !== undefined) addHolder(candidate, copy.savedAtMs);
+    // After the recovery, this nara chooses its confidants itself. Otherwise eager keys would take all free places.
+    if (candidate !== undefined && isRecovering()) addHolder(candidate, copy.savedAtMs);
     copies += 1;
     parts.onRecovered(copies);
     onChange();
@@ -284,6 +298,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     note: () => note,
     earlier: () => earlier,
     search: () => search,
+    lacksCopies: () => search === "searching" || (isRecovering() && !checkConfidants().ok),
     confidants: () =>
       upToDateHolders()
         .map(({ name, id, keptAtMs }) => ({ name, id, keptAtMs }))
@@ -317,12 +332,13 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     },
 
     async askConfidants() {
-      const next = rankedCandidates().filter(({ id }) => !asked.has(id));
+      const next = rankedCandidates().filter(({ id }) => !asked.has(id) && !holders.has(id));
       await Promise.all(
         next.slice(0, askedAtOnce).map(async (candidate) => {
           asked.add(candidate.id);
           const given = await confidantClient.requestFrom(candidate);
           if (given.ok) receiveCopy(given.value, candidate);
+          if (given.ok || given.isDeclined) answered.add(candidate.id);
         }),
       );
       if (note !== undefined) return accept(undefined);

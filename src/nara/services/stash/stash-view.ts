@@ -16,8 +16,6 @@ export interface StashView {
   readonly confidants: readonly ConfidantView[];
   /** Number of naras that should keep it. */
   readonly wanted: number;
-  /** The reason why fewer naras keep it; "" if there are enough, or if there is no note. */
-  readonly trouble: string;
   /** Notes that are kept for others. `room` is the largest number of owners. */
   readonly keeping: { readonly owners: number; readonly bytes: number; readonly room: number };
 }

@@ -155,7 +155,7 @@ export function createStash(parts: StashParts): Stash {
     nara.on(heyThere, ({ payload, tsNs }, { claimedId }) => {
       const { From: name } = payload;
       if (clock.nowNs() - tsNs > maxHeyThereAgeNs) return;
-      if (keeper.of(claimedId)?.owner.name === name) returns.push(claimedId);
+      if (keeper.of(claimedId)?.owner.name === name) returns.pushAfterRestart(claimedId);
       if (isConfidant(name)) {
         own.mayHaveLost(name, msOf(tsNs));
         distributeSoon();
@@ -191,7 +191,7 @@ export function createStash(parts: StashParts): Stash {
     };
     const look = async (isOnPlaza: boolean, isLast: boolean): Promise<void> => {
       // Without a mesh address, this nara cannot receive its note.
-      if (own.search() === "searching" && nara.mesh.address() !== "") {
+      if (own.lacksCopies() && nara.mesh.address() !== "") {
         if (isOnPlaza && nara.plazaIsOpen()) {
           nara.emit(stashRefresh, { owner_id: me.id, owner: me.name });
         }
@@ -243,19 +243,14 @@ export function createStash(parts: StashParts): Stash {
     }
   };
 
-  const viewOf = (own: OwnNote): StashView => {
-    const checked = own.checkConfidants();
-    const note = own.note();
-    return {
-      search: own.search(),
-      savedAtMs: note?.savedAtMs ?? 0,
-      hasEarlier: own.earlier() !== undefined,
-      confidants: own.confidants().map(({ name, keptAtMs }) => ({ name, keptAtMs })),
-      wanted: wantedConfidants,
-      trouble: note === undefined || checked.ok ? "" : checked.refusal,
-      keeping: { owners: keeper.count, bytes: keeper.bytes, room: room() },
-    };
-  };
+  const viewOf = (own: OwnNote): StashView => ({
+    search: own.search(),
+    savedAtMs: own.note()?.savedAtMs ?? 0,
+    hasEarlier: own.earlier() !== undefined,
+    confidants: own.confidants().map(({ name, keptAtMs }) => ({ name, keptAtMs })),
+    wanted: wantedConfidants,
+    keeping: { owners: keeper.count, bytes: keeper.bytes, room: room() },
+  });
 
   return {
     service: stash,

@@ -11,7 +11,7 @@ export const refusalTexts = {
     `Your nara has teased ${name}. Try again in ${minutes} min.`,
   tooManyTeases: "Your nara has teased too often. Try again in a minute.",
   tooManyWaves: "Your nara has sent too many greetings. Try again in a minute.",
-  nobodyKeepsNote: "Nobody can keep your note right now. Try again in a minute.",
+  nobodyKeepsNote: "Your note is not safe yet. Leave this page open until friends keep it.",
 
   emptyPostcard: "The postcard is empty. Write a message first.",
   longPostcard: (most: number, over: number) =>

@@ -12,7 +12,8 @@ export const refusals: typeof refusalTexts = {
     `Tu nara ya le hizo una broma a ${name}. Inténtalo de nuevo en ${minutes} min.`,
   tooManyTeases: "Tu nara ha hecho demasiadas bromas. Inténtalo de nuevo en un minuto.",
   tooManyWaves: "Tu nara ha enviado demasiados saludos. Inténtalo de nuevo en un minuto.",
-  nobodyKeepsNote: "Ahora nadie puede guardar tu nota. Inténtalo de nuevo en un minuto.",
+  nobodyKeepsNote:
+    "Tu nota aún no está a salvo. Deja esta página abierta hasta que tus amigos la guarden.",
 
   emptyPostcard: "La postal está vacía. Escribe primero un mensaje.",
   longPostcard: (most, over) =>
