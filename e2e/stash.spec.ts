@@ -49,9 +49,16 @@ test("a soul that is imported in another browser gets its note back", async ({ b
   const notebook = await openNotebook(first.page);
   await notebook.getByLabel("Your note").fill(words);
   await expect(notebook.getByText("Not saved yet.")).toBeVisible();
+  await first.page.keyboard.press("Escape");
+  await expect(notebook).toHaveCount(0);
+  await openNotebook(first.page);
+  await expect(notebook.getByLabel("Your note")).toHaveValue(words);
   await notebook.getByRole("button", { name: "Save" }).click();
   await expect(confidants(notebook)).toHaveCount(3, { timeout: friendsMs });
   await expect(notebook.getByText("Your note is safe")).toBeVisible();
+  await notebook.getByLabel("Your note").fill("a mistake");
+  await notebook.getByRole("button", { name: "Discard changes" }).click();
+  await expect(notebook.getByLabel("Your note")).toHaveValue(words);
   expect(await complaintsOf(first.page)).toEqual([]);
   await first.page.keyboard.press("Escape");
 
@@ -74,7 +81,7 @@ test("a soul that is imported in another browser gets its note back", async ({ b
   await expect(again.getByLabel("Your note")).toHaveValue(words, { timeout: recoveryMs });
   await expect(confidants(again)).toHaveCount(3, { timeout: recoveryMs });
 
-  const warning = second.page.getByText("Leave this page open until one does.");
+  const warning = second.page.locator(".notice", { hasText: "No friend keeps your note" });
   await test.step("the page warns when all friends have gone", async () => {
     await again.getByRole("button", { name: "Save" }).click();
     await expect(again.getByText("Saved.", { exact: true })).toBeVisible();
@@ -83,6 +90,12 @@ test("a soul that is imported in another browser gets its note back", async ({ b
     await expect(again.getByText("Saved.", { exact: true })).toHaveCount(0);
     await second.page.keyboard.press("Escape");
     await expect(warning).toBeVisible();
+  });
+
+  await test.step("the browser asks before it closes the page", async () => {
+    const question = second.page.waitForEvent("dialog");
+    await second.page.close({ runBeforeUnload: true });
+    await (await question).dismiss();
   });
 
   await test.step("the warning stays until a friend keeps the note again", async () => {
@@ -95,6 +108,11 @@ test("a soul that is imported in another browser gets its note back", async ({ b
     await server.stop();
     server = await startServer(...port, ...residents);
     await expect(warning).toHaveCount(0, { timeout: friendsMs });
+  });
+
+  await test.step("the page warns after a crash of the server", async () => {
+    process.kill(Number(server.pid), "SIGKILL");
+    await expect(second.page.getByText("in case they have lost your note")).toBeVisible();
   });
   await second.context.close();
 });

@@ -35,6 +35,8 @@ export interface PageContext {
   readonly installer: Installer;
   /** The latest absence of the person. Undefined if they know what happened, or were not away. */
   readonly absence: Signal<Absence | undefined>;
+  /** Text in the notebook that is not saved yet. It stays when the notebook closes. */
+  readonly noteDraft: Signal<string | undefined>;
 }
 
 /** Yes-or-no values that are stored in this browser. */
@@ -78,6 +80,7 @@ export const createPageContext = (host: Connection, translation: Translation): P
     flags: createPageFlags(window),
     installer: createInstaller(window),
     absence: createSignal<Absence | undefined>({ hidden: null, returnedAtMs: Date.now() }),
+    noteDraft: createSignal(),
   };
 };
 

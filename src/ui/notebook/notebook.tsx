@@ -11,22 +11,25 @@ import { excessBytes, noteSafety } from "./note-status.ts";
 import "./notebook.css";
 
 export const Notebook = () => {
-  const { client, now } = usePage();
+  const { client, now, noteDraft } = usePage();
   const texts = useTexts(notebookTexts);
   const common = useTexts(commonTexts);
   const stash = client.view.stash;
-  const [draft, setDraft] = createSignal("");
+  const [draft, setDraft] = noteDraft;
   const [savedText, setSavedText] = createSignal("");
   const [earlier, setEarlier] = createSignal<string | undefined>();
+  let field: HTMLTextAreaElement | undefined;
   const answer = createAnswer();
-  const isChanged = (): boolean => draft() !== savedText();
-  const excess = (): number => excessBytes(draft(), longestNoteBytes);
+  const shownText = (): string => draft() ?? savedText();
+  const isChanged = (): boolean => shownText() !== savedText();
+  const excess = (): number => excessBytes(shownText(), longestNoteBytes);
+  const edit = (text: string) => setDraft(text === savedText() ? undefined : text);
 
   const read = async (): Promise<void> => {
     const result = await client.ask("read-note", {});
     if (!result.ok) return;
     const text = result.value.note?.text ?? "";
-    if (!isChanged()) setDraft(text);
+    if (draft() === text) setDraft(undefined);
     setSavedText(text);
     setEarlier(result.value.earlier?.text);
   };
@@ -45,9 +48,16 @@ export const Notebook = () => {
   const save = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     if (answer.busy() || excess() > 0) return;
-    const text = draft();
+    const text = shownText();
     const result = await answer.waitFor(client.ask("write-note", { text }));
+    // The notebook may be closed by now, and then nothing else would remove the saved draft.
+    await read();
     if (result.ok) answer.show(texts.saved);
+  };
+
+  const discard = (): void => {
+    setDraft(undefined);
+    field?.focus();
   };
 
   return (
@@ -57,10 +67,11 @@ export const Notebook = () => {
         <label for="note-text">{texts.note}</label>
         <textarea
           id="note-text"
+          ref={field}
           rows="8"
-          value={draft()}
+          value={shownText()}
           aria-describedby="note-safety"
-          onInput={({ currentTarget }) => setDraft(currentTarget.value)}
+          onInput={({ currentTarget }) => edit(currentTarget.value)}
         />
         <div class="page-foot">
           <p id="note-safety" class="help" aria-live="polite">
@@ -70,6 +81,11 @@ export const Notebook = () => {
               </Show>
             </Show>
           </p>
+          <Show when={isChanged()}>
+            <button type="button" class="quiet" onClick={discard}>
+              {texts.discard}
+            </button>
+          </Show>
           <button type="submit" class="primary" disabled={answer.busy() || excess() > 0}>
             {answer.busy() ? texts.saving : common.save}
           </button>
@@ -81,7 +97,7 @@ export const Notebook = () => {
           <section class="earlier" aria-labelledby="earlier-title">
             <h3 id="earlier-title">{texts.earlierFound}</h3>
             <p class="earlier-text">{text()}</p>
-            <button type="button" class="quiet" onClick={() => setDraft(text())}>
+            <button type="button" class="quiet" onClick={() => edit(text())}>
               {texts.useEarlier}
             </button>
           </section>

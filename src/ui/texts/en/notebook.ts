@@ -8,6 +8,7 @@ export const notebookTexts = {
   note: "Your note",
   tooLong: (bytes: number) => `The note is ${bytes === 1 ? "1 byte" : `${bytes} bytes`} too long.`,
   notSaved: "Not saved yet.",
+  discard: "Discard changes",
   saving: "Saving…",
   saved: "Saved.",
   safety: {

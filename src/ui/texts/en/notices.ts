@@ -8,7 +8,6 @@ export const noticesTexts = {
   notUpToDate: (why: string) => `This page is not up to date. ${why}`,
   offThePlaza: "Your nara is not on the plaza.",
   noConnection: "No connection.",
-  noteInDanger: "No friend keeps your note at the moment. Leave this page open until one does.",
   noConnectionBecause: (reason: string) => `No connection: ${reason}.`,
   offlineOnPurpose: "You chose this in the settings.",
   nextTryIn: (offlineMs: number, waitMs: number) =>

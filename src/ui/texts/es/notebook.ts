@@ -8,6 +8,7 @@ export const notebook: typeof notebookTexts = {
   note: "Tu nota",
   tooLong: (bytes) => `A la nota le ${bytes === 1 ? "sobra 1 byte" : `sobran ${bytes} bytes`}.`,
   notSaved: "Aún sin guardar.",
+  discard: "Descartar cambios",
   saving: "Guardando…",
   saved: "Guardada.",
   safety: {

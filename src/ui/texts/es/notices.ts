@@ -8,8 +8,6 @@ export const notices: typeof noticesTexts = {
   notUpToDate: (why) => `Esta página no está al día. ${why}`,
   offThePlaza: "Tu nara no está en la plaza.",
   noConnection: "Sin conexión.",
-  noteInDanger:
-    "Ningún amigo guarda tu nota en este momento. Deja esta página abierta hasta que alguno lo haga.",
   noConnectionBecause: (reason) => `Sin conexión: ${reason}.`,
   offlineOnPurpose: "Lo elegiste en los ajustes.",
   nextTryIn: (offlineMs, waitMs) =>
