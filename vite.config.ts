@@ -2,7 +2,7 @@ import { minify } from "terser";
 import { defineConfig, type Plugin } from "vite";
 import { VitePWA } from "vite-plugin-pwa";
 import solid from "vite-plugin-solid";
-import { internalMethods, sourcesIn } from "./scripts/internal-methods.ts";
+import { internalNames, sourcesIn } from "./scripts/internal-names.ts";
 
 /**
  * The nara's worker has the same name in all builds, so that pages of the last build and of this one
@@ -60,7 +60,7 @@ const shortenNames: Plugin = {
     const worker = scripts.find(({ name }) => name === "nara-worker");
     if (worker === undefined) return;
     const laterCode = scripts.filter((script) => script !== worker).map(({ code }) => code);
-    const methods = internalMethods({
+    const methods = internalNames({
       declarations: sourcesIn("nara"),
       script: worker.code,
       otherCode: [...laterCode, ...["ui", "worker", "tunnel"].map(sourcesIn)].join("\n"),

@@ -33,7 +33,7 @@ const sources = [
   "public",
   "scripts/build.mjs",
   "scripts/bundle.mjs",
-  "scripts/internal-methods.ts",
+  "scripts/internal-names.ts",
   "src",
   "tsconfig.json",
   "village.html",

@@ -275,7 +275,17 @@ test("a stash of the reference for the same soul is shown as JSON", async () => 
     ...{ owner_id: mock.me.id, request_id: "", found: true, stored_at: 1_767_225_600 },
     ...vault.seal(utf8('{"trips":["a","b"]}')),
   });
-  expect(stash.note()).toEqual({ text: '{"trips":["a","b"]}', savedAtMs: 1_767_225_600_000 });
+  expect(stash.note()).toEqual({ text: '{"trips":["a","b"]}', savedAtMs: 1_767_225_600 });
+});
+
+test("other data that the soul has sealed cannot replace a note, whatever its date", async () => {
+  const { stash, mock, vault } = createScene();
+  await stash.write("water the fern");
+  await mock.deliver(mock.peer("bob"), stashResponse, {
+    ...{ owner_id: mock.me.id, request_id: "", found: true, stored_at: 9e15 },
+    ...vault.seal(utf8('{"trips":[]}')),
+  });
+  expect(stash.note()?.text).toBe("water the fern");
 });
 
 test("answers without a request are ignored", async () => {

@@ -1,5 +1,5 @@
 /** Notes that naras keep for each other. */
-import { expect, test } from "vitest";
+import { assert, expect, test } from "vitest";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { memoryProfile } from "../../src/nara/identity/memory-mode.ts";
 import type { Nara } from "../../src/nara/nara.ts";
@@ -111,7 +111,7 @@ test("the latest note comes back, even if former confidants keep an older one", 
   expect(confidantsOf(again)).toEqual(friends);
 });
 
-test("with fewer than three confidants a warning is shown, and they keep the note anyway", async () => {
+test("with fewer than three confidants saving says that the note is not safe, but they keep it", async () => {
   const { network, of, join } = await startNaras("alice", "bob", "carol");
   expect(await writeNote(network, of("alice"), "hello")).toEqual({
     ok: false,
@@ -365,7 +365,8 @@ test("confidants that return soon get the note again, also if a third one has st
   expect(confidantsOf(of("alice"))).toEqual(friends);
 });
 
-test("an old copy that comes back first does not overwrite the newer ones", async () => {
+/** Alice returns, and can only reach bob, who has missed her second note. */
+async function returnToOldCopy() {
   const { network, of, join } = await startNaras("alice", ...friends);
   await writeNote(network, of("alice"), "first");
   network.mesh.cut(addressOf("bob"));
@@ -376,16 +377,28 @@ test("an old copy that comes back first does not overwrite the newer ones", asyn
   const withNewerCopy = ["carol", "dave"].map(addressOf);
   withNewerCopy.forEach(network.mesh.unplug);
   const alice = join("alice");
+  return {
+    network,
+    of,
+    join,
+    alice,
+    plugInOthers: () => withNewerCopy.forEach(network.mesh.plugIn),
+  };
+}
+
+test("an old copy that comes back first does not overwrite the newer ones", async () => {
+  const { network, alice, plugInOthers } = await returnToOldCopy();
   await network.clock.pass({ minutes: 2 });
-  withNewerCopy.forEach(network.mesh.plugIn);
+  plugInOthers();
   await network.clock.pass({ minutes: 3 });
   expect(alice.stash.note()?.text).toBe("second");
   expect(confidantsOf(alice)).toEqual(friends);
 });
 
-test("a nara that returns waits for slow confidants, and leaves no more copies", async () => {
+/** Alice has written a note among this many neighbours, and has left. */
+async function leaveNoteAmong(count: number) {
   const network = createNetwork({ crypto });
-  const others = Array.from({ length: 14 }, (_, at) =>
+  const others = Array.from({ length: count }, (_, at) =>
     network.join(`friend-${at}`, { meshIp: `100.64.1.${at + 1}` }),
   );
   const openAlice = (): Nara => network.join("alice", { meshIp: addressOf("alice") });
@@ -394,6 +407,11 @@ test("a nara that returns waits for slow confidants, and leaves no more copies",
   await network.clock.pass({ minutes: 1 });
   await writeNote(network, alice, "water the fern");
   await stopNara(network, alice);
+  return { network, openAlice, keepers };
+}
+
+test("a nara that returns waits for slow confidants, and leaves no more copies", async () => {
+  const { network, openAlice, keepers } = await leaveNoteAmong(14);
   const [, ...slow] = keepers().map(({ runtime }) => runtime.mesh.address());
   slow.forEach(network.mesh.unplug);
   const again = openAlice();
@@ -428,4 +446,29 @@ test("an owner that restarts twice in a row gets its note without asking, as Go 
   const third = openAlice();
   await network.clock.pass({ seconds: 45 });
   expect(third.stash.note()?.text).toBe("water the fern");
+});
+
+test.for([7, 14])("among %i neighbours, a visit of 15 s replaces a lost copy", async (count) => {
+  const { network, openAlice, keepers } = await leaveNoteAmong(count);
+  const [gone] = keepers();
+  assert(gone);
+  await stopNara(network, gone);
+  await network.clock.pass({ minutes: 3 });
+  const alice = openAlice();
+  await network.clock.pass({ seconds: 15 });
+  await stopNara(network, alice);
+  expect(keepers().filter((nara) => nara !== gone).length).toBeGreaterThanOrEqual(3);
+});
+
+test("a nara that stops with an old copy does not overwrite all newer ones", async () => {
+  const { network, of, join, alice, plugInOthers } = await returnToOldCopy();
+  await network.clock.pass({ seconds: 22 });
+  await stopNara(network, of("bob"));
+  await network.clock.pass({ seconds: 6 });
+  plugInOthers();
+  await stopNara(network, alice);
+  await network.clock.pass({ minutes: 2 });
+  const again = join("alice");
+  await network.clock.pass({ minutes: 3 });
+  expect(again.stash.note()?.text).toBe("second");
 });

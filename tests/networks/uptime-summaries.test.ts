@@ -1,6 +1,6 @@
 /** Pages lack some reports, and still count the same as their guides (docs/decisions/uptime-summaries.md). */
 import { assert, expect, test, vi } from "vitest";
-import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
+import { nsOfS, secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import type { Uptimes } from "../../src/nara/projections/uptime.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createNetwork } from "../support/network.ts";
@@ -50,17 +50,23 @@ test.for([0, 1, 2])("one guide (number %i) cannot outvote the two others", async
   expect(uptimes.uptimeOf("alice", secondsOf(clock.nowNs())) / 60).toBeCloseTo(4, 0);
 });
 
-test.for([0, 1, 2])("one guide (number %i) cannot backdate the first visit", async (wrongAt) => {
+const lies = [0, 1, 2].flatMap((wrongAt) => [
+  { wrongAt, lie: "an earlier arrival", untilS: -360n, uptimeS: 0 },
+  { wrongAt, lie: "a change in the future", untilS: 86_400n, uptimeS: 86_399 },
+]);
+
+test.for(lies)("guide $wrongAt cannot invent $lie", async ({ wrongAt, untilS, uptimeS }) => {
   const { clock, join } = createNetwork({ crypto, plazaLatencyMs: 20 });
   const residents = guides.map(({ name }, at) =>
     join(name, { meshIp: `100.64.0.${at + 1}`, guides }),
   );
-  const wrong = { untilNs: clock.nowNs(), uptimeS: 0, isUp: true };
   await clock.pass({ minutes: 6 });
   join("alice", { meshIp: "100.64.1.1", guides });
   await clock.pass({ minutes: 4 });
   const liar = residents[wrongAt];
   assert(liar);
+  const arrivedNs = liar.runtime.projections.uptimes.lastChangeNs("alice") ?? 0n;
+  const wrong = { untilNs: arrivedNs + nsOfS(untilS), uptimeS, isUp: true };
   vi.spyOn(liar.runtime.projections.uptimes, "summaryOf").mockReturnValue(wrong);
   const { uptimes } = join("judy", { meshIp: "100.64.2.1", guides }).runtime.projections;
   await clock.pass({ minutes: 2 });

@@ -203,7 +203,9 @@ export function service<Functions extends object>(
   let running: Functions | undefined;
   return {
     name,
-    behaviours: [...new Set(behaviours.flatMap((each) => [each, each.answer ?? each]))],
+    behaviours: [
+      ...new Set(behaviours.flatMap((each) => (each.answer ? [each, each.answer] : each))),
+    ],
     setup(nara) {
       const functions = setup(nara);
       running = functions;

@@ -71,7 +71,7 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
     const summariesByGuide = new Map<string, ReadonlyMap<string, UptimeSummary | undefined>>();
 
     const uptimeNowS = ({ uptimeS, untilNs, isUp }: UptimeSummary): number =>
-      uptimeS + (isUp ? secondsOf(nara.clock.nowNs() - untilNs) : 0);
+      uptimeS + (isUp ? Math.max(0, secondsOf(nara.clock.nowNs() - untilNs)) : 0);
 
     /** Guides adopt no uptimes from each other. Otherwise they would keep each other's mistakes alive. */
     const adoptMedianUptime = ({ name, publicKey }: IdOwner): void => {

@@ -18,7 +18,7 @@ export interface ChangeReports {
   reportMissedAbsences(name: string, life: LifeRecord): void;
   updateSeenAbsent(neighbour: Neighbour): void;
   endUptimeIfGone(name: string): void;
-  reportOwnUptime(): void;
+  reportSelfOnline(): void;
 }
 
 export interface ChangeReportsParts {
@@ -209,7 +209,7 @@ export function createChangeReports(
    * After a checkpoint, the reports of others would take minutes to reach this nara. A guide also reports its own
    * start, because no other nara with standing may have seen it.
    */
-  const reportOwnUptime = (): void => {
+  const reportSelfOnline = (): void => {
     if (uptimes.isUp(me.name)) return;
     const checkpointNs = checkpointNsOf(me.name);
     const greetedNs = latestEventNs(state, "hey-there", me.name);
@@ -225,6 +225,6 @@ export function createChangeReports(
     reportMissedAbsences,
     updateSeenAbsent,
     endUptimeIfGone,
-    reportOwnUptime,
+    reportSelfOnline,
   };
 }

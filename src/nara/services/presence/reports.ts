@@ -65,7 +65,7 @@ export function createReports(state: PresenceState, parts: ReportsParts): Report
         changes.reportMissedAbsences(me.name, own.life());
         for (const name of nara.projections.uptimes.names()) changes.endUptimeIfGone(name);
       }
-      changes.reportOwnUptime();
+      changes.reportSelfOnline();
       for (const neighbour of neighbourhood.all()) {
         if (!neighbour.isMet) continue;
         changes.updateSeenAbsent(neighbour);

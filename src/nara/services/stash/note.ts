@@ -23,6 +23,12 @@ export const notePlaintext = (note: Note, ownerId: string): Uint8Array =>
   );
 
 /**
+ * Anybody can invent the time at which a copy was stored. So it becomes a time in early 1970: such copies
+ * keep their order, but never replace a note with an encrypted time.
+ */
+const unprovenTimeMs = (storedAtS: number): number => Math.min(Math.max(1, storedAtS), 2 ** 32);
+
+/**
  * Reads a decrypted note. Refuses a probe, which the reference sends to find out who would keep a
  * note. The reference may store any JSON. Such a text is used as the note.
  *
@@ -37,7 +43,7 @@ export function readNote(
   const source = fromUtf8(plaintext);
   const read = decodeGo(wire, source, { ...plazaLimits, stringBytes: plazaLimits.size });
   if (!read.ok || (read.value.owner_id === "" && read.value.test !== "probe")) {
-    return accept({ text: source, savedAtMs: Math.max(0, storedAtS) * 1000 });
+    return accept({ text: source, savedAtMs: unprovenTimeMs(storedAtS) });
   }
   const { owner_id, saved_at_ms: savedAtMs, note, test } = read.value;
   if (owner_id === "" && test === "probe") return refuse("probe");

@@ -120,7 +120,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
   /** Until this monotonic time, the confidants of the last run may still send their copies. */
   let recoversUntilMs = 0;
   let search: SearchState = "searching";
-  let finding: Promise<void> | undefined;
+  let confidantSearch: Promise<void> | undefined;
   let onKept: () => void = () => {};
 
   const nowMs = (): number => msOf(clock.nowNs());
@@ -243,10 +243,10 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     await Promise.all(outdated.map(storeWith));
     // Go naras never delete a note, so each unneeded confidant loses a place forever.
     if (isRecovering() && candidates.some(mayHaveCopy)) return;
-    finding ??= findConfidants().finally(() => {
-      finding = undefined;
+    confidantSearch ??= findConfidants().finally(() => {
+      confidantSearch = undefined;
     });
-    await finding;
+    await confidantSearch;
   };
 
   const checkConfidants = (): Outcome<void> => {
@@ -287,7 +287,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
       return;
     }
     const candidate = parts.candidates().find(({ id }) => id === from.id);
-    // After the recovery, this nara chooses its confidants itself. Otherwise eager keys would take all free places.
+    // After the recovery, this nara chooses its confidants itself. Otherwise anybody with a copy could take a free place.
     if (candidate !== undefined && isRecovering()) addHolder(candidate, copy.savedAtMs);
     copies += 1;
     parts.onRecovered(copies);
@@ -362,11 +362,14 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     missingHoldersAtShutdown() {
       if (note === undefined) return [];
       const keeping = new Set(upToDateHolders().map(({ id }) => id));
-      // There is no time to ask whether others have a newer copy than the recovered one.
-      if (!wasWrittenHere && keeping.size > 0) return [];
-      return rankedCandidates()
-        .filter((candidate) => !keeping.has(candidate.id) && mayAsk(candidate))
-        .slice(0, Math.max(0, wantedConfidants - keeping.size));
+      const others = rankedCandidates().filter(
+        (candidate) => !keeping.has(candidate.id) && mayAsk(candidate),
+      );
+      // There is no time to ask who has a newer copy than the recovered one. If the note would be lost
+      // otherwise, one nara gets it anyway.
+      const mayOverwrite = (candidate: Candidate, at: number): boolean =>
+        wasWrittenHere || !mayHaveCopy(candidate) || (keeping.size === 0 && at === 0);
+      return others.filter(mayOverwrite).slice(0, Math.max(0, wantedConfidants - keeping.size));
     },
   };
 }

@@ -28,7 +28,7 @@ import type { StashFigures } from "../../neighbours/status.ts";
 import type { Message } from "../../runtime/message.ts";
 import { forward, type Service, type ServiceContext, service } from "../../runtime/service.ts";
 import { createConfidantClient, readReturnedNote } from "./confidant-client.ts";
-import { type Candidate, wantedConfidants } from "./confidants.ts";
+import { byReliability, type Candidate, wantedConfidants } from "./confidants.ts";
 import { createKeeper, maxOwners } from "./keeper.ts";
 import {
   createStashRefresh,
@@ -96,13 +96,19 @@ export function createStash(parts: StashParts): Stash {
   const keeper = createKeeper(room, (name) => stash.running.minutesOnline(name));
   const stashRefresh = createStashRefresh((ownerId) => keeper.of(ownerId) !== undefined);
 
-  const candidatesOf = (nara: ServiceContext): readonly Candidate[] =>
-    reachableNeighbours(nara, neighbours).flatMap(({ name, status, life }) => {
+  /** Anybody can claim an id. It counts for the nara for which it is pinned, or else for the most reliable one. */
+  const candidatesOf = (nara: ServiceContext): readonly Candidate[] => {
+    const byId = new Map<string, Candidate>();
+    for (const { name, status, life } of reachableNeighbours(nara, neighbours)) {
       const id = nara.keyring.idOf(name) || status.id;
-      return id === "" || name === nara.me.name
-        ? []
-        : [{ name, id, life, acquaintance: nara.standing.acquaintanceWith(name) }];
-    });
+      if (id === "" || name === nara.me.name || (nara.keyring.nameOfId(id) ?? name) !== name)
+        continue;
+      const candidate = { name, id, life, acquaintance: nara.standing.acquaintanceWith(name) };
+      const rival = byId.get(id);
+      if (rival === undefined || byReliability(candidate, rival) < 0) byId.set(id, candidate);
+    }
+    return [...byId.values()];
+  };
 
   const stash = service("stash", [...stashBehaviours, stashRefresh], (nara) => {
     const { me, clock } = nara;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { internalMethods } from "../scripts/internal-methods.ts";
+import { internalNames } from "../scripts/internal-names.ts";
 
 const declarations = `
 export interface Keyring {
@@ -9,7 +9,7 @@ export interface Keyring {
   readonly publicKey: string;
 }`;
 const methodsWith = (script: string, otherCode: string) =>
-  internalMethods({ declarations, script, otherCode });
+  internalNames({ declarations, script, otherCode });
 
 test("methods with several words are shortened", () => {
   expect(methodsWith("", "")).toEqual(["keyOf", "onConflict"]);
@@ -18,7 +18,7 @@ test("methods with several words are shortened", () => {
 test("a field that is a function counts as a method", () => {
   const fields =
     "  readonly onOpen?: (name: string) => void;\n  readonly allNames: (string | 0)[];";
-  expect(internalMethods({ declarations: fields, script: "", otherCode: "" })).toEqual(["onOpen"]);
+  expect(internalNames({ declarations: fields, script: "", otherCode: "" })).toEqual(["onOpen"]);
 });
 
 test("a method that other code names keeps its name", () => {
@@ -32,7 +32,7 @@ test("a method that is looked up by a string keeps its name", () => {
 test("a name that is also a field of a type or a key of a schema is kept", () => {
   const data = "interface View { readonly keyOf?: string }; struct({ onConflict: bool });";
   const uses = { declarations: `${declarations}\n${data}`, script: "", otherCode: "" };
-  expect(internalMethods(uses)).toEqual([]);
+  expect(internalNames(uses)).toEqual([]);
 });
 
 test("a method whose name the script may compose from parts keeps its name", () => {
@@ -51,13 +51,13 @@ export interface StashParts {
 interface Holder {
   readonly keptAtMs: number;
 }${declarations}`;
-  const methods = internalMethods({ declarations: fields, script: "", otherCode: "" });
+  const methods = internalNames({ declarations: fields, script: "", otherCode: "" });
   expect(methods).toEqual(["mayHaveNote", "keptAtMs", "keyOf", "onConflict"]);
 });
 
 test("generic methods and those with one parameter on each line are shortened", () => {
   const lines =
     "  askGuide<Answer>(path: string): Answer;\n  sendTo(\n    name: string,\n  ): void;";
-  const methods = internalMethods({ declarations: lines, script: "", otherCode: "" });
+  const methods = internalNames({ declarations: lines, script: "", otherCode: "" });
   expect(methods).toEqual(["askGuide", "sendTo"]);
 });

@@ -32,7 +32,7 @@ const quotedWord = /(?<=["'`])\w+(?=["'`])/g;
  * The declared methods whose names occur neither in other code, nor as data, nor as a string in the script.
  * Fields that are functions, and fields of internal interfaces, count as methods.
  */
-export function internalMethods({ declarations, script, otherCode }: MethodUses): string[] {
+export function internalNames({ declarations, script, otherCode }: MethodUses): string[] {
   const declared = declarations
     .replaceAll(functionField, "$1$2: ")
     .replaceAll(internalInterface, (body) => body.replaceAll(topField, "$1(): "));
