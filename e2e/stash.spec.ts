@@ -1,7 +1,13 @@
 /** A note that friends keep comes back in another browser (docs/decisions/stash.md). */
 import { type Browser, expect, type Locator, type Page, test } from "@playwright/test";
 import { complaintsOf } from "./support/axe.ts";
-import { naraNameOn, neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
+import {
+  naraNameOn,
+  navigateTo,
+  neighbours,
+  openView,
+  visitAfterBirth,
+} from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 let server: TestServer;
@@ -41,6 +47,12 @@ async function openSoul(page: Page): Promise<Locator> {
 const confidants = (notebook: Locator): Locator =>
   notebook.getByRole("list", { name: "Friends who keep the note" }).getByRole("listitem");
 
+async function expectQuestionBeforeClosing(page: Page): Promise<void> {
+  const question = page.waitForEvent("dialog");
+  await page.close({ runBeforeUnload: true });
+  await (await question).dismiss();
+}
+
 test("a soul that is imported in another browser gets its note back", async ({ browser }) => {
   test.setTimeout(300_000);
   const first = await profileIn(browser);
@@ -57,6 +69,8 @@ test("a soul that is imported in another browser gets its note back", async ({ b
   await expect(confidants(notebook)).toHaveCount(3, { timeout: friendsMs });
   await expect(notebook.getByText("Your note is safe")).toBeVisible();
   await notebook.getByLabel("Your note").fill("a mistake");
+  await expect(notebook.getByText("Saved.", { exact: true })).toHaveCount(0);
+  await expectQuestionBeforeClosing(first.page);
   await notebook.getByRole("button", { name: "Discard changes" }).click();
   await expect(notebook.getByLabel("Your note")).toHaveValue(words);
   expect(await complaintsOf(first.page)).toEqual([]);
@@ -69,6 +83,8 @@ test("a soul that is imported in another browser gets its note back", async ({ b
 
   const second = await profileIn(browser);
   expect(second.name).not.toBe(first.name);
+  await (await openNotebook(second.page)).getByLabel("Your note").fill("a draft of another nara");
+  await second.page.keyboard.press("Escape");
   const newSettings = await openSoul(second.page);
   await newSettings.getByRole("button", { name: "Import another soul…" }).click();
   await newSettings.getByLabel("Or its text").fill(soul ?? "");
@@ -93,9 +109,9 @@ test("a soul that is imported in another browser gets its note back", async ({ b
   });
 
   await test.step("the browser asks before it closes the page", async () => {
-    const question = second.page.waitForEvent("dialog");
-    await second.page.close({ runBeforeUnload: true });
-    await (await question).dismiss();
+    await navigateTo(second.page, "Me");
+    await expectQuestionBeforeClosing(second.page);
+    await navigateTo(second.page, "Home");
   });
 
   await test.step("the warning stays until a friend keeps the note again", async () => {
@@ -113,6 +129,7 @@ test("a soul that is imported in another browser gets its note back", async ({ b
   await test.step("the page warns after a crash of the server", async () => {
     process.kill(Number(server.pid), "SIGKILL");
     await expect(second.page.getByText("in case they have lost your note")).toBeVisible();
+    await expectQuestionBeforeClosing(second.page);
   });
   await second.context.close();
 });

@@ -4,6 +4,7 @@ import { Birth } from "./home/hero.tsx";
 import { InTurn } from "./in-turn.tsx";
 import { lazyComponent } from "./lazy-component.ts";
 import type { Connection, createNaraClient } from "./nara-client.ts";
+import { guardNote } from "./notebook/guard-note.ts";
 import { createPageContext, PageContextProvider, usePage, useTexts } from "./page-context.ts";
 import { firstScreenTexts } from "./texts/en/first-screen.ts";
 import type { Translation } from "./texts/languages.ts";
@@ -29,6 +30,7 @@ const AmongReaders = lazyComponent(
 
 export const App = (props: { readonly host: Connection; readonly translation: Translation }) => {
   const context = createPageContext(props.host, props.translation);
+  guardNote(context);
   return (
     <PageContextProvider.Provider value={context}>
       <Screen />

@@ -12,6 +12,7 @@ import { ShownNickname } from "../shown-nickname.tsx";
 import { Link } from "../views/navigation.tsx";
 import { Page } from "../views/page.tsx";
 import "./me.css";
+import { isNoteInDanger } from "../notebook/guard-note.ts";
 import { buzzLevel } from "../texts/amounts.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { meTexts } from "../texts/en/me.ts";
@@ -43,7 +44,8 @@ export const Me = () => {
     {
       view: "notebook",
       label: texts.notebook,
-      status: () => (stash.savedAtMs > 0 ? noteStatus(texts, stash) : ""),
+      status: () =>
+        stash.savedAtMs > 0 ? noteStatus(texts, stash, isNoteInDanger(client.view)) : "",
     },
     {
       view: "memories",

@@ -5,8 +5,8 @@ import { noteStatus, plazaStatus } from "./statuses.ts";
 
 test("the status of the notebook counts the friends that keep the note", () => {
   const friend = { name: "fox", keptAtMs: 1 };
-  expect(noteStatus(meTexts, { confidants: [], wanted: 3 })).toBe("not kept yet");
-  expect(noteStatus(meTexts, { confidants: [friend, friend], wanted: 3 })).toBe("kept by 2");
+  expect(noteStatus(meTexts, { confidants: [friend], wanted: 3 }, true)).toBe("not safe now");
+  expect(noteStatus(meTexts, { confidants: [friend, friend], wanted: 3 }, false)).toBe("kept by 2");
 });
 
 test("the plaza is connected, connecting, reconnecting or left on purpose", () => {

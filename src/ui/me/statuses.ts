@@ -8,10 +8,9 @@ import type { meTexts } from "../texts/en/me.ts";
 export const noteStatus = (
   texts: typeof meTexts,
   { confidants, wanted }: Pick<StashView, "confidants" | "wanted">,
+  isInDanger: boolean,
 ): string =>
-  confidants.length === 0
-    ? texts.noteNotKept
-    : texts.noteKeptBy(Math.min(confidants.length, wanted));
+  isInDanger ? texts.noteInDanger : texts.noteKeptBy(Math.min(confidants.length, wanted));
 
 /** The state of the connection to the plaza, in one word. */
 export const plazaStatus = ({ plaza: texts }: typeof commonTexts, plaza: PlazaView): string => {

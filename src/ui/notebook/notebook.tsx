@@ -7,6 +7,7 @@ import { usePage, useTexts } from "../page-context.ts";
 import { isCutOff } from "../shown-online.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { notebookTexts } from "../texts/en/notebook.ts";
+import { isNoteInDanger } from "./guard-note.ts";
 import { excessBytes, noteSafety } from "./note-status.ts";
 import "./notebook.css";
 
@@ -23,7 +24,10 @@ export const Notebook = () => {
   const shownText = (): string => draft() ?? savedText();
   const isChanged = (): boolean => shownText() !== savedText();
   const excess = (): number => excessBytes(shownText(), longestNoteBytes);
-  const edit = (text: string) => setDraft(text === savedText() ? undefined : text);
+  const edit = (text: string): void => {
+    setDraft(text === savedText() ? undefined : text);
+    answer.show("");
+  };
 
   const read = async (): Promise<void> => {
     const result = await client.ask("read-note", {});
@@ -52,7 +56,7 @@ export const Notebook = () => {
     const result = await answer.waitFor(client.ask("write-note", { text }));
     // The notebook may be closed by now, and then nothing else would remove the saved draft.
     await read();
-    if (result.ok) answer.show(texts.saved);
+    if (result.ok && !isChanged()) answer.show(texts.saved);
   };
 
   const discard = (): void => {
@@ -74,21 +78,26 @@ export const Notebook = () => {
           onInput={({ currentTarget }) => edit(currentTarget.value)}
         />
         <div class="page-foot">
-          <p id="note-safety" class="help" aria-live="polite">
+          <p
+            id="note-safety"
+            class="help"
+            classList={{ trouble: !answer.busy() && isNoteInDanger(client.view) }}
+            aria-live="polite"
+          >
             <Show when={excess() === 0} fallback={texts.tooLong(excess())}>
               <Show when={isChanged()} fallback={noteSafety(texts, stash, isCutOff(client.view))}>
                 {texts.notSaved}
               </Show>
             </Show>
           </p>
+          <button type="submit" class="primary" disabled={answer.busy() || excess() > 0}>
+            {answer.busy() ? texts.saving : common.save}
+          </button>
           <Show when={isChanged()}>
             <button type="button" class="quiet" onClick={discard}>
               {texts.discard}
             </button>
           </Show>
-          <button type="submit" class="primary" disabled={answer.busy() || excess() > 0}>
-            {answer.busy() ? texts.saving : common.save}
-          </button>
         </div>
         <Answer answer={answer} />
       </form>

@@ -12,7 +12,7 @@ export const meTexts = {
   checkpoints: "Checkpoints",
   voting: "vote in progress",
   notebook: "Notebook",
-  noteNotKept: "not kept yet",
+  noteInDanger: "not safe now",
   noteKeptBy: (confidants: number) => `kept by ${confidants}`,
   memories: "All memories",
   settings: "Settings",

@@ -14,7 +14,7 @@ export const notebookTexts = {
   safety: {
     offline: "No connection. Your nara asks your friends for your note when it is back.",
     searching: "Asking your friends for your note…",
-    noNote: "No friend keeps a note for you yet.",
+    noNote: "No friend keeps a note for you.",
     unreachable:
       "Your nara cannot reach its friends. Leave the page open, in case they have lost your note.",
     notKept:

@@ -12,7 +12,7 @@ export const me: typeof meTexts = {
   checkpoints: "Actas",
   voting: "votación en curso",
   notebook: "Cuaderno",
-  noteNotKept: "nadie lo guarda todavía",
+  noteInDanger: "no está a salvo",
   noteKeptBy: (confidants) => (confidants === 1 ? "lo guarda 1" : `lo guardan ${confidants}`),
   memories: "Todos los recuerdos",
   settings: "Ajustes",

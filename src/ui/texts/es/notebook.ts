@@ -14,7 +14,7 @@ export const notebook: typeof notebookTexts = {
   safety: {
     offline: "Sin conexión. Cuando vuelva, tu nara pedirá tu nota a tus amigos.",
     searching: "Pidiendo tu nota a tus amigos…",
-    noNote: "Ningún amigo te guarda una nota todavía.",
+    noNote: "Ningún amigo te guarda una nota.",
     unreachable:
       "Tu nara no puede contactar con sus amigos. Deja la página abierta, por si han perdido tu nota.",
     notKept:

@@ -1,0 +1,25 @@
+/** Protects the note and its draft on every view, also while the notebook is closed. */
+import { createEffect, createMemo, on, onCleanup } from "solid-js";
+import type { PageContext } from "../page-context.ts";
+import { isCutOff } from "../shown-online.ts";
+
+/** Whether this nara may have the only copy. Without a connection, it cannot see that its confidants have crashed. */
+export const isNoteInDanger = (view: PageContext["client"]["view"]): boolean =>
+  view.stash.savedAtMs > 0 && (view.stash.confidants.length === 0 || isCutOff(view));
+
+export function guardNote({ client, noteDraft }: Pick<PageContext, "client" | "noteDraft">): void {
+  const [draft, setDraft] = noteDraft;
+  const isRunning = (): boolean => client.host().status === "running";
+
+  // The draft of one nara must not replace the note of the next one.
+  const ownerId = createMemo<string>((lastId) => (isRunning() ? client.view.me.id : lastId), "");
+  createEffect(on(ownerId, () => setDraft(undefined)));
+
+  const wouldLoseText = (): boolean => draft() !== undefined || isNoteInDanger(client.view);
+  const askBeforeClosing = (event: Event): void => event.preventDefault();
+  createEffect(() => {
+    if (!isRunning() || !wouldLoseText()) return;
+    window.addEventListener("beforeunload", askBeforeClosing);
+    onCleanup(() => window.removeEventListener("beforeunload", askBeforeClosing));
+  });
+}
