@@ -71,12 +71,11 @@ const group = {
 const newcomersShare = 1 / 4;
 const notBelieved = [group.hearsayAboutUnknown, group.untrustedHearsay, group.aboutUnknown];
 const { aboutNewcomers, aboutNewcomersThatStayed, others } = group;
-/** The groups in the order in which their events are forgotten. */
-const orderOfGroups = {
-  newcomersFirst: [...notBelieved, aboutNewcomers, aboutNewcomersThatStayed, others],
-  thoseThatStayedFirst: [...notBelieved, aboutNewcomersThatStayed, aboutNewcomers, others],
-  othersFirst: [...notBelieved, others, aboutNewcomers, aboutNewcomersThatStayed],
-};
+
+// The orders in which the events of the groups can be forgotten.
+const newcomersFirst = [...notBelieved, aboutNewcomers, aboutNewcomersThatStayed, others];
+const thoseThatStayedFirst = [...notBelieved, aboutNewcomersThatStayed, aboutNewcomers, others];
+const othersFirst = [...notBelieved, others, aboutNewcomers, aboutNewcomersThatStayed];
 
 const groupOfRank = (rank: number): number => Math.floor(rank / ranksPerGroup);
 
@@ -89,7 +88,7 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
   /** The newcomer to which the event in each slot belongs. Slots of other groups have no entry. */
   const owners = new Map<number, string>();
   /** Number of events in each group. */
-  const sizes = orderOfGroups.othersFirst.map(() => 0);
+  const sizes = othersFirst.map(() => 0);
   const countsByGroup = sizes.map((_, index) =>
     hasOwners(index) ? createNewcomerCounts() : undefined,
   );
@@ -160,10 +159,8 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
     const newcomers = sizeOf(aboutNewcomers);
     const thoseThatStayed = sizeOf(aboutNewcomersThatStayed);
     const places = newcomersShare * (newcomers + thoseThatStayed + sizeOf(others));
-    if (newcomers + thoseThatStayed <= places) return orderOfGroups.othersFirst;
-    return newcomers > places / 2
-      ? orderOfGroups.newcomersFirst
-      : orderOfGroups.thoseThatStayedFirst;
+    if (newcomers + thoseThatStayed <= places) return othersFirst;
+    return newcomers > places / 2 ? newcomersFirst : thoseThatStayedFirst;
   };
 
   const firstSlot = (): number | undefined => {
