@@ -8,6 +8,7 @@ import { service } from "../../runtime/service.ts";
 import { createMockRuntime } from "../../testing/mock-runtime.ts";
 import type { ConfidantClient } from "./confidant-client.ts";
 import type { Candidate } from "./confidants.ts";
+import { notePlaintext } from "./note.ts";
 import { createOwnNote } from "./own-note.ts";
 
 const silentKeys = Array.from({ length: 12 }, (_, at) => `silent-${at}`);
@@ -21,8 +22,8 @@ function candidate(name: string): Candidate {
   return { name, id: name, life: { lastRestartS: 0 }, acquaintance };
 }
 
-/** Alice has written a note while these naras were online. */
-async function writeAmong(...names: readonly string[]) {
+/** Alice starts while these naras are online. */
+function startAmong(...names: readonly string[]) {
   const online = new Set(names);
   const sent: { readonly to: string; readonly sealed: Sealed }[] = [];
   const confidantClient: ConfidantClient = {
@@ -37,13 +38,16 @@ async function writeAmong(...names: readonly string[]) {
   };
   const candidates = () => [...online].map(candidate);
   const owner = service("owner", [], (nara) => ({
+    oldCopy: () => ({
+      ...nara.seal(notePlaintext({ text: "old", savedAtMs: 1 }, nara.me.id)),
+      storedAtS: 1,
+    }),
     own: createOwnNote({ nara, confidantClient, candidates, onRecovered() {}, onChange() {} }),
   }));
   const { clock } = createMockRuntime({ services: [owner], crypto: createNobleCrypto() });
   const { own } = owner.running;
-  void own.write("water the fern");
-  await clock.advance(1000);
   return {
+    oldCopy: owner.running.oldCopy,
     ...{ own, clock, online, sent },
     confidants: () => own.confidants().map(({ name }) => name),
     async meet(newcomers: readonly string[]) {
@@ -53,6 +57,34 @@ async function writeAmong(...names: readonly string[]) {
     },
   };
 }
+
+/** Alice has written a note while these naras were online. */
+async function writeAmong(...names: readonly string[]) {
+  const scene = startAmong(...names);
+  void scene.own.write("water the fern");
+  await scene.clock.advance(1000);
+  return scene;
+}
+
+test("a confidant counts at once, also if its copy arrives before its howdy", async () => {
+  const { own, clock, oldCopy, meet, sent, confidants } = startAmong();
+  for (const name of friends) own.receiveCopy(oldCopy(), candidate(name));
+  await meet(freeKeys);
+  expect(confidants()).toEqual(friends);
+  await meet(friends);
+  await clock.advance(60_000);
+  await own.distribute();
+  expect([confidants(), sent]).toEqual([friends, []]);
+});
+
+test("at most three senders that cannot be called count, and only during the recovery", async () => {
+  const { own, clock, oldCopy, confidants } = startAmong();
+  for (const name of silentKeys) own.receiveCopy(oldCopy(), candidate(name));
+  expect(confidants()).toHaveLength(3);
+  await clock.advance(45_000);
+  await own.distribute();
+  expect(confidants()).toEqual([]);
+});
 
 test("confidants get a changed note while the nara waits for silent keys", async () => {
   const { own, clock, meet, confidants } = await writeAmong("bob", "carol");

@@ -81,8 +81,8 @@ export interface OwnNote {
 interface Holder extends Confidant {
   /** `savedAtMs` of its copy; -1 if it may have lost the copy. */
   readonly version: number;
-  /** Its last known restart at the time of the request, in Unix seconds. */
-  readonly restartedAtS: number;
+  /** Its last known restart at the time of the request, in Unix seconds. Undefined until it is a candidate. */
+  readonly restartedAtS?: number;
 }
 
 /** A nara that has refused the note, or has not answered. */
@@ -145,6 +145,14 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     onChange();
   };
 
+  /** A copy can arrive before the howdy of its sender. That nara has until the end of the recovery to become a candidate. */
+  const addOldHolder = ({ name, id }: Addressee, version: number): void => {
+    const candidate = parts.candidates().find((other) => other.id === id);
+    if (candidate !== undefined) addHolder(candidate, version);
+    else if (holders.size < wantedConfidants)
+      holders.set(id, { name, id, version, keptAtMs: nowMs() });
+  };
+
   const markUnwilling = ({ name, id, life }: Candidate, why: string, pauseMs: number): void => {
     nara.log.info(`${name} does not keep the note: ${why}`);
     unwilling.set(id, { untilMs: clock.monotonicMs() + pauseMs, restartedAtS: life.lastRestartS });
@@ -193,10 +201,14 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
   const forgetLost = (online: ReadonlyMap<string, Candidate>): void => {
     for (const [id, holder] of holders) {
       const candidate = online.get(id);
-      if (candidate === undefined) holders.delete(id);
-      else if (candidate.life.lastRestartS > holder.restartedAtS) {
+      const { restartedAtS, version } = holder;
+      if (candidate === undefined) {
+        if (restartedAtS === undefined && isRecovering()) continue;
+        holders.delete(id);
+      } else if (restartedAtS === undefined) addHolder(candidate, version);
+      else if (candidate.life.lastRestartS > restartedAtS)
         holders.set(id, { ...holder, version: -1 });
-      } else continue;
+      else continue;
       onChange();
     }
   };
@@ -286,9 +298,8 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
       onChange();
       return;
     }
-    const candidate = parts.candidates().find(({ id }) => id === from.id);
     // After the recovery, this nara chooses its confidants itself. Otherwise anybody with a copy could take a free place.
-    if (candidate !== undefined && isRecovering()) addHolder(candidate, copy.savedAtMs);
+    if (isRecovering()) addOldHolder(from, copy.savedAtMs);
     copies += 1;
     parts.onRecovered(copies);
     onChange();
