@@ -60,17 +60,17 @@ export interface EvictionParts extends KnownNaras {
 
 /** In each group there is one rank for each of the priorities 4 to 0. */
 const ranksPerGroup = 5;
-const group = {
-  hearsayAboutUnknown: 0,
-  untrustedHearsay: 1,
-  aboutUnknown: 2,
-  aboutNewcomers: 3,
-  aboutNewcomersThatStayed: 4,
-  others: 5,
-} as const;
+
+// The groups of events.
+const hearsayAboutUnknown = 0;
+const untrustedHearsay = 1;
+const aboutUnknown = 2;
+const aboutNewcomers = 3;
+const aboutNewcomersThatStayed = 4;
+const others = 5;
+
 const newcomersShare = 1 / 4;
-const notBelieved = [group.hearsayAboutUnknown, group.untrustedHearsay, group.aboutUnknown];
-const { aboutNewcomers, aboutNewcomersThatStayed, others } = group;
+const notBelieved = [hearsayAboutUnknown, untrustedHearsay, aboutUnknown];
 
 // The orders in which the events of the groups can be forgotten.
 const newcomersFirst = [...notBelieved, aboutNewcomers, aboutNewcomersThatStayed, others];
@@ -117,9 +117,9 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
     let ownGroup: number = others;
     // Naras with standing have signed a checkpoint, so its subject is not invented.
     if (event.kind !== "checkpoint" && !names.every(isKnown)) {
-      ownGroup = isHearsay ? group.hearsayAboutUnknown : group.aboutUnknown;
+      ownGroup = isHearsay ? hearsayAboutUnknown : aboutUnknown;
     } else if (isHearsay && !isTrusted(event, trust, hasStanding)) {
-      ownGroup = group.untrustedHearsay;
+      ownGroup = untrustedHearsay;
     } else if (newcomer !== "") {
       ownGroup = hasStayed(newcomer) ? aboutNewcomersThatStayed : aboutNewcomers;
     }
