@@ -1,9 +1,9 @@
-/** Finds the methods whose names the build may shorten in the worker (docs/decisions/worker-size.md). */
+/** Finds the methods and fields whose names the build may shorten in the worker (docs/decisions/worker-size.md). */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-export interface MethodUses {
+export interface NameUses {
   /** TypeScript with the interfaces that declare the methods. */
   readonly declarations: string;
   /** The script in which the names are shortened. */
@@ -17,7 +17,7 @@ const methodDeclaration =
   /(?<=^ {2})[a-z]+[A-Z]\w*(?=\??(<.*>)?\((.*\): .*;|\n {4}\w+\??: .*,)$)/gm;
 /** A field that is a function, such as `readonly keyOf: (name: string) => string;`. */
 const functionField = /readonly (\w+\??): (\([^()\n]*\)) => /g;
-/** An interface that is not exported, or the parts that a function needs. Such objects are never sent or stored. */
+/** An interface that is not exported, or the parts that a function needs. A field that is sent or stored must also be in a schema or in other code. */
 const internalInterface = /^(export interface \w+Parts\b|interface ).*\{$[\s\S]*?^\}/gm;
 const topField = /(?<=^ {2})readonly (\w+\??): /gm;
 /** A field of a type, or a key of a schema. Such data may be sent or stored. */
@@ -32,7 +32,7 @@ const quotedWord = /(?<=["'`])\w+(?=["'`])/g;
  * The declared methods whose names occur neither in other code, nor as data, nor as a string in the script.
  * Fields that are functions, and fields of internal interfaces, count as methods.
  */
-export function internalNames({ declarations, script, otherCode }: MethodUses): string[] {
+export function internalNames({ declarations, script, otherCode }: NameUses): string[] {
   const declared = declarations
     .replaceAll(functionField, "$1$2: ")
     .replaceAll(internalInterface, (body) => body.replaceAll(topField, "$1(): "));

@@ -472,3 +472,16 @@ test("a nara that stops with an old copy does not overwrite all newer ones", asy
   await network.clock.pass({ minutes: 3 });
   expect(again.stash.note()?.text).toBe("second");
 });
+
+test("confidants that leave just after the owner's return are replaced at once", async () => {
+  const { network, openAlice, keepers } = await leaveNoteAmong(14);
+  await network.clock.pass({ minutes: 1 });
+  const gone = keepers();
+  const alice = openAlice();
+  await network.clock.pass({ seconds: 12 });
+  for (const keeper of gone) await stopNara(network, keeper);
+  await network.clock.pass({ seconds: 6 });
+  const successors = keepers().filter((nara) => !gone.includes(nara));
+  expect(successors).toHaveLength(3);
+  expect(confidantsOf(alice)).toEqual(successors.map(({ name }) => name).sort());
+});

@@ -358,6 +358,7 @@ const mineAmong = (
           acquaintance: { knownMinutes: 1, onlineMinutes: 1 },
         }),
       ),
+    hasSaidChau: () => false,
     onRecovered: () => {},
     onChange: () => {},
   });

@@ -22,11 +22,15 @@ export const notePlaintext = (note: Note, ownerId: string): Uint8Array =>
     encodeGo(wire, { owner_id: ownerId, saved_at_ms: note.savedAtMs, note: note.text, test: "" }),
   );
 
+/** February 1970. */
+const latestUnprovenTimeMs = 2 ** 32;
+
 /**
- * Anybody can invent the time at which a copy was stored. So it becomes a time in early 1970: such copies
+ * Anybody can invent the time at which a copy was stored. So its seconds are read as milliseconds: such copies
  * keep their order, but never replace a note with an encrypted time.
  */
-const unprovenTimeMs = (storedAtS: number): number => Math.min(Math.max(1, storedAtS), 2 ** 32);
+const unprovenTimeMs = (storedAtS: number): number =>
+  Math.min(Math.max(1, storedAtS), latestUnprovenTimeMs);
 
 /**
  * Reads a decrypted note. Refuses a probe, which the reference sends to find out who would keep a

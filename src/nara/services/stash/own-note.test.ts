@@ -42,7 +42,14 @@ function startAmong(...names: readonly string[]) {
       ...nara.seal(notePlaintext({ text: "old", savedAtMs: 1 }, nara.me.id)),
       storedAtS: 1,
     }),
-    own: createOwnNote({ nara, confidantClient, candidates, onRecovered() {}, onChange() {} }),
+    own: createOwnNote({
+      nara,
+      confidantClient,
+      candidates,
+      hasSaidChau: () => false,
+      onRecovered() {},
+      onChange() {},
+    }),
   }));
   const { clock } = createMockRuntime({ services: [owner], crypto: createNobleCrypto() });
   const { own } = owner.running;

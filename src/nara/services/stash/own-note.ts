@@ -30,6 +30,8 @@ export interface OwnNoteParts {
   readonly confidantClient: ConfidantClient;
   /** Neighbours that are online and can be called. */
   candidates(): readonly Candidate[];
+  /** Whether this nara has said chau, and is not back. */
+  hasSaidChau(name: string): boolean;
   /** A copy was received. @param count readable copies so far; 0 if this one is unreadable */
   onRecovered(count: number): void;
   onChange(): void;
@@ -86,7 +88,8 @@ interface Holder extends Confidant {
 }
 
 /** A nara that has refused the note, or has not answered. */
-interface Unwilling extends Pick<Holder, "restartedAtS"> {
+interface Unwilling {
+  readonly restartedAtS: number;
   /** It is asked again at this monotonic time, or after its next restart. */
   readonly untilMs: number;
 }
@@ -128,7 +131,8 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     [...holders.values()].filter(({ version }) => version === note?.savedAtMs);
   const isHolder = ({ id }: Candidate): boolean => holders.has(id);
   const isRecovering = (): boolean => !wasWrittenHere && clock.monotonicMs() < recoversUntilMs;
-  const mayHaveCopy = (candidate: Candidate): boolean =>
+  const awaitsHowdyOf = (name: string): boolean => isRecovering() && !parts.hasSaidChau(name);
+  const mayHaveUnseenCopy = (candidate: Candidate): boolean =>
     !isHolder(candidate) && !answered.has(candidate.id);
   const retryAtMs = ({ id }: Candidate): number => unwilling.get(id)?.untilMs ?? 0;
   const mayAsk = (candidate: Candidate): boolean => retryAtMs(candidate) <= clock.monotonicMs();
@@ -149,7 +153,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
   const addOldHolder = ({ name, id }: Addressee, version: number): void => {
     const candidate = parts.candidates().find((other) => other.id === id);
     if (candidate !== undefined) addHolder(candidate, version);
-    else if (holders.size < wantedConfidants)
+    else if (awaitsHowdyOf(name) && holders.size < wantedConfidants)
       holders.set(id, { name, id, version, keptAtMs: nowMs() });
   };
 
@@ -203,7 +207,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
       const candidate = online.get(id);
       const { restartedAtS, version } = holder;
       if (candidate === undefined) {
-        if (restartedAtS === undefined && isRecovering()) continue;
+        if (restartedAtS === undefined && awaitsHowdyOf(holder.name)) continue;
         holders.delete(id);
       } else if (restartedAtS === undefined) addHolder(candidate, version);
       else if (candidate.life.lastRestartS > restartedAtS)
@@ -254,7 +258,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     });
     await Promise.all(outdated.map(storeWith));
     // Go naras never delete a note, so each unneeded confidant loses a place forever.
-    if (isRecovering() && candidates.some(mayHaveCopy)) return;
+    if (isRecovering() && holders.size > 0 && candidates.some(mayHaveUnseenCopy)) return;
     confidantSearch ??= findConfidants().finally(() => {
       confidantSearch = undefined;
     });
@@ -379,7 +383,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
       // There is no time to ask who has a newer copy than the recovered one. If the note would be lost
       // otherwise, one nara gets it anyway.
       const mayOverwrite = (candidate: Candidate, at: number): boolean =>
-        wasWrittenHere || !mayHaveCopy(candidate) || (keeping.size === 0 && at === 0);
+        wasWrittenHere || !mayHaveUnseenCopy(candidate) || (keeping.size === 0 && at === 0);
       return others.filter(mayOverwrite).slice(0, Math.max(0, wantedConfidants - keeping.size));
     },
   };

@@ -118,6 +118,7 @@ export function createStash(parts: StashParts): Stash {
       nara,
       confidantClient: createConfidantClient(nara),
       candidates: () => candidatesOf(nara),
+      hasSaidChau: (name) => neighbours.neighbour(name)?.life.online === "OFFLINE",
       onRecovered: (count) => void nara.emit(stashRecovered, { count }),
       onChange,
     });
