@@ -97,6 +97,17 @@ test("a soul that is imported in another browser gets its note back", async ({ b
   await expect(again.getByLabel("Your note")).toHaveValue(words, { timeout: recoveryMs });
   await expect(confidants(again)).toHaveCount(3, { timeout: recoveryMs });
 
+  await test.step("a note that arrives while the person types appears above the draft", async () => {
+    await again.getByLabel("Your note").fill("milk");
+    const otherTab = await second.context.newPage();
+    await otherTab.goto(`${server.url}/notebook`);
+    await expect(otherTab.getByLabel("Your note")).toHaveValue(words);
+    await otherTab.getByLabel("Your note").fill("bread");
+    await otherTab.getByRole("button", { name: "Save" }).click();
+    await expect(again.getByLabel("Your note")).toHaveValue("bread\n\nmilk");
+    await otherTab.close();
+  });
+
   const warning = second.page.locator(".notice", { hasText: "No friend keeps your note" });
   await test.step("the page warns when all friends have gone", async () => {
     await again.getByRole("button", { name: "Save" }).click();

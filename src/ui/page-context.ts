@@ -13,6 +13,7 @@ import { createKnownLooks } from "./known-looks.ts";
 import { createLandscapeMotion } from "./landscape-motion.ts";
 import type { Absence } from "./last-visit/absence.ts";
 import { type Connection, createNaraClient, type NaraClient } from "./nara-client.ts";
+import type { NoteDraft } from "./notebook/note-draft.ts";
 import { betweenFrames, createStartQueue, type StartQueue } from "./start-queue.ts";
 import { clientTexts } from "./texts/en/client.ts";
 import type { Translation } from "./texts/languages.ts";
@@ -35,8 +36,8 @@ export interface PageContext {
   readonly installer: Installer;
   /** The latest absence of the person. Undefined if they know what happened, or were not away. */
   readonly absence: Signal<Absence | undefined>;
-  /** Text in the notebook that is not saved yet. It stays when the notebook closes. */
-  readonly noteDraft: Signal<string | undefined>;
+  /** It stays when the notebook closes. */
+  readonly noteDraft: Signal<NoteDraft | undefined>;
 }
 
 /** Yes-or-no values that are stored in this browser. */

@@ -485,3 +485,17 @@ test("confidants that leave just after the owner's return are replaced at once",
   expect(successors).toHaveLength(3);
   expect(confidantsOf(alice)).toEqual(successors.map(({ name }) => name).sort());
 });
+
+test("after a lost connection, the same confidants must confirm the note again", async () => {
+  const { network, openAlice, keepers } = await leaveNoteAmong(7);
+  const alice = openAlice();
+  const confirmed = () => alice.view().stash.confidants.map(({ keptAtMs }) => keptAtMs > 0);
+  await network.clock.pass({ minutes: 2 });
+  network.mesh.unplug(addressOf("alice"));
+  await network.clock.pass({ minutes: 1 });
+  network.mesh.plugIn(addressOf("alice"));
+  expect(confirmed()).toEqual([false, false, false]);
+  await network.clock.pass({ seconds: 10 });
+  expect(confirmed()).toEqual([true, true, true]);
+  expect(keepers()).toHaveLength(3);
+});

@@ -1,11 +1,10 @@
 /** Protects the note and its draft on every view, also while the notebook is closed. */
 import { createEffect, createMemo, on, onCleanup } from "solid-js";
 import type { PageContext } from "../page-context.ts";
-import { isCutOff } from "../shown-online.ts";
 
-/** Whether this nara may have the only copy. Without a connection, it cannot see that its confidants have crashed. */
+/** Whether this nara may have the only copy. No confidant has confirmed the note since the last lost connection. */
 export const isNoteInDanger = (view: PageContext["client"]["view"]): boolean =>
-  view.stash.savedAtMs > 0 && (view.stash.confidants.length === 0 || isCutOff(view));
+  view.stash.savedAtMs > 0 && view.stash.confidants.every(({ keptAtMs }) => keptAtMs === 0);
 
 export function guardNote({ client, noteDraft }: Pick<PageContext, "client" | "noteDraft">): void {
   const [draft, setDraft] = noteDraft;

@@ -8,6 +8,7 @@ import { isCutOff } from "../shown-online.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { notebookTexts } from "../texts/en/notebook.ts";
 import { isNoteInDanger } from "./guard-note.ts";
+import { updatedDraft } from "./note-draft.ts";
 import { excessBytes, noteSafety } from "./note-status.ts";
 import "./notebook.css";
 
@@ -19,13 +20,14 @@ export const Notebook = () => {
   const [draft, setDraft] = noteDraft;
   const [savedText, setSavedText] = createSignal("");
   const [earlier, setEarlier] = createSignal<string | undefined>();
+  let sentText = "";
   let field: HTMLTextAreaElement | undefined;
   const answer = createAnswer();
-  const shownText = (): string => draft() ?? savedText();
+  const shownText = (): string => draft()?.text ?? savedText();
   const isChanged = (): boolean => shownText() !== savedText();
   const excess = (): number => excessBytes(shownText(), longestNoteBytes);
   const edit = (text: string): void => {
-    setDraft(text === savedText() ? undefined : text);
+    setDraft(text === savedText() ? undefined : { text, basedOn: savedText() });
     answer.show("");
   };
 
@@ -33,7 +35,7 @@ export const Notebook = () => {
     const result = await client.ask("read-note", {});
     if (!result.ok) return;
     const text = result.value.note?.text ?? "";
-    if (draft() === text) setDraft(undefined);
+    setDraft(updatedDraft(draft(), text, sentText));
     setSavedText(text);
     setEarlier(result.value.earlier?.text);
   };
@@ -51,9 +53,11 @@ export const Notebook = () => {
 
   const save = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
+    // A note may have arrived since the last change of the view.
+    await read();
     if (answer.busy() || excess() > 0) return;
-    const text = shownText();
-    const result = await answer.waitFor(client.ask("write-note", { text }));
+    sentText = shownText();
+    const result = await answer.waitFor(client.ask("write-note", { text: sentText }));
     // The notebook may be closed by now, and then nothing else would remove the saved draft.
     await read();
     if (result.ok && !isChanged()) answer.show(texts.saved);
@@ -85,7 +89,14 @@ export const Notebook = () => {
             aria-live="polite"
           >
             <Show when={excess() === 0} fallback={texts.tooLong(excess())}>
-              <Show when={isChanged()} fallback={noteSafety(texts, stash, isCutOff(client.view))}>
+              <Show
+                when={isChanged()}
+                fallback={noteSafety(
+                  texts,
+                  stash,
+                  isCutOff(client.view) || isNoteInDanger(client.view),
+                )}
+              >
                 {texts.notSaved}
               </Show>
             </Show>
@@ -125,7 +136,7 @@ export const Notebook = () => {
                   <bdi>{friend.name}</bdi>
                   <span class="soft">
                     {" "}
-                    {texts.confirmed(common.timeAgo(now(), friend.keptAtMs))}
+                    {friend.keptAtMs > 0 && texts.confirmed(common.timeAgo(now(), friend.keptAtMs))}
                   </span>
                 </li>
               )}

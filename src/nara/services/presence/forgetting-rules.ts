@@ -2,7 +2,7 @@
 import type { OnlineState } from "../../identity/looks.ts";
 
 /** Times are Unix seconds, 0 if unknown. */
-export interface ForgettingFacts {
+interface ForgettingFacts {
   readonly online: OnlineState;
   readonly startTimeS: number;
   readonly lastSeenS: number;

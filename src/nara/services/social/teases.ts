@@ -11,7 +11,7 @@ import type { OnlineState, Personality } from "../../identity/looks.ts";
 import { noticesNumber } from "./nice-numbers.ts";
 
 /** What is known about the neighbour that was just seen. Times are Unix seconds. */
-export interface TeaseOccasion {
+interface TeaseOccasion {
   readonly target: string;
   readonly nowS: number;
   readonly restarts: number;

@@ -8,6 +8,7 @@
 
 import { msOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
+import type { Cancel } from "../../base/ports.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 import type { Addressee, ServiceContext } from "../../runtime/service.ts";
 import type { ConfidantClient, ReturnedNote } from "./confidant-client.ts";
@@ -25,7 +26,7 @@ import { maxNoteBytes } from "./note-size.ts";
 export interface OwnNoteParts {
   readonly nara: Pick<
     ServiceContext,
-    "me" | "clock" | "random" | "log" | "after" | "open" | "seal"
+    "me" | "mesh" | "clock" | "random" | "log" | "after" | "open" | "seal"
   >;
   readonly confidantClient: ConfidantClient;
   /** Neighbours that are online and can be called. */
@@ -38,7 +39,7 @@ export interface OwnNoteParts {
 }
 
 export interface Confidant extends Addressee {
-  /** Time by the clock of this nara. */
+  /** Time by the clock of this nara; 0 until it has confirmed the note after a lost connection. */
   readonly keptAtMs: number;
 }
 
@@ -74,6 +75,8 @@ export interface OwnNote {
    * @param sentAtMs by its clock
    */
   mayHaveLost(name: string, sentAtMs: number): void;
+  /** Confidants may crash unnoticed while the mesh is lost. So they get the note again when it is back. */
+  meshChanged(): void;
   /** Stores the note with other naras, until three of them keep it. */
   distribute(): Promise<void>;
   /** The naras with which the note should be stored before this one stops. */
@@ -103,6 +106,8 @@ const retryAfterRefusalMs = 600_000;
 const retryAfterSilenceMs = 60_000;
 /** The note is stored again in this period, in case a confidant has lost it. */
 const renewMs = 3_600_000;
+/** Others can answer only when they know the address. It is announced 6 s after the mesh is back (announcer.ts). */
+const addressKnownMs = 8000;
 /** How long `write` waits for the first confidant. */
 const firstConfidantTimeoutMs = 12_000;
 
@@ -120,6 +125,8 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
   let earlier: Note | undefined;
   let wasWrittenHere = false;
   let copies = 0;
+  let waitsForMesh = false;
+  let cancelResume: Cancel | undefined;
   /** Until this monotonic time, the confidants of the last run may still send their copies. */
   let recoversUntilMs = 0;
   let search: SearchState = "searching";
@@ -250,6 +257,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     const online = new Map(candidates.map((candidate) => [candidate.id, candidate]));
     forgetUnwilling(online);
     forgetLost(online);
+    if (waitsForMesh) return;
     const { savedAtMs } = note;
     const outdated = candidates.filter(({ id }) => {
       const holder = holders.get(id);
@@ -372,6 +380,20 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
         holders.set(id, { ...holder, version: -1 });
         onChange();
       }
+    },
+
+    meshChanged() {
+      cancelResume?.();
+      if (nara.mesh.trouble() === "") {
+        cancelResume = nara.after(addressKnownMs, () => {
+          waitsForMesh = false;
+          void distribute();
+        });
+        return;
+      }
+      waitsForMesh = true;
+      for (const [id, holder] of holders) holders.set(id, { ...holder, keptAtMs: 0 });
+      onChange();
     },
 
     missingHoldersAtShutdown() {

@@ -22,6 +22,6 @@ export interface StashView {
 
 export interface ConfidantView {
   readonly name: string;
-  /** When it stored the note or confirmed to have it, for the last time. */
+  /** When it stored the note or confirmed to have it, for the last time; 0 if the connection was lost since. */
   readonly keptAtMs: number;
 }

@@ -184,6 +184,8 @@ export function createStash(parts: StashParts): Stash {
       }
     });
 
+    const stopListening = nara.mesh.onChange(own.meshChanged);
+
     let hasStarted = false;
     const search = (): void => {
       if (hasStarted) return;
@@ -230,7 +232,10 @@ export function createStash(parts: StashParts): Stash {
         nara.every(() => distributePeriodMs, distributeNote);
         return accept(undefined);
       },
-      stop: () => sendBeforeShutdown(nara, own),
+      stop() {
+        stopListening();
+        sendBeforeShutdown(nara, own);
+      },
     };
   });
 
