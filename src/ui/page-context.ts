@@ -36,7 +36,7 @@ export interface PageContext {
   readonly installer: Installer;
   /** The latest absence of the person. Undefined if they know what happened, or were not away. */
   readonly absence: Signal<Absence | undefined>;
-  /** It stays when the notebook closes. */
+  /** The draft stays when the notebook closes. */
   readonly noteDraft: Signal<NoteDraft | undefined>;
 }
 

@@ -499,3 +499,12 @@ test("after a lost connection, the same confidants must confirm the note again",
   expect(confirmed()).toEqual([true, true, true]);
   expect(keepers()).toHaveLength(3);
 });
+
+test("a save just after a reconnection waits for the confidants", async () => {
+  const { network, of } = await startNaras("alice", ...friends);
+  await writeNote(network, of("alice"), "first");
+  network.mesh.unplug(addressOf("alice"));
+  await network.clock.pass({ seconds: 2 });
+  network.mesh.plugIn(addressOf("alice"));
+  expect(await writeNote(network, of("alice"), "second")).toMatchObject({ ok: true });
+});

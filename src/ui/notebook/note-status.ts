@@ -4,7 +4,7 @@ import type { notebookTexts } from "../texts/en/notebook.ts";
 
 type NoteState = Pick<StashView, "savedAtMs" | "search" | "confidants" | "wanted">;
 
-/** How safe the note is. @param isOffline no friend can be asked at the moment */
+/** How safe the note is. @param isOffline the connection is lost, or no friend has answered since it is back */
 export function noteSafety(
   { safety }: typeof notebookTexts,
   { savedAtMs, search, confidants, wanted }: NoteState,

@@ -6,7 +6,7 @@ import { accept, refuse } from "../../base/outcome.ts";
 import type { Sealed } from "../../identity/seal.ts";
 import { service } from "../../runtime/service.ts";
 import { createMockRuntime } from "../../testing/mock-runtime.ts";
-import type { ConfidantClient } from "./confidant-client.ts";
+import type { ConfidantClient, ReturnedNote } from "./confidant-client.ts";
 import type { Candidate } from "./confidants.ts";
 import { notePlaintext } from "./note.ts";
 import { createOwnNote } from "./own-note.ts";
@@ -26,8 +26,13 @@ function candidate(name: string): Candidate {
 function startAmong(...names: readonly string[]) {
   const online = new Set(names);
   const sent: { readonly to: string; readonly sealed: Sealed }[] = [];
+  /** What naras send back when they are asked. */
+  const copies = new Map<string, ReturnedNote>();
   const confidantClient: ConfidantClient = {
-    requestFrom: async () => refuse("no note"),
+    requestFrom: async ({ name }) => {
+      const copy = copies.get(name);
+      return copy ? accept(copy) : { ...refuse("no note"), isDeclined: true };
+    },
     storeWith: ({ name }, sealed) =>
       new Promise((resolve) => {
         sent.push({ to: name, sealed });
@@ -38,8 +43,8 @@ function startAmong(...names: readonly string[]) {
   };
   const candidates = () => [...online].map(candidate);
   const owner = service("owner", [], (nara) => ({
-    oldCopy: () => ({
-      ...nara.seal(notePlaintext({ text: "old", savedAtMs: 1 }, nara.me.id)),
+    copyOf: (text: string, savedAtMs: number) => ({
+      ...nara.seal(notePlaintext({ text, savedAtMs }, nara.me.id)),
       storedAtS: 1,
     }),
     own: createOwnNote({
@@ -54,8 +59,8 @@ function startAmong(...names: readonly string[]) {
   const { clock } = createMockRuntime({ services: [owner], crypto: createNobleCrypto() });
   const { own } = owner.running;
   return {
-    oldCopy: owner.running.oldCopy,
-    ...{ own, clock, online, sent },
+    copyOf: owner.running.copyOf,
+    ...{ own, clock, online, sent, copies },
     confidants: () => own.confidants().map(({ name }) => name),
     async meet(newcomers: readonly string[]) {
       for (const name of newcomers) online.add(name);
@@ -74,8 +79,8 @@ async function writeAmong(...names: readonly string[]) {
 }
 
 test("a confidant counts at once, also if its copy arrives before its howdy", async () => {
-  const { own, clock, oldCopy, meet, sent, confidants } = startAmong();
-  for (const name of friends) own.receiveCopy(oldCopy(), candidate(name));
+  const { own, clock, copyOf, meet, sent, confidants } = startAmong();
+  for (const name of friends) own.receiveCopy(copyOf("old", 1), candidate(name));
   await meet(freeKeys);
   expect(confidants()).toEqual(friends);
   await meet(friends);
@@ -85,8 +90,8 @@ test("a confidant counts at once, also if its copy arrives before its howdy", as
 });
 
 test("at most three senders that cannot be called count, and only during the recovery", async () => {
-  const { own, clock, oldCopy, confidants } = startAmong();
-  for (const name of silentKeys) own.receiveCopy(oldCopy(), candidate(name));
+  const { own, clock, copyOf, confidants } = startAmong();
+  for (const name of silentKeys) own.receiveCopy(copyOf("old", 1), candidate(name));
   expect(confidants()).toHaveLength(3);
   await clock.advance(45_000);
   await own.distribute();
@@ -174,4 +179,13 @@ test("a confidant that restarts just after it has stored the note gets it again"
   own.mayHaveLost("bob", msOf(clock.nowNs()));
   void own.distribute();
   expect(sent.filter(({ to }) => to === "bob")).toHaveLength(2);
+});
+
+test("storing the note again does not overwrite what another device has saved since", async () => {
+  const { own, clock, copies, copyOf } = await writeAmong(...friends);
+  for (const name of friends) copies.set(name, copyOf("feed the cat", msOf(clock.nowNs())));
+  await clock.pass({ hours: 2 });
+  void own.distribute();
+  await clock.advance(1000);
+  expect([own.note()?.text, own.earlier()?.text]).toEqual(["feed the cat", "water the fern"]);
 });

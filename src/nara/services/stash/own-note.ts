@@ -106,7 +106,7 @@ const retryAfterRefusalMs = 600_000;
 const retryAfterSilenceMs = 60_000;
 /** The note is stored again in this period, in case a confidant has lost it. */
 const renewMs = 3_600_000;
-/** Others can answer only when they know the address. It is announced 6 s after the mesh is back (announcer.ts). */
+/** Others can answer only when they know the address. A new one is announced 6 s after the mesh is back (announcer.ts). */
 const addressKnownMs = 8000;
 /** How long `write` waits for the first confidant. */
 const firstConfidantTimeoutMs = 12_000;
@@ -138,7 +138,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     [...holders.values()].filter(({ version }) => version === note?.savedAtMs);
   const isHolder = ({ id }: Candidate): boolean => holders.has(id);
   const isRecovering = (): boolean => !wasWrittenHere && clock.monotonicMs() < recoversUntilMs;
-  const awaitsHowdyOf = (name: string): boolean => isRecovering() && !parts.hasSaidChau(name);
+  const mayStillAppear = (name: string): boolean => isRecovering() && !parts.hasSaidChau(name);
   const mayHaveUnseenCopy = (candidate: Candidate): boolean =>
     !isHolder(candidate) && !answered.has(candidate.id);
   const retryAtMs = ({ id }: Candidate): number => unwilling.get(id)?.untilMs ?? 0;
@@ -160,7 +160,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
   const addOldHolder = ({ name, id }: Addressee, version: number): void => {
     const candidate = parts.candidates().find((other) => other.id === id);
     if (candidate !== undefined) addHolder(candidate, version);
-    else if (awaitsHowdyOf(name) && holders.size < wantedConfidants)
+    else if (mayStillAppear(name) && holders.size < wantedConfidants)
       holders.set(id, { name, id, version, keptAtMs: nowMs() });
   };
 
@@ -171,8 +171,10 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
   };
 
   const storeLatestWith = async (candidate: Candidate): Promise<void> => {
-    // A recovered note may be old. It must not overwrite a newer copy.
-    if (!wasWrittenHere && !isHolder(candidate)) {
+    // A recovered note may be old, and another device may have saved a newer one. That must not be overwritten.
+    const isJustWritten =
+      wasWrittenHere && nowMs() - (note?.savedAtMs ?? 0) < firstConfidantTimeoutMs;
+    if (!isJustWritten) {
       const given = await confidantClient.requestFrom(candidate);
       if (given.ok) receiveCopy(given.value, candidate);
       else if (!given.isDeclined)
@@ -214,7 +216,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
       const candidate = online.get(id);
       const { restartedAtS, version } = holder;
       if (candidate === undefined) {
-        if (restartedAtS === undefined && awaitsHowdyOf(holder.name)) continue;
+        if (restartedAtS === undefined && mayStillAppear(holder.name)) continue;
         holders.delete(id);
       } else if (restartedAtS === undefined) addHolder(candidate, version);
       else if (candidate.life.lastRestartS > restartedAtS)
@@ -347,7 +349,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
       const isKept = await new Promise<boolean>((resolve) => {
         onKept = () => resolve(true);
         nara.after(firstConfidantTimeoutMs, () => resolve(false));
-        void distribute().then(() => resolve(upToDateHolders().length > 0));
+        if (!waitsForMesh) void distribute().then(() => resolve(upToDateHolders().length > 0));
       });
       if (isKept) return accept(undefined);
       const willing = upToDateHolders().length;
