@@ -508,3 +508,25 @@ test("a save just after a reconnection waits for the confidants", async () => {
   network.mesh.plugIn(addressOf("alice"));
   expect(await writeNote(network, of("alice"), "second")).toMatchObject({ ok: true });
 });
+
+test("a save asks the confidants again that have missed the confirmation after a reconnection", async () => {
+  const { network, of } = await startNaras("alice", ...friends);
+  await writeNote(network, of("alice"), "first");
+  network.mesh.unplug(addressOf("alice"));
+  network.mesh.plugIn(addressOf("alice"));
+  friends.map(addressOf).forEach(network.mesh.cut);
+  await network.clock.pass({ seconds: 45 });
+  friends.map(addressOf).forEach(network.mesh.restore);
+  expect(await writeNote(network, of("alice"), "second")).toMatchObject({ ok: true });
+});
+
+test("a version that the person has replaced does not come back as an earlier note", async () => {
+  const { network, of } = await startNaras("alice", ...friends);
+  await writeNote(network, of("alice"), "first");
+  network.mesh.unplug(addressOf("alice"));
+  await writeNote(network, of("alice"), "second");
+  network.mesh.plugIn(addressOf("alice"));
+  await network.clock.pass({ seconds: 30 });
+  expect(confidantsOf(of("alice"))).toEqual(friends);
+  expect(of("alice").stash.earlier()).toBeUndefined();
+});

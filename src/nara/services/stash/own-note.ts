@@ -121,6 +121,8 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
   const asked = new Set<string>();
   /** The ids of those that have answered a search. */
   const answered = new Set<string>();
+  /** The versions that the person has replaced in this run. */
+  const replaced = new Set<number>();
   let note: Note | undefined;
   let earlier: Note | undefined;
   let wasWrittenHere = false;
@@ -307,7 +309,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     const copy = read.value;
     if (note === undefined || copy.savedAtMs > note.savedAtMs) adoptCopy(copy);
     else if (copy.savedAtMs < note.savedAtMs) {
-      const isNews = wasWrittenHere && copy.text !== note.text;
+      const isNews = wasWrittenHere && copy.text !== note.text && !replaced.has(copy.savedAtMs);
       if (isNews && copy.savedAtMs > (earlier?.savedAtMs ?? -1)) earlier = copy;
       onChange();
       return;
@@ -337,6 +339,9 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
         return refuse(`a note may have at most ${maxNoteBytes} bytes`);
       }
       if (wasWrittenHere === false && note !== undefined && note.text !== text) earlier = undefined;
+      if (note !== undefined) replaced.add(note.savedAtMs);
+      // Earlier failures may have come from a bad connection. They must not block a save.
+      unwilling.clear();
       note = { text, savedAtMs: Math.max(nowMs(), (note?.savedAtMs ?? 0) + 1) };
       wasWrittenHere = true;
       onChange();
@@ -389,6 +394,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
       if (nara.mesh.trouble() === "") {
         cancelResume = nara.after(addressKnownMs, () => {
           waitsForMesh = false;
+          unwilling.clear();
           void distribute();
         });
         return;
