@@ -13,7 +13,6 @@ import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { service } from "../../src/nara/runtime/service.ts";
 import {
   createStashRefresh,
-  stashBehaviours,
   stashRecovered,
   stashRequest,
   stashResponse,
@@ -133,9 +132,9 @@ describe("3. Service logic and implementation", () => {
   });
 
   test("declaring behaviours: an external protocol with payload and handler, and a local kind", () => {
-    expect(stashBehaviours.map(({ kind }) => kind)).toEqual([
+    expect(createScene().stash.service.behaviours.map(({ kind }) => kind)).toEqual([
       ...["stash:store", "stash:ack", "stash:request", "stash:response"],
-      "stash:recovered",
+      ...["stash:recovered", "stash-refresh"],
     ]);
     expect(createStashRefresh(() => true).plaza?.filter).toBe("nara/plaza/stash_refresh");
     expect(stashStore.emit.map(({ name }) => name)).toEqual(["sign", "transport: peer"]);

@@ -530,3 +530,15 @@ test("a version that the person has replaced does not come back as an earlier no
   expect(confidantsOf(of("alice"))).toEqual(friends);
   expect(of("alice").stash.earlier()).toBeUndefined();
 });
+
+test("a request that was lost before a reconnection causes no pause after it", async () => {
+  const { network, of } = await startNaras("alice", ...friends);
+  network.mesh.cut(addressOf("alice"));
+  void of("alice").stash.write("water the fern");
+  await network.clock.pass({ seconds: 1 });
+  network.mesh.unplug(addressOf("alice"));
+  network.mesh.restore(addressOf("alice"));
+  network.mesh.plugIn(addressOf("alice"));
+  await network.clock.pass({ seconds: 35 });
+  expect(confidantsOf(of("alice"))).toEqual(friends);
+});

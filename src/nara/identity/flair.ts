@@ -10,7 +10,7 @@ import { pick } from "./pick.ts";
 import { personalFlairPool } from "./words.ts";
 
 /** 0 if unknown. Times are Unix seconds. */
-export interface FlairRecord {
+interface FlairRecord {
   readonly startTimeS: number;
   readonly restarts: number;
 }

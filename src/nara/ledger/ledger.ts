@@ -63,7 +63,7 @@ export type {
   Ledger,
 } from "./ledger-types.ts";
 
-export interface LedgerOptions extends KnownNaras {
+interface LedgerOptions extends KnownNaras {
   /** Largest number of events. */
   readonly capacity: number;
 }

@@ -9,7 +9,7 @@
 import { maxFrameBytes } from "../base/limits.ts";
 import type { Arrival } from "./message.ts";
 
-export interface InboxLimits {
+interface InboxLimits {
   readonly messages: number;
   /** UTF-16 units of all texts together. */
   readonly characters: number;

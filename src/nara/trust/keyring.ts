@@ -133,7 +133,7 @@ interface PinnedKey {
   introducer: string;
 }
 
-export interface KeyringOptions {
+interface KeyringOptions {
   readonly onConflict?: ((conflict: KeyConflict) => void) | undefined;
   /** Whether the owner of this key, base64, has standing (standing.ts). Default: nobody has. */
   hasStanding?(publicKey: string): boolean;

@@ -12,7 +12,7 @@ export interface SubjectLimiter {
   allow(subject: string, tS: number): boolean;
 }
 
-export interface SubjectLimits {
+interface SubjectLimits {
   readonly events: number;
   readonly windowS: number;
   /**

@@ -43,7 +43,7 @@ export interface ReceivedChau {
   readonly sentAtS: number;
 }
 
-export interface ChauChange extends PresenceChange {
+interface ChauChange extends PresenceChange {
   /** The author was online until now. This nara then emits a social observation `offline`. */
   readonly leftNow: boolean;
 }

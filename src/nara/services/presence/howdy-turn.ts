@@ -23,7 +23,7 @@
 
 import type { Random } from "../../base/ports.ts";
 
-export interface AnswerTurn {
+interface AnswerTurn {
   readonly delayMs: number;
   /** This many howdys of others make the answer unnecessary. With 0, the nara does not answer. */
   readonly enough: number;

@@ -34,7 +34,7 @@ export interface MarkOnlineInput {
   readonly opinion: LifeFacts;
 }
 
-export interface MarkedOnline {
+interface MarkedOnline {
   /** False if the nara does not become a neighbour. Nothing else changes then. */
   readonly isKnown: boolean;
   readonly life: LifeRecord;

@@ -93,7 +93,7 @@ export function receiveNewspaper(
  * Remembers the uptimes in the newspapers of each author. Newspapers have no date, so somebody could
  * send an old one again to make its author look online.
  */
-export interface NewspaperMemory {
+interface NewspaperMemory {
   /**
    * Whether this is probably no old newspaper: its uptime is longer than in all earlier ones, or it has
    * grown by the time that has passed since one of the last ones. Without the second rule, one copy from

@@ -14,7 +14,7 @@ import { mergeStatus } from "./merge-status.ts";
 import { type PresenceChange, type Receiver, seenAlive, stranger } from "./presence-change.ts";
 import type { StartTimeVote } from "./start-time-votes.ts";
 
-export interface HowdyChange extends PresenceChange {
+interface HowdyChange extends PresenceChange {
   /**
    * The start time that the sender remembers of this nara; undefined if the howdy contains none.
    */

@@ -15,7 +15,7 @@ export interface ReturnedNote extends Sealed {
   readonly storedAtS: number;
 }
 
-type ConfidantOutcome<Value> = Outcome<Value> & {
+export type ConfidantOutcome<Value> = Outcome<Value> & {
   /** The confidant has answered that it does not keep the note: it has no room, or no copy. */
   readonly isDeclined?: boolean;
 };

@@ -137,11 +137,5 @@ export const createStashRefresh = (keepsFor: (ownerId: string) => boolean) =>
  */
 export const stashRecovered = local("stash:recovered", struct({ count: safeInt }));
 
-/** All kinds except stash-refresh, which needs to know whose notes are kept. */
-export const stashBehaviours = [
-  stashStore,
-  stashAck,
-  stashRequest,
-  stashResponse,
-  stashRecovered,
-] as const;
+/** The runtime adds their answers. stash-refresh is missing, because it needs to know whose notes are kept. */
+export const stashBehaviours = [stashStore, stashRequest, stashRecovered] as const;

@@ -189,3 +189,10 @@ test("storing the note again does not overwrite what another device has saved si
   await clock.advance(1000);
   expect([own.note()?.text, own.earlier()?.text]).toEqual(["feed the cat", "water the fern"]);
 });
+
+test("a save does not ask a full nara again", async () => {
+  const { own, clock, sent } = await writeAmong("full", "bob", "carol");
+  void own.write("feed the cat");
+  await clock.advance(1000);
+  expect(sent.filter(({ to }) => to === "full")).toHaveLength(1);
+});

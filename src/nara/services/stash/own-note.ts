@@ -11,7 +11,7 @@ import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 import type { Addressee, ServiceContext } from "../../runtime/service.ts";
-import type { ConfidantClient, ReturnedNote } from "./confidant-client.ts";
+import type { ConfidantClient, ConfidantOutcome, ReturnedNote } from "./confidant-client.ts";
 import {
   byReliability,
   type Candidate,
@@ -95,6 +95,8 @@ interface Unwilling {
   readonly restartedAtS: number;
   /** It is asked again at this monotonic time, or after its next restart. */
   readonly untilMs: number;
+  /** `freshStarts` at the time of a request that got no answer; infinite after a refusal. */
+  readonly silentInStart: number;
 }
 
 /** Number of neighbours with which the note may be stored in one round. */
@@ -121,12 +123,14 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
   const asked = new Set<string>();
   /** The ids of those that have answered a search. */
   const answered = new Set<string>();
-  /** The versions that the person has replaced in this run. */
-  const replaced = new Set<number>();
+  /** `savedAtMs` of the versions that the person has replaced in this run. */
+  const replacedVersions = new Set<number>();
   let note: Note | undefined;
   let earlier: Note | undefined;
   let wasWrittenHere = false;
   let copies = 0;
+  /** Number of saves and reconnections. Each ends the pauses of silent naras, because the connection may have been at fault. */
+  let freshStarts = 0;
   let waitsForMesh = false;
   let cancelResume: Cancel | undefined;
   /** Until this monotonic time, the confidants of the last run may still send their copies. */
@@ -144,7 +148,9 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
   const mayHaveUnseenCopy = (candidate: Candidate): boolean =>
     !isHolder(candidate) && !answered.has(candidate.id);
   const retryAtMs = ({ id }: Candidate): number => unwilling.get(id)?.untilMs ?? 0;
-  const mayAsk = (candidate: Candidate): boolean => retryAtMs(candidate) <= clock.monotonicMs();
+  const mayAsk = (candidate: Candidate): boolean =>
+    retryAtMs(candidate) <= clock.monotonicMs() ||
+    (unwilling.get(candidate.id)?.silentInStart ?? 0) < freshStarts;
   const rankedCandidates = (): readonly Candidate[] =>
     rankByReliability(parts.candidates(), nara.random);
 
@@ -166,21 +172,29 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
       holders.set(id, { name, id, version, keptAtMs: nowMs() });
   };
 
-  const markUnwilling = ({ name, id, life }: Candidate, why: string, pauseMs: number): void => {
-    nara.log.info(`${name} does not keep the note: ${why}`);
-    unwilling.set(id, { untilMs: clock.monotonicMs() + pauseMs, restartedAtS: life.lastRestartS });
+  const markUnwilling = (
+    { name, id, life }: Candidate,
+    { refusal, isDeclined }: ConfidantOutcome<never> & { ok: false },
+    start: number,
+  ): void => {
+    nara.log.info(`${name} does not keep the note: ${refusal}`);
+    unwilling.set(id, {
+      untilMs: clock.monotonicMs() + (isDeclined ? retryAfterRefusalMs : retryAfterSilenceMs),
+      silentInStart: isDeclined ? Number.POSITIVE_INFINITY : start,
+      restartedAtS: life.lastRestartS,
+    });
     if (holders.delete(id)) onChange();
   };
 
   const storeLatestWith = async (candidate: Candidate): Promise<void> => {
+    const start = freshStarts;
     // A recovered note may be old, and another device may have saved a newer one. That must not be overwritten.
     const isJustWritten =
       wasWrittenHere && nowMs() - (note?.savedAtMs ?? 0) < firstConfidantTimeoutMs;
     if (!isJustWritten) {
       const given = await confidantClient.requestFrom(candidate);
       if (given.ok) receiveCopy(given.value, candidate);
-      else if (!given.isDeclined)
-        return markUnwilling(candidate, given.refusal, retryAfterSilenceMs);
+      else if (!given.isDeclined) return markUnwilling(candidate, given, start);
     }
     if (note === undefined) return;
     const { savedAtMs } = note;
@@ -188,10 +202,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
       candidate,
       nara.seal(notePlaintext(note, me.id)),
     );
-    if (!stored.ok) {
-      const pauseMs = stored.isDeclined ? retryAfterRefusalMs : retryAfterSilenceMs;
-      return markUnwilling(candidate, stored.refusal, pauseMs);
-    }
+    if (!stored.ok) return markUnwilling(candidate, stored, start);
     addHolder(candidate, savedAtMs);
     if (note.savedAtMs === savedAtMs) onKept();
     else await storeLatestWith(candidate);
@@ -309,7 +320,8 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     const copy = read.value;
     if (note === undefined || copy.savedAtMs > note.savedAtMs) adoptCopy(copy);
     else if (copy.savedAtMs < note.savedAtMs) {
-      const isNews = wasWrittenHere && copy.text !== note.text && !replaced.has(copy.savedAtMs);
+      const isNews =
+        wasWrittenHere && copy.text !== note.text && !replacedVersions.has(copy.savedAtMs);
       if (isNews && copy.savedAtMs > (earlier?.savedAtMs ?? -1)) earlier = copy;
       onChange();
       return;
@@ -339,9 +351,8 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
         return refuse(`a note may have at most ${maxNoteBytes} bytes`);
       }
       if (wasWrittenHere === false && note !== undefined && note.text !== text) earlier = undefined;
-      if (note !== undefined) replaced.add(note.savedAtMs);
-      // Earlier failures may have come from a bad connection. They must not block a save.
-      unwilling.clear();
+      if (note !== undefined) replacedVersions.add(note.savedAtMs);
+      freshStarts += 1;
       note = { text, savedAtMs: Math.max(nowMs(), (note?.savedAtMs ?? 0) + 1) };
       wasWrittenHere = true;
       onChange();
@@ -394,7 +405,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
       if (nara.mesh.trouble() === "") {
         cancelResume = nara.after(addressKnownMs, () => {
           waitsForMesh = false;
-          unwilling.clear();
+          freshStarts += 1;
           void distribute();
         });
         return;
