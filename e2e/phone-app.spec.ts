@@ -11,7 +11,7 @@ import {
   test,
 } from "@playwright/test";
 import { firstOfFreePorts } from "./support/free-port.ts";
-import { naraNameOn, neighbours, visit, visitAfterBirth } from "./support/nara-page.ts";
+import { naraNameOn, neighbours, openView, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { copyAsNextBuild } from "./support/next-build.ts";
 import { startServer, startServerOf } from "./support/server.ts";
 
@@ -118,6 +118,26 @@ test("an update reloads all tabs, and the nara keeps its memories", async () => 
   const memories = page.getByRole("region", { name: "Memories" });
   await expect(memories.getByText(update.neighbour).first()).toBeVisible();
   await update.stop();
+});
+
+test("a person who cancels the reload keeps the draft of the note, and can update later", async () => {
+  const { page, stop } = await openBeforeUpdate();
+  await openView(page, "/notebook");
+  await page.getByLabel("Your note").fill("milk");
+  await page.keyboard.press("Escape");
+  const update = page.getByRole("button", { name: "Update" });
+  const cancelled = page.waitForEvent("dialog").then((question) => question.dismiss());
+  await update.click();
+  await cancelled;
+  await expect(update).toBeEnabled();
+
+  await openView(page, "/notebook");
+  await expect(page.getByLabel("Your note")).toHaveValue("milk");
+  await page.getByRole("button", { name: "Discard changes" }).click();
+  await page.keyboard.press("Escape");
+  await update.click();
+  await expect(page.getByText(notice)).toHaveCount(0);
+  await stop();
 });
 
 test("a waiting update is installed when the only page starts", async () => {

@@ -64,6 +64,8 @@ function watchVersions(
     const takeOver = (options: TakeOver): void => {
       const message: ToServiceWorker = { type: "take-over", ...options };
       worker.postMessage(message);
+      // The person has cancelled the first reload.
+      if (worker.state === "activated") location.reload();
     };
     const followState = (): void => {
       if (worker.state === "installed") onWaiting({ isFoundAtStart, takeOver });

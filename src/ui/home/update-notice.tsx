@@ -25,6 +25,8 @@ export const UpdateNotice = (props: { readonly preloadViews: () => Promise<void>
 
   const updateAllTabs = (version: WaitingVersion): void => {
     setUpdating(true);
+    // The person may cancel the reload, to save the note first.
+    window.addEventListener("beforeunload", () => setUpdating(false), { once: true });
     void update(version, false);
   };
 
