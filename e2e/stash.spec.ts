@@ -89,6 +89,7 @@ test("a soul that is imported in another browser gets its note back", async ({ b
   await newSettings.getByRole("button", { name: "Import another soul…" }).click();
   await newSettings.getByLabel("Or its text").fill(soul ?? "");
   await newSettings.getByRole("button", { name: "Check" }).click();
+  await expect(newSettings.getByText("Your notebook has unsaved text")).toBeVisible();
   await newSettings.getByRole("button", { name: `Import ${first.name}` }).click();
   await expect.poll(() => naraNameOn(second.page)).toBe(first.name);
   await expect(newSettings).toHaveCount(0);
@@ -123,6 +124,15 @@ test("a soul that is imported in another browser gets its note back", async ({ b
     await navigateTo(second.page, "Me");
     await expectQuestionBeforeClosing(second.page);
     await navigateTo(second.page, "Home");
+  });
+
+  await test.step("the page warns before a new name ends the only copy", async () => {
+    await openView(second.page, "/settings/name");
+    const form = second.page.locator("form", { hasText: "Start over under a new name" });
+    await form.getByLabel("New name").fill("quiet-fern");
+    await form.getByRole("button", { name: "Preview" }).click();
+    await expect(form.getByText("may have the only copy of your note")).toBeVisible();
+    await second.page.keyboard.press("Escape");
   });
 
   await test.step("the warning stays until a friend keeps the note again", async () => {

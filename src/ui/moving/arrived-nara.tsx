@@ -5,6 +5,7 @@ import { Avatar } from "../avatar/Avatar.tsx";
 import { addressOfFrame } from "../embed/embed-line.ts";
 import { followNews } from "../embed/follow-news.ts";
 import { italic } from "../emphasis.tsx";
+import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { openAlbum } from "../souvenirs/album.ts";
 import { movingTexts } from "../texts/en/moving.ts";
@@ -94,7 +95,8 @@ export const ArrivedNara = (props: ArrivedNaraProps) => {
                 {(url) => <p>{texts.arrived.plaza(<code>{url()}</code>)}</p>}
               </Show>
               <Show when={replacedName()}>
-                {(name) => <p>{texts.arrived.replaces(italic, <bdi>{name()}</bdi>)}</p>}
+                <p>{texts.arrived.replaces(italic, <bdi>{replacedName()}</bdi>)}</p>
+                <NoteLossWarning />
               </Show>
               <p class="buttons">
                 <GuardedButton isBusy={answer.busy()} onClick={() => void accept()}>

@@ -3,6 +3,7 @@ import { createSignal, onCleanup, onMount, Show } from "solid-js";
 import { newMovingCode } from "../../worker/moving/moving-code.ts";
 import { Answer, createAnswer } from "../answer.tsx";
 import { italic } from "../emphasis.tsx";
+import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
 import { Notice } from "../notice.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { meetingPlaceTexts } from "../texts/en/meeting-place.ts";
@@ -82,5 +83,10 @@ export const MoveAway = () => {
     </>
   );
 
-  return <EnterOrShowCode enter={<EnterCode />} show={<ShowCode />} />;
+  return (
+    <>
+      <NoteLossWarning />
+      <EnterOrShowCode enter={<EnterCode />} show={<ShowCode />} />
+    </>
+  );
 };

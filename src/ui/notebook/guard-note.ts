@@ -6,18 +6,24 @@ import type { PageContext } from "../page-context.ts";
 export const isNoteInDanger = (view: PageContext["client"]["view"]): boolean =>
   view.stash.savedAtMs > 0 && view.stash.confidants.every(({ keptAtMs }) => keptAtMs === 0);
 
-export function guardNote({ client, noteDraft }: Pick<PageContext, "client" | "noteDraft">): void {
-  const [draft, setDraft] = noteDraft;
+type NotePage = Pick<PageContext, "client" | "noteDraft">;
+
+/** Whether text would be lost if this page and its nara stopped now. */
+export const wouldLoseText = ({ client, noteDraft: [draft] }: NotePage): boolean =>
+  client.host().status === "running" && (draft() !== undefined || isNoteInDanger(client.view));
+
+export function guardNote(page: NotePage): void {
+  const { client } = page;
+  const [, setDraft] = page.noteDraft;
   const isRunning = (): boolean => client.host().status === "running";
 
   // The draft of one nara must not replace the note of the next one.
   const ownerId = createMemo<string>((lastId) => (isRunning() ? client.view.me.id : lastId), "");
   createEffect(on(ownerId, () => setDraft(undefined)));
 
-  const wouldLoseText = (): boolean => draft() !== undefined || isNoteInDanger(client.view);
   const askBeforeClosing = (event: Event): void => event.preventDefault();
   createEffect(() => {
-    if (!isRunning() || !wouldLoseText()) return;
+    if (!wouldLoseText(page)) return;
     window.addEventListener("beforeunload", askBeforeClosing);
     onCleanup(() => window.removeEventListener("beforeunload", askBeforeClosing));
   });

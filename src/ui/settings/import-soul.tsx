@@ -3,6 +3,7 @@
 import { createSignal, Show } from "solid-js";
 import type { CommandResults } from "../../worker/protocol.ts";
 import { Answer, createAnswer } from "../answer.tsx";
+import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
 import { Notice } from "../notice.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { shortened } from "../shortened.ts";
@@ -131,6 +132,7 @@ export const ImportSoul = (props: ImportSoulProps) => {
                   <strong>{texts.importing.replaces(<bdi>{props.presentName}</bdi>)}</strong>{" "}
                   {texts.importing.wayBack}
                 </Notice>
+                <NoteLossWarning />
               </Show>
               <p class="buttons">
                 <Show when={props.presentName !== ""}>

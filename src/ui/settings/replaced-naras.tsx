@@ -2,6 +2,7 @@
 import { For, Show } from "solid-js";
 import { Answer, createAnswer } from "../answer.tsx";
 import { Avatar } from "../avatar/Avatar.tsx";
+import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { commonTexts } from "../texts/en/common.ts";
 import { nameTexts } from "../texts/en/name.ts";
@@ -23,6 +24,7 @@ export const ReplacedNaras = (props: { readonly onDone?: () => void }) => {
       <Show when={replaced()?.length}>
         <section class="found" aria-label={texts.replacedNaras}>
           <p>{texts.aboutReplaced}</p>
+          <NoteLossWarning />
           <ul class="replaced-naras">
             <For each={replaced()}>
               {(nara) => (

@@ -2,6 +2,7 @@
 import { createSignal, Show } from "solid-js";
 import type { CommandResults } from "../../worker/protocol.ts";
 import { Answer, createAnswer } from "../answer.tsx";
+import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { nameTexts } from "../texts/en/name.ts";
 import { useViews } from "../views/navigation.tsx";
@@ -66,6 +67,7 @@ export const StartOver = () => {
         {(after) => (
           <>
             <BeforeAndAfter before={client.view.me} after={after()} />
+            <NoteLossWarning />
             <p class="buttons">
               <button
                 type="button"

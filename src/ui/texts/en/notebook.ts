@@ -23,6 +23,11 @@ export const notebookTexts = {
       `${count} of ${wanted} friends ${count === 1 ? "keeps" : "keep"} your note. Looking for more.`,
     safe: "Your note is safe as long as one of these friends stays online.",
   },
+  beforeLoss: {
+    draft: "Your notebook has unsaved text. Save or copy it first, or it will be lost.",
+    onlyCopy:
+      "Your nara may have the only copy of your note. Copy the text from the notebook first, or it may be lost.",
+  },
   earlierFound: "An earlier note was found",
   useEarlier: "Use this note",
   friendsTitle: "Friends who keep it",

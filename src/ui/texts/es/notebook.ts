@@ -23,6 +23,11 @@ export const notebook: typeof notebookTexts = {
       `${count} de ${wanted} amigos ${count === 1 ? "guarda" : "guardan"} tu nota. Buscando más.`,
     safe: "Tu nota está a salvo mientras uno de estos amigos siga en línea.",
   },
+  beforeLoss: {
+    draft: "Tu cuaderno tiene texto sin guardar. Guárdalo o cópialo antes, o se perderá.",
+    onlyCopy:
+      "Puede que tu nara tenga la única copia de tu nota. Copia antes el texto del cuaderno, o podría perderse.",
+  },
   earlierFound: "Se encontró una nota anterior",
   useEarlier: "Usar esta nota",
   friendsTitle: "Amigos que la guardan",
