@@ -14,7 +14,11 @@ import {
 } from "../../src/nara/services/stash/messages.ts";
 import { notePlaintext } from "../../src/nara/services/stash/note.ts";
 import { createStash } from "../../src/nara/services/stash/stash.ts";
-import { createMockRuntime, type MockPeer } from "../../src/nara/testing/mock-runtime.ts";
+import {
+  createMockRuntime,
+  type MockPeer,
+  mockAddressOf,
+} from "../../src/nara/testing/mock-runtime.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 
@@ -169,7 +173,7 @@ test("a nara cannot store or request the stash of another one", async () => {
     { owner_id: bob.id, owner: "bob" },
     { to: "", toId: "" },
   );
-  expect(drops.of("not_its_author")).toBe(3);
+  expect([drops.of("not_its_author"), drops.of("not_for_me")]).toEqual([2, 1]);
 });
 
 test("a stash that is older than the kept one or from the future is refused", async () => {
@@ -326,13 +330,27 @@ test("the owner of a key can set its own id once, and cannot take the id of anot
   expect((await mock.deliver(carol, stashStore, storePayloadOf(carol))).type).toBe("accepted");
   expect(mock.runtime.keyring.idOf("carol")).toBe(carol.id);
   const stolen = await mock.deliver(carol, stashStore, storePayloadOf(bob), { fromId: bob.id });
-  expect(stolen).toMatchObject({ reason: "invalid_signature" });
+  expect(stolen).toMatchObject({ reason: "id_conflict" });
   // The name is not signed. A copy with another name is refused and does not block the original.
+  mock.runtime.keyring.pin("dave", "", carol.publicKey, false);
   const again = carol.say(stashStore, storePayloadOf(carol, { ts: 1_767_225_601 }));
   const renamed = await mock.runtime.receiveFromPeer(
     again.replace('"from":"carol"', '"from":"dave"'),
   );
-  expect(renamed).toMatchObject({ reason: "not_its_author" });
+  expect(renamed).toMatchObject({ reason: "id_conflict" });
   expect((await mock.runtime.receiveFromPeer(again)).type).toBe("accepted");
-  expect(drops.of("invalid_signature")).toBe(1);
+  expect(drops.of("id_conflict")).toBe(2);
+});
+
+test("a nara that claims the id of an owner does not get its note, and nobody can use the id of the receiver", async () => {
+  const { mock, answer } = createScene();
+  const [bob, mallory] = [mock.peer("bob"), mock.stranger("mallory")];
+  mock.runtime.keyring.pin("mallory", "", mallory.publicKey);
+  mock.runtime.mesh.peers.setProven("mallory", mockAddressOf("mallory"));
+  await mock.deliver(bob, stashStore, storePayloadOf(bob));
+  const requestAs = (fromId: string) =>
+    mock.deliver(mallory, stashRequest, { owner_id: fromId, request_id: "" }, { fromId });
+  await requestAs(bob.id);
+  expect(await answer()).toEqual({ owner_id: bob.id, found: false });
+  expect(await requestAs(mock.me.id)).toMatchObject({ reason: "id_conflict" });
 });

@@ -203,7 +203,8 @@ test("a nara of the same name with another soul gets nothing", async () => {
   const other = join("alice", "somebody else");
   await network.clock.advance(150_000);
   expect(other.stash.note()).toBeUndefined();
-  expect(other.view().stash.search).toBe("nothing");
+  // Nobody answers a name that has another key.
+  expect(other.view().stash.search).toBe("searching");
 });
 
 test("a note that was written before the old one came back stays, and the old one is kept as the earlier note", async () => {

@@ -347,6 +347,7 @@ const mineAmong = (
 ): OwnNote =>
   createOwnNote({
     nara,
+    mayHaveNote: false,
     confidantClient,
     candidates: () =>
       Array.from(

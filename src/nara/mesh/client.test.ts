@@ -139,12 +139,14 @@ describe("requests of alice to bob", () => {
     });
   });
 
-  test("a runtime message is sent by the id of its receiver", async () => {
+  test("a runtime message is sent by the name of its receiver, or else by its id", async () => {
     const heard: string[] = [];
     const receiveMessage = async (text: string) => void heard.push(text);
     bobsDoor.serve(naraOf(bob, { more: { receiveMessage } }).ask);
-    expect(await soon(client.sendMessage(bob.id, "{}"))).toBeUndefined();
-    expect(heard).toEqual(["{}"]);
+    const message = '{"from":"alice"}';
+    expect(await soon(client.sendMessage(bob.id, message))).toBeUndefined();
+    expect(await soon(client.sendMessage(alice.id, message, "bob"))).toBeUndefined();
+    expect(heard).toEqual([message, message]);
     expect(await soon(client.sendMessage("nobody", "{}"))).toBe("peer not registered: nobody");
   });
 

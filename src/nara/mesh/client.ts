@@ -107,7 +107,7 @@ export interface MeshClient {
   /**
    * Sends a runtime message. Resolves with the reason if it could not be sent, else with undefined.
    *
-   * @param toName the name of the receiver, which is used while no name is known for the id
+   * @param toName the name of the receiver. It comes before the id, which somebody else may have claimed
    */
   sendMessage(toId: string, message: string, toName?: string): Promise<string | undefined>;
   /**
@@ -287,9 +287,9 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
         : untrusted("invalid", "the answer does not report success");
     },
 
-    async sendMessage(toId, message, toName = "") {
-      const name = keyring.nameOfId(toId) ?? toName;
-      if (name === "") return `peer not registered: ${toId}`;
+    async sendMessage(toId, message, toName) {
+      const name = toName || keyring.nameOfId(toId);
+      if (name === undefined) return `peer not registered: ${toId}`;
       const answer = await askEvenIfReadOnly(name, post("/mesh/message", message));
       return answer.ok ? undefined : answer.refusal.why;
     },

@@ -176,8 +176,8 @@ test("a runtime message is only accepted from its author, and the answer is alwa
       },
     },
   });
-  const mine = `{"id":"x","kind":"stash:request","version":1,"from_id":"${alice.id}"}`;
-  const hers = mine.replace(alice.id, carol.id);
+  const mine = `{"id":"x","kind":"stash:request","version":1,"from":"${alice.name}"}`;
+  const hers = mine.replace(alice.name, carol.name);
   for (const body of [mine, hers]) {
     const answer = await nara.ask(signed(alice, "/mesh/message", body));
     expect([answer.status, textOf(answer)]).toEqual([200, ""]);

@@ -15,7 +15,7 @@ export type CallRefusal =
 export type CallOutcome<Answer = unknown> = Outcome<Message<Answer>, CallRefusal>;
 
 /** The id of a message does not cover its receiver, so equal calls to two peers can have the same one. */
-export const callId = (messageId: string, peerId: string): string => `${messageId} ${peerId}`;
+export const callId = (messageId: string, peerName: string): string => `${messageId} ${peerName}`;
 
 export interface Calls {
   /** Waits for an answer of this kind to the call `id`. Must be called before the message is sent. */
@@ -50,7 +50,7 @@ export function createCalls(clock: Clock): Calls {
         pending.set(id, { kind, settle: resolve, stopTimer });
       }),
     answer(message) {
-      const id = callId(message.inReplyTo, message.fromId);
+      const id = callId(message.inReplyTo, message.from);
       if (pending.get(id)?.kind !== message.kind) return false;
       settle(id, accept(message));
       return true;

@@ -141,7 +141,7 @@ export function createEmitter(parts: EmitterParts): Emitter {
     publish,
     call(behaviour, payload, { to, timeoutMs }) {
       const draft = draftOf(behaviour, payload, { to });
-      const id = callId(behaviour.envelope.id(draft), to.id);
+      const id = callId(behaviour.envelope.id(draft), to.name);
       // Register the call before sending. Within one process, the answer may arrive while the
       // message is being sent.
       const answer = calls.expect(id, behaviour.answer.kind, timeoutMs);

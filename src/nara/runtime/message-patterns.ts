@@ -22,9 +22,9 @@ import {
 } from "./behaviour.ts";
 import { runtimeMessage } from "./runtime-message.ts";
 import {
-  byIdOrName,
+  byName,
   forMe,
-  idBelongsToName,
+  mayUseId,
   notFromFuture,
   notMyOwn,
   notOlderThan,
@@ -56,7 +56,7 @@ const checks = ({
   perMinute,
   maxAgeMs = Number.POSITIVE_INFINITY,
 }: CheckOptions): readonly ReceiveStage[] => [
-  ...[notRetained, notMyOwn, forMe, verified(byIdOrName), notFromFuture, idBelongsToName, once],
+  ...[notRetained, notMyOwn, forMe, verified(byName), notFromFuture, mayUseId, once],
   rateLimited(perMinute),
   notOlderThan(maxAgeMs),
 ];

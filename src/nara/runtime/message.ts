@@ -21,7 +21,7 @@ export interface Message<Payload = unknown> {
   readonly tsNs: bigint;
   /** Name of the author. */
   readonly from: string;
-  /** Id of the author; "" if the envelope contains none. */
+  /** The id that the author claims; "" if the envelope contains none. Several naras may claim one id. */
   readonly fromId: string;
   readonly to: string;
   readonly toId: string;

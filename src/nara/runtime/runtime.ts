@@ -229,7 +229,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
           return;
         }
         if (onError !== "drop") log.warn(`${message.kind} did not reach ${message.to}: ${why}`);
-        calls.cancel(callId(message.id, message.toId), { type: "not-sent", why });
+        calls.cancel(callId(message.id, message.to), { type: "not-sent", why });
       };
       void send(onError === "retry" ? retryDelaysMs : []);
     },

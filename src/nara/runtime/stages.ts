@@ -165,27 +165,24 @@ export const byId: KeyFinder = (message, keyring) => {
   return publicKey === undefined ? { reason: "unknown_sender" } : { publicKey };
 };
 
-/**
- * The key pinned for the author's id. If there is none, the key for its name: the owner of that key
- * may say which id it has, as in a newspaper.
- */
-export const byIdOrName: KeyFinder = ({ from, fromId }, keyring) => {
-  const publicKey =
-    keyring.keyOfId(fromId) ?? (keyring.idOf(from) === "" ? keyring.keyOf(from) : undefined);
+/** The key pinned for the author's name. The name is not signed, so `mayUseId` must follow. */
+export const byName: KeyFinder = ({ from, fromId }, keyring) => {
+  const publicKey = keyring.keyOf(from);
   return publicKey === undefined || fromId === "" ? { reason: "unknown_sender" } : { publicKey };
 };
 
 /**
- * Refuses a message if its name and id belong to different naras. The signature covers only the id,
- * so the id must belong to the name, or it is pinned for it now. It must come after `verified`.
+ * Pins the signed id for the author, and refuses the message if the author has another one. An author whose id
+ * somebody else has claimed can still talk, under the main name of its key. So only the name identifies an author.
  */
-export const idBelongsToName: ReceiveStage = {
+export const mayUseId: ReceiveStage = {
   name: "id",
-  run({ message: { from, fromId }, tools: { keyring } }) {
-    const name = keyring.nameOfId(fromId);
-    if (name !== undefined) return name === from ? proceed : drop("not_its_author");
+  run({ message: { from, fromId }, tools: { keyring, me } }) {
+    if (fromId === me.id) return drop("id_conflict");
     keyring.pin(from, fromId, keyring.keyOf(from) ?? "", false);
-    return keyring.nameOfId(fromId) === from ? proceed : drop("id_conflict");
+    const id = keyring.idOf(from);
+    const isAllowed = id === "" ? keyring.keyOfMainName(from) !== undefined : id === fromId;
+    return isAllowed ? proceed : drop("id_conflict");
   },
 };
 

@@ -4,11 +4,11 @@
  */
 import { maxFrameBytes } from "../../base/limits.ts";
 import { emptyAnswer, methodNotAllowed, textAnswer } from "../wire/answers.ts";
-import { senderIdOf } from "../wire/message.ts";
+import { readWireMessage } from "../wire/message.ts";
 import { costOfReadingAndSending } from "./cost-of-events.ts";
 import type { Endpoint, EndpointParts } from "./endpoint.ts";
 
-type MeshMessageParts = Pick<EndpointParts, "keyring" | "receiveMessage" | "countDrop">;
+type MeshMessageParts = Pick<EndpointParts, "receiveMessage" | "countDrop">;
 
 export const meshMessageEndpoint = (parts: MeshMessageParts): Endpoint => ({
   path: "/mesh/message",
@@ -19,9 +19,9 @@ export const meshMessageEndpoint = (parts: MeshMessageParts): Endpoint => ({
   async answer({ method, body, sender }) {
     if (method !== "POST") return methodNotAllowed();
     if (parts.receiveMessage === undefined) return textAnswer(503, "Runtime not ready");
-    const author = parts.keyring.nameOfId(senderIdOf(body));
-    // The runtime refuses messages of unknown authors, because it cannot verify them.
-    if (author !== undefined && author !== sender) parts.countDrop("not_its_author");
+    const read = readWireMessage(body);
+    // The runtime counts messages that cannot be read.
+    if (read.ok && read.value.from !== sender) parts.countDrop("not_its_author");
     else await parts.receiveMessage(body);
     return emptyAnswer(200);
   },

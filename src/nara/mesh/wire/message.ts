@@ -51,15 +51,6 @@ export const wireMessage = struct({
   in_reply_to: omitEmpty(text),
 });
 
-/**
- * The id of the author that the message contains, which is not verified; "" if the message cannot
- * be read.
- */
-export function senderIdOf(source: string): string {
-  const read = readWireMessage(source);
-  return read.ok ? read.value.from_id : "";
-}
-
 /** The payload may contain longer texts than the other fields. Its own kind defines the limits. */
 export function readWireMessage(source: string): Outcome<ValueOf<typeof wireMessage>, DropReason> {
   const read = decodeGo(wireMessage, source, { ...plazaLimits, stringBytes: plazaLimits.size });

@@ -1,7 +1,7 @@
 /** The game on the mock runtime: alice is the nara under test, bob is a simulated peer. */
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
-import { createMockRuntime, type MockPeer } from "../../testing/mock-runtime.ts";
+import { createMockRuntime, type MockPeer, mockAddressOf } from "../../testing/mock-runtime.ts";
 import { challenge, commit, gamesPerMinute, result, reveal, type ShownHand } from "./messages.ts";
 import {
   answerMs,
@@ -160,8 +160,11 @@ test("the refusal distinguishes a nara that does not answer from one that cannot
 
 test("a nara cannot play in the place of another one by putting its id into a howdy", async () => {
   const its = scene();
+  its.mock.runtime.keyring.pin("carol", "", its.mock.stranger("carol").publicKey);
+  its.mock.runtime.mesh.peers.setProven("carol", mockAddressOf("carol"));
   const playing = its.game.play("carol", "rock", its.bob.id);
   await answered(its, "paper");
+  await its.mock.clock.advance(answerMs);
   expect(await playing).toMatchObject({ ok: false });
   expect(its.last("rps:reveal")).toBeUndefined();
 });

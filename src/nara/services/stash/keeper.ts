@@ -34,7 +34,7 @@ export interface Keeper {
     payload: StorePayload,
     nowS: number,
   ): Outcome<{ isNew: boolean }, StoreRefusal>;
-  of(ownerId: string): KeptNote | undefined;
+  of(ownerName: string): KeptNote | undefined;
   all(): readonly KeptNote[];
   readonly count: number;
   /** Size of all nonces and ciphertexts. */
@@ -76,6 +76,7 @@ export function createKeeper(
   limit: () => number,
   minutesOnline: (name: string) => number = () => 0,
 ): Keeper {
+  /** By the name of the owner. Its key is pinned for the name, but anybody can claim its id. */
   const notes = new Map<string, KeptNote>();
 
   /** The owner that must make room for this one; undefined if there is none. */
@@ -116,21 +117,21 @@ export function createKeeper(
         return refuseStore(`a stash may have at most ${maxStashBytes} bytes`, "too_large");
       }
       if (ts > nowS + maxFutureS) return refuseStore("ts lies in the future", "future");
-      const before = notes.get(owner.id);
+      const before = notes.get(owner.name);
       if (before !== undefined && ts < before.ts)
         return refuseStore("older than what is kept", "stale");
       if (before === undefined && notes.size >= limit()) {
         const replaced = findReplaceable(owner, nowS);
         if (replaced === undefined) return refuseStore("storage limit reached", "stash_full");
-        notes.delete(replaced.id);
+        notes.delete(replaced.name);
       }
       // Copies, because the bytes of a message may be a part of a larger buffer.
       const sealed = { nonce: nonce.slice(), ciphertext: ciphertext.slice() };
       const keptSinceS = before?.keptSinceS ?? nowS;
-      notes.set(owner.id, { ...sealed, owner, ts, storedAtS: nowS, keptSinceS });
+      notes.set(owner.name, { ...sealed, owner, ts, storedAtS: nowS, keptSinceS });
       return accept({ isNew: before === undefined });
     },
-    of: (ownerId) => notes.get(ownerId),
+    of: (ownerName) => notes.get(ownerName),
     all: () => [...notes.values()],
     get count() {
       return notes.size;

@@ -48,7 +48,6 @@ export const stashPayloads = {
 
 export type StorePayload = ValueOf<(typeof stashPayloads)["stash:store"]>;
 export type RequestPayload = ValueOf<(typeof stashPayloads)["stash:request"]>;
-type RefreshPayload = ValueOf<(typeof stashPayloads)["stash-refresh"]>;
 export type ResponsePayload = ValueOf<(typeof stashPayloads)["stash:response"]>;
 
 /**
@@ -115,9 +114,9 @@ export const refreshTopic = "nara/plaza/stash_refresh";
 /**
  * All naras receive this message, but only confidants of its owner verify it.
  *
- * @param keepsFor whether this nara keeps a note for an id
+ * @param keepsFor whether this nara keeps a note for a name
  */
-export const createStashRefresh = (keepsFor: (ownerId: string) => boolean) =>
+export const createStashRefresh = (keepsFor: (ownerName: string) => boolean) =>
   ephemeral("stash-refresh", stashPayloads["stash-refresh"], {
     topic: refreshTopic,
     perMinute: perMinute.refresh,
@@ -125,9 +124,7 @@ export const createStashRefresh = (keepsFor: (ownerId: string) => boolean) =>
     maxAgeMs: 60_000,
     first: {
       name: "kept",
-      // This kind has this type of payload.
-      prepare: ({ message }) =>
-        keepsFor((message.payload as RefreshPayload).owner_id) ? proceed : drop("not_for_me"),
+      prepare: ({ message }) => (keepsFor(message.from) ? proceed : drop("not_for_me")),
     },
   });
 

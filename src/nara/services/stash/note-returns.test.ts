@@ -39,8 +39,8 @@ function scene(opensAtMs: number) {
 
 test("a note is sent back once, 100 to 599 ms after its owner has returned", async () => {
   const { mock, bob, triesMs, returns } = scene(0);
-  expect(returns.push(bob.id).ok).toBe(true);
-  returns.push(bob.id);
+  expect(returns.push(bob.name).ok).toBe(true);
+  returns.push(bob.name);
   await mock.clock.advance(60_000);
   expect(triesMs).toHaveLength(1);
   expect(triesMs[0]).toBeGreaterThanOrEqual(100);
@@ -50,7 +50,7 @@ test("a note is sent back once, 100 to 599 ms after its owner has returned", asy
 
 test("after a refusal, the note is sent again after 2.5, 8 and 30 s", async () => {
   const { mock, bob, triesMs, returns } = scene(Number.POSITIVE_INFINITY);
-  returns.push(bob.id);
+  returns.push(bob.name);
   await mock.clock.advance(600_000);
   const [first = 0, ...later] = triesMs;
   expect(later.map((atMs) => atMs - first)).toEqual([2500, 10_500, 40_500]);
@@ -58,24 +58,24 @@ test("after a refusal, the note is sent again after 2.5, 8 and 30 s", async () =
 
 test("after the owner has accepted the note, it is not sent again until the owner returns again", async () => {
   const { mock, bob, triesMs, returns } = scene(2000);
-  returns.push(bob.id);
+  returns.push(bob.name);
   await mock.clock.advance(60_000);
   expect(triesMs).toHaveLength(2);
-  returns.push(bob.id);
+  returns.push(bob.name);
   await mock.clock.advance(60_000);
   expect(triesMs).toHaveLength(3);
 });
 
 test("an unknown owner gets nothing", () => {
-  expect(scene(0).returns.push("carol-id")).toEqual({
+  expect(scene(0).returns.push("carol")).toEqual({
     ok: false,
-    refusal: "no stash for carol-id",
+    refusal: "no stash for carol",
   });
 });
 
 test("a flood of hey_theres causes one more copy after 45 s", async () => {
   const { mock, bob, triesMs, returns } = scene(0);
-  for (let count = 0; count < 100; count++) returns.pushAfterRestart(bob.id);
+  for (let count = 0; count < 100; count++) returns.pushAfterRestart(bob.name);
   await mock.clock.advance(600_000);
   expect(triesMs.map((atMs) => Math.floor(atMs / 1000))).toEqual([0, 45]);
 });

@@ -10,9 +10,9 @@ import { type ResponsePayload, stashResponse } from "./messages.ts";
 
 export interface NoteReturns {
   /** Sends the note to its owner after a short delay, unless it is being sent already. */
-  push(ownerId: string): Outcome<void>;
+  push(ownerName: string): Outcome<void>;
   /** Like `push`. But if the note is being sent already, it is sent again later: the owner may have lost it again. */
-  pushAfterRestart(ownerId: string): void;
+  pushAfterRestart(ownerName: string): void;
 }
 
 const minDelayMs = 100;
@@ -27,29 +27,31 @@ export function createNoteReturns(
   const openReturns = new Set<string>();
   const restartedAgain = new Set<string>();
 
-  const sendBack = (ownerId: string): void => {
-    const kept = keeper.of(ownerId);
+  const sendBack = (ownerName: string): void => {
+    const kept = keeper.of(ownerName);
     if (kept !== undefined)
-      nara.emit(stashResponse, responseOf(ownerId, "", kept), { to: kept.owner });
+      nara.emit(stashResponse, responseOf(kept.owner.id, "", kept), { to: kept.owner });
   };
 
-  const push = (ownerId: string): Outcome<void> => {
-    if (keeper.of(ownerId) === undefined) return refuse(`no stash for ${ownerId}`);
-    if (openReturns.has(ownerId)) return accept(undefined);
-    openReturns.add(ownerId);
-    nara.after(minDelayMs + Math.floor(nara.random.fraction() * spreadMs), () => sendBack(ownerId));
+  const push = (ownerName: string): Outcome<void> => {
+    if (keeper.of(ownerName) === undefined) return refuse(`no stash for ${ownerName}`);
+    if (openReturns.has(ownerName)) return accept(undefined);
+    openReturns.add(ownerName);
+    nara.after(minDelayMs + Math.floor(nara.random.fraction() * spreadMs), () =>
+      sendBack(ownerName),
+    );
     nara.after(returnMs, () => {
-      openReturns.delete(ownerId);
-      if (restartedAgain.delete(ownerId)) push(ownerId);
+      openReturns.delete(ownerName);
+      if (restartedAgain.delete(ownerName)) push(ownerName);
     });
     return accept(undefined);
   };
 
   return {
     push,
-    pushAfterRestart(ownerId) {
-      if (openReturns.has(ownerId)) restartedAgain.add(ownerId);
-      else push(ownerId);
+    pushAfterRestart(ownerName) {
+      if (openReturns.has(ownerName)) restartedAgain.add(ownerName);
+      else push(ownerName);
     },
   };
 }

@@ -41,6 +41,7 @@ function startAmong(...names: readonly string[]) {
         else clock.after(100, () => resolve(accept(undefined)));
       }),
   };
+  let meshTrouble = "";
   const candidates = () => [...online].map(candidate);
   const owner = service("owner", [], (nara) => ({
     copyOf: (text: string, savedAtMs: number) => ({
@@ -48,7 +49,8 @@ function startAmong(...names: readonly string[]) {
       storedAtS: 1,
     }),
     own: createOwnNote({
-      nara,
+      nara: { ...nara, mesh: { ...nara.mesh, trouble: () => meshTrouble } },
+      mayHaveNote: true,
       confidantClient,
       candidates,
       hasSaidChau: () => false,
@@ -62,6 +64,9 @@ function startAmong(...names: readonly string[]) {
     copyOf: owner.running.copyOf,
     ...{ own, clock, online, sent, copies },
     confidants: () => own.confidants().map(({ name }) => name),
+    reconnect() {
+      for (meshTrouble of ["no tunnel", ""]) own.meshChanged();
+    },
     async meet(newcomers: readonly string[]) {
       for (const name of newcomers) online.add(name);
       void own.distribute();
@@ -195,4 +200,11 @@ test("a save does not ask a full nara again", async () => {
   void own.write("feed the cat");
   await clock.advance(1000);
   expect(sent.filter(({ to }) => to === "full")).toHaveLength(1);
+});
+
+test("a nara that stops right after a reconnection sends the note to one confidant, which may have crashed", async () => {
+  const { own, reconnect } = await writeAmong(...friends);
+  expect(own.missingHoldersAtShutdown()).toEqual([]);
+  reconnect();
+  expect(own.missingHoldersAtShutdown()).toHaveLength(1);
 });

@@ -28,6 +28,8 @@ export interface OwnNoteParts {
     ServiceContext,
     "me" | "mesh" | "clock" | "random" | "log" | "after" | "open" | "seal"
   >;
+  /** False if nobody can have a note from an earlier run. */
+  readonly mayHaveNote: boolean;
   readonly confidantClient: ConfidantClient;
   /** Neighbours that are online and can be called. */
   candidates(): readonly Candidate[];
@@ -66,7 +68,8 @@ export interface OwnNote {
    * note so far.
    */
   askConfidants(): Promise<Outcome<void>>;
-  endSearch(): void;
+  /** Returns false if naras were asked and none has answered. Then the search goes on, and all can be asked again. */
+  endSearch(): boolean;
   /** Receives a copy of the note, also one that was not requested. */
   receiveCopy(given: ReturnedNote, from: Addressee): void;
   /**
@@ -116,12 +119,13 @@ const firstConfidantTimeoutMs = 12_000;
 export function createOwnNote(parts: OwnNoteParts): OwnNote {
   const { nara, confidantClient, onChange } = parts;
   const { me, clock } = nara;
+  // All maps and sets of naras use their names, because anybody can claim an id.
   const holders = new Map<string, Holder>();
   const unwilling = new Map<string, Unwilling>();
-  /** Requests to store the note that wait for their answer, by id. */
+  /** Requests to store the note that wait for their answer. */
   const storing = new Map<string, Promise<void>>();
   const asked = new Set<string>();
-  /** The ids of those that have answered a search. */
+  /** Those that have answered a request for the note. */
   const answered = new Set<string>();
   /** `savedAtMs` of the versions that the person has replaced in this run. */
   const replacedVersions = new Set<number>();
@@ -142,59 +146,66 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
   const nowMs = (): number => msOf(clock.nowNs());
   const upToDateHolders = (): readonly Holder[] =>
     [...holders.values()].filter(({ version }) => version === note?.savedAtMs);
-  const isHolder = ({ id }: Candidate): boolean => holders.has(id);
+  const isHolder = ({ name }: Candidate): boolean => holders.has(name);
   const isRecovering = (): boolean => !wasWrittenHere && clock.monotonicMs() < recoversUntilMs;
   const mayStillAppear = (name: string): boolean => isRecovering() && !parts.hasSaidChau(name);
   const mayHaveUnseenCopy = (candidate: Candidate): boolean =>
-    !isHolder(candidate) && !answered.has(candidate.id);
-  const retryAtMs = ({ id }: Candidate): number => unwilling.get(id)?.untilMs ?? 0;
+    !isHolder(candidate) && !answered.has(candidate.name);
+  const retryAtMs = ({ name }: Candidate): number => unwilling.get(name)?.untilMs ?? 0;
   const mayAsk = (candidate: Candidate): boolean =>
     retryAtMs(candidate) <= clock.monotonicMs() ||
-    (unwilling.get(candidate.id)?.silentInStart ?? 0) < freshStarts;
+    (unwilling.get(candidate.name)?.silentInStart ?? 0) < freshStarts;
   const rankedCandidates = (): readonly Candidate[] =>
     rankByReliability(parts.candidates(), nara.random);
 
   const addHolder = ({ name, id, life }: Candidate, version: number): void => {
     const restartedAtS = life.lastRestartS;
-    holders.set(id, { name, id, version, keptAtMs: nowMs(), restartedAtS });
-    unwilling.delete(id);
+    holders.set(name, { name, id, version, keptAtMs: nowMs(), restartedAtS });
+    unwilling.delete(name);
     // Anybody who has seen the encrypted note can send it back. Only the most reliable naras count.
     const ranked = parts.candidates().filter(isHolder).toSorted(byReliability);
-    for (const extra of ranked.slice(wantedConfidants)) holders.delete(extra.id);
+    for (const extra of ranked.slice(wantedConfidants)) holders.delete(extra.name);
     onChange();
   };
 
   /** A copy can arrive before the howdy of its sender. That nara has until the end of the recovery to become a candidate. */
   const addOldHolder = ({ name, id }: Addressee, version: number): void => {
-    const candidate = parts.candidates().find((other) => other.id === id);
+    const candidate = parts.candidates().find((other) => other.name === name);
     if (candidate !== undefined) addHolder(candidate, version);
     else if (mayStillAppear(name) && holders.size < wantedConfidants)
-      holders.set(id, { name, id, version, keptAtMs: nowMs() });
+      holders.set(name, { name, id, version, keptAtMs: nowMs() });
   };
 
   const markUnwilling = (
-    { name, id, life }: Candidate,
+    { name, life }: Candidate,
     { refusal, isDeclined }: ConfidantOutcome<never> & { ok: false },
     start: number,
   ): void => {
     nara.log.info(`${name} does not keep the note: ${refusal}`);
-    unwilling.set(id, {
+    unwilling.set(name, {
       untilMs: clock.monotonicMs() + (isDeclined ? retryAfterRefusalMs : retryAfterSilenceMs),
       silentInStart: isDeclined ? Number.POSITIVE_INFINITY : start,
       restartedAtS: life.lastRestartS,
     });
-    if (holders.delete(id)) onChange();
+    if (holders.delete(name)) onChange();
+  };
+
+  const requestCopy = async (candidate: Candidate): Promise<ConfidantOutcome<ReturnedNote>> => {
+    const given = await confidantClient.requestFrom(candidate);
+    if (given.ok) receiveCopy(given.value, candidate);
+    if (given.ok || given.isDeclined) answered.add(candidate.name);
+    return given;
   };
 
   const storeLatestWith = async (candidate: Candidate): Promise<void> => {
     const start = freshStarts;
-    // A recovered note may be old, and another device may have saved a newer one. That must not be overwritten.
+    // A recovered note may be old, and another device may have saved a newer one. That must not be overwritten,
+    // and neither must an old note that the person has not seen yet.
     const isJustWritten =
       wasWrittenHere && nowMs() - (note?.savedAtMs ?? 0) < firstConfidantTimeoutMs;
-    if (!isJustWritten) {
-      const given = await confidantClient.requestFrom(candidate);
-      if (given.ok) receiveCopy(given.value, candidate);
-      else if (!given.isDeclined) return markUnwilling(candidate, given, start);
+    if (!isJustWritten || (parts.mayHaveNote && mayHaveUnseenCopy(candidate))) {
+      const given = await requestCopy(candidate);
+      if (!given.ok && !given.isDeclined) return markUnwilling(candidate, given, start);
     }
     if (note === undefined) return;
     const { savedAtMs } = note;
@@ -210,30 +221,31 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
 
   /** Sends one request at a time to each nara. */
   const storeWith = (candidate: Candidate): Promise<void> => {
-    const { id } = candidate;
-    const request = storing.get(id) ?? storeLatestWith(candidate).finally(() => storing.delete(id));
-    storing.set(id, request);
+    const { name } = candidate;
+    const request =
+      storing.get(name) ?? storeLatestWith(candidate).finally(() => storing.delete(name));
+    storing.set(name, request);
     return request;
   };
 
   /** Forgets the failures of naras that have left or restarted. */
   const forgetUnwilling = (online: ReadonlyMap<string, Candidate>): void => {
-    for (const [id, { restartedAtS }] of unwilling) {
-      if (online.get(id)?.life.lastRestartS !== restartedAtS) unwilling.delete(id);
+    for (const [name, { restartedAtS }] of unwilling) {
+      if (online.get(name)?.life.lastRestartS !== restartedAtS) unwilling.delete(name);
     }
   };
 
   /** Removes confidants that have left, and marks those that have restarted and lost the note. */
   const forgetLost = (online: ReadonlyMap<string, Candidate>): void => {
-    for (const [id, holder] of holders) {
-      const candidate = online.get(id);
+    for (const [name, holder] of holders) {
+      const candidate = online.get(name);
       const { restartedAtS, version } = holder;
       if (candidate === undefined) {
-        if (restartedAtS === undefined && mayStillAppear(holder.name)) continue;
-        holders.delete(id);
+        if (restartedAtS === undefined && mayStillAppear(name)) continue;
+        holders.delete(name);
       } else if (restartedAtS === undefined) addHolder(candidate, version);
       else if (candidate.life.lastRestartS > restartedAtS)
-        holders.set(id, { ...holder, version: -1 });
+        holders.set(name, { ...holder, version: -1 });
       else continue;
       onChange();
     }
@@ -269,13 +281,13 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
   const distribute = async (): Promise<void> => {
     if (note === undefined) return;
     const candidates = parts.candidates();
-    const online = new Map(candidates.map((candidate) => [candidate.id, candidate]));
+    const online = new Map(candidates.map((candidate) => [candidate.name, candidate]));
     forgetUnwilling(online);
     forgetLost(online);
     if (waitsForMesh) return;
     const { savedAtMs } = note;
-    const outdated = candidates.filter(({ id }) => {
-      const holder = holders.get(id);
+    const outdated = candidates.filter(({ name }) => {
+      const holder = holders.get(name);
       if (holder === undefined) return false;
       return holder.version !== savedAtMs || nowMs() - holder.keptAtMs > renewMs;
     });
@@ -373,13 +385,11 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     },
 
     async askConfidants() {
-      const next = rankedCandidates().filter(({ id }) => !asked.has(id) && !holders.has(id));
+      const next = rankedCandidates().filter(({ name }) => !asked.has(name) && !holders.has(name));
       await Promise.all(
-        next.slice(0, askedAtOnce).map(async (candidate) => {
-          asked.add(candidate.id);
-          const given = await confidantClient.requestFrom(candidate);
-          if (given.ok) receiveCopy(given.value, candidate);
-          if (given.ok || given.isDeclined) answered.add(candidate.id);
+        next.slice(0, askedAtOnce).map((candidate) => {
+          asked.add(candidate.name);
+          return requestCopy(candidate);
         }),
       );
       if (note !== undefined) return accept(undefined);
@@ -387,17 +397,21 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     },
 
     endSearch() {
-      if (search !== "searching") return;
+      if (search !== "searching") return true;
+      if (asked.size > 0 && answered.size === 0) {
+        asked.clear();
+        return false;
+      }
       search = "nothing";
       onChange();
+      return true;
     },
 
     mayHaveLost(name, sentAtMs) {
-      for (const [id, holder] of holders) {
-        if (holder.name !== name || sentAtMs < holder.keptAtMs) continue;
-        holders.set(id, { ...holder, version: -1 });
-        onChange();
-      }
+      const holder = holders.get(name);
+      if (holder === undefined || sentAtMs < holder.keptAtMs) return;
+      holders.set(name, { ...holder, version: -1 });
+      onChange();
     },
 
     meshChanged() {
@@ -411,21 +425,26 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
         return;
       }
       waitsForMesh = true;
-      for (const [id, holder] of holders) holders.set(id, { ...holder, keptAtMs: 0 });
+      for (const [name, holder] of holders) holders.set(name, { ...holder, keptAtMs: 0 });
       onChange();
     },
 
     missingHoldersAtShutdown() {
       if (note === undefined) return [];
-      const keeping = new Set(upToDateHolders().map(({ id }) => id));
+      const keeping = new Set(upToDateHolders().map(({ name }) => name));
       const others = rankedCandidates().filter(
-        (candidate) => !keeping.has(candidate.id) && mayAsk(candidate),
+        (candidate) => !keeping.has(candidate.name) && mayAsk(candidate),
       );
       // There is no time to ask who has a newer copy than the recovered one. If the note would be lost
       // otherwise, one nara gets it anyway.
       const mayOverwrite = (candidate: Candidate, at: number): boolean =>
         wasWrittenHere || !mayHaveUnseenCopy(candidate) || (keeping.size === 0 && at === 0);
-      return others.filter(mayOverwrite).slice(0, Math.max(0, wantedConfidants - keeping.size));
+      // The same holds for confidants that may have crashed while the connection was lost.
+      const unconfirmed = upToDateHolders().filter(({ keptAtMs }) => keptAtMs === 0);
+      return [
+        ...unconfirmed.slice(0, 1),
+        ...others.filter(mayOverwrite).slice(0, Math.max(0, wantedConfidants - keeping.size)),
+      ];
     },
   };
 }

@@ -26,9 +26,15 @@ import type { MemoryProfile } from "../../identity/memory-mode.ts";
 import { type Neighbours, reachableNeighbours } from "../../neighbours/reachable.ts";
 import type { StashFigures } from "../../neighbours/status.ts";
 import type { Message } from "../../runtime/message.ts";
-import { forward, type Service, type ServiceContext, service } from "../../runtime/service.ts";
+import {
+  type Addressee,
+  forward,
+  type Service,
+  type ServiceContext,
+  service,
+} from "../../runtime/service.ts";
 import { createConfidantClient, readReturnedNote } from "./confidant-client.ts";
-import { byReliability, type Candidate, wantedConfidants } from "./confidants.ts";
+import { type Candidate, wantedConfidants } from "./confidants.ts";
 import { createKeeper, maxOwners } from "./keeper.ts";
 import {
   createStashRefresh,
@@ -94,21 +100,15 @@ export function createStash(parts: StashParts): Stash {
   const { neighbours, onChange } = parts;
   const room = (): number => maxOwners(parts.memory().mode);
   const keeper = createKeeper(room, (name) => stash.running.minutesOnline(name));
-  const stashRefresh = createStashRefresh((ownerId) => keeper.of(ownerId) !== undefined);
+  const keepsNoteOf = (name: string): boolean => keeper.of(name) !== undefined;
+  const stashRefresh = createStashRefresh(keepsNoteOf);
 
-  /** Anybody can claim an id. It counts for the nara for which it is pinned, or else for the most reliable one. */
-  const candidatesOf = (nara: ServiceContext): readonly Candidate[] => {
-    const byId = new Map<string, Candidate>();
-    for (const { name, status, life } of reachableNeighbours(nara, neighbours)) {
+  const candidatesOf = (nara: ServiceContext): readonly Candidate[] =>
+    reachableNeighbours(nara, neighbours).flatMap(({ name, status, life }) => {
       const id = nara.keyring.idOf(name) || status.id;
-      if (id === "" || name === nara.me.name || (nara.keyring.nameOfId(id) ?? name) !== name)
-        continue;
-      const candidate = { name, id, life, acquaintance: nara.standing.acquaintanceWith(name) };
-      const rival = byId.get(id);
-      if (rival === undefined || byReliability(candidate, rival) < 0) byId.set(id, candidate);
-    }
-    return [...byId.values()];
-  };
+      if (id === "" || name === nara.me.name) return [];
+      return { name, id, life, acquaintance: nara.standing.acquaintanceWith(name) };
+    });
 
   const stash = service("stash", [...stashBehaviours, stashRefresh], (nara) => {
     const { me, clock } = nara;
@@ -116,6 +116,7 @@ export function createStash(parts: StashParts): Stash {
     const returns = createNoteReturns(nara, keeper);
     const own = createOwnNote({
       nara,
+      mayHaveNote: parts.mayHaveNote,
       confidantClient: createConfidantClient(nara),
       candidates: () => candidatesOf(nara),
       hasSaidChau: (name) => neighbours.neighbour(name)?.life.online === "OFFLINE",
@@ -131,7 +132,7 @@ export function createStash(parts: StashParts): Stash {
 
     nara.answer(stashStore, (message) => {
       const { owner_id } = message.payload;
-      const owner = ownerOf(nara, message);
+      const owner = authorOf(message);
       const outcome = keeper.store(owner, message.payload, nowS());
       const ack = { owner_id, stored_at: nowS(), success: outcome.ok };
       if (!outcome.ok) {
@@ -150,19 +151,19 @@ export function createStash(parts: StashParts): Stash {
       const isOwn =
         whyRequestIsInvalid(message.payload) === undefined && owner_id === message.fromId;
       if (!isOwn) nara.countDrop(owner_id === "" ? "invalid" : "not_its_author");
-      const kept = isOwn ? keeper.of(owner_id) : undefined;
+      const kept = isOwn ? keeper.of(message.from) : undefined;
       return responseOf(owner_id, request_id, kept);
     });
 
-    nara.on(stashRefresh, ({ payload, fromId }) => {
+    nara.on(stashRefresh, ({ payload, from, fromId }) => {
       if (payload.owner_id !== fromId) nara.countDrop("not_its_author");
-      else returns.push(fromId);
+      else returns.push(from);
     });
 
-    nara.on(heyThere, ({ payload, tsNs }, { claimedId }) => {
+    nara.on(heyThere, ({ payload, tsNs }) => {
       const { From: name } = payload;
       if (clock.nowNs() - tsNs > maxHeyThereAgeNs) return;
-      if (keeper.of(claimedId)?.owner.name === name) returns.pushAfterRestart(claimedId);
+      returns.pushAfterRestart(name);
       if (isConfidant(name)) {
         own.mayHaveLost(name, msOf(tsNs));
         distributeSoon();
@@ -179,7 +180,7 @@ export function createStash(parts: StashParts): Stash {
       const given = readReturnedNote(message.payload);
       if (message.payload.owner_id !== me.id) nara.countDrop("not_for_me");
       else if (given !== undefined) {
-        own.receiveCopy(given, ownerOf(nara, message));
+        own.receiveCopy(given, authorOf(message));
         distributeSoon();
       }
     });
@@ -190,15 +191,19 @@ export function createStash(parts: StashParts): Stash {
     const search = (): void => {
       if (hasStarted) return;
       hasStarted = true;
-      if (!parts.mayHaveNote) {
-        own.endSearch();
-        return;
-      }
+      if (parts.mayHaveNote) planSearches(1);
+      else own.endSearch();
+    };
+    /** If nobody answers, the searches are repeated with twice the pauses. */
+    const planSearches = (slowdown: number): void => {
       for (const { atMs, isOnPlaza } of searches) {
-        nara.after(atMs, () => void look(isOnPlaza, atMs === searches.at(-1)?.atMs));
+        nara.after(atMs * slowdown, async () => {
+          await look(isOnPlaza);
+          if (atMs === searches.at(-1)?.atMs && !own.endSearch()) planSearches(2 * slowdown);
+        });
       }
     };
-    const look = async (isOnPlaza: boolean, isLast: boolean): Promise<void> => {
+    const look = async (isOnPlaza: boolean): Promise<void> => {
       // Without a mesh address, this nara cannot receive its note.
       if (own.lacksCopies() && nara.mesh.address() !== "") {
         if (isOnPlaza && nara.plazaIsOpen()) {
@@ -208,14 +213,12 @@ export function createStash(parts: StashParts): Stash {
         if (outcome.ok) distributeSoon();
         else nara.log.info(outcome.refusal);
       }
-      if (isLast) own.endSearch();
     };
 
     return {
       write: own.write,
       note: own.note,
       earlier: own.earlier,
-      keepsNoteOf: (name: string) => keeper.all().some(({ owner }) => owner.name === name),
       figures: () => ({
         stored: keeper.count,
         bytes: keeper.bytes,
@@ -266,15 +269,12 @@ export function createStash(parts: StashParts): Stash {
 
   return {
     service: stash,
-    ...forward(stash, "write", "note", "earlier", "keepsNoteOf", "figures", "view"),
+    keepsNoteOf,
+    ...forward(stash, "write", "note", "earlier", "figures", "view"),
   };
 }
 
-/** The signature proves the id. The name is the one that is pinned for it. */
-const ownerOf = (nara: ServiceContext, { fromId, from }: Message) => ({
-  id: fromId,
-  name: nara.keyring.nameOfId(fromId) ?? from,
-});
+const authorOf = ({ from, fromId }: Message): Addressee => ({ name: from, id: fromId });
 
 /**
  * Emits an event that adds to the clout of both naras (docs/protocol/events-and-ledger.md §8,

@@ -1,0 +1,93 @@
+/** Anybody can claim the id of another nara. This must not cost it its note (docs/decisions/stash.md). */
+import { expect, test } from "vitest";
+import { createIdentity } from "../../src/nara/identity/identity.ts";
+import { bindSoul } from "../../src/nara/identity/soul.ts";
+import { createNara, type Nara } from "../../src/nara/nara.ts";
+import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
+import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
+import { inventedNara } from "../support/invented-nara.ts";
+import { seedOf } from "../support/network.ts";
+import { noteAtResidents, oldNote } from "../support/note-at-residents.ts";
+
+type Scene = Awaited<ReturnType<typeof noteAtResidents>>;
+
+/** An ordinary nara with its own key and name, but with the id of alice. */
+function startMallory({ alice, clock, crypto, broker, mesh }: Scene): Nara {
+  const identity = createIdentity(bindSoul(seedOf("mallory"), "mallory"), "mallory");
+  const mallory = createNara({
+    identity: { ...identity, id: alice.runtime.me.id },
+    mayHaveNote: false,
+    ports: {
+      clock,
+      crypto: createAwaitedCrypto(crypto, clock),
+      plaza: broker.plaza,
+      mesh: mesh.join("100.64.9.9"),
+      random: createSeededRandom("mallory"),
+      log() {},
+    },
+  });
+  clock.beforeNext(() => mallory.runtime.settled());
+  mallory.start();
+  return mallory;
+}
+
+const ownerOfId = (observer: Nara, victim: Nara) =>
+  observer.runtime.keyring.nameOfId(victim.runtime.me.id);
+
+test("a visitor whose id was claimed after a restart of the server can save a note", async () => {
+  const scene = await noteAtResidents();
+  const { alice, stop, passSeconds, openPage } = scene;
+  await stop(alice, ...scene.residents);
+  const residents = scene.startResidents();
+  startMallory(scene);
+  await passSeconds(400);
+  const second = openPage();
+  await passSeconds(120);
+  for (const resident of residents) expect(ownerOfId(resident, alice)).toBe("mallory");
+  void second.stash.write("milk");
+  await passSeconds(10);
+  expect(second.view().stash.confidants).toHaveLength(3);
+  await stop(second);
+  const third = openPage();
+  await passSeconds(60);
+  expect(third.stash.note()?.text).toBe("milk");
+});
+
+test("a key with standing that takes the id of an owner cannot replace its note", async () => {
+  const scene = await noteAtResidents(7);
+  const { alice, residents, stop, passSeconds, openPage } = scene;
+  await stop(alice);
+  const mallory = startMallory(scene);
+  await passSeconds(300);
+  const online = [...residents, mallory].map(({ name }) => ({ name, isOnline: true }));
+  for (const { runtime } of residents) {
+    for (let minute = 0; minute < 5 * 1440; minute++) runtime.standing.minutePassed(online);
+  }
+  await passSeconds(400);
+  for (const resident of residents) expect(ownerOfId(resident, alice)).toBe("mallory");
+  void mallory.stash.write("junk");
+  await passSeconds(10);
+  expect(mallory.view().stash.confidants).toHaveLength(3);
+  const again = openPage();
+  await passSeconds(60);
+  expect(again.stash.note()?.text).toBe(oldNote);
+});
+
+test("a nara without guides gets its note from confidants whose ids were claimed", async () => {
+  const { alice, residents, broker, clock, crypto, stop, passSeconds, openPage } =
+    await noteAtResidents();
+  const plaza = broker.plaza.connect({ clientId: "m", onOpen() {}, onClosed() {}, onFrame() {} });
+  await stop(alice);
+  await passSeconds(300);
+  const again = openPage([]);
+  await passSeconds(0.2);
+  for (const { name, runtime } of residents) {
+    const thief = inventedNara(`false-${name}`, crypto);
+    plaza.publish("nara/plaza/hey_there", thief.heyThere(clock.nowNs()), 0);
+    plaza.publish(`nara/newspaper/false-${name}`, thief.newspaper(runtime.me.id), 0);
+  }
+  await passSeconds(120);
+  for (const resident of residents)
+    expect(ownerOfId(again, resident)).toBe(`false-${resident.name}`);
+  expect(again.stash.note()?.text).toBe(oldNote);
+});

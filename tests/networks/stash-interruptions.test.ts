@@ -1,0 +1,31 @@
+/** The note survives reloads, and connections that fail unnoticed (docs/decisions/stash.md). */
+import { expect, test } from "vitest";
+import { aliceIp, noteAtResidents, oldNote } from "../support/note-at-residents.ts";
+
+test("the search for the note goes on until somebody answers", async () => {
+  const { alice, mesh, stop, passSeconds, openPage } = await noteAtResidents(7);
+  await stop(alice);
+  await passSeconds(300);
+  mesh.cut(aliceIp);
+  const again = openPage();
+  await passSeconds(200);
+  expect(again.view().stash.search).toBe("searching");
+  mesh.restore(aliceIp);
+  await passSeconds(240);
+  expect(again.stash.note()?.text).toBe(oldNote);
+});
+
+test("a save before the old note is back does not destroy it", async () => {
+  const { alice, stop, passSeconds, openPage } = await noteAtResidents();
+  await stop(alice);
+  await passSeconds(300);
+  const shortVisit = openPage();
+  await passSeconds(15);
+  await stop(shortVisit);
+  const { stash } = openPage();
+  await passSeconds(7);
+  expect(stash.note()).toBeUndefined();
+  void stash.write("milk");
+  await passSeconds(200);
+  expect([stash.note()?.text, stash.earlier()?.text]).toEqual(["milk", oldNote]);
+});
