@@ -126,6 +126,7 @@ test("a person who cancels the reload keeps the draft of the note, and can updat
   await page.getByLabel("Your note").fill("milk");
   await page.keyboard.press("Escape");
   const update = page.getByRole("button", { name: "Update" });
+  await expect(page.getByText("Your notebook has unsaved text")).toBeVisible();
   const cancelled = page.waitForEvent("dialog").then((question) => question.dismiss());
   await update.click();
   await cancelled;

@@ -64,7 +64,7 @@ function watchVersions(
     const takeOver = (options: TakeOver): void => {
       const message: ToServiceWorker = { type: "take-over", ...options };
       worker.postMessage(message);
-      // The person has cancelled the first reload.
+      // It is active already if the person has cancelled an earlier reload.
       if (worker.state === "activated") location.reload();
     };
     const followState = (): void => {

@@ -5,13 +5,16 @@ import {
   installServiceWorker,
   type WaitingVersion,
 } from "../../worker/app-updates.ts";
+import { wouldLoseText } from "../notebook/guard-note.ts";
+import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
 import { Notice } from "../notice.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { noticesTexts } from "../texts/en/notices.ts";
 
 /** @param props.preloadViews resolves when the page has tried to load the code of the views behind its first screen. */
 export const UpdateNotice = (props: { readonly preloadViews: () => Promise<void> }) => {
-  const { client } = usePage();
+  const page = usePage();
+  const { client } = page;
   const texts = useTexts(noticesTexts);
   const [waiting, setWaiting] = createSignal<WaitingVersion>();
   const [isUpdating, setUpdating] = createSignal(false);
@@ -37,7 +40,7 @@ export const UpdateNotice = (props: { readonly preloadViews: () => Promise<void>
       await props.preloadViews();
       if (mounted.signal.aborted) return;
       setWaiting(version);
-      if (version.isFoundAtStart) void update(version, true);
+      if (version.isFoundAtStart && !wouldLoseText(page)) void update(version, true);
     }, mounted.signal);
     const dump = await collectMemories();
     if (dump !== undefined) await client.ask("import-events", { dump });
@@ -59,6 +62,9 @@ export const UpdateNotice = (props: { readonly preloadViews: () => Promise<void>
             </button>
           </Notice>
         )}
+      </Show>
+      <Show when={waiting()}>
+        <NoteLossWarning />
       </Show>
     </div>
   );

@@ -1,6 +1,7 @@
 /** Shown instead of the nara while it lives on another device. */
 import { createSignal, Show } from "solid-js";
 import { Answer, createAnswer } from "../answer.tsx";
+import { UnsavedText } from "../notebook/unsaved-text.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { ReplacedNaras } from "../settings/replaced-naras.tsx";
 import { movingTexts } from "../texts/en/moving.ts";
@@ -40,6 +41,7 @@ export const OnOtherDevice = (props: { readonly name: string }) => {
         </p>
         <Answer answer={answer} />
       </div>
+      <UnsavedText />
       <Show when={isMoving()}>
         <div class="leaf">
           <BringHere code={code} isKeptGuest={isKeptGuest} />

@@ -8,17 +8,21 @@ export const isNoteInDanger = (view: PageContext["client"]["view"]): boolean =>
 
 type NotePage = Pick<PageContext, "client" | "noteDraft">;
 
+const isRunning = (client: NotePage["client"]): boolean => client.host().status === "running";
+
 /** Whether text would be lost if this page and its nara stopped now. */
 export const wouldLoseText = ({ client, noteDraft: [draft] }: NotePage): boolean =>
-  client.host().status === "running" && (draft() !== undefined || isNoteInDanger(client.view));
+  draft() !== undefined || (isRunning(client) && isNoteInDanger(client.view));
 
 export function guardNote(page: NotePage): void {
   const { client } = page;
   const [, setDraft] = page.noteDraft;
-  const isRunning = (): boolean => client.host().status === "running";
 
   // The draft of one nara must not replace the note of the next one.
-  const ownerId = createMemo<string>((lastId) => (isRunning() ? client.view.me.id : lastId), "");
+  const ownerId = createMemo<string>(
+    (lastId) => (isRunning(client) ? client.view.me.id : lastId),
+    "",
+  );
   createEffect(on(ownerId, () => setDraft(undefined)));
 
   const askBeforeClosing = (event: Event): void => event.preventDefault();

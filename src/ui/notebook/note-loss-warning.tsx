@@ -1,4 +1,4 @@
-/** Warns before the nara is replaced or moves away, if text of its notebook would be lost. */
+/** Warns beside an action that ends or restarts the nara, if text of its notebook could be lost. */
 import { Show } from "solid-js";
 import { Notice } from "../notice.tsx";
 import { usePage, useTexts } from "../page-context.ts";

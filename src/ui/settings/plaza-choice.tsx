@@ -3,6 +3,7 @@ import { createSignal, Show } from "solid-js";
 import { createAnswer, SaveButton } from "../answer.tsx";
 import { strong } from "../emphasis.tsx";
 import { offlineText } from "../home/plaza-warnings.ts";
+import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { PlazaIcon } from "../plaza-icon.tsx";
 import { commonTexts } from "../texts/en/common.ts";
@@ -82,6 +83,7 @@ export const PlazaChoice = () => {
       </Show>
       <Show when={chosen() !== client.settings().plazaUrl}>
         <p class="help">{texts.plaza.warning}</p>
+        <NoteLossWarning />
       </Show>
       <SaveButton answer={answer} />
     </form>

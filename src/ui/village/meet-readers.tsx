@@ -6,6 +6,7 @@ import { Answer, createAnswer } from "../answer.tsx";
 import { Avatar } from "../avatar/Avatar.tsx";
 import { Dialog } from "../dialog.tsx";
 import { GuardedButton } from "../moving/guarded-button.tsx";
+import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { firstScreenTexts } from "../texts/en/first-screen.ts";
 import { villageTexts } from "../texts/en/village.ts";
@@ -30,6 +31,7 @@ export const MeetReaders = (props: { readonly website: string }) => {
           )}
         </p>
         <p>{texts.meetWarning}</p>
+        <NoteLossWarning />
         <p class="buttons">
           <GuardedButton isBusy={answer.busy()} onClick={() => void go()}>
             {texts.goThere}

@@ -16,7 +16,8 @@ export const connectionTexts = {
     ofThisPage: "Plaza of this page",
     another: "Another plaza",
     addressHint: "An MQTT broker with WebSocket. The address begins with wss:// or ws://.",
-    warning: "Your nara keeps its soul, but forgets its memories.",
+    warning:
+      "Your nara keeps its soul, but forgets its memories. Its note stays with its friends on the old plaza.",
     saved: "Saved. Your nara connects to this plaza now.",
   },
   badUrl: {

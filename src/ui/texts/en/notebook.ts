@@ -23,8 +23,9 @@ export const notebookTexts = {
       `${count} of ${wanted} friends ${count === 1 ? "keeps" : "keep"} your note. Looking for more.`,
     safe: "Your note is safe as long as one of these friends stays online.",
   },
+  unsavedText: "Unsaved text of your notebook",
   beforeLoss: {
-    draft: "Your notebook has unsaved text. Save or copy it first, or it will be lost.",
+    draft: "Your notebook has unsaved text. Copy it first, or it may be lost.",
     onlyCopy:
       "Your nara may have the only copy of your note. Copy the text from the notebook first, or it may be lost.",
   },

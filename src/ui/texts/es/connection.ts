@@ -16,7 +16,8 @@ export const connection: typeof connectionTexts = {
     ofThisPage: "La plaza de esta página",
     another: "Otra plaza",
     addressHint: "Un bróker MQTT con WebSocket. La dirección empieza por wss:// o ws://.",
-    warning: "Tu nara conserva su alma, pero olvida sus recuerdos.",
+    warning:
+      "Tu nara conserva su alma, pero olvida sus recuerdos. Su nota se queda con sus amigos de la plaza anterior.",
     saved: "Guardado. Tu nara se conecta ahora a esta plaza.",
   },
   badUrl: {

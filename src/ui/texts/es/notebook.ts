@@ -23,8 +23,9 @@ export const notebook: typeof notebookTexts = {
       `${count} de ${wanted} amigos ${count === 1 ? "guarda" : "guardan"} tu nota. Buscando más.`,
     safe: "Tu nota está a salvo mientras uno de estos amigos siga en línea.",
   },
+  unsavedText: "Texto sin guardar de tu cuaderno",
   beforeLoss: {
-    draft: "Tu cuaderno tiene texto sin guardar. Guárdalo o cópialo antes, o se perderá.",
+    draft: "Tu cuaderno tiene texto sin guardar. Cópialo antes, o podría perderse.",
     onlyCopy:
       "Puede que tu nara tenga la única copia de tu nota. Copia antes el texto del cuaderno, o podría perderse.",
   },

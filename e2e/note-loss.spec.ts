@@ -1,0 +1,54 @@
+/** The page warns before an action ends a nara that has text which nobody else has (docs/decisions/stash.md). */
+import { expect, test } from "@playwright/test";
+import { openView, visitAfterBirth } from "./support/nara-page.ts";
+import { startServer, type TestServer } from "./support/server.ts";
+
+let server: TestServer;
+let name: string;
+
+test.beforeEach(async ({ page }) => {
+  server = await startServer("--residents", "0");
+  name = await visitAfterBirth(page, server.url);
+  await openView(page, "/notebook");
+  await page.getByLabel("Your note").fill("milk");
+});
+
+test.afterEach(() => server.stop());
+
+test("the page warns before the only copy leaves for a website or another plaza", async ({
+  page,
+}) => {
+  const warning = page.getByRole("dialog").getByText("may have the only copy of your note");
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByText("Not saved yet.")).toHaveCount(0);
+  await page.keyboard.press("Escape");
+  await openView(page, "/readers/example.org");
+  await expect(warning).toBeVisible();
+  await page.keyboard.press("Escape");
+
+  await openView(page, "/settings/connection");
+  const form = page.locator("form:has(.plaza-now)");
+  await form.getByRole("radio").last().check();
+  await expect(warning).toHaveCount(0);
+  await form.getByRole("textbox").fill("wss://plaza.example/mqtt");
+  await expect(warning).toBeVisible();
+});
+
+test("a draft can be copied after the nara has moved to another device", async ({
+  page,
+  browser,
+}) => {
+  await page.keyboard.press("Escape");
+  await openView(page, "/settings/devices");
+  await page.getByRole("button", { name: "Move to another device" }).click();
+  await expect(page.getByText("Your notebook has unsaved text")).toBeVisible();
+  const code = await page.locator(".moving-code code").textContent();
+  const phone = await browser.newPage();
+  await phone.goto(`${server.url}/bring#${code?.replaceAll(" ", "")}`);
+  await phone.getByRole("button", { name: `Bring ${name} here` }).click();
+  await expect(page.getByLabel("Unsaved text of your notebook")).toHaveValue("milk");
+  const question = page.waitForEvent("dialog");
+  await page.close({ runBeforeUnload: true });
+  await (await question).dismiss();
+  await phone.close();
+});
