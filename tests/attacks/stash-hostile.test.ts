@@ -354,3 +354,26 @@ test("a nara that claims the id of an owner does not get its note, and nobody ca
   expect(await answer()).toEqual({ owner_id: bob.id, found: false });
   expect(await requestAs(mock.me.id)).toMatchObject({ reason: "id_conflict" });
 });
+
+test.for(["id", "name"])(
+  "an answer to a nara that uses the %s of bob as its id cannot be forwarded to bob",
+  async (claim) => {
+    const { mock } = createScene();
+    const bob = mock.peer("bob");
+    const fromId = claim === "id" ? bob.id : "@bob";
+    const mallory = mock.stranger("mallory");
+    mock.runtime.keyring.pin("mallory", "", mallory.publicKey);
+    mock.runtime.mesh.peers.setProven("mallory", mockAddressOf("mallory"));
+    await mock.deliver(mallory, stashRequest, { owner_id: fromId, request_id: "" }, { fromId });
+    await mock.clock.advance(0);
+    expect(JSON.parse(mock.sent.at(-1)?.text ?? "")).toMatchObject({ to_id: "@mallory" });
+  },
+);
+
+test("a message that names its receiver is accepted only by this nara", async () => {
+  const { mock } = createScene();
+  const bob = mock.peer("bob");
+  const storeAt = (toId: string) => mock.deliver(bob, stashStore, storePayloadOf(bob), { toId });
+  expect(await storeAt("@mallory")).toMatchObject({ reason: "not_for_me" });
+  expect(await storeAt(`@${mock.me.name}`)).toMatchObject({ type: "accepted" });
+});

@@ -21,11 +21,11 @@ import type { Behaviour, StageTools } from "./behaviour.ts";
 import { type CallOutcome, type Calls, callId } from "./calls.ts";
 import type { EventBehaviour } from "./event-behaviour.ts";
 import type { Logger } from "./log.ts";
-import type { Draft, Message } from "./message.ts";
+import { type Draft, type Message, namePrefix } from "./message.ts";
 import { runEmit } from "./pipelines.ts";
 import type { PlazaConnection } from "./plaza-connection.ts";
 import type { AnyBehaviour, Registry } from "./registry.ts";
-import type { EmitEventOptions, EmitOptions, ServiceContext } from "./service.ts";
+import type { Addressee, EmitEventOptions, EmitOptions, ServiceContext } from "./service.ts";
 
 export interface EmitterParts {
   readonly clock: Pick<Clock, "nowNs">;
@@ -92,6 +92,12 @@ export function createEmitter(parts: EmitterParts): Emitter {
     return signed;
   };
 
+  /** Only `toId` is signed. With the id of another nara in it, the receiver could forward the message to that one. */
+  const signedReceiver = ({ name, id }: Addressee): string =>
+    id.startsWith(namePrefix) || (tools.keyring.nameOfId(id) ?? name) !== name
+      ? namePrefix + name
+      : id;
+
   const draftOf = <Payload>(
     behaviour: Behaviour<Payload>,
     payload: Payload,
@@ -103,7 +109,7 @@ export function createEmitter(parts: EmitterParts): Emitter {
     from: me.name,
     fromId: me.id,
     to: to?.name ?? "",
-    toId: to?.id ?? "",
+    toId: to === undefined ? "" : signedReceiver(to),
     inReplyTo: inReplyTo ?? "",
     payload,
   });

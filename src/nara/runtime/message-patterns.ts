@@ -24,12 +24,12 @@ import { runtimeMessage } from "./runtime-message.ts";
 import {
   byName,
   forMe,
-  mayUseId,
   notFromFuture,
   notMyOwn,
   notOlderThan,
   notRetained,
   once,
+  pinsId,
   rateLimited,
   signed,
   toListeners,
@@ -56,7 +56,7 @@ const checks = ({
   perMinute,
   maxAgeMs = Number.POSITIVE_INFINITY,
 }: CheckOptions): readonly ReceiveStage[] => [
-  ...[notRetained, notMyOwn, forMe, verified(byName), notFromFuture, mayUseId, once],
+  ...[notRetained, notMyOwn, forMe, verified(byName), notFromFuture, pinsId, once],
   rateLimited(perMinute),
   notOlderThan(maxAgeMs),
 ];

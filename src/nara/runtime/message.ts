@@ -72,3 +72,6 @@ const refuseChange = {
   },
 };
 const unchangeable = { set: refuseChange, delete: refuseChange, clear: refuseChange };
+
+/** Marks a `toId` that is a name (docs/differences.md, Runtime messages). */
+export const namePrefix = "@";

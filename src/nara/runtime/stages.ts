@@ -16,7 +16,7 @@ import {
   type ReceiveContext,
   type ReceiveStage,
 } from "./behaviour.ts";
-import type { Message } from "./message.ts";
+import { type Message, namePrefix } from "./message.ts";
 
 // ── Emit ────────────────────────────────────────────────────────────────────────────────────
 
@@ -73,11 +73,11 @@ export const notMyOwn: ReceiveStage = {
   prepare: ({ message, tools }) => (message.from === tools.me.name ? drop("own_echo") : proceed),
 };
 
-/** Refuses messages to other naras. The signature covers the id of the receiver. */
+/** Refuses messages to other naras. The signature covers `toId`. */
 export const forMe: ReceiveStage = {
   name: "for me",
-  prepare: ({ message, tools }) =>
-    message.toId === "" || message.toId === tools.me.id ? proceed : drop("not_for_me"),
+  prepare: ({ message, tools: { me } }) =>
+    ["", me.id, namePrefix + me.name].includes(message.toId) ? proceed : drop("not_for_me"),
 };
 
 /**
@@ -165,7 +165,7 @@ export const byId: KeyFinder = (message, keyring) => {
   return publicKey === undefined ? { reason: "unknown_sender" } : { publicKey };
 };
 
-/** The key pinned for the author's name. The name is not signed, so `mayUseId` must follow. */
+/** The key pinned for the author's name. The name is not signed, so `pinsId` must follow. */
 export const byName: KeyFinder = ({ from, fromId }, keyring) => {
   const publicKey = keyring.keyOf(from);
   return publicKey === undefined || fromId === "" ? { reason: "unknown_sender" } : { publicKey };
@@ -175,7 +175,7 @@ export const byName: KeyFinder = ({ from, fromId }, keyring) => {
  * Pins the signed id for the author, and refuses the message if the author has another one. An author whose id
  * somebody else has claimed can still talk, under the main name of its key. So only the name identifies an author.
  */
-export const mayUseId: ReceiveStage = {
+export const pinsId: ReceiveStage = {
   name: "id",
   run({ message: { from, fromId }, tools: { keyring, me } }) {
     if (fromId === me.id) return drop("id_conflict");

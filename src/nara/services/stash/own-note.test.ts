@@ -28,8 +28,10 @@ function startAmong(...names: readonly string[]) {
   const sent: { readonly to: string; readonly sealed: Sealed }[] = [];
   /** What naras send back when they are asked. */
   const copies = new Map<string, ReturnedNote>();
+  const unreachable = new Set<string>();
   const confidantClient: ConfidantClient = {
     requestFrom: async ({ name }) => {
+      if (unreachable.has(name)) return refuse("no answer");
       const copy = copies.get(name);
       return copy ? accept(copy) : { ...refuse("no note"), isDeclined: true };
     },
@@ -62,7 +64,7 @@ function startAmong(...names: readonly string[]) {
   const { own } = owner.running;
   return {
     copyOf: owner.running.copyOf,
-    ...{ own, clock, online, sent, copies },
+    ...{ own, clock, online, sent, copies, unreachable },
     confidants: () => own.confidants().map(({ name }) => name),
     reconnect() {
       for (meshTrouble of ["no tunnel", ""]) own.meshChanged();
@@ -207,4 +209,15 @@ test("a nara that stops right after a reconnection sends the note to one confida
   expect(own.missingHoldersAtShutdown()).toEqual([]);
   reconnect();
   expect(own.missingHoldersAtShutdown()).toHaveLength(1);
+});
+
+test.for([
+  { silent: friends, search: "searching" },
+  { silent: ["newborn"], search: "nothing" },
+])("if $silent do not answer, the state of the search is $search", async ({ silent, search }) => {
+  const { own, unreachable } = startAmong(...friends, "newborn");
+  for (const name of silent) unreachable.add(name);
+  await own.askConfidants();
+  own.tryEndSearch();
+  expect(own.search()).toBe(search);
 });

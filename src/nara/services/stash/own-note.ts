@@ -68,8 +68,8 @@ export interface OwnNote {
    * note so far.
    */
   askConfidants(): Promise<Outcome<void>>;
-  /** Returns false if naras were asked and none has answered. Then the search goes on, and all can be asked again. */
-  endSearch(): boolean;
+  /** Returns false if the best nara that was asked has not answered. Then the search goes on, and all can be asked again. */
+  tryEndSearch(): boolean;
   /** Receives a copy of the note, also one that was not requested. */
   receiveCopy(given: ReturnedNote, from: Addressee): void;
   /**
@@ -396,9 +396,10 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
       return refuse(asked.size === 0 ? "no confidants configured" : "no confidant had our stash");
     },
 
-    endSearch() {
+    tryEndSearch() {
       if (search !== "searching") return true;
-      if (asked.size > 0 && answered.size === 0) {
+      const best = rankedCandidates().find(({ name }) => asked.has(name));
+      if (best !== undefined && !answered.has(best.name)) {
         asked.clear();
         return false;
       }

@@ -192,14 +192,14 @@ export function createStash(parts: StashParts): Stash {
       if (hasStarted) return;
       hasStarted = true;
       if (parts.mayHaveNote) planSearches(1);
-      else own.endSearch();
+      else own.tryEndSearch();
     };
-    /** If nobody answers, the searches are repeated with twice the pauses. */
+    /** A search that cannot end is repeated with twice the pauses. */
     const planSearches = (slowdown: number): void => {
       for (const { atMs, isOnPlaza } of searches) {
         nara.after(atMs * slowdown, async () => {
           await look(isOnPlaza);
-          if (atMs === searches.at(-1)?.atMs && !own.endSearch()) planSearches(2 * slowdown);
+          if (atMs === searches.at(-1)?.atMs && !own.tryEndSearch()) planSearches(2 * slowdown);
         });
       }
     };
