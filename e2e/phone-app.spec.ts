@@ -120,13 +120,15 @@ test("an update reloads all tabs, and the nara keeps its memories", async () => 
   await update.stop();
 });
 
-test("a person who cancels the reload keeps the draft of the note, and can update later", async () => {
+test("an update asks about a draft first, and a person who cancels the reload can update later", async () => {
   const { page, stop } = await openBeforeUpdate();
   await openView(page, "/notebook");
   await page.getByLabel("Your note").fill("milk");
   await page.keyboard.press("Escape");
   const update = page.getByRole("button", { name: "Update" });
+  await update.click();
   await expect(page.getByText("Your notebook has unsaved text")).toBeVisible();
+  await expect(update).toHaveText("Update anyway");
   const cancelled = page.waitForEvent("dialog").then((question) => question.dismiss());
   await update.click();
   await cancelled;

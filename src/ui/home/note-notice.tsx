@@ -13,7 +13,7 @@ export const NoteNotice = () => {
   const { safety } = useTexts(notebookTexts);
   const { stash } = client.view;
   return (
-    <Show when={isNoteInDanger(client.view) && now() - stash.savedAtMs > savingMs}>
+    <Show when={isNoteInDanger(stash) && now() - stash.savedAtMs > savingMs}>
       <Notice icon="📓">
         {stash.confidants.length === 0 ? safety.notKept : safety.unreachable}
       </Notice>

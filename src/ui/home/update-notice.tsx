@@ -18,6 +18,9 @@ export const UpdateNotice = (props: { readonly preloadViews: () => Promise<void>
   const texts = useTexts(noticesTexts);
   const [waiting, setWaiting] = createSignal<WaitingVersion>();
   const [isUpdating, setUpdating] = createSignal(false);
+  const [isWarned, setWarned] = createSignal(false);
+  const action = (): string =>
+    isWarned() && wouldLoseText(page) ? texts.updateAnyway : texts.update;
   const mounted = new AbortController();
   onCleanup(() => mounted.abort());
 
@@ -27,8 +30,10 @@ export const UpdateNotice = (props: { readonly preloadViews: () => Promise<void>
   };
 
   const updateAllTabs = (version: WaitingVersion): void => {
+    // The browser's own question comes too late: another tab may reload and end the nara.
+    if (wouldLoseText(page) && !isWarned()) return void setWarned(true);
     setUpdating(true);
-    // The person may cancel the reload, to save the note first.
+    // The person may cancel the reload.
     window.addEventListener("beforeunload", () => setUpdating(false), { once: true });
     void update(version, false);
   };
@@ -58,12 +63,12 @@ export const UpdateNotice = (props: { readonly preloadViews: () => Promise<void>
               disabled={isUpdating()}
               onClick={() => updateAllTabs(version())}
             >
-              {isUpdating() ? texts.updating : texts.update}
+              {isUpdating() ? texts.updating : action()}
             </button>
           </Notice>
         )}
       </Show>
-      <Show when={waiting()}>
+      <Show when={isWarned()}>
         <NoteLossWarning />
       </Show>
     </div>

@@ -45,7 +45,7 @@ export const Me = () => {
       view: "notebook",
       label: texts.notebook,
       status: () =>
-        stash.savedAtMs > 0 ? noteStatus(texts, stash, isNoteInDanger(client.view)) : "",
+        stash.savedAtMs > 0 ? noteStatus(texts, stash, isNoteInDanger(client.view.stash)) : "",
     },
     {
       view: "memories",

@@ -2,9 +2,18 @@
 import { createEffect, createMemo, on, onCleanup } from "solid-js";
 import type { PageContext } from "../page-context.ts";
 
-/** Whether this nara may have the only copy. No confidant has confirmed the note since the last lost connection. */
-export const isNoteInDanger = (view: PageContext["client"]["view"]): boolean =>
-  view.stash.savedAtMs > 0 && view.stash.confidants.every(({ keptAtMs }) => keptAtMs === 0);
+type NoteCopies = Pick<
+  PageContext["client"]["view"]["stash"],
+  "savedAtMs" | "confidants" | "hasEarlier"
+>;
+
+/** No confidant has confirmed the note since the last lost connection. */
+export const isNoteInDanger = (stash: NoteCopies): boolean =>
+  stash.savedAtMs > 0 && stash.confidants.every(({ keptAtMs }) => keptAtMs === 0);
+
+/** Confidants keep only the latest note, not an earlier one. */
+export const mayHaveOnlyCopy = (stash: NoteCopies): boolean =>
+  isNoteInDanger(stash) || stash.hasEarlier;
 
 type NotePage = Pick<PageContext, "client" | "noteDraft">;
 
@@ -12,7 +21,7 @@ const isRunning = (client: NotePage["client"]): boolean => client.host().status 
 
 /** Whether text would be lost if this page and its nara stopped now. */
 export const wouldLoseText = ({ client, noteDraft: [draft] }: NotePage): boolean =>
-  draft() !== undefined || (isRunning(client) && isNoteInDanger(client.view));
+  draft() !== undefined || (isRunning(client) && mayHaveOnlyCopy(client.view.stash));
 
 export function guardNote(page: NotePage): void {
   const { client } = page;

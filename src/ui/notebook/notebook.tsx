@@ -85,7 +85,7 @@ export const Notebook = () => {
           <p
             id="note-safety"
             class="help"
-            classList={{ trouble: !answer.busy() && isNoteInDanger(client.view) }}
+            classList={{ trouble: !answer.busy() && isNoteInDanger(client.view.stash) }}
             aria-live="polite"
           >
             <Show when={excess() === 0} fallback={texts.tooLong(excess())}>
@@ -94,7 +94,7 @@ export const Notebook = () => {
                 fallback={noteSafety(
                   texts,
                   stash,
-                  isCutOff(client.view) || isNoteInDanger(client.view),
+                  isCutOff(client.view) || isNoteInDanger(client.view.stash),
                 )}
               >
                 {texts.notSaved}
@@ -117,6 +117,7 @@ export const Notebook = () => {
           <section class="earlier" aria-labelledby="earlier-title">
             <h3 id="earlier-title">{texts.earlierFound}</h3>
             <p class="earlier-text">{text()}</p>
+            <p class="help">{texts.earlierIsNotKept}</p>
             <button type="button" class="quiet" onClick={() => edit(text())}>
               {texts.useEarlier}
             </button>

@@ -1,6 +1,7 @@
 /** Shown instead of the page while the nara of this browser is among the readers of a website. */
 import { onMount } from "solid-js";
 import { createAnswer } from "../answer.tsx";
+import { UnsavedText } from "../notebook/unsaved-text.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { openAlbum } from "../souvenirs/album.ts";
 import { keepSouvenirs } from "../souvenirs/keep-souvenirs.ts";
@@ -29,6 +30,7 @@ export const AmongReaders = (props: { readonly website: string }) => {
           {texts.goHome}
         </button>
       </Readers>
+      <UnsavedText />
     </main>
   );
 };

@@ -30,6 +30,7 @@ export const notebookTexts = {
       "Your nara may have the only copy of your note. Copy the text from the notebook first, or it may be lost.",
   },
   earlierFound: "An earlier note was found",
+  earlierIsNotKept: "Use it or copy it. Otherwise it may be lost when you close the page.",
   useEarlier: "Use this note",
   friendsTitle: "Friends who keep it",
   friendsCount: (count: number, wanted: number) => `${count} of ${wanted}`,

@@ -28,6 +28,7 @@ export const noticesTexts = {
   dismiss: "Dismiss",
   newVersion: "There is a new version.",
   update: "Update",
+  updateAnyway: "Update anyway",
   updating: "Updating…",
   lastVisit: (ago: string) => `Your last visit, ${ago}`,
   onlineAtLastVisit: "These neighbours were online then:",

@@ -30,6 +30,7 @@ export const notebook: typeof notebookTexts = {
       "Puede que tu nara tenga la única copia de tu nota. Copia antes el texto del cuaderno, o podría perderse.",
   },
   earlierFound: "Se encontró una nota anterior",
+  earlierIsNotKept: "Úsala o cópiala. Si no, podría perderse cuando cierres la página.",
   useEarlier: "Usar esta nota",
   friendsTitle: "Amigos que la guardan",
   friendsCount: (count, wanted) => `${count} de ${wanted}`,

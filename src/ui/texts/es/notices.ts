@@ -22,6 +22,7 @@ export const notices: typeof noticesTexts = {
   dismiss: "Ocultar",
   newVersion: "Hay una versión nueva.",
   update: "Actualizar",
+  updateAnyway: "Actualizar de todos modos",
   updating: "Actualizando…",
   lastVisit: (ago) => `Tu última visita, ${ago}`,
   onlineAtLastVisit: "Estos vecinos estaban en línea entonces:",
