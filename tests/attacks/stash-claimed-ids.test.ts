@@ -45,7 +45,8 @@ test("a visitor whose id was claimed after a restart of the server can save a no
   await passSeconds(120);
   for (const resident of residents) expect(ownerOfId(resident, alice)).toBe("mallory");
   void second.stash.write("milk");
-  await passSeconds(10);
+  // Alice may ask mallory, too. She refuses its answers, and waits 30 s for another one.
+  await passSeconds(40);
   expect(second.view().stash.confidants).toHaveLength(3);
   await stop(second);
   const third = openPage();
@@ -73,7 +74,7 @@ test("a key with standing that takes the id of an owner cannot replace its note"
   expect(again.stash.note()?.text).toBe(oldNote);
 });
 
-test("a nara without guides gets its note from confidants whose ids were claimed", async () => {
+test("a nara without guides gets and stores its note with confidants whose ids were claimed", async () => {
   const { alice, residents, broker, clock, crypto, stop, passSeconds, openPage } =
     await noteAtResidents();
   const plaza = broker.plaza.connect({ clientId: "m", onOpen() {}, onClosed() {}, onFrame() {} });
@@ -90,4 +91,7 @@ test("a nara without guides gets its note from confidants whose ids were claimed
   for (const resident of residents)
     expect(ownerOfId(again, resident)).toBe(`false-${resident.name}`);
   expect(again.stash.note()?.text).toBe(oldNote);
+  void again.stash.write("milk");
+  await passSeconds(10);
+  expect(again.view().stash.confidants).toHaveLength(3);
 });

@@ -398,7 +398,10 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
 
     tryEndSearch() {
       if (search !== "searching") return true;
-      const best = rankedCandidates().find(({ name }) => asked.has(name));
+      const best = parts
+        .candidates()
+        .toSorted(byReliability)
+        .find(({ name }) => asked.has(name));
       if (best !== undefined && !answered.has(best.name)) {
         asked.clear();
         return false;

@@ -25,7 +25,7 @@ import { social } from "../../events/social.ts";
 import type { MemoryProfile } from "../../identity/memory-mode.ts";
 import { type Neighbours, reachableNeighbours } from "../../neighbours/reachable.ts";
 import type { StashFigures } from "../../neighbours/status.ts";
-import type { Message } from "../../runtime/message.ts";
+import { type Message, namePrefix } from "../../runtime/message.ts";
 import {
   type Addressee,
   forward,
@@ -105,8 +105,8 @@ export function createStash(parts: StashParts): Stash {
 
   const candidatesOf = (nara: ServiceContext): readonly Candidate[] =>
     reachableNeighbours(nara, neighbours).flatMap(({ name, status, life }) => {
-      const id = nara.keyring.idOf(name) || status.id;
-      if (id === "" || name === nara.me.name) return [];
+      const id = nara.keyring.idOf(name) || status.id || namePrefix + name;
+      if (name === nara.me.name) return [];
       return { name, id, life, acquaintance: nara.standing.acquaintanceWith(name) };
     });
 
