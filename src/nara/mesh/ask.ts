@@ -67,7 +67,7 @@ export const isOverloaded = (status: number | undefined): boolean =>
 export interface AskParts {
   readonly send: MeshSend;
   readonly me: Author;
-  readonly keyring: Pick<Keyring, "keyOf" | "nameOfId" | "confirm">;
+  readonly keyring: Pick<Keyring, "keyOf" | "confirm">;
   readonly clock: Clock;
   readonly crypto: Pick<Crypto, "verify">;
   readonly peers: Pick<PeerRegistry, "addressesOf" | "isProven" | "removeHint" | "countMiss">;

@@ -139,15 +139,14 @@ describe("requests of alice to bob", () => {
     });
   });
 
-  test("a runtime message is sent by the name of its receiver, or else by its id", async () => {
+  test("a runtime message is sent by the name of its receiver, whatever its id is", async () => {
     const heard: string[] = [];
     const receiveMessage = async (text: string) => void heard.push(text);
     bobsDoor.serve(naraOf(bob, { more: { receiveMessage } }).ask);
     const message = '{"from":"alice"}';
-    expect(await soon(client.sendMessage(bob.id, message))).toBeUndefined();
     expect(await soon(client.sendMessage(alice.id, message, "bob"))).toBeUndefined();
-    expect(heard).toEqual([message, message]);
-    expect(await soon(client.sendMessage("nobody", "{}"))).toBe("peer not registered: nobody");
+    expect(heard).toEqual([message]);
+    expect(await soon(client.sendMessage("nobody", "{}", ""))).toBe("peer not registered: nobody");
   });
 
   test("a refused postcard comes with bob's own reason", async () => {

@@ -104,12 +104,8 @@ export interface MeshClient {
   sendEvent(name: string, event: SyncEvent): PeerReply<boolean>;
   /** Sends a postcard to its next carrier. A refusal contains the reason that the peer gives. */
   relayPostcard(name: string, card: Postcard): PeerReply<void>;
-  /**
-   * Sends a runtime message. Resolves with the reason if it could not be sent, else with undefined.
-   *
-   * @param toName the name of the receiver. It comes before the id, which somebody else may have claimed
-   */
-  sendMessage(toId: string, message: string, toName?: string): Promise<string | undefined>;
+  /** Sends a runtime message. Resolves with the reason if it could not be sent, else with undefined. */
+  sendMessage(toId: string, message: string, name: string): Promise<string | undefined>;
   /**
    * Fetches checkpoints from older naras. The list is not signed, so each checkpoint must be
    * verified.
@@ -287,9 +283,8 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
         : untrusted("invalid", "the answer does not report success");
     },
 
-    async sendMessage(toId, message, toName) {
-      const name = toName || keyring.nameOfId(toId);
-      if (name === undefined) return `peer not registered: ${toId}`;
+    async sendMessage(toId, message, name) {
+      if (name === "") return `peer not registered: ${toId}`;
       const answer = await askEvenIfReadOnly(name, post("/mesh/message", message));
       return answer.ok ? undefined : answer.refusal.why;
     },

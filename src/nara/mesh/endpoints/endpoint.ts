@@ -95,7 +95,7 @@ export interface EndpointParts {
   readonly crypto: Pick<Crypto, "verify">;
   readonly keyring: Pick<
     Keyring,
-    "confirm" | "idOf" | "keyOf" | "keyOfMainName" | "keyOfId" | "nameOfId" | "ownersOfId"
+    "confirm" | "idOf" | "keyOf" | "keyOfMainName" | "keyOfId" | "ownersOfId"
   >;
   readonly standing: Pick<Standing, "acquaintanceWithKey" | "ownKeys" | "trustsEverybody">;
   readonly ledger: Pick<

@@ -50,7 +50,7 @@ test("a relay forwards all requests that naras send to each other", async () => 
     sendEvent: () => client.sendEvent("bob", event),
     relayPostcard: () =>
       client.relayPostcard("bob", { id: "postcard-1", message: "", originator: "alice", hops: [] }),
-    sendMessage: () => client.sendMessage(bob.id, "{}"),
+    sendMessage: () => client.sendMessage(bob.id, "{}", "bob"),
     fetchCheckpoints: () => client.fetchCheckpoints("bob", 1000, 0),
     askGuide: () => client.askGuide("bob", "/standing", standingAnswer),
   };
