@@ -3,15 +3,19 @@ import { Show } from "solid-js";
 import { Notice } from "../notice.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { notebookTexts } from "../texts/en/notebook.ts";
-import { wouldLoseText } from "./guard-note.ts";
+import { isNoteInDanger, wouldLoseText } from "./guard-note.ts";
 
 export const NoteLossWarning = () => {
   const page = usePage();
   const { beforeLoss } = useTexts(notebookTexts);
   const [draft] = page.noteDraft;
+  const warning = (): string => {
+    if (draft() !== undefined) return beforeLoss.draft;
+    return isNoteInDanger(page.client.view.stash) ? beforeLoss.onlyCopy : beforeLoss.earlier;
+  };
   return (
     <Show when={wouldLoseText(page)}>
-      <Notice icon="⚠">{draft() === undefined ? beforeLoss.onlyCopy : beforeLoss.draft}</Notice>
+      <Notice icon="⚠">{warning()}</Notice>
     </Show>
   );
 };

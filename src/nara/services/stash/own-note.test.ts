@@ -213,6 +213,7 @@ test("a nara that stops right after a reconnection sends the note to one confida
 
 test.for([
   { silent: friends, search: "searching" },
+  { silent: ["bob"], search: "nothing" },
   { silent: ["newborn"], search: "nothing" },
 ])("if $silent do not answer, the state of the search is $search", async ({ silent, search }) => {
   const { own, unreachable } = startAmong(...friends, "newborn");
@@ -220,4 +221,14 @@ test.for([
   await own.askConfidants();
   own.tryEndSearch();
   expect(own.search()).toBe(search);
+});
+
+test("an earlier note is offered until a saved note contains it", async () => {
+  const { own, copyOf } = await writeAmong(...friends);
+  own.receiveCopy(copyOf("old", 1), candidate("bob"));
+  void own.write("milk");
+  expect(own.earlier()?.text).toBe("old");
+  void own.write("old, and milk");
+  own.receiveCopy(copyOf("old", 1), candidate("carol"));
+  expect(own.earlier()).toBeUndefined();
 });

@@ -17,6 +17,7 @@ import {
   type Candidate,
   isMuchMoreReliable,
   rankByReliability,
+  reliability,
   wantedConfidants,
 } from "./confidants.ts";
 import { type Note, notePlaintext, readNote } from "./note.ts";
@@ -68,7 +69,7 @@ export interface OwnNote {
    * note so far.
    */
   askConfidants(): Promise<Outcome<void>>;
-  /** Returns false if the best nara that was asked has not answered. Then the search goes on, and all can be asked again. */
+  /** Returns false if a silent nara is more reliable than all that have answered. Then the search goes on, and all can be asked again. */
   tryEndSearch(): boolean;
   /** Receives a copy of the note, also one that was not requested. */
   receiveCopy(given: ReturnedNote, from: Addressee): void;
@@ -157,6 +158,14 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
     (unwilling.get(candidate.name)?.silentInStart ?? 0) < freshStarts;
   const rankedCandidates = (): readonly Candidate[] =>
     rankByReliability(parts.candidates(), nara.random);
+
+  const bestReliabilityOf = (names: ReadonlySet<string>): number =>
+    Math.max(
+      ...parts
+        .candidates()
+        .filter(({ name }) => names.has(name))
+        .map(({ acquaintance }) => reliability(acquaintance)),
+    );
 
   const addHolder = ({ name, id, life }: Candidate, version: number): void => {
     const restartedAtS = life.lastRestartS;
@@ -362,7 +371,10 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
       if (utf8Length(text) > maxNoteBytes) {
         return refuse(`a note may have at most ${maxNoteBytes} bytes`);
       }
-      if (wasWrittenHere === false && note !== undefined && note.text !== text) earlier = undefined;
+      if (earlier !== undefined && (!wasWrittenHere || text.includes(earlier.text))) {
+        replacedVersions.add(earlier.savedAtMs);
+        earlier = undefined;
+      }
       if (note !== undefined) replacedVersions.add(note.savedAtMs);
       freshStarts += 1;
       note = { text, savedAtMs: Math.max(nowMs(), (note?.savedAtMs ?? 0) + 1) };
@@ -380,8 +392,9 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
         if (!waitsForMesh) void distribute().then(() => resolve(upToDateHolders().length > 0));
       });
       if (isKept) return accept(undefined);
-      const willing = upToDateHolders().length;
-      return refuse(`only found ${willing} willing confidants, need ${wantedConfidants}`);
+      return refuse(
+        `only found ${upToDateHolders().length} willing confidants, need ${wantedConfidants}`,
+      );
     },
 
     async askConfidants() {
@@ -398,11 +411,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
 
     tryEndSearch() {
       if (search !== "searching") return true;
-      const best = parts
-        .candidates()
-        .toSorted(byReliability)
-        .find(({ name }) => asked.has(name));
-      if (best !== undefined && !answered.has(best.name)) {
+      if (bestReliabilityOf(asked) > bestReliabilityOf(answered)) {
         asked.clear();
         return false;
       }

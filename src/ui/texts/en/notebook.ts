@@ -26,6 +26,7 @@ export const notebookTexts = {
   unsavedText: "Unsaved text of your notebook",
   beforeLoss: {
     draft: "Your notebook has unsaved text. Copy it first, or it may be lost.",
+    earlier: "Your notebook shows an earlier note. Copy it first, or it may be lost.",
     onlyCopy:
       "Your nara may have the only copy of your note. Copy the text from the notebook first, or it may be lost.",
   },

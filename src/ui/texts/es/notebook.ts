@@ -26,6 +26,7 @@ export const notebook: typeof notebookTexts = {
   unsavedText: "Texto sin guardar de tu cuaderno",
   beforeLoss: {
     draft: "Tu cuaderno tiene texto sin guardar. Cópialo antes, o podría perderse.",
+    earlier: "Tu cuaderno muestra una nota anterior. Cópiala antes, o podría perderse.",
     onlyCopy:
       "Puede que tu nara tenga la única copia de tu nota. Copia antes el texto del cuaderno, o podría perderse.",
   },
