@@ -1,6 +1,6 @@
-/** The page warns before an action ends a nara that has text which nobody else has (docs/decisions/stash.md). */
+/** The page warns before text of the notebook can be lost (docs/decisions/stash.md). */
 import { expect, test } from "@playwright/test";
-import { openView, visitAfterBirth } from "./support/nara-page.ts";
+import { expectQuestionBeforeClosing, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 let server: TestServer;
@@ -47,8 +47,6 @@ test("a draft can be copied after the nara has moved to another device", async (
   await phone.goto(`${server.url}/bring#${code?.replaceAll(" ", "")}`);
   await phone.getByRole("button", { name: `Bring ${name} here` }).click();
   await expect(page.getByLabel("Unsaved text of your notebook")).toHaveValue("milk");
-  const question = page.waitForEvent("dialog");
-  await page.close({ runBeforeUnload: true });
-  await (await question).dismiss();
+  await expectQuestionBeforeClosing(page);
   await phone.close();
 });

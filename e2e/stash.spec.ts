@@ -2,6 +2,7 @@
 import { type Browser, expect, type Locator, type Page, test } from "@playwright/test";
 import { complaintsOf } from "./support/axe.ts";
 import {
+  expectQuestionBeforeClosing,
   naraNameOn,
   navigateTo,
   neighbours,
@@ -46,12 +47,6 @@ async function openSoul(page: Page): Promise<Locator> {
 
 const confidants = (notebook: Locator): Locator =>
   notebook.getByRole("list", { name: "Friends who keep the note" }).getByRole("listitem");
-
-async function expectQuestionBeforeClosing(page: Page): Promise<void> {
-  const question = page.waitForEvent("dialog");
-  await page.close({ runBeforeUnload: true });
-  await (await question).dismiss();
-}
 
 test("a soul that is imported in another browser gets its note back", async ({ browser }) => {
   test.setTimeout(300_000);
@@ -126,7 +121,7 @@ test("a soul that is imported in another browser gets its note back", async ({ b
     await navigateTo(second.page, "Home");
   });
 
-  await test.step("the page warns before a new name ends the only copy", async () => {
+  await test.step("the page warns about the only copy before the nara gets a new name", async () => {
     await openView(second.page, "/settings/name");
     const form = second.page.locator("form", { hasText: "Start over under a new name" });
     await form.getByLabel("New name").fill("quiet-fern");

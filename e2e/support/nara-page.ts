@@ -91,3 +91,9 @@ export function coloursOf(canvas: Locator): Promise<number> {
     return new Set(new Uint32Array(data.buffer)).size;
   });
 }
+
+export async function expectQuestionBeforeClosing(page: Page): Promise<void> {
+  const question = page.waitForEvent("dialog");
+  await page.close({ runBeforeUnload: true });
+  await (await question).dismiss();
+}

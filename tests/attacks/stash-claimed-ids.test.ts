@@ -1,4 +1,4 @@
-/** Anybody can claim the id of another nara. This must not cost it its note (docs/decisions/stash.md). */
+/** Anybody can claim the id of another nara. That nara must still get its note (docs/decisions/stash.md). */
 import { expect, test } from "vitest";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
@@ -36,62 +36,61 @@ const ownerOfId = (observer: Nara, victim: Nara) =>
 
 test("a visitor whose id was claimed after a restart of the server can save a note", async () => {
   const scene = await noteAtResidents();
-  const { alice, stop, passSeconds, openPage } = scene;
+  const { alice, stop, clock, openPage } = scene;
   await stop(alice, ...scene.residents);
   const residents = scene.startResidents();
   startMallory(scene);
-  await passSeconds(400);
+  await clock.pass({ seconds: 400 });
   const second = openPage();
-  await passSeconds(120);
+  await clock.pass({ seconds: 120 });
   for (const resident of residents) expect(ownerOfId(resident, alice)).toBe("mallory");
   void second.stash.write("milk");
   // Alice may ask mallory, too. She refuses its answers, and waits 30 s for another one.
-  await passSeconds(40);
+  await clock.pass({ seconds: 40 });
   expect(second.view().stash.confidants).toHaveLength(3);
   await stop(second);
   const third = openPage();
-  await passSeconds(60);
+  await clock.pass({ seconds: 60 });
   expect(third.stash.note()?.text).toBe("milk");
 });
 
 test("a key with standing that takes the id of an owner cannot replace its note", async () => {
   const scene = await noteAtResidents(7);
-  const { alice, residents, stop, passSeconds, openPage } = scene;
+  const { alice, residents, stop, clock, openPage } = scene;
   await stop(alice);
   const mallory = startMallory(scene);
-  await passSeconds(300);
+  await clock.pass({ seconds: 300 });
   const online = [...residents, mallory].map(({ name }) => ({ name, isOnline: true }));
   for (const { runtime } of residents) {
     for (let minute = 0; minute < 5 * 1440; minute++) runtime.standing.minutePassed(online);
   }
-  await passSeconds(400);
+  await clock.pass({ seconds: 400 });
   for (const resident of residents) expect(ownerOfId(resident, alice)).toBe("mallory");
   void mallory.stash.write("junk");
-  await passSeconds(10);
+  await clock.pass({ seconds: 10 });
   expect(mallory.view().stash.confidants).toHaveLength(3);
   const again = openPage();
-  await passSeconds(60);
+  await clock.pass({ seconds: 60 });
   expect(again.stash.note()?.text).toBe(oldNote);
 });
 
 test("a nara without guides gets and stores its note with confidants whose ids were claimed", async () => {
-  const { alice, residents, broker, clock, crypto, stop, passSeconds, openPage } =
-    await noteAtResidents();
+  const { alice, residents, broker, clock, crypto, stop, openPage } = await noteAtResidents();
   const plaza = broker.plaza.connect({ clientId: "m", onOpen() {}, onClosed() {}, onFrame() {} });
   await stop(alice);
-  await passSeconds(300);
+  await clock.pass({ seconds: 300 });
   const again = openPage([]);
-  await passSeconds(0.2);
+  await clock.pass({ seconds: 0.2 });
   for (const { name, runtime } of residents) {
     const thief = inventedNara(`false-${name}`, crypto);
     plaza.publish("nara/plaza/hey_there", thief.heyThere(clock.nowNs()), 0);
     plaza.publish(`nara/newspaper/false-${name}`, thief.newspaper(runtime.me.id), 0);
   }
-  await passSeconds(120);
+  await clock.pass({ seconds: 120 });
   for (const resident of residents)
     expect(ownerOfId(again, resident)).toBe(`false-${resident.name}`);
   expect(again.stash.note()?.text).toBe(oldNote);
   void again.stash.write("milk");
-  await passSeconds(10);
+  await clock.pass({ seconds: 10 });
   expect(again.view().stash.confidants).toHaveLength(3);
 });

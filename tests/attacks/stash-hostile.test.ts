@@ -174,6 +174,14 @@ test("a nara cannot store or request the stash of another one", async () => {
     { to: "", toId: "" },
   );
   expect([drops.of("not_its_author"), drops.of("not_for_me")]).toEqual([2, 1]);
+  await mock.deliver(mallory, stashStore, storePayloadOf(mallory));
+  await mock.deliver(
+    mallory,
+    stashRefresh,
+    { owner_id: bob.id, owner: "bob" },
+    { to: "", toId: "" },
+  );
+  expect(drops.of("not_its_author")).toBe(3);
 });
 
 test("a stash that is older than the kept one or from the future is refused", async () => {

@@ -3,29 +3,29 @@ import { expect, test } from "vitest";
 import { aliceIp, noteAtResidents, oldNote } from "../support/note-at-residents.ts";
 
 test("the search for the note goes on until somebody answers", async () => {
-  const { alice, mesh, stop, passSeconds, openPage } = await noteAtResidents(7);
+  const { alice, mesh, stop, clock, openPage } = await noteAtResidents(7);
   await stop(alice);
-  await passSeconds(300);
+  await clock.pass({ seconds: 300 });
   mesh.cut(aliceIp);
   const again = openPage();
-  await passSeconds(200);
+  await clock.pass({ seconds: 200 });
   expect(again.view().stash.search).toBe("searching");
   mesh.restore(aliceIp);
-  await passSeconds(240);
+  await clock.pass({ seconds: 240 });
   expect(again.stash.note()?.text).toBe(oldNote);
 });
 
 test("a save before the old note is back does not destroy it", async () => {
-  const { alice, stop, passSeconds, openPage } = await noteAtResidents();
+  const { alice, stop, clock, openPage } = await noteAtResidents();
   await stop(alice);
-  await passSeconds(300);
+  await clock.pass({ seconds: 300 });
   const shortVisit = openPage();
-  await passSeconds(15);
+  await clock.pass({ seconds: 15 });
   await stop(shortVisit);
   const { stash } = openPage();
-  await passSeconds(7);
+  await clock.pass({ seconds: 7 });
   expect(stash.note()).toBeUndefined();
   void stash.write("milk");
-  await passSeconds(200);
+  await clock.pass({ seconds: 200 });
   expect([stash.note()?.text, stash.earlier()?.text]).toEqual(["milk", oldNote]);
 });

@@ -13,9 +13,9 @@ export async function noteAtResidents(residentCount = 3) {
     return { name, publicKey };
   });
   const network = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
-  const passSeconds = (seconds: number) => network.clock.advance(seconds * 1000);
+  const { clock } = network;
   const stop = (...naras: readonly Nara[]) =>
-    Promise.all([...naras.map((nara) => nara.stop()), passSeconds(2)]);
+    Promise.all([...naras.map((nara) => nara.stop()), clock.pass({ seconds: 2 })]);
   const startResidents = () =>
     guides.map(({ name }, at) => network.join(name, { meshIp: `100.64.0.${at + 1}`, guides }));
   let visits = 0;
@@ -23,10 +23,10 @@ export async function noteAtResidents(residentCount = 3) {
     network.join("alice", { meshIp: aliceIp, guides: itsGuides, device: `visit-${visits++}` });
 
   const residents = startResidents();
-  await passSeconds(720);
+  await clock.pass({ seconds: 720 });
   const alice = openPage();
-  await passSeconds(120);
+  await clock.pass({ seconds: 120 });
   void alice.stash.write(oldNote);
-  await passSeconds(10);
-  return { ...network, crypto, residents, alice, passSeconds, stop, startResidents, openPage };
+  await clock.pass({ seconds: 10 });
+  return { ...network, crypto, residents, alice, stop, startResidents, openPage };
 }

@@ -92,7 +92,7 @@ export function createEmitter(parts: EmitterParts): Emitter {
     return signed;
   };
 
-  /** Only `toId` is signed. With the id of another nara in it, the receiver could forward the message to that one. */
+  /** The value of `toId`. It must not point to another nara, which would accept a forwarded copy. */
   const signedReceiver = ({ name, id }: Addressee): string =>
     id.startsWith(namePrefix) || (tools.keyring.nameOfId(id) ?? name) !== name
       ? namePrefix + name

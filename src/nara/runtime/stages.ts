@@ -172,8 +172,8 @@ export const byName: KeyFinder = ({ from, fromId }, keyring) => {
 };
 
 /**
- * Pins the signed id for the author, and refuses the message if the author has another one. An author whose id
- * somebody else has claimed can still talk, under the main name of its key. So only the name identifies an author.
+ * Pins the author's id. Refuses the message if another id is pinned for the author. If another nara has taken
+ * the id, the author must use the main name of its key. It must come after `verified`.
  */
 export const pinsId: ReceiveStage = {
   name: "id",

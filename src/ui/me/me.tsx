@@ -44,8 +44,7 @@ export const Me = () => {
     {
       view: "notebook",
       label: texts.notebook,
-      status: () =>
-        stash.savedAtMs > 0 ? noteStatus(texts, stash, isNoteInDanger(client.view.stash)) : "",
+      status: () => (stash.savedAtMs > 0 ? noteStatus(texts, stash, isNoteInDanger(stash)) : ""),
     },
     {
       view: "memories",

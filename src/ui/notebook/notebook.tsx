@@ -85,17 +85,13 @@ export const Notebook = () => {
           <p
             id="note-safety"
             class="help"
-            classList={{ trouble: !answer.busy() && isNoteInDanger(client.view.stash) }}
+            classList={{ trouble: !answer.busy() && isNoteInDanger(stash) }}
             aria-live="polite"
           >
             <Show when={excess() === 0} fallback={texts.tooLong(excess())}>
               <Show
                 when={isChanged()}
-                fallback={noteSafety(
-                  texts,
-                  stash,
-                  isCutOff(client.view) || isNoteInDanger(client.view.stash),
-                )}
+                fallback={noteSafety(texts, stash, isCutOff(client.view) || isNoteInDanger(stash))}
               >
                 {texts.notSaved}
               </Show>

@@ -452,7 +452,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
       // otherwise, one nara gets it anyway.
       const mayOverwrite = (candidate: Candidate, at: number): boolean =>
         wasWrittenHere || !mayHaveUnseenCopy(candidate) || (keeping.size === 0 && at === 0);
-      // The same holds for confidants that may have crashed while the connection was lost.
+      // Confidants may have crashed while the connection was lost. So one of them gets the note again.
       const unconfirmed = upToDateHolders().filter(({ keptAtMs }) => keptAtMs === 0);
       return [
         ...unconfirmed.slice(0, 1),
