@@ -232,3 +232,10 @@ test("an earlier note is offered until a saved note contains it", async () => {
   own.receiveCopy(copyOf("old", 1), candidate("carol"));
   expect(own.earlier()).toBeUndefined();
 });
+
+test("saving the note of another device does not discard the one that it has replaced", async () => {
+  const { own, clock, copyOf } = await writeAmong(...friends);
+  own.receiveCopy(copyOf("other", msOf(clock.nowNs())), candidate("bob"));
+  void own.write("other");
+  expect(own.earlier()?.text).toBe("water the fern");
+});

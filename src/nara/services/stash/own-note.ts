@@ -371,7 +371,7 @@ export function createOwnNote(parts: OwnNoteParts): OwnNote {
       if (utf8Length(text) > maxNoteBytes) {
         return refuse(`a note may have at most ${maxNoteBytes} bytes`);
       }
-      if (earlier !== undefined && (!wasWrittenHere || text.includes(earlier.text))) {
+      if (earlier !== undefined && text.includes(earlier.text)) {
         replacedVersions.add(earlier.savedAtMs);
         earlier = undefined;
       }
