@@ -1,5 +1,5 @@
 /**
- * Attacks a server that this benchmark started (docs/decisions/open-internet.md). All connections
+ * Attacks a server that this benchmark started (docs/explanation/open-internet.md). All connections
  * use loopback addresses and a limited rate. Each one comes from another address of 127.0.0.0/8, as
  * if there were many attackers.
  */

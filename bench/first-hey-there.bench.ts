@@ -3,7 +3,7 @@
  * profile.
  *
  * A nara waits for a random time below 5 s between its last subscription and its hey_there
- * (docs/protocol/presence-and-life.md §1). The measurement ends before this pause, when the broker
+ * (docs/reference/protocol/presence-and-life.md §1). The measurement ends before this pause, when the broker
  * receives the last subscription. The length of the pause is checked separately.
  */
 import { spawnSync } from "node:child_process";

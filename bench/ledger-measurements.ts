@@ -38,7 +38,7 @@ export interface FullLedger {
 
 const mergedEvents = 50_000;
 const shortLength = 1000;
-/** Events of the hog mode (docs/protocol/identity.md §7). */
+/** Events of the hog mode (docs/reference/protocol/identity.md §7). */
 const longLength = 320_000;
 /** Number of events that fill such a ledger. It keeps only five pings for each nara. */
 const eventsToFill = 334_500;

@@ -11,7 +11,7 @@ import { printMeasurement } from "./report.ts";
 
 const minNaraSecondsPerS = 3000;
 const maxIdlePercent = 0.3;
-/** The limit for each nara, in networks of any size (docs/scale.md). */
+/** The limit for each nara, in networks of any size (docs/explanation/scale.md). */
 const maxMessagesPerMinute = 15;
 
 const [, , role, settingsJson = ""] = process.argv;

@@ -17,7 +17,7 @@ const maxLengthRatio = 1.5;
 const maxMeanUs = 50;
 const maxLongestMs = 10;
 const maxBytesPerEvent = 600;
-/** Capacities of the memory modes (docs/protocol/identity.md §7). */
+/** Capacities of the memory modes (docs/reference/protocol/identity.md §7). */
 const capacities = [20_000, 80_000, 320_000];
 /**
  * Events that are added before the first measurement, so that the compiled code is not measured.

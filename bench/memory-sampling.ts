@@ -12,7 +12,7 @@ const sampleSize = 5000;
 /** The reference takes this long for 320 000 events. */
 const budgetMs = 60;
 const runs = 9;
-/** Events of the hog mode (docs/protocol/identity.md §7). */
+/** Events of the hog mode (docs/reference/protocol/identity.md §7). */
 const maxEvents = 320_000;
 /** Enough for `maxEvents` events without pings and without those that are in every sample. */
 const mixedEvents = 380_000;

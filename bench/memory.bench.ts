@@ -5,7 +5,7 @@ import { reportProjections } from "./memory-projections.ts";
 import { reportSampling } from "./memory-sampling.ts";
 import { reportVerifyMerge } from "./memory-verify-merge.ts";
 
-/** Events of the hog mode (docs/protocol/identity.md §7). */
+/** Events of the hog mode (docs/reference/protocol/identity.md §7). */
 const maxEvents = 320_000;
 const nowNs = 1_800_000_000_000_000_000n;
 

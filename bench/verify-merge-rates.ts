@@ -95,7 +95,7 @@ async function measurePause(
 
 /**
  * Naras send events without ids, because no signature covers them
- * (docs/protocol/events-and-ledger.md §2).
+ * (docs/reference/protocol/events-and-ledger.md §2).
  */
 const withoutIds = (mix: EventMix): EventMix => ({
   ...mix,

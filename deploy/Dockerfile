@@ -1,4 +1,4 @@
-# docs/hosting.md says how to use this file.
+# docs/how-to/hosting.md says how to use this file.
 FROM debian:trixie-slim AS build
 RUN apt-get update \
   && apt-get install --yes --no-install-recommends ca-certificates nodejs npm

@@ -7,7 +7,7 @@ import { startServer, type TestServer } from "./support/server.ts";
 
 /**
  * Naras agree on a checkpoint when they know the start time of its subject. They report it about eight
- * minutes after its start (docs/decisions/reports.md).
+ * minutes after its start (docs/explanation/reports.md).
  */
 test.describe.configure({ timeout: 720_000 });
 const votingMs = 600_000;
@@ -115,7 +115,7 @@ const keyOf = (keys: ReadonlyMap<string, string>, id: string) =>
     type: "spki",
   });
 
-/** What a voter signs (docs/protocol/mesh-runtime-checkpoints.md §5). */
+/** What a voter signs (docs/reference/protocol/mesh-runtime-checkpoints.md §5). */
 const attestationOf = (final: Final, voterId: string): Buffer => {
   const { restarts = 0, total_uptime = 0, start_time = 0 } = final.observation;
   return Buffer.from(

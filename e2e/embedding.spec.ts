@@ -1,4 +1,4 @@
-/** A nara on another website (docs/embedding.md). */
+/** A nara on another website (docs/how-to/embedding.md). */
 import { expect, type Page, test } from "@playwright/test";
 import type { EmbeddedNara } from "../src/nara/view/view.ts";
 import { embedLine } from "../src/ui/embed/embed-line.ts";

@@ -1,4 +1,4 @@
-/** Where the nara runs in browsers without SharedWorker (docs/decisions/hosts.md). */
+/** Where the nara runs in browsers without SharedWorker (docs/explanation/hosts.md). */
 import { expect, type Page, test } from "@playwright/test";
 import { startBroker, type TestBroker } from "./support/broker.ts";
 import { timeline, visit, visitAfterBirth } from "./support/nara-page.ts";

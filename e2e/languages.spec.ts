@@ -1,4 +1,4 @@
-/** The page and its frames in Spanish (docs/decisions/texts.md). */
+/** The page and its frames in Spanish (docs/explanation/texts.md). */
 import { expect, test } from "@playwright/test";
 import { naraNameOn, visit } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";

@@ -1,4 +1,4 @@
-/** The nara as a library: the program in docs/library.md, with the installed package. */
+/** The nara as a library: the program in docs/tutorials/library.md, with the installed package. */
 import { execFileSync, spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -23,7 +23,7 @@ test("the program in the docs meets the residents of a server", async () => {
   npm("install", "--offline", "--prefix", project, join(test.info().outputDir, filename));
 
   const server = await startServer("--residents", "2");
-  const [, program = ""] = /```js\n(.*?)```/s.exec(readFileSync("docs/library.md", "utf8")) ?? [];
+  const [, program = ""] = /```js\n(.*?)```/s.exec(readFileSync("docs/tutorials/library.md", "utf8")) ?? [];
   const address = /http:\/\/[^"]+/;
   expect(program).toMatch(address);
   writeFileSync(join(project, "program.mjs"), program.replace(address, server.url));

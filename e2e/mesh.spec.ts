@@ -1,4 +1,4 @@
-/** Pages use the mesh through the relay (docs/server.md, The mesh). */
+/** Pages use the mesh through the relay (docs/reference/server.md, The mesh). */
 import { type Browser, expect, type Page, test } from "@playwright/test";
 import { addressIsAnnounced } from "./support/announced-address.ts";
 import { createMemoryDump } from "./support/memory-dump.ts";

@@ -1,4 +1,4 @@
-/** A nara moves between two devices: two browser profiles (docs/decisions/one-device.md). */
+/** A nara moves between two devices: two browser profiles (docs/explanation/one-device.md). */
 import { type Browser, chromium, expect, type Locator, type Page, test } from "@playwright/test";
 import { startBroker, type TestBroker } from "./support/broker.ts";
 import { firstOfFreePorts } from "./support/free-port.ts";

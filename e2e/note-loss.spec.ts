@@ -1,4 +1,4 @@
-/** The page warns before text of the notebook can be lost (docs/decisions/stash.md). */
+/** The page warns before text of the notebook can be lost (docs/explanation/stash.md). */
 import { expect, test } from "@playwright/test";
 import { expectQuestionBeforeClosing, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";

@@ -1,4 +1,4 @@
-/** The installed app (docs/decisions/phone-app.md). */
+/** The installed app (docs/explanation/phone-app.md). */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

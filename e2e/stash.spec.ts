@@ -1,4 +1,4 @@
-/** A note that friends keep comes back in another browser (docs/decisions/stash.md). */
+/** A note that friends keep comes back in another browser (docs/explanation/stash.md). */
 import { type Browser, expect, type Locator, type Page, test } from "@playwright/test";
 import { complaintsOf } from "./support/axe.ts";
 import {

@@ -1,4 +1,4 @@
-/** The page on a host that has files only, in a subfolder, with a broker elsewhere (docs/hosting.md). */
+/** The page on a host that has files only, in a subfolder, with a broker elsewhere (docs/how-to/hosting.md). */
 import { execFileSync } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";

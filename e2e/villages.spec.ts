@@ -1,4 +1,4 @@
-/** The readers of a website are naras in its village (docs/embedding.md). */
+/** The readers of a website are naras in its village (docs/how-to/embedding.md). */
 import {
   type Browser,
   chromium,

@@ -1,5 +1,5 @@
 /**
- * Builds the npm package (docs/library.md) into dist/library, with all its dependencies inside.
+ * Builds the npm package (docs/tutorials/library.md) into dist/library, with all its dependencies inside.
  *
  *     npm run build:library && npm pack ./dist/library
  */

@@ -1,4 +1,4 @@
-/** Finds the methods and fields whose names the build may shorten in the worker (docs/decisions/worker-size.md). */
+/** Finds the methods and fields whose names the build may shorten in the worker (docs/explanation/worker-size.md). */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";

@@ -63,7 +63,7 @@ export interface Agreement {
   readonly findings: readonly string[];
 }
 
-/** The reference's tolerance in checkpoints (docs/protocol/mesh-runtime-checkpoints.md §5). */
+/** The reference's tolerance in checkpoints (docs/reference/protocol/mesh-runtime-checkpoints.md §5). */
 const tolerance = { restarts: 5, startTimeS: 60 };
 
 /** What a nara believes about the life of another one. */

@@ -1,4 +1,4 @@
-/** Who may import whom. The layers are those of docs/architecture.md. */
+/** Who may import whom. The layers are those of docs/explanation/architecture.md. */
 
 export interface Violation {
   readonly file: string;

@@ -3,7 +3,7 @@ import { partOf, scenario } from "../scenario.ts";
 
 /**
  * A nara proposes a checkpoint only with enough neighbours
- * (docs/protocol/mesh-runtime-checkpoints.md §5).
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
  */
 const leastNaras = 8;
 

@@ -3,7 +3,7 @@ import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
 import { scenario } from "../scenario.ts";
 import type { SimulatedNara } from "../simulated-nara.ts";
 
-/** Badges for the oldest and the youngest of all who are online (docs/protocol/identity.md §4). */
+/** Badges for the oldest and the youngest of all who are online (docs/reference/protocol/identity.md §4). */
 const oldestBadge = "🧓";
 const ageBadges = [oldestBadge, "🐤"];
 /** After this time everything about a nara should be known. */

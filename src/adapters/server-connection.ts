@@ -70,7 +70,7 @@ const maxWaitForWelcomeMs = 10_000;
 
 /**
  * The same plaza, whose subscriptions wait until the relay has answered. Its welcome names the guides, and
- * a nara without guides would believe everybody (docs/decisions/standing.md).
+ * a nara without guides would believe everybody (docs/explanation/standing.md).
  */
 export function subscribingAfterWelcome(
   plaza: Plaza,

@@ -1,4 +1,4 @@
-/** A nara for other programs. It runs in a page, in a worker and in Node (docs/library.md). */
+/** A nara for other programs. It runs in a page, in a worker and in Node (docs/tutorials/library.md). */
 import { createSystemClock } from "../adapters/clock.ts";
 import { chooseCrypto } from "../adapters/crypto/choose-crypto.ts";
 import { createSystemRandom } from "../adapters/random.ts";
@@ -10,7 +10,7 @@ import { mintIdentity } from "../nara/identity/identity.ts";
 import { createNara as createAnyNara, type Nara } from "../nara/nara.ts";
 import type { NaraView, ViewPartName } from "../nara/view/view-parts.ts";
 
-/** For websites that show naras without this library (docs/embedding.md). */
+/** For websites that show naras without this library (docs/how-to/embedding.md). */
 export type { EmbedNews, NaraEmbedElement, NaraEmbedEvents } from "../ui/embed/embed-element.ts";
 
 export interface NaraOptions {

@@ -78,7 +78,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
     !presence.own.booting() &&
     !presence.own.isQuiet() &&
     !presence.hasJustReturned();
-  /** In read-only mode, a nara calls nobody (docs/protocol/presence-and-life.md §3). */
+  /** In read-only mode, a nara calls nobody (docs/reference/protocol/presence-and-life.md §3). */
   const neighboursToCall = {
     neighbours: () => (settings.manners.readOnly ? [] : presence.neighbours()),
     neighbour: (name: string) => presence.neighbour(name),

@@ -121,7 +121,7 @@ export interface PublishLimits {
   /**
    * Copies of messages that all clients together get every 20 ms. The server delivers one in 20 to
    * 30 µs and does nothing else in this time. 1000 naras that are all excited publish 35 messages a
-   * second (docs/scale.md), and this is enough for 50.
+   * second (docs/explanation/scale.md), and this is enough for 50.
    */
   readonly copiesPerRound: number;
   /** Bytes that may wait for one client before its connection is no longer read: 4 full howdys. */
@@ -384,7 +384,7 @@ export const cardLimits = {
   alwaysPerAddress: { perSecond: 1 / 60, burst: 1 },
 };
 
-/** Time for the whole shutdown, residents' chau included (docs/server.md). */
+/** Time for the whole shutdown, residents' chau included (docs/reference/server.md). */
 export const shutdownDeadlineMs = 2_500;
 /**
  * Added to the shutdown time when memories must be written. A slow disk writes 100 MB in that time.

@@ -241,8 +241,8 @@ test("the help text contains options with their default values and their environ
   expect(parseOptions(["--help"], {})).toEqual({ ok: true, value: { type: "help" } });
 });
 
-test("docs/server.md lists exactly the options that exist", () => {
-  const [, options = ""] = readFileSync("docs/server.md", "utf8").split("\n## ");
+test("docs/reference/server.md lists exactly the options that exist", () => {
+  const [, options = ""] = readFileSync("docs/reference/server.md", "utf8").split("\n## ");
   const firstCells = [...options.matchAll(/^\| (`--.*?`) \| /gm)].map(([, cell = ""]) => cell);
   const listed = firstCells.flatMap((cell) => cell.match(/(?<=`--)[a-z-]+/g) ?? []);
   const names = optionRows.map(([name]) => name).filter((name) => name !== "help");

@@ -1,5 +1,5 @@
 /**
- * The list of naras that a relay knows. A nara asks for it through its tunnel (docs/tunnel.md §5).
+ * The list of naras that a relay knows. A nara asks for it through its tunnel (docs/reference/tunnel.md §5).
  * The list proves nothing: each nara in it must still prove its key.
  */
 

@@ -1,5 +1,5 @@
 /**
- * The frames of a tunnel. Each one is sent in one binary WebSocket message (docs/tunnel.md §3):
+ * The frames of a tunnel. Each one is sent in one binary WebSocket message (docs/reference/tunnel.md §3):
  *
  * | byte | frame | stream | payload |
  * |---|---|---|---|

@@ -1,5 +1,5 @@
 /**
- * With this handshake, a nara proves its key to a relay before the first frame (docs/tunnel.md §2).
+ * With this handshake, a nara proves its key to a relay before the first frame (docs/reference/tunnel.md §2).
  * It has three text messages of JSON: challenge, answer, welcome. The answer signs all parts of the
  * challenge, so it is not valid at another relay, in another connection or later.
  */
@@ -14,9 +14,9 @@ const base58Id = /^[1-9A-HJ-NP-Za-km-z]{1,64}$/;
 
 /** The WebSocket subprotocol. */
 export const tunnelProtocol = "nara-tunnel";
-/** The frames of docs/tunnel.md §3. */
+/** The frames of docs/reference/tunnel.md §3. */
 export const tunnelVersion = 1;
-/** The same as for signed requests of the mesh (docs/protocol/mesh-runtime-checkpoints.md §1). */
+/** The same as for signed requests of the mesh (docs/reference/protocol/mesh-runtime-checkpoints.md §1). */
 export const maxClockSkewMs = 30_000;
 /** Longest time between a challenge and its answer. */
 export const handshakeTimeoutMs = 10_000;

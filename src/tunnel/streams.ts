@@ -1,5 +1,5 @@
 /**
- * Carries many HTTP exchanges at the same time through one tunnel (docs/tunnel.md §4). Both ends
+ * Carries many HTTP exchanges at the same time through one tunnel (docs/reference/tunnel.md §4). Both ends
  * use this code, and both can open exchanges. An end never sends more body bytes than the other end
  * has allowed, for each exchange and for the tunnel. So the memory for unread bytes is limited. An
  * end that breaks the rules loses the tunnel, with a reason. When one exchange fails, only that
@@ -37,7 +37,7 @@ export interface StreamLimits {
   readonly delaySmallPiecesAboveBytes: number;
 }
 
-/** Both ends start with the same windows (docs/tunnel.md §4). */
+/** Both ends start with the same windows (docs/reference/tunnel.md §4). */
 export const streamLimits: StreamLimits = {
   streamWindowBytes: 256 * 1024,
   tunnelWindowBytes: 512 * 1024,
@@ -49,7 +49,7 @@ export const streamLimits: StreamLimits = {
   delaySmallPiecesAboveBytes: 16 * 1024,
 };
 
-/** A smaller piece of a body is only sent alone when nothing follows soon (docs/tunnel.md §4). */
+/** A smaller piece of a body is only sent alone when nothing follows soon (docs/reference/tunnel.md §4). */
 const smallPieceBytes = 4 * 1024;
 /** How often small pieces are tried again while the socket is behind. */
 const retrySmallPiecesMs = 20;
@@ -57,7 +57,7 @@ const retrySmallPiecesMs = 20;
 /**
  * All answers share the tunnel's window. If unread bytes fill more than this part of it, readers that
  * have taken nothing for `maxStallMs` lose their answer. Callers give up after 5 s
- * (docs/protocol/mesh-runtime-checkpoints.md §1), so others must get their turn before.
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §1), so others must get their turn before.
  */
 const crowdedPart = 3 / 4;
 const maxStallMs = 3_000;

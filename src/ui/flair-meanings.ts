@@ -1,4 +1,4 @@
-/** Finds the meaning of each emoji in a flair (docs/protocol/identity.md §4; docs/differences.md). */
+/** Finds the meaning of each emoji in a flair (docs/reference/protocol/identity.md §4; docs/reference/differences.md). */
 import { firstMarks } from "./shown-flair.ts";
 import type { commonTexts } from "./texts/en/common.ts";
 import type { flairTexts } from "./texts/en/flair.ts";

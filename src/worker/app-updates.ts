@@ -1,7 +1,7 @@
 /**
  * Installs the service worker, which stores the app, and says when it has stored a newer version.
  * Then it keeps the memories of the nara for a moment, while the nara's worker is replaced
- * (docs/decisions/phone-app.md).
+ * (docs/explanation/phone-app.md).
  */
 
 /** A version of the app that is stored, but not used yet. */

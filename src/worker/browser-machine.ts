@@ -22,7 +22,7 @@ const tickMs = 5000;
 const fullLoadMs = 1000;
 /** If a tick is later than this, the machine was suspended, not busy. */
 const suspendedMs = 5000;
-/** The reference reports the load average of one minute (docs/protocol/identity.md §8). */
+/** The reference reports the load average of one minute (docs/reference/protocol/identity.md §8). */
 const windowMs = 60_000;
 const mib = 1024 * 1024;
 

@@ -8,7 +8,7 @@ import type { Clock } from "../nara/base/ports.ts";
 import type { SyncEvent } from "../nara/events/sync-event.ts";
 import type { Texts } from "../nara/texts/texts.ts";
 
-/** JSON lines, one event each (docs/protocol/ui-and-api.md §c, Backup tool). */
+/** JSON lines, one event each (docs/reference/protocol/ui-and-api.md §c, Backup tool). */
 const fileType = "application/x-ndjson";
 /** Events that are written in one step: a few milliseconds of work. */
 const eventsPerChunk = 500;

@@ -1,4 +1,4 @@
-/** The language of a host and its nara (docs/decisions/texts.md). */
+/** The language of a host and its nara (docs/explanation/texts.md). */
 import { type Language, loadTexts } from "../nara/texts/languages.ts";
 import { type CurrentTexts, english } from "../nara/texts/texts.ts";
 

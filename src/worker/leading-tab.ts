@@ -1,7 +1,7 @@
 /**
  * The worker that all tabs use where there is no SharedWorker. It belongs to the leading tab, which holds a
  * lock. When this tab closes, the next one gets the lock and opens another worker
- * (docs/decisions/hosts.md).
+ * (docs/explanation/hosts.md).
  */
 import type { Cancel } from "../nara/base/ports.ts";
 import type { WorkerPort } from "./host-link.ts";

@@ -1,6 +1,6 @@
 /**
  * Gives the pages copies of the nara's life and memories while there are several pages. If the host ends
- * without notice, the next one gets a copy from a page and continues the nara (docs/decisions/hosts.md).
+ * without notice, the next one gets a copy from a page and continues the nara (docs/explanation/hosts.md).
  */
 import type { Clock } from "../nara/base/ports.ts";
 import type { NaraRunner } from "./nara-runner.ts";

@@ -1,4 +1,4 @@
-/** Hosts the nara (docs/decisions/hosts.md). All kinds of workers run this script, so it is built only once. */
+/** Hosts the nara (docs/explanation/hosts.md). All kinds of workers run this script, so it is built only once. */
 import { createBrowserHost } from "./browser-host.ts";
 import { chooseLocks, createOpenLocks } from "./locks.ts";
 import { acceptOtherTabs, openBroadcastChannel } from "./tab-channels.ts";

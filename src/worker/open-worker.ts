@@ -7,7 +7,7 @@ import type { ToHost, ToLink } from "./protocol.ts";
 import { connectToOtherTab, openBroadcastChannel } from "./tab-channels.ts";
 
 /**
- * Opens the worker that hosts the nara, as the browser allows it (docs/decisions/hosts.md).
+ * Opens the worker that hosts the nara, as the browser allows it (docs/explanation/hosts.md).
  *
  * @param workerName pages with the same name share a worker (worker-names.ts).
  * @param isLastSilent the last worker did not answer. It may belong to a frozen tab.

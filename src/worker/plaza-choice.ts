@@ -32,7 +32,7 @@ export function checkPlazaUrl(typed: string, pageOrigin: string, texts: Texts): 
 export interface NaraAddresses {
   /** "" for the one that a static host names in its `config.json`. */
   readonly plazaUrl: string;
-  /** That of the server that serves the pages (docs/tunnel.md §1). A static host has none. */
+  /** That of the server that serves the pages (docs/reference/tunnel.md §1). A static host has none. */
   readonly relayUrl: string;
 }
 

@@ -13,7 +13,7 @@
  * After the snapshot come `delta`s, at most one per frame, numbered by `seq` without gaps.
  * `epoch` is random for each start of a host. A page that sees a new one says hello again.
  * While there are several pages, each gets a `copy` of the nara every minute, for the next host
- * (docs/decisions/hosts.md).
+ * (docs/explanation/hosts.md).
  * `protocol` is the version of this protocol. Each build has its own, so pages and hosts of different
  * builds never talk to each other: after an update, old pages reload, and an old host ends.
  */

@@ -1,5 +1,5 @@
 /**
- * Switches the web API at the nara's mesh address on and off (docs/server.md, Web API). Its code is
+ * Switches the web API at the nara's mesh address on and off (docs/reference/server.md, Web API). Its code is
  * loaded when it is first switched on, because few people use it.
  */
 

@@ -1,6 +1,6 @@
 /**
  * Stores the whole app and serves it, so that it opens without a connection, and page and worker
- * always have the same version (docs/decisions/phone-app.md).
+ * always have the same version (docs/explanation/phone-app.md).
  */
 import { cleanupOutdatedCaches, type PrecacheEntry, precacheAndRoute } from "workbox-precaching";
 import { viewAt } from "../addresses.ts";

@@ -32,7 +32,7 @@ export const settings = {
       nickname: v.pipe(v.string(), v.transform(cleanNickname)),
     }),
   ),
-  /** Anybody can read what the nara knows, at its mesh address (docs/server.md, Web API). */
+  /** Anybody can read what the nara knows, at its mesh address (docs/reference/server.md, Web API). */
   publicWebApi: setting<boolean>(false, v.boolean()),
 };
 

@@ -1,4 +1,4 @@
-/** Reads `config.json`, which lies beside a page on a static host and names its broker (docs/hosting.md). */
+/** Reads `config.json`, which lies beside a page on a static host and names its broker (docs/how-to/hosting.md). */
 import * as v from "valibot";
 import { errorMessage } from "../nara/base/error-message.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";

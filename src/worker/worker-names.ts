@@ -1,7 +1,7 @@
 /**
  * The name of a worker says whose nara it hosts. The worker's database, locks and channels have the same
  * name. So a guest on another website never meets the nara of this browser, even if both websites belong
- * to the same server (docs/decisions/embedding.md).
+ * to the same server (docs/explanation/embedding.md).
  */
 
 /** The worker of the page, for the nara of this browser. */

@@ -1,5 +1,5 @@
 /**
- * Forged checkpoints, votes and proposals (docs/protocol/mesh-runtime-checkpoints.md §5, Weaknesses
+ * Forged checkpoints, votes and proposals (docs/reference/protocol/mesh-runtime-checkpoints.md §5, Weaknesses
  * 1 to 3).
  */
 import { expect, test } from "vitest";

@@ -1,7 +1,7 @@
 /**
  * The same events, honest and forged, arrive over the plaza, in a zine, in a sync answer, as a
  * direct message and by import. The result must be the same on every path
- * (docs/protocol/events-and-ledger.md §4).
+ * (docs/reference/protocol/events-and-ledger.md §4).
  */
 
 import { expect, test } from "vitest";

@@ -1,5 +1,5 @@
 /**
- * Floods of events, and absurd times and numbers (docs/protocol/events-and-ledger.md §5, §7,
+ * Floods of events, and absurd times and numbers (docs/reference/protocol/events-and-ledger.md §5, §7,
  * Traps).
  */
 import { expect, test } from "vitest";

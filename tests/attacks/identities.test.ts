@@ -1,6 +1,6 @@
 /**
  * Events in the name of other naras, and attempts to take over names, keys and ids
- * (docs/protocol/events-and-ledger.md §3, §4, Traps).
+ * (docs/reference/protocol/events-and-ledger.md §3, §4, Traps).
  */
 import { expect, test } from "vitest";
 import { decodeBase64 } from "../../src/nara/codec/base64.ts";

@@ -1,4 +1,4 @@
-/** Anybody can claim the id of another nara. That nara must still get its note (docs/decisions/stash.md). */
+/** Anybody can claim the id of another nara. That nara must still get its note (docs/explanation/stash.md). */
 import { expect, test } from "vitest";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";

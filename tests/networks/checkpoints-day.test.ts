@@ -1,5 +1,5 @@
 /**
- * When a nara proposes by itself (docs/protocol/mesh-runtime-checkpoints.md §5, Propose, Round 2).
+ * When a nara proposes by itself (docs/reference/protocol/mesh-runtime-checkpoints.md §5, Propose, Round 2).
  */
 import { expect, test } from "vitest";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";

@@ -1,6 +1,6 @@
 /**
  * Eight naras vote about a checkpoint of one of them
- * (docs/protocol/mesh-runtime-checkpoints.md §5, Weaknesses 1 to 3).
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §5, Weaknesses 1 to 3).
  */
 
 import { expect, test } from "vitest";

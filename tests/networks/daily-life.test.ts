@@ -1,4 +1,4 @@
-/** What residents do while visitors are online (docs/decisions/living-scene.md). */
+/** What residents do while visitors are online (docs/explanation/living-scene.md). */
 import { expect, test } from "vitest";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { accept, refuse } from "../../src/nara/base/outcome.ts";

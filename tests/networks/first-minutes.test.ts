@@ -12,7 +12,7 @@ import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, onlineStates, realCrypto, seedOf } from "../support/network.ts";
 
-/** Badges in the flair (docs/protocol/identity.md §4). */
+/** Badges in the flair (docs/reference/protocol/identity.md §4). */
 const oldest = "🧓";
 const youngest = "🐤";
 const names = ["ana", "bob", "cleo", "dan", "eva", "finn", "gil"];

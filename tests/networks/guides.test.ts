@@ -1,4 +1,4 @@
-/** Newcomers learn from their guides whom they can believe (docs/decisions/standing.md). */
+/** Newcomers learn from their guides whom they can believe (docs/explanation/standing.md). */
 
 import { expect, test } from "vitest";
 import { createListeners } from "../../src/nara/base/listeners.ts";

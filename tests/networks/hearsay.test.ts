@@ -1,4 +1,4 @@
-/** Lies that Go naras pass on do not change what a nara has watched (docs/decisions/hearsay.md). */
+/** Lies that Go naras pass on do not change what a nara has watched (docs/explanation/hearsay.md). */
 import { expect, test } from "vitest";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";

@@ -519,7 +519,7 @@ test("hostile messages with valid signatures affect only their author", async ()
 
 const publicKeyField = ({ publicKey }: Attacker): string => `"PublicKey":"${publicKey}"`;
 
-/** A howdy may fill in what a nara does not know about a neighbour (docs/differences.md). */
+/** A howdy may fill in what a nara does not know about a neighbour (docs/reference/differences.md). */
 function fieldsFromHowdy(friend: NeighbourView, now: NeighbourView | undefined) {
   return {
     ...(friend.restarts === 0 ? { restarts: now?.restarts } : {}),

@@ -1,6 +1,6 @@
 /**
  * How naras decide that others are missing, have restarted, or can be forgotten
- * (docs/protocol/presence-and-life.md §5).
+ * (docs/reference/protocol/presence-and-life.md §5).
  */
 import { expect, test } from "vitest";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";

@@ -1,6 +1,6 @@
 /**
  * Read-only naras. Each test has the name of a statement of the protocol and its place. "Ours"
- * marks differences from the reference (docs/differences.md, "read-only").
+ * marks differences from the reference (docs/reference/differences.md, "read-only").
  */
 import { expect, test } from "vitest";
 import { utf8 } from "../../src/nara/codec/utf8.ts";

@@ -1,4 +1,4 @@
-/** What naras report about each other is true (docs/decisions/reports.md). */
+/** What naras report about each other is true (docs/explanation/reports.md). */
 import { expect, test } from "vitest";
 import { nsOfS } from "../../src/nara/base/nanoseconds.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";

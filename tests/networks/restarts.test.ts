@@ -1,4 +1,4 @@
-/** How often naras believe that others have restarted (docs/decisions/reports.md). */
+/** How often naras believe that others have restarted (docs/explanation/reports.md). */
 import { expect, test } from "vitest";
 import { newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";

@@ -1,5 +1,5 @@
 /**
- * What a nara publishes about its machine, and quiet hours (docs/protocol/presence-and-life.md §4).
+ * What a nara publishes about its machine, and quiet hours (docs/reference/protocol/presence-and-life.md §4).
  */
 import { expect, test } from "vitest";
 import { noMesh } from "../../src/adapters/no-mesh.ts";

@@ -1,5 +1,5 @@
 /**
- * Automatic and manual teases, trends and manners (docs/protocol/presence-and-life.md §7).
+ * Automatic and manual teases, trends and manners (docs/reference/protocol/presence-and-life.md §7).
  */
 import { expect, test } from "vitest";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";

@@ -1,4 +1,4 @@
-/** The note survives reloads, and connections that fail unnoticed (docs/decisions/stash.md). */
+/** The note survives reloads, and connections that fail unnoticed (docs/explanation/stash.md). */
 import { expect, test } from "vitest";
 import { aliceIp, noteAtResidents, oldNote } from "../support/note-at-residents.ts";
 

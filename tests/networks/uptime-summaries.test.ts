@@ -1,4 +1,4 @@
-/** Pages lack some reports, and still count the same as their guides (docs/decisions/uptime-summaries.md). */
+/** Pages lack some reports, and still count the same as their guides (docs/explanation/uptime-summaries.md). */
 import { assert, expect, test, vi } from "vitest";
 import { nsOfS, secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import type { Uptimes } from "../../src/nara/projections/uptime.ts";

@@ -1,7 +1,7 @@
 /**
  * Nothing that a nara sends may make Go naras believe that somebody is back who has left. They take
  * the author of each event in a zine as online, unless the zine also contains its chau
- * (docs/protocol/events-and-ledger.md §4, Batch order).
+ * (docs/reference/protocol/events-and-ledger.md §4, Batch order).
  */
 import { expect, test } from "vitest";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";

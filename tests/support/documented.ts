@@ -1,8 +1,8 @@
 /**
  * Verifies plaza messages as the protocol documents it. It uses only JSON.parse and Node's crypto,
  * and none of the project's code, so that it can check that code.
- * (docs/protocol/presence-and-life.md §1; docs/protocol/events-and-ledger.md §2, §3;
- * docs/protocol/mesh-runtime-checkpoints.md §2, §5)
+ * (docs/reference/protocol/presence-and-life.md §1; docs/reference/protocol/events-and-ledger.md §2, §3;
+ * docs/reference/protocol/mesh-runtime-checkpoints.md §2, §5)
  */
 import { createHash, createPublicKey, verify } from "node:crypto";
 

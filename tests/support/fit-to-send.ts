@@ -1,5 +1,5 @@
 /* * Checks that the reference accepts a message, with JSON.parse and none of the project's code
- * (docs/protocol/presence-and-life.md §1, Traps; docs/protocol/identity.md, Traps).
+ * (docs/reference/protocol/presence-and-life.md §1, Traps; docs/reference/protocol/identity.md, Traps).
  */
 import { maxFrameBytes } from "../../src/nara/base/limits.ts";
 
@@ -128,7 +128,7 @@ function statusFaults(status: unknown): string[] {
   return faults;
 }
 
-/** docs/protocol/events-and-ledger.md §6, Legacy MQTT. */
+/** docs/reference/protocol/events-and-ledger.md §6, Legacy MQTT. */
 const isLegacyEvent = (event: unknown): boolean =>
   isObject(event) &&
   /^[0-9a-f]{32}$/.test(String(event.ID)) &&

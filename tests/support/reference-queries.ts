@@ -1,6 +1,6 @@
 /**
  * Facts that the reference computes from its events and this project does not need
- * (docs/protocol/events-and-ledger.md §5, Queries). Vectors compare our ledger with the reference by them.
+ * (docs/reference/protocol/events-and-ledger.md §5, Queries). Vectors compare our ledger with the reference by them.
  */
 import type { PingPayload } from "../../src/nara/events/ping.ts";
 import type { SyncEvent, SyncEventOf } from "../../src/nara/events/sync-event.ts";

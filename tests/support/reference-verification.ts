@@ -1,7 +1,7 @@
 /**
  * Which signatures prove an event to the reference: for hey_there and chau that of the key in the payload, for
  * checkpoints those of two voters, and for all others that of the emitter
- * (docs/protocol/events-and-ledger.md §3).
+ * (docs/reference/protocol/events-and-ledger.md §3).
  */
 
 import type { SignatureClaim } from "../../src/nara/base/ports.ts";

@@ -1,6 +1,6 @@
 /**
  * A small stash service with the messages of the reference's sample service, to test the runtime
- * (docs/protocol/mesh-runtime-checkpoints.md §4).
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §4).
  */
 
 import { accept } from "../../src/nara/base/outcome.ts";

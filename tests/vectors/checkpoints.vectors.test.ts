@@ -1,6 +1,6 @@
 /**
- * Compares checkpoints with the reference (docs/protocol/mesh-runtime-checkpoints.md §5). Where our
- * rules are stricter (docs/differences.md, Checkpoints), the expected result is computed from the
+ * Compares checkpoints with the reference (docs/reference/protocol/mesh-runtime-checkpoints.md §5). Where our
+ * rules are stricter (docs/reference/differences.md, Checkpoints), the expected result is computed from the
  * messages.
  */
 import { expect } from "vitest";

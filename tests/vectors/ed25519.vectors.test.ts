@@ -1,6 +1,6 @@
 /**
  * All implementations of the Crypto port must accept the same signatures as Go, even on an engine
- * that refuses points of small order (docs/decisions/ed25519.md).
+ * that refuses points of small order (docs/explanation/ed25519.md).
  */
 import { Point } from "@noble/ed25519";
 import { hexToBytes } from "@noble/hashes/utils.js";

@@ -1,4 +1,4 @@
-/** Compares identities, looks and encodings with the reference (docs/protocol/identity.md). */
+/** Compares identities, looks and encodings with the reference (docs/reference/protocol/identity.md). */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, hexToBytes } from "@noble/hashes/utils.js";
 import { expect } from "vitest";

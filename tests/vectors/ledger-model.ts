@@ -1,6 +1,6 @@
 /**
  * A simple model of the ledger, which can be compared line by line with
- * docs/protocol/events-and-ledger.md §5. Without deviations it works like the reference. With our
+ * docs/reference/protocol/events-and-ledger.md §5. Without deviations it works like the reference. With our
  * deviations it gives the expected result of our ledger.
  */
 import {
@@ -13,7 +13,7 @@ import {
   whyInvalid,
 } from "../../src/nara/events/sync-event.ts";
 
-/** Each deviation is a row of docs/differences.md, Ledger, in the same order. */
+/** Each deviation is a row of docs/reference/differences.md, Ledger, in the same order. */
 export interface Deviations {
   readonly recomputesIds: boolean;
   readonly signedReplacesUnsigned: boolean;

@@ -1,6 +1,6 @@
 /**
  * Compares the ledger with the reference. A model of the reference's rules must give the recorded
- * results exactly. The same model with our deviations (docs/differences.md, Ledger) gives the
+ * results exactly. The same model with our deviations (docs/reference/differences.md, Ledger) gives the
  * expected results of our ledger.
  */
 import { expect } from "vitest";

@@ -1,6 +1,6 @@
 /**
- * Compares looks, barrios, memory modes and buzz with the reference (docs/protocol/identity.md
- * §4–§7, docs/protocol/presence-and-life.md §4).
+ * Compares looks, barrios, memory modes and buzz with the reference (docs/reference/protocol/identity.md
+ * §4–§7, docs/reference/protocol/presence-and-life.md §4).
  */
 import { expect } from "vitest";
 import { auraOf } from "../../src/nara/identity/aura.ts";

@@ -219,7 +219,7 @@ interface Stricter {
 }
 
 /**
- * Requests that we refuse and the reference accepts (docs/differences.md, "HTTP between naras").
+ * Requests that we refuse and the reference accepts (docs/reference/differences.md, "HTTP between naras").
  */
 function stricter(row: HandlerCase): Stricter | undefined {
   if (row.status !== 200 || row.method !== "POST") return undefined;

@@ -171,7 +171,7 @@ function exchangesDuring(recording: readonly RecordedMessage[]): readonly HttpEx
   );
 }
 
-/** Endpoints that require a signed request (docs/protocol/mesh-runtime-checkpoints.md §1). */
+/** Endpoints that require a signed request (docs/reference/protocol/mesh-runtime-checkpoints.md §1). */
 const forFriends = ["/events/sync", "/gossip/zine", "/dm", "/world/relay", "/mesh/message"];
 
 /**

@@ -1,6 +1,6 @@
 /**
  * Replays recorded messages of the reference to our nara, under virtual time. The expected result
- * of each message is computed here from the protocol and docs/differences.md, without the code of
+ * of each message is computed here from the protocol and docs/reference/differences.md, without the code of
  * the nara.
  */
 
@@ -55,7 +55,7 @@ export const isSignOfLife = (topic: string): boolean =>
 const isHeard = (topic: string): boolean =>
   isSignOfLife(topic) || topic === journeyTopic || Object.values(checkpointTopics).includes(topic);
 
-/** After this time a nara may report others (docs/protocol/presence-and-life.md §3). */
+/** After this time a nara may report others (docs/reference/protocol/presence-and-life.md §3). */
 const upBeforeMs = 600_000;
 
 export async function replay(recording: readonly RecordedMessage[]) {
@@ -129,7 +129,7 @@ function without(reasons: readonly DropReason[], excused: readonly string[]): re
   });
 }
 
-/** Minimum time between two checkpoints about the same nara (docs/differences.md). */
+/** Minimum time between two checkpoints about the same nara (docs/reference/differences.md). */
 const restS = 600;
 /**
  * Naras vote only on newer proposals, with 3 s less for the jitter (§5), and drop those that are
@@ -138,7 +138,7 @@ const restS = 600;
 const votableS = 57;
 const audibleS = 120;
 
-/** Computes the expected results (docs/protocol/presence-and-life.md §2, docs/differences.md). */
+/** Computes the expected results (docs/reference/protocol/presence-and-life.md §2, docs/reference/differences.md). */
 function createRules() {
   const greetings = new Map<string, { atMs: number; answeredBy: Set<string> }>();
   const texts = new Set<string>();

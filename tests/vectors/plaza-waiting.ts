@@ -1,6 +1,6 @@
 /**
  * Checkpoint messages that wait for ids. A nara learns an id from a newspaper, and checks a message
- * when it knows all ids in it (docs/differences.md, Checkpoints).
+ * when it knows all ids in it (docs/reference/differences.md, Checkpoints).
  */
 
 interface WaitingMessages<Message> {
@@ -8,7 +8,7 @@ interface WaitingMessages<Message> {
   readonly ids: readonly string[];
 }
 
-/** By then every nara has published a newspaper (docs/protocol/presence-and-life.md §2). */
+/** By then every nara has published a newspaper (docs/reference/protocol/presence-and-life.md §2). */
 const longestWaitMs = 310_000;
 
 export function createWaitingMessages<Message extends { readonly ms: number }>() {

@@ -1,6 +1,6 @@
 /**
  * Compares howdys and newspapers with the reference. Where our rules are stricter
- * (docs/differences.md), the expected result is computed from the message.
+ * (docs/reference/differences.md), the expected result is computed from the message.
  */
 
 import { describe, expect } from "vitest";

@@ -1,5 +1,5 @@
 /**
- * Compares presence with the reference. Where our rules are stricter (docs/differences.md), the
+ * Compares presence with the reference. Where our rules are stricter (docs/reference/differences.md), the
  * expected result is computed from the message, and never depends on the name of the case.
  */
 
@@ -288,7 +288,7 @@ async function checkKeyChange(
   expect(await listening.hearEvent(kind, vector.wire)).toBeUndefined();
 }
 
-/** The result of our stricter rules for a message (docs/differences.md). */
+/** The result of our stricter rules for a message (docs/reference/differences.md). */
 function isDroppedByUs(wire: string, pinnedKey?: string): boolean {
   const event = eventIn(wire);
   const { From: from, PublicKey: publicKey } = event.payload;

@@ -1,6 +1,6 @@
 /**
- * Compares projections with the reference (docs/protocol/events-and-ledger.md §8). Where our rules
- * differ (docs/differences.md, Projections), the expected result is computed here from the vector.
+ * Compares projections with the reference (docs/reference/protocol/events-and-ledger.md §8). Where our rules
+ * differ (docs/reference/differences.md, Projections), the expected result is computed here from the vector.
  */
 import { expect } from "vitest";
 import type { SyncEvent } from "../../src/nara/events/sync-event.ts";

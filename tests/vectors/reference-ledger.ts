@@ -1,6 +1,6 @@
 /**
  * The events in the reference's ledger after each operation of a vector
- * (docs/protocol/events-and-ledger.md §5), for the tests of projections. The results of additions
+ * (docs/reference/protocol/events-and-ledger.md §5), for the tests of projections. The results of additions
  * are taken from the vector. The number of events is compared with it.
  */
 import { expect } from "vitest";

@@ -1,6 +1,6 @@
 /**
  * Compares runtime messages and the receive pipeline with the reference
- * (docs/protocol/mesh-runtime-checkpoints.md §3).
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §3).
  */
 import { hexToBytes } from "@noble/hashes/utils.js";
 import { expect } from "vitest";
@@ -108,7 +108,7 @@ interface ReceiveCase {
 
 /**
  * The result of the reference, except for our stricter rules: we compute every id again, and we
- * drop repeated messages (docs/differences.md).
+ * drop repeated messages (docs/reference/differences.md).
  */
 async function checkReceive(vector: ReceiveCase): Promise<void> {
   const handled: string[] = [];

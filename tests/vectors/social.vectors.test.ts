@@ -1,5 +1,5 @@
 /**
- * Compares social rules with the reference (docs/protocol/presence-and-life.md §5, §7;
+ * Compares social rules with the reference (docs/reference/protocol/presence-and-life.md §5, §7;
  * events-and-ledger.md §5).
  */
 

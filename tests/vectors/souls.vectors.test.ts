@@ -1,6 +1,6 @@
 /**
  * Compares the identities that follow from names, hosts, fingerprints and souls with the reference
- * (docs/protocol/identity.md §1–§5).
+ * (docs/reference/protocol/identity.md §1–§5).
  */
 import { bytesToHex, hexToBytes } from "@noble/hashes/utils.js";
 import { expect } from "vitest";

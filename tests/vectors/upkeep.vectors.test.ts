@@ -1,6 +1,6 @@
 /**
  * Compares forgotten naras and followed trends with the reference
- * (docs/protocol/presence-and-life.md §5, §7).
+ * (docs/reference/protocol/presence-and-life.md §5, §7).
  */
 import { expect } from "vitest";
 import {

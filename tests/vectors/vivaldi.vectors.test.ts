@@ -1,5 +1,5 @@
 /**
- * Compares the computation of coordinates with the reference (docs/protocol/presence-and-life.md
+ * Compares the computation of coordinates with the reference (docs/reference/protocol/presence-and-life.md
  * §6).
  */
 import { expect } from "vitest";

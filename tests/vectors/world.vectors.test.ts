@@ -1,4 +1,4 @@
-/** Compares postcards with the reference (docs/protocol/mesh-runtime-checkpoints.md §2). */
+/** Compares postcards with the reference (docs/reference/protocol/mesh-runtime-checkpoints.md §2). */
 
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
@@ -140,7 +140,7 @@ async function checkChain(vector: ChainVector): Promise<void> {
   }
 }
 
-/** The refusal by our stricter rules (docs/differences.md). Undefined if we accept the postcard. */
+/** The refusal by our stricter rules (docs/reference/differences.md). Undefined if we accept the postcard. */
 function strictness(vector: HandleVector): string | undefined {
   const card = read(vector.arrived);
   if (utf8(card.id).length < 8) return "the postcard id has an invalid length";

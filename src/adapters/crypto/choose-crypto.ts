@@ -33,7 +33,7 @@ interface Probe {
 
 /**
  * Signatures with Go's verdicts, to test an engine: speccheck cases 3 and 4. An engine that multiplies
- * by the cofactor accepts both (docs/decisions/ed25519.md).
+ * by the cofactor accepts both (docs/explanation/ed25519.md).
  */
 const probes: readonly Probe[] = [
   {

@@ -1,6 +1,6 @@
 /**
  * Checks the bytes of an Ed25519 signature before any arithmetic: the rules of RFC 8032 §5.1, and
- * the corner cases in which engines differ (docs/decisions/ed25519.md).
+ * the corner cases in which engines differ (docs/explanation/ed25519.md).
  */
 import { Point } from "@noble/ed25519";
 import type { SignatureClaim } from "../../nara/base/ports.ts";

@@ -3,7 +3,7 @@
  *
  * Engines differ from Go, and from their own earlier versions, for points of small order and
  * unreduced encodings. Signatures with them are not given to the engine. The slower implementation
- * verifies them (docs/decisions/ed25519.md).
+ * verifies them (docs/explanation/ed25519.md).
  */
 import { equalBytes } from "@noble/ciphers/utils.js";
 import { setNewest } from "../../nara/base/bounded-map.ts";
@@ -20,7 +20,7 @@ const maxKeptKeys = 1024;
 /**
  * How many signatures are given to the engine before other work may run. In Chromium's workers,
  * each is verified synchronously in about 50 µs, and waiting for its promise does not let other
- * work run (docs/decisions/ed25519.md).
+ * work run (docs/explanation/ed25519.md).
  */
 export const claimsAtOnce = 64;
 

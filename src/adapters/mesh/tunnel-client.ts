@@ -1,5 +1,5 @@
 /**
- * The nara's end of a tunnel (docs/tunnel.md). It connects naras that others cannot call to the
+ * The nara's end of a tunnel (docs/reference/tunnel.md). It connects naras that others cannot call to the
  * mesh. When the tunnel is lost, it reconnects, and the relay keeps the address for a while.
  */
 

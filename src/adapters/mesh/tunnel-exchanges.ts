@@ -40,7 +40,7 @@ import {
 const maxRequestBytes = 4 * 1024 * 1024;
 /** Enough for 1024 short requests, or 15 of the largest. */
 const maxRunningBytes = 16 * maxRequestBytes;
-/** The same as for every request over the mesh (docs/protocol/mesh-runtime-checkpoints.md §1). */
+/** The same as for every request over the mesh (docs/reference/protocol/mesh-runtime-checkpoints.md §1). */
 const relayTimeoutMs = 5000;
 
 /** @param streams returns undefined while there is no tunnel. */

@@ -1,7 +1,7 @@
 /**
  * Connects to a plaza with mqtt.js (MQTT 3.1.1), over any stream. Each `connect` is one attempt with a
  * clean session. It has no will, queues and retains nothing, and does not reconnect
- * (docs/protocol/presence-and-life.md §1).
+ * (docs/reference/protocol/presence-and-life.md §1).
  */
 import type { Duplex } from "node:stream";
 import type { IClientOptions, MqttClient } from "mqtt";
@@ -9,7 +9,7 @@ import type { Plaza, PlazaAttempt, PlazaLink } from "../../nara/base/ports.ts";
 import { type CurrentTexts, english } from "../../nara/texts/texts.ts";
 import { leftReason, reasonOf } from "./reasons.ts";
 
-/** docs/protocol/presence-and-life.md §1: the reference's library defaults. */
+/** docs/reference/protocol/presence-and-life.md §1: the reference's library defaults. */
 const keepAliveS = 30;
 const connectTimeoutMs = 10_000;
 /**

@@ -1,6 +1,6 @@
 /**
  * Writes events as text with one event per line, like the reference's backup tool
- * (docs/protocol/ui-and-api.md §c, Backup tool).
+ * (docs/reference/protocol/ui-and-api.md §c, Backup tool).
  */
 import { encodeSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 

@@ -7,7 +7,7 @@
 /**
  * Length of the slice. The page must never wait for more than 50 ms. A message that arrives during
  * a slice may also have to wait for the next slice, and a part that has begun cannot be interrupted
- * (docs/decisions/ed25519.md).
+ * (docs/explanation/ed25519.md).
  */
 const sliceMs = 8;
 

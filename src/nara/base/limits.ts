@@ -1,13 +1,13 @@
 /**
  * Limits on everything that comes from outside. Each comment gives the reason. The messages of the
- * reference stay far below all of them (docs/protocol/*).
+ * reference stay far below all of them (docs/reference/protocol/*).
  */
 
 /** Bytes of one plaza message. A full howdy of the reference with 10 neighbours and 500 observations is ~120 KB. */
 export const maxFrameBytes = 256 * 1024;
 /** Nesting of arrays and objects; the deepest reference message (howdy neighbour observation) has 5. */
 export const maxDepth = 16;
-/** Code points of a name (docs/differences.md, Presence, names). */
+/** Code points of a name (docs/reference/differences.md, Presence, names). */
 export const maxNameCodePoints = 63;
 /** UTF-8 bytes of any other string in a message. */
 export const maxStringBytes = 4096;
@@ -23,16 +23,16 @@ export const maxRestarts = 1_000_000;
 /** Longest accepted round trip in ms. The reference gives up after 5 s (presence-and-life §6). */
 export const maxRttMs = 60_000;
 /**
- * Voters of one checkpoint. The reference stores 10 (docs/protocol/mesh-runtime-checkpoints.md §5).
+ * Voters of one checkpoint. The reference stores 10 (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
  */
 export const maxVoters = 20;
 /**
- * Events that are dated further in the future than this are dropped (docs/differences.md,
+ * Events that are dated further in the future than this are dropped (docs/reference/differences.md,
  * Presence).
  */
 export const maxFutureNs = 60_000_000_000n;
 /**
- * Events that a nara sends in one sync answer (docs/protocol/events-and-ledger.md §6) or in one
+ * Events that a nara sends in one sync answer (docs/reference/protocol/events-and-ledger.md §6) or in one
  * zine.
  */
 export const maxSyncEvents = 5000;
@@ -54,7 +54,7 @@ export const maxDumpBytes = 512 * 1024 * 1024;
 export const maxPostcardHops = 250;
 /**
  * Longest accepted coordinate in ms. It is longer than any measured round trip
- * (docs/protocol/presence-and-life.md §6).
+ * (docs/reference/protocol/presence-and-life.md §6).
  */
 export const maxCoordinateMs = 100_000;
 /**
@@ -92,7 +92,7 @@ export const maxPostponed = 64;
 export const maxPostponedUnits = 4096;
 /**
  * How long to wait until every nara on the plaza has published a newspaper, which contains its id.
- * Naras publish one at least every 300 s (docs/protocol/presence-and-life.md §2).
+ * Naras publish one at least every 300 s (docs/reference/protocol/presence-and-life.md §2).
  */
 export const newspaperWaitMs = 310_000;
 /**
@@ -107,5 +107,5 @@ export const maxParcelBytes = 1024 * 1024;
  */
 export const minAbsenceMs = 300_000;
 
-/** A nara teases the same neighbour at most once in this time (docs/protocol/tables/tease-reasons.json). */
+/** A nara teases the same neighbour at most once in this time (docs/reference/protocol/tables/tease-reasons.json). */
 export const teaseCooldownS = 300;

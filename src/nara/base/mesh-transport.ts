@@ -1,6 +1,6 @@
 /**
  * HTTP requests and responses between naras, independent of how they are transported
- * (docs/protocol/mesh-runtime-checkpoints.md §1).
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
  */
 import type { Outcome } from "./outcome.ts";
 
@@ -101,7 +101,7 @@ export type MeshHints = (name?: string) => Promise<readonly MeshHint[]>;
 
 /**
  * A nara that tells newcomers whom they can believe, because the same operator runs it and serves
- * the page (docs/decisions/standing.md).
+ * the page (docs/explanation/standing.md).
  */
 export interface Guide {
   readonly name: string;

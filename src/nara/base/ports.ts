@@ -50,7 +50,7 @@ export interface SignatureClaim {
 
 /**
  * Ed25519. Every implementation accepts exactly the signatures that Go accepts: cofactorless
- * equation, S < L, R compared as bytes (docs/protocol/identity.md §1, docs/decisions/ed25519.md).
+ * equation, S < L, R compared as bytes (docs/reference/protocol/identity.md §1, docs/explanation/ed25519.md).
  */
 export interface Crypto {
   /** @param seed 32 bytes, the first part of a soul. */
@@ -67,7 +67,7 @@ export interface PlazaFrame {
   readonly retained: boolean;
 }
 
-/** Quality of service: 0 for everything but checkpoints (docs/protocol/presence-and-life.md §1). */
+/** Quality of service: 0 for everything but checkpoints (docs/reference/protocol/presence-and-life.md §1). */
 export type PlazaQos = 0 | 1;
 
 /** Why a connection ended or failed, as a short sentence for people. */
@@ -100,7 +100,7 @@ export interface PlazaLink {
   close(): Promise<void>;
 }
 
-/** A plaza: any MQTT 3.1.1 broker (docs/protocol/presence-and-life.md §1). */
+/** A plaza: any MQTT 3.1.1 broker (docs/reference/protocol/presence-and-life.md §1). */
 export interface Plaza {
   /** The address, for people. */
   readonly address: string;

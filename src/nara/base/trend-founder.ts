@@ -1,4 +1,4 @@
-/** A trend is named after the nara that started it (docs/protocol/tables/trends.json). */
+/** A trend is named after the nara that started it (docs/reference/protocol/tables/trends.json). */
 
 export const trendNameOf = (founder: string): string => `${founder}-style`;
 

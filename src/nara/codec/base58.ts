@@ -1,4 +1,4 @@
-/** Base58 with the Bitcoin alphabet, for souls and ids (docs/protocol/identity.md §1). */
+/** Base58 with the Bitcoin alphabet, for souls and ids (docs/reference/protocol/identity.md §1). */
 
 const alphabet = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz";
 

@@ -1,4 +1,4 @@
-/** Standard base64. It accepts the same texts as Go (docs/protocol/identity.md, Traps). */
+/** Standard base64. It accepts the same texts as Go (docs/reference/protocol/identity.md, Traps). */
 
 const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 const invalid = 255;

@@ -1,5 +1,5 @@
 /**
- * Go's []byte in JSON: base64 text, or null for none (docs/protocol/identity.md §11). It also reads
+ * Go's []byte in JSON: base64 text, or null for none (docs/reference/protocol/identity.md §11). It also reads
  * a list of numbers up to 255, but never prints one.
  */
 import { decodeBase64, encodeBase64 } from "./base64.ts";

@@ -1,6 +1,6 @@
 /**
  * Prints numbers like Go's `%.Nf`: from the exact decimal value, with ties rounded to even
- * (docs/protocol/identity.md §11).
+ * (docs/reference/protocol/identity.md §11).
  */
 
 /** `toFixed` prints larger numbers with an exponent. */

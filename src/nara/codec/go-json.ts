@@ -1,4 +1,4 @@
-/** Prints JSON exactly as Go's encoding/json does (docs/protocol/identity.md §11). */
+/** Prints JSON exactly as Go's encoding/json does (docs/reference/protocol/identity.md §11). */
 import { compareUtf8 } from "./utf8.ts";
 
 /** Prints a string with Go's HTML-safe escapes. A lone surrogate is printed as `\ufffd`. */

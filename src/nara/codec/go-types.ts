@@ -4,8 +4,8 @@
  * Reading follows Go's JSON package: the case of keys does not matter, unknown keys are skipped,
  * `null` leaves the previous value, and a missing field has its zero value. If a key is repeated,
  * the second value is read into the first one, so structs and list elements are merged. Limits are
- * added by json-reader.ts. Sources: docs/protocol/identity.md §11,
- * docs/protocol/events-and-ledger.md, Traps.
+ * added by json-reader.ts. Sources: docs/reference/protocol/identity.md §11,
+ * docs/reference/protocol/events-and-ledger.md, Traps.
  */
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import { foldKey } from "./fold-key.ts";

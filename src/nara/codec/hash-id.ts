@@ -1,6 +1,6 @@
 /**
  * Ids that are computed from a text: those of events, and of messages without an id of their own
- * (docs/protocol/events-and-ledger.md §3).
+ * (docs/reference/protocol/events-and-ledger.md §3).
  */
 import { sha256Hex } from "#sha256";
 

@@ -1,6 +1,6 @@
 /**
  * Reads and prints times as Go's JSON package does: RFC 3339 with nanoseconds
- * (docs/protocol/identity.md §11).
+ * (docs/reference/protocol/identity.md §11).
  */
 import { nsPerS } from "../base/nanoseconds.ts";
 

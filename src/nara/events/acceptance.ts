@@ -1,7 +1,7 @@
 /**
  * Additional rules for events of other naras. The reference does not check them. Here are all that
- * need neither keys nor the ledger (docs/differences.md, Presence and Trust;
- * docs/protocol/events-and-ledger.md, Traps).
+ * need neither keys nor the ledger (docs/reference/differences.md, Presence and Trust;
+ * docs/reference/protocol/events-and-ledger.md, Traps).
  */
 
 import type { DropReason } from "../base/drops.ts";

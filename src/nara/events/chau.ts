@@ -1,4 +1,4 @@
-/** The event with which a nara leaves. (docs/protocol/events-and-ledger.md §1, §2) */
+/** The event with which a nara leaves. (docs/reference/protocol/events-and-ledger.md §1, §2) */
 import { struct, text } from "../codec/go-types.ts";
 import { storedEvent } from "./event-kind.ts";
 

@@ -1,6 +1,6 @@
 /**
  * Restarts, uptime and start time of a nara, signed by several others.
- * (docs/protocol/events-and-ledger.md §1–§3)
+ * (docs/reference/protocol/events-and-ledger.md §1–§3)
  */
 
 import { maxFutureNs, maxRestarts, maxVoters } from "../base/limits.ts";
@@ -10,7 +10,7 @@ import { attestationText as formatAttestation } from "../identity/attestation.ts
 import { storedEvent } from "./event-kind.ts";
 
 /**
- * What is known about a nara. All fields are optional (docs/protocol/identity.md §8). Times are
+ * What is known about a nara. All fields are optional (docs/reference/protocol/identity.md §8). Times are
  * Unix seconds.
  */
 export const naraObservation = struct({
@@ -54,7 +54,7 @@ export type SignedFigures = Pick<
 
 /**
  * How much a proposal may differ from a voter's figures, inclusive
- * (docs/protocol/mesh-runtime-checkpoints.md §5).
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
  */
 export const voterTolerance = { restarts: 5n, totalUptimeS: 60n, startTimeS: 60n };
 
@@ -62,12 +62,12 @@ export const voterTolerance = { restarts: 5n, totalUptimeS: 60n, startTimeS: 60n
 const toleranceS = maxFutureNs / nsPerS;
 /**
  * Longest accepted time between `as_of_time` and the event, seconds. A vote takes 60 s at most
- * (docs/protocol/mesh-runtime-checkpoints.md §5). No voter signs the time of the event.
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §5). No voter signs the time of the event.
  */
 const maxDelayS = 600n;
 
 /**
- * Checkpoints of r2d2 until this time are wrong (docs/protocol/events-and-ledger.md §5, Add). Unix
+ * Checkpoints of r2d2 until this time are wrong (docs/reference/protocol/events-and-ledger.md §5, Add). Unix
  * seconds.
  */
 const wrongUntilS = 1_768_774_453n;
@@ -75,7 +75,7 @@ const wrongSubject = "r2d2";
 
 /**
  * Smallest number of signatures with which a checkpoint is accepted from the plaza
- * (docs/protocol/mesh-runtime-checkpoints.md §5, Accept final).
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §5, Accept final).
  */
 const minSignatures = 5;
 
@@ -159,7 +159,7 @@ export const checkpoint = storedEvent("checkpoint", {
 });
 
 /**
- * The text that a voter signed, before hashing (docs/protocol/events-and-ledger.md §3, identity.md
+ * The text that a voter signed, before hashing (docs/reference/protocol/events-and-ledger.md §3, identity.md
  * §9).
  */
 export function attestationText(p: CheckpointPayload, voterId: string): string {

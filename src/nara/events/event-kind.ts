@@ -5,7 +5,7 @@ import type { GoType } from "../codec/go-types.ts";
 import type { Texts, Words } from "../texts/texts.ts";
 
 /**
- * An event in words, for one line of the timeline (docs/protocol/ui-and-api.md §b, event table).
+ * An event in words, for one line of the timeline (docs/reference/protocol/ui-and-api.md §b, event table).
  */
 export interface EventDescription extends Words {
   readonly icon: string;
@@ -13,7 +13,7 @@ export interface EventDescription extends Words {
 
 /**
  * How important an event is: the ledger forgets events of priority 4 first, and those of priority 0
- * last (docs/protocol/events-and-ledger.md §5, Prune).
+ * last (docs/reference/protocol/events-and-ledger.md §5, Prune).
  */
 export type Priority = 0 | 1 | 2 | 3 | 4;
 
@@ -25,7 +25,7 @@ export interface EventTopic<Payload> {
   /**
    * Largest number of events accepted from one author in a minute. The limit is high, because
    * refused events are lost. The reference sends a hey_there at most every 5 s.
-   * (docs/protocol/presence-and-life.md §1, §2)
+   * (docs/reference/protocol/presence-and-life.md §1, §2)
    */
   readonly perMinute: number;
   /** Whether `emit` publishes an event. By default, it publishes all of them. */
@@ -49,9 +49,9 @@ export interface EventKind<
   /** The key of the payload in an event on the wire. */
   readonly payloadKey: PayloadKey;
   readonly payload: GoType<Payload>;
-  /** The text from which id and signature are computed (docs/protocol/events-and-ledger.md §2). */
+  /** The text from which id and signature are computed (docs/reference/protocol/events-and-ledger.md §2). */
   content(payload: Payload): string;
-  /** Which rule of docs/protocol/events-and-ledger.md §2 the payload breaks; undefined if none. */
+  /** Which rule of docs/reference/protocol/events-and-ledger.md §2 the payload breaks; undefined if none. */
   whyInvalid(payload: Payload): string | undefined;
   /** Name of the nara that did it; "" for checkpoints, which several naras sign. */
   actor(payload: Payload): string;
@@ -76,7 +76,7 @@ export interface EventKind<
   isPossible?(payload: Payload, eventNs: bigint): boolean;
   /**
    * The payload as its author would have written it, without values that no signature covers
-   * (docs/protocol/events-and-ledger.md §3, "Covered by neither"). Returns the same object if
+   * (docs/reference/protocol/events-and-ledger.md §3, "Covered by neither"). Returns the same object if
    * nothing changes.
    *
    * @param eventNs time of the event, Unix nanoseconds
@@ -85,7 +85,7 @@ export interface EventKind<
   /** Whether the event is well formed but known to be wrong. It is never remembered. */
   isKnownWrong?(payload: Payload): boolean;
   priority(payload: Payload): Priority;
-  /** Whether every sample contains the event (docs/protocol/events-and-ledger.md §6). */
+  /** Whether every sample contains the event (docs/reference/protocol/events-and-ledger.md §6). */
   alwaysSampled(payload: Payload): boolean;
   /**
    * Whether a nara asks for the events of this kind that it missed while its machine slept. It asks

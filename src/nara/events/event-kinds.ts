@@ -1,5 +1,5 @@
 /**
- * All kinds of events, by their names (docs/protocol/events-and-ledger.md §1). On the wire, the name is
+ * All kinds of events, by their names (docs/reference/protocol/events-and-ledger.md §1). On the wire, the name is
  * in the field `svc`.
  */
 import type { ValueOf } from "../codec/go-types.ts";

@@ -1,6 +1,6 @@
 /**
  * Types of the messages that contain lists of events, as Go reads and prints them
- * (docs/protocol/events-and-ledger.md §6, §7).
+ * (docs/reference/protocol/events-and-ledger.md §6, §7).
  */
 import { int64, list, omitEmpty, raw, struct, text } from "../codec/go-types.ts";
 

@@ -1,6 +1,6 @@
 /**
  * The event with which a nara arrives. It contains the nara's key.
- * (docs/protocol/events-and-ledger.md §1, §2)
+ * (docs/reference/protocol/events-and-ledger.md §1, §2)
  */
 import { struct, text } from "../codec/go-types.ts";
 import { storedEvent } from "./event-kind.ts";

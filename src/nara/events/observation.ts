@@ -1,6 +1,6 @@
 /**
  * What one nara observed about another one: a restart, a first sighting or a change of its online
- * state. (docs/protocol/events-and-ledger.md §1, §2)
+ * state. (docs/reference/protocol/events-and-ledger.md §1, §2)
  */
 
 import { maxFutureNs, maxRestarts } from "../base/limits.ts";
@@ -38,7 +38,7 @@ export type ObservationPayload = ValueOf<typeof payload>;
  */
 const toleranceS = maxFutureNs / nsPerS;
 
-/** Importance of events that every nara should know (docs/protocol/events-and-ledger.md §2). */
+/** Importance of events that every nara should know (docs/reference/protocol/events-and-ledger.md §2). */
 export const criticalImportance = 3n;
 
 export const observation = storedEvent("observation", {
@@ -90,7 +90,7 @@ function whyInvalid(p: ObservationPayload): string | undefined {
 
 /**
  * Resets the fields that are not signed to what naras write there: the importance of the type, no
- * backfill, and for a restart the time of the event (docs/protocol/events-and-ledger.md §2,
+ * backfill, and for a restart the time of the event (docs/reference/protocol/events-and-ledger.md §2,
  * "Actually emitted").
  */
 function withoutUnsignedFields(p: ObservationPayload, eventNs: bigint): ObservationPayload {

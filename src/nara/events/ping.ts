@@ -1,6 +1,6 @@
 /**
  * One nara measured the round trip to another one over the mesh.
- * (docs/protocol/events-and-ledger.md §1, §2)
+ * (docs/reference/protocol/events-and-ledger.md §1, §2)
  */
 
 import { maxRttMs } from "../base/limits.ts";
@@ -41,7 +41,7 @@ export const ping = storedEvent("ping", {
 });
 
 /**
- * The limits of 10, 50, 150 and 300 ms are those of docs/protocol/ui-and-api.md §b, event table.
+ * The limits of 10, 50, 150 and 300 ms are those of docs/reference/protocol/ui-and-api.md §b, event table.
  */
 const distanceOf = (rttMs: number): number =>
   [10, 50, 150, 300].filter((limit) => rttMs >= limit).length;

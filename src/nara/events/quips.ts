@@ -1,6 +1,6 @@
 /**
  * Quips: the jokes that a page shows for teases. Only the reason of a tease is sent, and each nara
- * has its own texts (docs/protocol/ui-and-api.md §b, Quips).
+ * has its own texts (docs/reference/protocol/ui-and-api.md §b, Quips).
  */
 import { quips as englishQuips } from "../texts/en/quips.ts";
 import type { Texts } from "../texts/texts.ts";
@@ -36,7 +36,7 @@ export const chosenQuip = (reason: TeaseReason, target: string, teaser: string):
 export const withTarget = (template: string | undefined, target: string): string =>
   template?.replace("{}", () => target) ?? "";
 
-/** Index of the quip for a target (docs/protocol/tables/tease-reasons.json, template_index). */
+/** Index of the quip for a target (docs/reference/protocol/tables/tease-reasons.json, template_index). */
 export function quipIndex(reason: string, target: string): number | undefined {
   if (!hasQuips(reason)) return undefined;
   let sum = 0;

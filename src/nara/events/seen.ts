@@ -1,4 +1,4 @@
-/** One nara confirms that another one is there. (docs/protocol/events-and-ledger.md §1, §2) */
+/** One nara confirms that another one is there. (docs/reference/protocol/events-and-ledger.md §1, §2) */
 import { omitEmpty, struct, text } from "../codec/go-types.ts";
 import { storedEvent } from "./event-kind.ts";
 

@@ -1,6 +1,6 @@
 /**
  * Social events: teases, and what naras saw or heard of each other.
- * (docs/protocol/events-and-ledger.md §1, §2)
+ * (docs/reference/protocol/events-and-ledger.md §1, §2)
  */
 import { omitEmpty, struct, text, type ValueOf } from "../codec/go-types.ts";
 import type { Texts } from "../texts/texts.ts";
@@ -31,7 +31,7 @@ const icons: ReadonlyMap<string, string> = new Map([
 
 type SocialAction = keyof Texts["events"]["social"];
 
-/** Reasons that are not used in teases (docs/protocol/events-and-ledger.md §2, Actually emitted). */
+/** Reasons that are not used in teases (docs/reference/protocol/events-and-ledger.md §2, Actually emitted). */
 const newsReasons: readonly SocialAction[] = [
   "online",
   "offline",
@@ -47,7 +47,7 @@ const stillHere = "still-here";
  * Payload of the evidence that a nara is online (neighbours/evidence.ts): a social event by a nara
  * about itself. Naras of every personality keep the type `observation` with an unknown reason, and
  * it changes nobody's clout. All naras that receive it see the actor ONLINE
- * (docs/protocol/events-and-ledger.md §5 social filter, §8 online and clout).
+ * (docs/reference/protocol/events-and-ledger.md §5 social filter, §8 online and clout).
  */
 export const evidencePayload = (
   myName: string,
@@ -105,7 +105,7 @@ export const isNotice = ({ type, reason }: Pick<SocialPayload, "type" | "reason"
 export const social = storedEvent("social", {
   /**
    * The reference receives social events on the plaza, but never publishes any. This program
-   * publishes those that show that a nara is still online (docs/decisions/signs-of-life.md), and
+   * publishes those that show that a nara is still online (docs/explanation/signs-of-life.md), and
    * teases that cannot be delivered in another way (services/gossip/direct.ts).
    */
   plaza: { filter: "nara/plaza/social", qos: 0, perMinute: 60, isPublished: isEvidence },

@@ -1,6 +1,6 @@
 /**
- * The stamps of postcards (docs/protocol/mesh-runtime-checkpoints.md §2;
- * docs/protocol/tables/stamps.json).
+ * The stamps of postcards (docs/reference/protocol/mesh-runtime-checkpoints.md §2;
+ * docs/reference/protocol/tables/stamps.json).
  */
 export const stamps = ["🌟", "🎉", "🚀", "💫", "✨", "🌈", "🎊", "💖", "🌸", "🔥"] as const;
 

@@ -15,7 +15,7 @@ import {
 
 const crypto = createNobleCrypto();
 const alice = crypto.keyPair(Uint8Array.from({ length: 32 }, (_, index) => index));
-/** The time of the vectors in docs/protocol/events-and-ledger.md §3. */
+/** The time of the vectors in docs/reference/protocol/events-and-ledger.md §3. */
 const tsNs = 1_700_000_000_123_456_789n;
 const tease = newSyncEvent("social", tsNs, {
   type: "tease",

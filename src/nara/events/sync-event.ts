@@ -1,5 +1,5 @@
 /**
- * The common form of all events that naras remember and pass on (docs/protocol/events-and-ledger.md
+ * The common form of all events that naras remember and pass on (docs/reference/protocol/events-and-ledger.md
  * §1, §3).
  *
  * | on the wire | here |

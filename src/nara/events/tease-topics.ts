@@ -1,5 +1,5 @@
 /**
- * What residents tease about (docs/decisions/living-scene.md). A topic is sent as the reason of the
+ * What residents tease about (docs/explanation/living-scene.md). A topic is sent as the reason of the
  * tease. Other programs show this word, and the page shows a joke for it (src/ui/texts/en/jokes.ts).
  */
 export const teaseTopics = [

@@ -1,6 +1,6 @@
 /**
  * Removes fields that no signature covers. Anybody who passes an event on could have changed them.
- * (docs/protocol/events-and-ledger.md §3)
+ * (docs/reference/protocol/events-and-ledger.md §3)
  */
 import { actorOf, kindOf, type SyncEvent } from "./sync-event.ts";
 

@@ -1,6 +1,6 @@
 /**
  * The text that a nara signs to confirm restarts and uptime of another nara, or of itself
- * (docs/protocol/identity.md §9).
+ * (docs/reference/protocol/identity.md §9).
  */
 
 export interface AttestationClaim {

@@ -1,6 +1,6 @@
 /**
  * Aura: the two colours of a nara. They follow from its soul, name, personality and uptime, and
- * from a simulated lamp that tints them a little (docs/protocol/identity.md §5).
+ * from a simulated lamp that tints them a little (docs/reference/protocol/identity.md §5).
  */
 import { utf8 } from "../codec/utf8.ts";
 import type { Aura, Personality } from "./looks.ts";

@@ -1,7 +1,7 @@
 /**
  * Barrio: the neighbourhood of a nara. It follows from the nara's coordinate on a grid. The side of
  * a cell is the usual round trip in the network. Without a coordinate it follows from a hash that
- * changes every month, the vibe (docs/protocol/identity.md §6). Each nara computes its own grid.
+ * changes every month, the vibe (docs/reference/protocol/identity.md §6). Each nara computes its own grid.
  */
 import { formatRfc3339 } from "../codec/rfc3339.ts";
 import { utf8 } from "../codec/utf8.ts";
@@ -10,7 +10,7 @@ import type { Barrio } from "./looks.ts";
 import { pick } from "./pick.ts";
 import { barrios } from "./words.ts";
 
-/** A Vivaldi coordinate in ms (docs/protocol/presence-and-life.md §6). */
+/** A Vivaldi coordinate in ms (docs/reference/protocol/presence-and-life.md §6). */
 export interface Coordinate {
   readonly x: number;
   readonly y: number;

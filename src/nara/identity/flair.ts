@@ -1,6 +1,6 @@
 /**
  * Flair: a string of emojis that shows rank, tastes and mood of a nara, in a fixed order
- * (docs/protocol/identity.md §4). Other naras show it as they receive it.
+ * (docs/reference/protocol/identity.md §4). Other naras show it as they receive it.
  */
 import { compareUtf8, utf8 } from "../codec/utf8.ts";
 import { createGoRand } from "./go-rand.ts";
@@ -27,7 +27,7 @@ export interface FlairPeer {
 
 /**
  * The badges of the machine. `browser` and `phone` are additions of this project
- * (docs/differences.md, Social life).
+ * (docs/reference/differences.md, Social life).
  */
 export interface FlairHost {
   /** Full host name; "" for none. */
@@ -67,7 +67,7 @@ export interface FlairInput {
   readonly quiet?: boolean;
 }
 
-/** Below this uptime a nara is booting (docs/protocol/presence-and-life.md §3). */
+/** Below this uptime a nara is booting (docs/reference/protocol/presence-and-life.md §3). */
 const bootingS = 120;
 /** Below this uptime it is a baby (§4.4). */
 const babyS = 6 * 3600;

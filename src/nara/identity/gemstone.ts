@@ -1,4 +1,4 @@
-/** The gem in the flair of a nara whose bond is valid (docs/protocol/identity.md §3). */
+/** The gem in the flair of a nara whose bond is valid (docs/reference/protocol/identity.md §3). */
 import { utf8 } from "../codec/utf8.ts";
 import { hash64 } from "./hash64.ts";
 import { pick } from "./pick.ts";

@@ -1,6 +1,6 @@
 /**
  * The first numbers of Go's math/rand, an additive lagged Fibonacci generator. Names, personalities
- * and personal flair are generated with it (docs/protocol/identity.md §2).
+ * and personal flair are generated with it (docs/reference/protocol/identity.md §2).
  *
  * Go fills a register with 607 numbers. Each draw adds two of them and replaces one. A nara draws at
  * most four numbers, and the first replaced number is read only after 273 draws. So this generator

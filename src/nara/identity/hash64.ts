@@ -3,7 +3,7 @@ import { sha256 } from "#sha256";
 
 /**
  * The first 8 bytes of the SHA-256 of all parts, as an unsigned big-endian number (BE64 in
- * docs/protocol/identity.md).
+ * docs/reference/protocol/identity.md).
  */
 export function hash64(...parts: readonly Uint8Array[]): bigint {
   const digest = sha256(...parts);

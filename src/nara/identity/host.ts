@@ -1,6 +1,6 @@
 /**
  * What a nara publishes about the machine on which it runs. A host provides only what it knows.
- * Unknown numbers are sent as 0, and unknown badges are left out (docs/protocol/identity.md §4,
+ * Unknown numbers are sent as 0, and unknown badges are left out (docs/reference/protocol/identity.md §4,
  * §8).
  */
 

@@ -16,7 +16,7 @@ export interface Identity {
   readonly id: string;
   /**
    * The soul was made for this name. An invalid bond only causes a warning
-   * (docs/protocol/identity.md §1).
+   * (docs/reference/protocol/identity.md §1).
    */
   readonly bondValid: boolean;
   readonly personality: Personality;
@@ -54,7 +54,7 @@ export function mintIdentity(fingerprint: Uint8Array): Identity {
 
 /**
  * The nara with this soul and the name that a person gave it. If the name is empty or one that many
- * machines have, the soul generates another name (docs/protocol/identity.md §1, Resolution).
+ * machines have, the soul generates another name (docs/reference/protocol/identity.md §1, Resolution).
  * Undefined if a nara cannot have the name. A broken bond is accepted.
  */
 export function identityNamed(soul: Soul, givenName: string): Identity | undefined {

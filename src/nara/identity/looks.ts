@@ -7,7 +7,7 @@ export interface Aura {
 }
 
 /**
- * Each from 0 to 99 (docs/protocol/identity.md §3). Values up to 100 are accepted from other naras.
+ * Each from 0 to 99 (docs/reference/protocol/identity.md §3). Values up to 100 are accepted from other naras.
  */
 export interface Personality {
   readonly agreeableness: number;

@@ -9,7 +9,7 @@ export interface QuietHours {
 }
 
 export interface Manners {
-  /** Receives messages, but sends none (docs/protocol/presence-and-life.md §1, Read-only). */
+  /** Receives messages, but sends none (docs/reference/protocol/presence-and-life.md §1, Read-only). */
   readonly readOnly: boolean;
   /** Publishes who it is, but nothing about its machine, mood, memory and coordinates. */
   readonly stealth: boolean;

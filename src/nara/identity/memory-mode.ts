@@ -1,4 +1,4 @@
-/** Memory modes: how many events a nara remembers (docs/protocol/identity.md §7). */
+/** Memory modes: how many events a nara remembers (docs/reference/protocol/identity.md §7). */
 
 export type MemoryMode = "short" | "medium" | "hog" | "custom";
 

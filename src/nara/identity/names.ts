@@ -1,5 +1,5 @@
 /**
- * Names of naras: how they are generated, and which ones are allowed (docs/protocol/identity.md
+ * Names of naras: how they are generated, and which ones are allowed (docs/reference/protocol/identity.md
  * §3).
  */
 import { bytesToHex } from "@noble/hashes/utils.js";
@@ -80,7 +80,7 @@ export function isValidOwnName(name: string): boolean {
 
 /**
  * Whether another nara may have the name: letters and digits of any script in NFC, `.`, `_` and
- * `-`, at most 63 code points (docs/differences.md, Presence).
+ * `-`, at most 63 code points (docs/reference/differences.md, Presence).
  */
 export function isValidPeerName(name: string): boolean {
   if (/^[A-Za-z0-9._-]{1,63}$/.test(name)) return true;

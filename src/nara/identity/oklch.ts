@@ -1,4 +1,4 @@
-/** Converts OKLCH colours with a tint to sRGB (docs/protocol/identity.md §5, "Colour"). */
+/** Converts OKLCH colours with a tint to sRGB (docs/reference/protocol/identity.md §5, "Colour"). */
 
 export interface OklchColour {
   /** From 0 (black) to 1 (white). */

@@ -1,4 +1,4 @@
-/** Computes the personality from the soul (docs/protocol/identity.md §3). */
+/** Computes the personality from the soul (docs/reference/protocol/identity.md §3). */
 import { utf8 } from "../codec/utf8.ts";
 import { createGoRand } from "./go-rand.ts";
 import { hash64 } from "./hash64.ts";

@@ -1,7 +1,7 @@
 /**
  * Encrypts data that only its owner can read: XChaCha20-Poly1305 with a key from the soul and
  * without associated data. The nonce is sent beside the ciphertext, which ends with a tag of 16
- * bytes (docs/protocol/identity.md §1).
+ * bytes (docs/reference/protocol/identity.md §1).
  */
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { hkdf } from "@noble/hashes/hkdf.js";

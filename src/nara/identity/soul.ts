@@ -1,7 +1,7 @@
 /**
  * A soul: the secret of a nara. It consists of a seed of 32 bytes, which gives the keys, and a tag
  * of 8 bytes, which binds the seed to a name. As text it has at most 55 characters in base58
- * (docs/protocol/identity.md §1). A soul is never sent to anybody.
+ * (docs/reference/protocol/identity.md §1). A soul is never sent to anybody.
  */
 import { equalBytes } from "@noble/ciphers/utils.js";
 import { hkdf } from "@noble/hashes/hkdf.js";

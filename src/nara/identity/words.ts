@@ -1,5 +1,5 @@
 /**
- * Word and emoji tables of the reference (docs/protocol/identity.md §3, §4, §6). Their order is
+ * Word and emoji tables of the reference (docs/reference/protocol/identity.md §3, §4, §6). Their order is
  * part of the protocol.
  */
 

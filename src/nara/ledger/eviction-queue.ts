@@ -1,5 +1,5 @@
 /**
- * The order in which a full ledger forgets events (docs/protocol/events-and-ledger.md §5, Prune).
+ * The order in which a full ledger forgets events (docs/reference/protocol/events-and-ledger.md §5, Prune).
  *
  * 1. Hearsay about an unknown nara.
  * 2. Hearsay for which nobody with standing vouches.
@@ -9,7 +9,7 @@
  * Within each group, the least important event goes first, and of those the oldest.
  *
  * Keys cost nothing, so somebody could invent any number of naras, and sign any number of events
- * with each key. So newcomers, which are known but have no standing (docs/decisions/standing.md),
+ * with each key. So newcomers, which are known but have no standing (docs/explanation/standing.md),
  * get a quarter of the places. If they have more, one of their events is forgotten, otherwise one of
  * the others. Half of the quarter is for newcomers that have stayed (trust/standing.ts), so that
  * names that somebody has just invented cannot displace them.

@@ -3,7 +3,7 @@ import type { SyncEventOf } from "../events/sync-event.ts";
 
 /**
  * Returns the checkpoint with the greatest positive as_of_time, and of equal ones the first
- * (docs/protocol/events-and-ledger.md §5, Queries).
+ * (docs/reference/protocol/events-and-ledger.md §5, Queries).
  */
 export function latestCheckpoint(
   checkpoints: readonly SyncEventOf<"checkpoint">[],

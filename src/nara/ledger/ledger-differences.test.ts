@@ -1,4 +1,4 @@
-/** Tests for the rows of docs/differences.md, Ledger. */
+/** Tests for the rows of docs/reference/differences.md, Ledger. */
 import { expect, test } from "vitest";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { addEvent } from "../testing/add-event.ts";

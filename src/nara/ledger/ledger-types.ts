@@ -15,7 +15,7 @@ import type { SamplePool } from "./sample-pool.ts";
  * | proven | the author signed it, or enough known voters signed the checkpoint |
  * | vouched | hearsay: an unsigned observation in a list that a peer signed. A full ledger forgets it first, unless a nara with standing vouches for it. Then it is as important as a tease |
  *
- * (docs/differences.md, Trust)
+ * (docs/reference/differences.md, Trust)
  */
 export type Tier = "proven" | "vouched";
 

@@ -3,7 +3,7 @@
  *
  * It takes only events that are checked (checked-event.ts). When it is full, it forgets what it
  * trusts least, then the least important events, and among those the oldest
- * (docs/protocol/events-and-ledger.md §5; differences from the reference: docs/differences.md, Ledger).
+ * (docs/reference/protocol/events-and-ledger.md §5; differences from the reference: docs/reference/differences.md, Ledger).
  *
  * | file | |
  * |---|---|
@@ -339,7 +339,7 @@ function hasCheckpoint(store: EventStore, subject: string): boolean {
 /**
  * Whether a proven event of a nara with standing already contains the same fact. A nara does not add
  * its own observation of a restart that is proven, or a second first sighting of the same nara
- * (docs/protocol/events-and-ledger.md §5, Content dedupe).
+ * (docs/reference/protocol/events-and-ledger.md §5, Content dedupe).
  */
 function isKnownFact(
   store: EventStore,

@@ -1,6 +1,6 @@
 /**
  * Computes facts about a nara from its events, with the same rules as the reference
- * (docs/protocol/events-and-ledger.md §5, Queries). Hearsay counts like all other events. To ignore
+ * (docs/reference/protocol/events-and-ledger.md §5, Queries). Hearsay counts like all other events. To ignore
  * it, pass {@link provenOnly}.
  */
 

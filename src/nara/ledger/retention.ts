@@ -1,6 +1,6 @@
 /**
  * Limits the number of similar events: pings to the same target, and observations by the same
- * observer about the same subject ("pair") (docs/protocol/events-and-ledger.md §5, Ping retention
+ * observer about the same subject ("pair") (docs/reference/protocol/events-and-ledger.md §5, Ping retention
  * and Add, observation).
  *
  * There are some differences from the reference. Hearsay never displaces a signed observation of its

@@ -1,6 +1,6 @@
 /**
  * A list of events from which a sample can be drawn quickly. Time and importance of each event are
- * in separate arrays, so most events need not be looked at (docs/protocol/events-and-ledger.md §6).
+ * in separate arrays, so most events need not be looked at (docs/reference/protocol/events-and-ledger.md §6).
  */
 import { criticalImportance } from "../events/observation.ts";
 import { isAlwaysSampled, type SyncEvent } from "../events/sync-event.ts";

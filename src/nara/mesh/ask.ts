@@ -1,6 +1,6 @@
 /**
  * Sends one signed request to a peer, and verifies its answer with the key that is pinned for its
- * name (docs/protocol/mesh-runtime-checkpoints.md §1).
+ * name (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
  */
 
 import type { DropReason } from "../base/drops.ts";

@@ -1,6 +1,6 @@
 /**
  * Sends requests to peers by name, and checks their answers
- * (docs/protocol/mesh-runtime-checkpoints.md §1; events-and-ledger.md §6, §7).
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §1; events-and-ledger.md §6, §7).
  */
 
 import type { DropReason } from "../base/drops.ts";
@@ -274,7 +274,7 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
     },
 
     async relayPostcard(name, card) {
-      // The reference cannot read a list that is null (docs/differences.md, Postcards and places).
+      // The reference cannot read a list that is null (docs/reference/differences.md, Postcards and places).
       const body = encodeGo(postcard, { ...card, hops: card.hops ?? [] });
       const answer = await askJson(name, success, post("/world/relay", body));
       if (!answer.ok) return answer;

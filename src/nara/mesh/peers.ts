@@ -2,7 +2,7 @@
  * The addresses of peers. An address is proven if the nara has signed it, or if the relay names it for a guide.
  * A signed answer proves no address, because anybody can pass it on. What others say is a hint,
  * which is only used after the proven address.
- * (docs/protocol/mesh-runtime-checkpoints.md §1 "Client, discovery, resolution"; Weaknesses 4)
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §1 "Client, discovery, resolution"; Weaknesses 4)
  */
 import { maxFieldBytes } from "../base/limits.ts";
 
@@ -24,7 +24,7 @@ export interface PeerRegistry {
   readonly size: number;
 }
 
-/** Room for all 2000 neighbours (docs/differences.md), and for the few naras that this one has only called. */
+/** Room for all 2000 neighbours (docs/reference/differences.md), and for the few naras that this one has only called. */
 const maxPeers = 2100;
 
 /**

@@ -5,7 +5,7 @@
  * signature, too.
  *
  * So one signature is valid for a few requests. Only the first of them is paid by alice's work
- * budget (router.ts). A request that changes something is accepted only once. (docs/differences.md,
+ * budget (router.ts). A request that changes something is accepted only once. (docs/reference/differences.md,
  * HTTP between naras)
  */
 import { sha256 } from "#sha256";
@@ -40,7 +40,7 @@ const endBytes = 1024;
  * minute.
  */
 const maxSignatures = 20_000;
-/** The reference requests 16 samples when it starts (docs/protocol/events-and-ledger.md §6). */
+/** The reference requests 16 samples when it starts (docs/reference/protocol/events-and-ledger.md §6). */
 const maxUses = 16;
 
 interface SignatureUses {

@@ -1,6 +1,6 @@
 /**
  * Answers the requests of peers: finds the endpoint, verifies the sender, checks the work budget,
- * and signs the answer (docs/protocol/mesh-runtime-checkpoints.md §1).
+ * and signs the answer (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
  */
 
 import { maxFrameBytes } from "../base/limits.ts";

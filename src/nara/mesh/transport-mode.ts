@@ -7,8 +7,8 @@
  * | gossip | never connected | yes | yes |
  * | hybrid | yes | yes | yes |
  *
- * A nara answers the requests of others in all modes. (docs/protocol/presence-and-life.md §1 Modes;
- * docs/protocol/events-and-ledger.md §7 Round)
+ * A nara answers the requests of others in all modes. (docs/reference/protocol/presence-and-life.md §1 Modes;
+ * docs/reference/protocol/events-and-ledger.md §7 Round)
  */
 import { createListeners } from "../base/listeners.ts";
 import type { Cancel } from "../base/ports.ts";

@@ -1,6 +1,6 @@
 /**
  * Buzz: how excited a nara is. Events increase it, and it decreases with time. The published value
- * also depends on the buzz of others (docs/protocol/presence-and-life.md §4).
+ * also depends on the buzz of others (docs/reference/protocol/presence-and-life.md §4).
  */
 import type { OnlineState } from "../identity/looks.ts";
 

@@ -1,18 +1,18 @@
 /** Computes how much a nara wants to talk, and how often it publishes its newspaper. */
 
-/** The highest chattiness (docs/protocol/presence-and-life.md §4). */
+/** The highest chattiness (docs/reference/protocol/presence-and-life.md §4). */
 export const maxChattiness = 100;
-/** What an idle machine adds to chattiness (docs/protocol/presence-and-life.md §4). */
+/** What an idle machine adds to chattiness (docs/reference/protocol/presence-and-life.md §4). */
 const idleBonus = 20;
 /**
- * Shortest and longest time between two newspapers, seconds (docs/protocol/presence-and-life.md
+ * Shortest and longest time between two newspapers, seconds (docs/reference/protocol/presence-and-life.md
  * §2).
  */
 const shortestIntervalS = 30;
 const longestIntervalS = 300;
 
 /**
- * Computes the chattiness, 0–100 (docs/protocol/presence-and-life.md §4).
+ * Computes the chattiness, 0–100 (docs/reference/protocol/presence-and-life.md §4).
  *
  * @param state `buzz`: the published value, 0–182; `load`: load per core in the last minute
  */
@@ -27,7 +27,7 @@ export function chattiness(state: {
 }
 
 /**
- * Seconds between two newspapers, without the random part (docs/protocol/presence-and-life.md §2).
+ * Seconds between two newspapers, without the random part (docs/reference/protocol/presence-and-life.md §2).
  *
  * @param chattiness 0–100
  */

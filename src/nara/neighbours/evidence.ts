@@ -1,13 +1,13 @@
 /**
  * Evidence: events by which others see that a nara is online. If they see none for 300 s, they call
  * the nara MISSING, and count its next newspaper as a restart. So a nara that nobody can ping sends
- * some regularly (docs/protocol/presence-and-life.md §5; docs/decisions/signs-of-life.md).
+ * some regularly (docs/reference/protocol/presence-and-life.md §5; docs/explanation/signs-of-life.md).
  */
 import { secondsOf } from "../base/nanoseconds.ts";
 import { missingAfterNs } from "../projections/online-status.ts";
 
 /**
- * Others call a nara MISSING when its latest evidence is older (docs/protocol/presence-and-life.md
+ * Others call a nara MISSING when its latest evidence is older (docs/reference/protocol/presence-and-life.md
  * §5).
  */
 export const missingAfterS = secondsOf(missingAfterNs);

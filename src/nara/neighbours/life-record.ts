@@ -1,6 +1,6 @@
 /**
  * What one nara remembers about another one, and how it is sent in howdys and newspapers
- * (docs/protocol/presence-and-life.md, notation; identity.md §8).
+ * (docs/reference/protocol/presence-and-life.md, notation; identity.md §8).
  */
 
 import { maxRestarts } from "../base/limits.ts";
@@ -17,7 +17,7 @@ import {
 import type { OnlineState } from "../identity/looks.ts";
 
 /**
- * The protocol calls this record an observation, like an event kind (docs/glossary.md). Times are
+ * The protocol calls this record an observation, like an event kind (docs/reference/glossary.md). Times are
  * Unix seconds; 0 means never.
  */
 export interface LifeRecord {
@@ -52,7 +52,7 @@ export const noLife: LifeRecord = {
 
 /**
  * The order of the fields, and which are left out, is the same as in the reference
- * (docs/protocol/identity.md §8).
+ * (docs/reference/protocol/identity.md §8).
  */
 export const lifeRecordType: GoType<LifeRecord> = convertedType(
   struct({
@@ -100,7 +100,7 @@ export const encodeLifeRecord = (life: LifeRecord): string => encodeGo(lifeRecor
 
 /**
  * Combines the own record with that of a neighbour: it adds a start time if the own one is
- * unknown, and uses the larger counters and times (docs/protocol/presence-and-life.md §2, Howdy).
+ * unknown, and uses the larger counters and times (docs/reference/protocol/presence-and-life.md §2, Howdy).
  */
 export function mergeLife(own: LifeRecord, reported: LifeRecord): LifeRecord {
   return {
@@ -116,7 +116,7 @@ export function mergeLife(own: LifeRecord, reported: LifeRecord): LifeRecord {
 /**
  * Adds unknown times from the record of another nara, but changes none that are known. It adds
  * nothing about restarts, because this nara counts them itself: 0 is a count, too
- * (docs/differences.md, Presence).
+ * (docs/reference/differences.md, Presence).
  */
 export const fillBlanks = (own: LifeRecord, reported: LifeRecord): LifeRecord => ({
   ...own,

@@ -1,6 +1,6 @@
 /**
  * The Status: what a nara publishes about itself in howdys and newspapers. Order, types and omitted
- * fields on the wire: docs/protocol/identity.md §8.
+ * fields on the wire: docs/reference/protocol/identity.md §8.
  */
 
 import type { DropReason } from "../base/drops.ts";

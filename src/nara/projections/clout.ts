@@ -1,5 +1,5 @@
 /**
- * How much one nara, the giver of clout, thinks of each other nara (docs/protocol/events-and-ledger.md §8,
+ * How much one nara, the giver of clout, thinks of each other nara (docs/reference/protocol/events-and-ledger.md §8,
  * Clout).
  *
  * What an event adds to a nara's clout depends only on the event's weight, its factor and its time.

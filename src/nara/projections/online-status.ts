@@ -1,6 +1,6 @@
 /**
  * Which naras are online. The newest event that shows a nara's presence decides. ONLINE expires
- * after `missingAfterNs` (docs/protocol/events-and-ledger.md §8, Online). When an event is forgotten,
+ * after `missingAfterNs` (docs/reference/protocol/events-and-ledger.md §8, Online). When an event is forgotten,
  * the next newest one decides.
  */
 import type { SyncEvent } from "../events/sync-event.ts";
@@ -32,7 +32,7 @@ export interface OnlineStatus {
   /**
    * Adds an event. The order of calls matters only for events with exactly the same time. The first
    * of them counts. Events from the future count as if they had happened at `arrivedAtNs`
-   * (docs/differences.md, Presence).
+   * (docs/reference/differences.md, Presence).
    */
   add(event: SyncEvent, arrivedAtNs: bigint): void;
   /** Removes an event that the ledger has forgotten. */

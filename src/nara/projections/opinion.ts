@@ -1,6 +1,6 @@
 /**
  * What a nara believes about the life of another one: when it started, how often and when it
- * restarted, and how long it was up (docs/protocol/events-and-ledger.md §8, Opinion).
+ * restarted, and how long it was up (docs/reference/protocol/events-and-ledger.md §8, Opinion).
  *
  * | value | without a checkpoint | with a checkpoint |
  * |---|---|---|
@@ -10,7 +10,7 @@
  * | uptime | uptime.ts | the same |
  *
  * Checkpoints in the ledger are verified. Several naras agreed on them, so they count more than single
- * reporters (docs/differences.md, Projections).
+ * reporters (docs/reference/differences.md, Projections).
  */
 import { voterTolerance } from "../events/checkpoint.ts";
 import type { SyncEvent, SyncEventOf } from "../events/sync-event.ts";

@@ -4,7 +4,7 @@
  * Each projection adds an event when the ledger does, and removes it when the ledger forgets it.
  * Both take the same time in a small and in a large ledger. The result is always the same as if all
  * remaining events had been added anew, in the order in which they came
- * (docs/protocol/events-and-ledger.md §8; docs/differences.md). The exception is the uptime,
+ * (docs/reference/protocol/events-and-ledger.md §8; docs/reference/differences.md). The exception is the uptime,
  * which still counts status changes that the ledger has compacted, or had no room for, and can adopt a summary.
  *
  * Unsigned events (hearsay) count only in opinions.

@@ -1,6 +1,6 @@
 /**
  * How near a nara is, by its coordinate, and how that changes its clout
- * (docs/protocol/presence-and-life.md §6; docs/protocol/events-and-ledger.md §8, Proximity).
+ * (docs/reference/protocol/presence-and-life.md §6; docs/reference/protocol/events-and-ledger.md §8, Proximity).
  */
 import { type Coordinate, isFinitePlace } from "../identity/barrio.ts";
 

@@ -3,8 +3,8 @@
  *
  * A reporter is the observer that signed an observation, or the peer that vouches for an unsigned one.
  * Each reporter counts once, however many observations it sends: on each question its latest statement
- * counts. Its signed statements come before those that it only vouches for (docs/differences.md,
- * Projections and Trust). Only reporters with standing count (docs/decisions/standing.md).
+ * counts. Its signed statements come before those that it only vouches for (docs/reference/differences.md,
+ * Projections and Trust). Only reporters with standing count (docs/explanation/standing.md).
  */
 
 import type { Mutable } from "../base/mutable.ts";

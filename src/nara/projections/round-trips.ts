@@ -1,5 +1,5 @@
 /**
- * The usual round trip between naras, which is the side of a barrio (docs/protocol/identity.md §6).
+ * The usual round trip between naras, which is the side of a barrio (docs/reference/protocol/identity.md §6).
  */
 import type { SyncEvent } from "../events/sync-event.ts";
 import { gridSize } from "../identity/barrio.ts";

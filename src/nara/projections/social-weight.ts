@@ -1,6 +1,6 @@
 /**
  * How much clout a nara gives others for their social events. It depends on its soul and
- * personality (docs/protocol/events-and-ledger.md §8, Clout).
+ * personality (docs/reference/protocol/events-and-ledger.md §8, Clout).
  */
 import { createTextHasher } from "#sha256";
 import type { SocialPayload } from "../events/social.ts";

@@ -1,4 +1,4 @@
-/** Counts who teases whom (docs/protocol/ui-and-api.md, profile: best friends; /social/teases). */
+/** Counts who teases whom (docs/reference/protocol/ui-and-api.md, profile: best friends; /social/teases). */
 import type { SyncEvent } from "../events/sync-event.ts";
 
 export interface Friend {

@@ -1,6 +1,6 @@
 /**
  * A mean that a few false values cannot change much: values that differ from the median by more
- * than a factor of five are ignored (docs/protocol/events-and-ledger.md §8, M and T). All divisions
+ * than a factor of five are ignored (docs/reference/protocol/events-and-ledger.md §8, M and T). All divisions
  * round toward zero.
  */
 

@@ -1,10 +1,10 @@
 /**
  * How long naras have been up: the uptime in the latest checkpoint, and the status changes that
- * were observed after it (docs/protocol/events-and-ledger.md §5, Uptime).
+ * were observed after it (docs/reference/protocol/events-and-ledger.md §5, Uptime).
  *
  * The ledger keeps only the latest changes of each observer (ledger/retention.ts). When it drops an
  * older one, or has no room for it, the total until that change is kept. Otherwise a flood could erase uptimes.
- * A nara that starts later cannot fetch the dropped changes, so it adopts a summary (docs/decisions/uptime-summaries.md).
+ * A nara that starts later cannot fetch the dropped changes, so it adopts a summary (docs/explanation/uptime-summaries.md).
  * The count begins with the latest of the three: the checkpoint, the kept total or the summary.
  */
 

@@ -1,7 +1,7 @@
 /**
  * A call is a message to one peer that expects an answer. The answer must come from this peer and
  * have the declared kind. The reference accepts answers from anybody
- * (docs/differences.md, Runtime messages).
+ * (docs/reference/differences.md, Runtime messages).
  */
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { Cancel, Clock } from "../base/ports.ts";

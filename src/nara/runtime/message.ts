@@ -73,5 +73,5 @@ const refuseChange = {
 };
 const unchangeable = { set: refuseChange, delete: refuseChange, clear: refuseChange };
 
-/** Marks a `toId` that is a name (docs/differences.md, Runtime messages). */
+/** Marks a `toId` that is a name (docs/reference/differences.md, Runtime messages). */
 export const namePrefix = "@";

@@ -1,6 +1,6 @@
 /**
  * Connects a nara to the plaza and subscribes to its topics. When the connection is lost, it waits
- * 5 to 34 s and connects again, without end. (docs/protocol/presence-and-life.md §1; seed
+ * 5 to 34 s and connects again, without end. (docs/reference/protocol/presence-and-life.md §1; seed
  * plaza-mqtt, "MQTT Reconnect Loop")
  */
 import { msOf } from "../base/nanoseconds.ts";

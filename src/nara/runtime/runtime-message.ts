@@ -1,6 +1,6 @@
 /**
  * The envelope of runtime messages, which one nara sends to another.
- * (docs/protocol/mesh-runtime-checkpoints.md §3 "Message")
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §3 "Message")
  *
  * | | |
  * |---|---|

@@ -81,7 +81,7 @@ export const forMe: ReceiveStage = {
 };
 
 /**
- * Refuses messages whose time is more than 60 s in the future (docs/differences.md, Trust). It must
+ * Refuses messages whose time is more than 60 s in the future (docs/reference/differences.md, Trust). It must
  * come after `verified`, because it also records how far the clocks differ.
  */
 export const notFromFuture: ReceiveStage = {
@@ -199,7 +199,7 @@ export interface AuthorClaims {
 
 /**
  * Refuses a message if its name is known with another key, or its key with another name. The page
- * shows the conflict. It must come after `verified`. (docs/differences.md, Trust)
+ * shows the conflict. It must come after `verified`. (docs/reference/differences.md, Trust)
  */
 export function matchesKnownKey(introduction: (message: Message) => AuthorClaims): ReceiveStage {
   return {

@@ -1,6 +1,6 @@
 /**
  * The filter in every request for events: kinds and names. On the wire, kinds of events are called
- * services (docs/protocol/events-and-ledger.md §6).
+ * services (docs/reference/protocol/events-and-ledger.md §6).
  */
 import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
 

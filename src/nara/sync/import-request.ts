@@ -1,6 +1,6 @@
 /**
  * `POST /api/events/import`: the owner of a nara restores its saved events, and signs the request
- * with the nara's soul (docs/protocol/mesh-runtime-checkpoints.md §1).
+ * with the nara's soul (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
  */
 
 import { nsOfS } from "../base/nanoseconds.ts";
@@ -21,7 +21,7 @@ export interface ImportRequest extends EventList {
 
 /**
  * Events in one request, the same number as in the reference's backup tool
- * (docs/protocol/ui-and-api.md §c, Backup tool).
+ * (docs/reference/protocol/ui-and-api.md §c, Backup tool).
  */
 export const importBatchSize = 2000;
 /** A request is valid from five minutes before until five minutes after its time. */
@@ -74,7 +74,7 @@ export function quickImportClaim(
   return importClaim({ atS: BigInt(atS), ids, signature }, publicKey, nowNs);
 }
 
-/** Length of an event's id (docs/protocol/events-and-ledger.md §3). */
+/** Length of an event's id (docs/reference/protocol/events-and-ledger.md §3). */
 const idLength = 32;
 
 /** How long ago it was signed; negative for times in the future. */

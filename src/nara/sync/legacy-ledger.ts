@@ -1,6 +1,6 @@
 /**
  * The old way to ask for events over the plaza. It can transfer only social events, in their old
- * form (docs/protocol/events-and-ledger.md §6).
+ * form (docs/reference/protocol/events-and-ledger.md §6).
  *
  * | topic | content |
  * |---|---|

@@ -1,6 +1,6 @@
 /**
  * Returns all events page by page, the oldest first, for naras that need all of them: for backups
- * and checkpoints (docs/protocol/events-and-ledger.md §6).
+ * and checkpoints (docs/reference/protocol/events-and-ledger.md §6).
  */
 
 import { maxSyncEvents } from "../base/limits.ts";

@@ -1,6 +1,6 @@
 /**
  * Distributes names among neighbours, so that each is asked about a part of them
- * (docs/protocol/events-and-ledger.md §6).
+ * (docs/reference/protocol/events-and-ledger.md §6).
  */
 
 /**

@@ -1,4 +1,4 @@
-/** Returns the latest events, the newest first (docs/protocol/events-and-ledger.md §6). */
+/** Returns the latest events, the newest first (docs/reference/protocol/events-and-ledger.md §6). */
 import type { SyncEvent } from "../events/sync-event.ts";
 import { newestFirst } from "../events/time-order.ts";
 import { type EventFilter, matcherOf, noFilter } from "./event-filter.ts";

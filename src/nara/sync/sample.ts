@@ -1,6 +1,6 @@
 /**
  * Draws a sample of events for a nara that boots. It contains all important events. Of the others,
- * recent events are more likely than old ones (docs/protocol/events-and-ledger.md §6).
+ * recent events are more likely than old ones (docs/reference/protocol/events-and-ledger.md §6).
  *
  * Each event gets a random key U^(1/w), and those with the largest keys are drawn. The code
  * compares ln U / w instead. The order is the same, and the numbers do not become too small for a

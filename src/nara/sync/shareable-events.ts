@@ -1,5 +1,5 @@
 /**
- * Selects the events that a nara sends to others (docs/differences.md, Trust).
+ * Selects the events that a nara sends to others (docs/reference/differences.md, Trust).
  *
  * It sends no hearsay, and no reports of naras without standing. The signature of a list covers only the ids of
  * its events. So a free key could remove its signature from its report, and pass it on as hearsay of this nara.
@@ -77,7 +77,7 @@ export function eventsForRequest(
  * authors. Events that came from other naras are missing, because those naras send them themselves.
  *
  * Go naras take the authors of all events in a zine as online, unless it contains their chau
- * (docs/protocol/events-and-ledger.md §4, Batch order). So the events of another nara are only
+ * (docs/reference/protocol/events-and-ledger.md §4, Batch order). So the events of another nara are only
  * included while it is certainly online. Of a nara that has left, only the chau is included.
  *
  * Of each nara's evidence only the latest piece is included. If there are too many events, those of

@@ -1,7 +1,7 @@
 /**
  * Signs lists of events: Ed25519 over SHA-256(`head` ‖ all ids), base64. Only the ids are signed,
- * so each event must still be checked against its id (docs/protocol/events-and-ledger.md §6, §7;
- * docs/protocol/mesh-runtime-checkpoints.md §1).
+ * so each event must still be checked against its id (docs/reference/protocol/events-and-ledger.md §6, §7;
+ * docs/reference/protocol/mesh-runtime-checkpoints.md §1).
  */
 import { sha256 } from "#sha256";
 import type { KeyPair, SignatureClaim } from "../base/ports.ts";

@@ -1,6 +1,6 @@
 /**
  * The old way to distribute the work among neighbours: each sends every n-th event
- * (docs/protocol/events-and-ledger.md §6, legacy mode).
+ * (docs/reference/protocol/events-and-ledger.md §6, legacy mode).
  */
 import type { SyncEvent } from "../events/sync-event.ts";
 import { oldestFirst } from "../events/time-order.ts";

@@ -1,6 +1,6 @@
 /**
  * `POST /events/sync`: reads a request, selects the events and signs the answer
- * (docs/protocol/events-and-ledger.md §6).
+ * (docs/reference/protocol/events-and-ledger.md §6).
  *
  * | mode | events in the answer |
  * |---|---|

@@ -1,5 +1,5 @@
 /**
- * The answer to a sync request: a signed list of events (docs/protocol/events-and-ledger.md §6).
+ * The answer to a sync request: a signed list of events (docs/reference/protocol/events-and-ledger.md §6).
  */
 
 import { nsPerS } from "../base/nanoseconds.ts";

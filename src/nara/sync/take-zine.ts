@@ -1,4 +1,4 @@
-/** Remembers what another nara says in a zine (docs/protocol/events-and-ledger.md §7). */
+/** Remembers what another nara says in a zine (docs/reference/protocol/events-and-ledger.md §7). */
 import type { DropReason } from "../base/drops.ts";
 import type { Intake } from "../trust/intake.ts";
 import { saysChau, type Zine } from "./zine.ts";

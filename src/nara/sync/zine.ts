@@ -1,6 +1,6 @@
 /**
  * A zine: a signed list of events of the last five minutes, which naras exchange
- * (docs/protocol/events-and-ledger.md §7).
+ * (docs/reference/protocol/events-and-ledger.md §7).
  */
 
 import { maxFutureNs, maxSyncEvents } from "../base/limits.ts";

@@ -44,7 +44,7 @@ export function writeImportRequest(
   return encodeGo(importRequestType, { events: events.map(toWire), ts, sig });
 }
 
-/** How Go reads and prints a whole zine (docs/protocol/events-and-ledger.md §7). */
+/** How Go reads and prints a whole zine (docs/reference/protocol/events-and-ledger.md §7). */
 export const zineType = struct({
   from: text,
   created_at: int64,
@@ -52,7 +52,7 @@ export const zineType = struct({
   signature: text,
 });
 
-/** How Go reads and prints a whole sync response (docs/protocol/events-and-ledger.md §6). */
+/** How Go reads and prints a whole sync response (docs/reference/protocol/events-and-ledger.md §6). */
 export const syncResponseType = struct({
   from: text,
   events: list(wireEvent),
@@ -61,7 +61,7 @@ export const syncResponseType = struct({
   sig: omitEmpty(text),
 });
 
-/** `POST /api/events/import` (docs/protocol/mesh-runtime-checkpoints.md §1). */
+/** `POST /api/events/import` (docs/reference/protocol/mesh-runtime-checkpoints.md §1). */
 export const importRequestType = struct({ events: list(wireEvent), ts: int64, sig: text });
 
 function toWire(event: SyncEvent): WireEvent {

@@ -5,7 +5,7 @@ import { bindSoul, type Soul } from "../identity/soul.ts";
 
 /**
  * Makes the soul that the reference gives to a nara with a chosen name. Another name gives another
- * seed (docs/protocol/identity.md §1). Naras of this project start with a generated name.
+ * seed (docs/reference/protocol/identity.md §1). Naras of this project start with a generated name.
  *
  * @param fingerprint 32 bytes
  */

@@ -1,4 +1,4 @@
-/** All texts that a nara and its host make for people (docs/decisions/texts.md). */
+/** All texts that a nara and its host make for people (docs/explanation/texts.md). */
 import { english, type Texts } from "./en/english.ts";
 
 export { english, type Texts };

@@ -1,8 +1,8 @@
 /**
  * Finds the votes that can prove a checkpoint: those of naras with standing. Two of them must be valid. The
  * signature of the subject is verified too. All other votes are ignored, because anybody can invent them. The
- * name of the subject must belong to its id (docs/decisions/checkpoint-proof.md; docs/differences.md, Trust;
- * docs/protocol/mesh-runtime-checkpoints.md §5, Weaknesses 1).
+ * name of the subject must belong to its id (docs/explanation/checkpoint-proof.md; docs/reference/differences.md, Trust;
+ * docs/reference/protocol/mesh-runtime-checkpoints.md §5, Weaknesses 1).
  */
 
 import type { Refusal } from "../base/drops.ts";
@@ -14,11 +14,11 @@ import { attestationText, type CheckpointPayload } from "../events/checkpoint.ts
 import type { IdOwner } from "./claimed-ids.ts";
 import type { Keyring } from "./keyring.ts";
 
-/** How many valid votes a checkpoint needs (docs/protocol/events-and-ledger.md §3). */
+/** How many valid votes a checkpoint needs (docs/reference/protocol/events-and-ledger.md §3). */
 export const minCheckpointVotes = 2;
 /**
  * All earlier checkpoints are ignored, as the specification says. The reference accepts them
- * (docs/differences.md, Checkpoints). Unix seconds.
+ * (docs/reference/differences.md, Checkpoints). Unix seconds.
  */
 const cutoffS = 1_768_271_051n;
 

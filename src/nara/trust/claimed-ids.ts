@@ -1,7 +1,7 @@
 /**
  * Remembers to whom an id may belong. Nobody needs to prove it here: a vote names the id of its
  * voter, so its signature shows which key is the right one. This is how votes of naras that have
- * left can still be verified (docs/decisions/checkpoint-proof.md).
+ * left can still be verified (docs/explanation/checkpoint-proof.md).
  */
 
 export interface IdOwner {
@@ -22,7 +22,7 @@ export interface ClaimedIds {
  * push out an owner with standing, and the votes of others do not count.
  */
 const maxOwnersOfId = 4;
-/** An id has up to 44 characters (docs/protocol/identity.md). Much longer ones would only fill the memory. */
+/** An id has up to 44 characters (docs/reference/protocol/identity.md). Much longer ones would only fill the memory. */
 export const maxIdLength = 100;
 /** More than the neighbours and the former neighbours whose keys are kept (keyring.ts). */
 const maxIds = 5000;

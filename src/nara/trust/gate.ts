@@ -2,8 +2,8 @@
  * The gate decides which events of other naras are believed. The same rules apply to all events,
  * however they arrived. The gate recomputes the id and verifies the signature with the author's
  * pinned key. It accepts unsigned observations as hearsay if a peer signed the list that contains
- * them. It refuses everything else with a reason (docs/differences.md, Trust;
- * docs/protocol/events-and-ledger.md §3, §4, Traps).
+ * them. It refuses everything else with a reason (docs/reference/differences.md, Trust;
+ * docs/reference/protocol/events-and-ledger.md §3, §4, Traps).
  */
 
 import { createTextHasher } from "#sha256";
@@ -134,7 +134,7 @@ export function createEventGate(parts: EventGateParts): EventGate {
   };
 
   /**
-   * The reference does not sign observations (docs/protocol/events-and-ledger.md §2). They are
+   * The reference does not sign observations (docs/reference/protocol/events-and-ledger.md §2). They are
    * accepted if a peer vouches for them.
    */
   const prepareUnsigned = (event: SyncEvent, source: IntakeSource): PreparedEvent => {

@@ -1,4 +1,4 @@
-/** How an event arrived, and what the gate decides about it (docs/differences.md, Trust). */
+/** How an event arrived, and what the gate decides about it (docs/reference/differences.md, Trust). */
 
 import type { Refusal } from "../base/drops.ts";
 import type { CheckedEvent } from "../ledger/checked-event.ts";

@@ -1,11 +1,11 @@
 /**
  * The keyring: which key and which id belong to a name. The first key that proves itself for a name
  * is pinned. Other keys are refused and recorded as conflicts, which the page shows
- * (docs/differences.md, Presence and Trust; the reference: docs/protocol/identity.md §10).
+ * (docs/reference/differences.md, Presence and Trust; the reference: docs/reference/protocol/identity.md §10).
  *
  * Everybody can read an id on the plaza and claim it. So a claim never refuses a message. If several
  * naras claim one id, it belongs to one with standing, and otherwise to the first
- * (docs/decisions/standing.md).
+ * (docs/explanation/standing.md).
  */
 import type { DropReason } from "../base/drops.ts";
 import { createListeners } from "../base/listeners.ts";
@@ -59,7 +59,7 @@ export interface Keyring {
    * @param nameIsSigned whether the signature covers the author's name. In newspapers it does not:
    * anybody can publish the newspaper of another nara under a different name. A name or id that was
    * pinned in this way is given to the next key that claims it, until its owner proves it, which
-   * takes two minutes at most (docs/decisions/signs-of-life.md)
+   * takes two minutes at most (docs/explanation/signs-of-life.md)
    */
   pin(name: string, id: string, publicKey: string, nameIsSigned?: boolean): PinVerdict;
   /**

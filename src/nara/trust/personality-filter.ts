@@ -1,12 +1,12 @@
 /**
- * Decides by personality which events a nara remembers (docs/protocol/events-and-ledger.md §5,
+ * Decides by personality which events a nara remembers (docs/reference/protocol/events-and-ledger.md §5,
  * social filter and importance rule).
  */
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
 
 /**
- * The limits of docs/protocol/events-and-ledger.md §5. With exactly these values an event is still
+ * The limits of docs/reference/protocol/events-and-ledger.md §5. With exactly these values an event is still
  * kept.
  */
 const highestChill = { random: 70, all: 85 };
@@ -15,7 +15,7 @@ const lowestSociability = { random: 20, journeys: 30 };
 
 /**
  * Whether a nara with this personality remembers the event. Every nara remembers who came and left,
- * because uptimes depend on it (docs/differences.md, Trust).
+ * because uptimes depend on it (docs/reference/differences.md, Trust).
  */
 export const remembers = (personality: Personality, event: SyncEvent): boolean =>
   (event.kind === "observation" && event.payload.type === "status-change") ||

@@ -1,6 +1,6 @@
 /**
  * Standing: whose words count when this nara decides what to believe about others. The rules and
- * their reasons are in docs/decisions/standing.md. Naras are compared by their keys, because a name
+ * their reasons are in docs/explanation/standing.md. Naras are compared by their keys, because a name
  * can get another owner.
  */
 

@@ -1,6 +1,6 @@
 /**
  * Limits the number of events about one nara within a period of event time, whoever sent them
- * (docs/protocol/events-and-ledger.md §5, rate limit).
+ * (docs/reference/protocol/events-and-ledger.md §5, rate limit).
  */
 import { setNewest } from "../base/bounded-map.ts";
 

@@ -10,7 +10,7 @@ import type { LifeView, OnlinePeriod } from "./view.ts";
 export interface LifeParts extends CloutOrderParts {
   readonly ledger: FactReader & Pick<Ledger, "trustOf">;
   readonly projections: Pick<Projections, "clout" | "teases" | "uptimes">;
-  /** Whether the words of this nara count (docs/decisions/standing.md). */
+  /** Whether the words of this nara count (docs/explanation/standing.md). */
   hasStanding(name: string): boolean;
 }
 

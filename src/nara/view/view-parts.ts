@@ -18,7 +18,7 @@ import type {
   TimelineEntry,
 } from "./view.ts";
 
-/** Lines of the timeline that are kept (docs/protocol/ui-and-api.md §a, Timeline). */
+/** Lines of the timeline that are kept (docs/reference/protocol/ui-and-api.md §a, Timeline). */
 const timelineLength = 100;
 /** So many personal lines are kept, even if they are older. Routine fills the timeline in minutes. */
 const personalLength = 50;

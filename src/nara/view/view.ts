@@ -66,7 +66,7 @@ export interface MeView extends NaraLooks {
   readonly publicKey: string;
   /** The soul was made for this name. */
   readonly bondValid: boolean;
-  /** True for the first 120 s (docs/protocol/presence-and-life.md §3). */
+  /** True for the first 120 s (docs/reference/protocol/presence-and-life.md §3). */
   readonly booting: boolean;
   readonly lastStartAtMs: number;
   readonly restarts: number;
@@ -90,7 +90,7 @@ export interface NeighbourView extends NaraLooks {
   readonly greetedMe: boolean;
   /** When the owner may tease it again; 0 if the owner has not teased it. */
   readonly ownerMayTeaseAtMs: number;
-  /** It is one of the up to eight residents that guide this nara (docs/decisions/standing.md, Guides). */
+  /** It is one of the up to eight residents that guide this nara (docs/explanation/standing.md, Guides). */
   readonly isGuide: boolean;
   /** How often somebody has used this name or id with another key. These messages were refused. */
   readonly keyConflicts: number;
@@ -126,7 +126,7 @@ export type LastAction = { readonly atMs: number } & (
 /** The kind of an event, or what else a line of the timeline is about. */
 export type TimelineKind = EventKindName | TimelineNote["kind"] | "plaza" | "key-conflict";
 
-/** One line of the timeline (docs/protocol/ui-and-api.md §b, event table). */
+/** One line of the timeline (docs/reference/protocol/ui-and-api.md §b, event table). */
 export interface TimelineEntry {
   readonly id: string;
   readonly kind: TimelineKind;

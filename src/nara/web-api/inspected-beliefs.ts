@@ -1,5 +1,5 @@
 /**
- * The inspector's answers about projections and online periods (docs/protocol/ui-and-api.md §b,
+ * The inspector's answers about projections and online periods (docs/reference/protocol/ui-and-api.md §b,
  * `I/`).
  */
 

@@ -1,4 +1,4 @@
-/** The inspector's answers about events and checkpoints (docs/protocol/ui-and-api.md §b, `I/`). */
+/** The inspector's answers about events and checkpoints (docs/reference/protocol/ui-and-api.md §b, `I/`). */
 import { nsPerS } from "../base/nanoseconds.ts";
 import { goString } from "../codec/go-json.ts";
 import {

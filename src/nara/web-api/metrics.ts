@@ -1,4 +1,4 @@
-/** `/metrics`, in Prometheus' text format. (docs/protocol/ui-and-api.md §b) */
+/** `/metrics`, in Prometheus' text format. (docs/reference/protocol/ui-and-api.md §b) */
 
 import type { MeshResponse } from "../base/mesh-transport.ts";
 import { utf8 } from "../codec/utf8.ts";

@@ -1,6 +1,6 @@
 /**
  * The answers about all known naras: `/narae.json`, `/api.json`, `/status/…`, `/profile/…`
- * (docs/protocol/ui-and-api.md §b).
+ * (docs/reference/protocol/ui-and-api.md §b).
  */
 import { nsPerS } from "../base/nanoseconds.ts";
 import { goFloat, goMap, goString } from "../codec/go-json.ts";

@@ -1,6 +1,6 @@
 /**
  * The answers about the stash for the reference's editor. Only the owner gets them
- * (docs/protocol/ui-and-api.md §b). A note that is not a JSON object is shown as `{"note": …}`.
+ * (docs/reference/protocol/ui-and-api.md §b). A note that is not a JSON object is shown as `{"note": …}`.
  */
 
 import type { MeshResponse } from "../base/mesh-transport.ts";

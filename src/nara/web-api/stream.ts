@@ -1,5 +1,5 @@
 /**
- * The stream of `/events`: new events as server-sent events (docs/protocol/ui-and-api.md §b, SSE).
+ * The stream of `/events`: new events as server-sent events (docs/reference/protocol/ui-and-api.md §b, SSE).
  */
 
 import type { Cancel } from "../base/ports.ts";

@@ -1,6 +1,6 @@
 /**
  * The reference's web API, which shows dashboards and tools what a nara knows. Only the owner can
- * change something with it (docs/protocol/ui-and-api.md §b). It is off unless the owner turns it
+ * change something with it (docs/reference/protocol/ui-and-api.md §b). It is off unless the owner turns it
  * on.
  *
  * | file | routes |

@@ -39,7 +39,7 @@ export interface MessageBroker {
   close(): Promise<void>;
 }
 
-/** The beginning of all our subjects. `1` is the version of docs/decisions/bus.md. */
+/** The beginning of all our subjects. `1` is the version of docs/explanation/bus.md. */
 const root = "nara.1";
 
 /**

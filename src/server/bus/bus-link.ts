@@ -1,7 +1,7 @@
 /**
  * Carries one exchange between two relays. It is a tunnel for this exchange only, with two subjects
  * of the broker instead of a socket. Each message contains its number in its direction (4 bytes,
- * from 0) and one frame of docs/tunnel.md §3. A broker may lose messages. So when a number is
+ * from 0) and one frame of docs/reference/tunnel.md §3. A broker may lose messages. So when a number is
  * missing, the exchange is cancelled. Otherwise a part of a body could be missing.
  */
 import type { Clock } from "../../nara/base/ports.ts";

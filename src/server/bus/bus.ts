@@ -1,7 +1,7 @@
 /**
  * Connects relays with each other: it tells which relay has a nara, which key owns a name, and it
  * carries exchanges between naras of different relays. There is no list of naras. Each relay
- * subscribes to the naras that it has, and requests go to the subscriber (docs/decisions/bus.md).
+ * subscribes to the naras that it has, and requests go to the subscriber (docs/explanation/bus.md).
  *
  * `nameOrAddress` is a nara's name or its announced mesh address (`host:port`). They cannot be
  * confused, because a name never has a colon and an address always has one. Names are compared

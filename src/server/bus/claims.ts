@@ -1,7 +1,7 @@
 /**
  * Makes sure that a name belongs to one key at all relays. A relay subscribes to every name that it
  * has granted, and objects when another relay asks for the name with another key
- * (docs/decisions/bus.md). The messages are JSON:
+ * (docs/explanation/bus.md). The messages are JSON:
  *
  * | message | sent to | fields |
  * |---|---|---|

@@ -1,4 +1,4 @@
-/** Closes a WebSocket with a code and a reason for people. (docs/tunnel.md §1) */
+/** Closes a WebSocket with a code and a reason for people. (docs/reference/tunnel.md §1) */
 import type { WebSocket } from "ws";
 
 /** How long the other end may take to answer the close frame. */

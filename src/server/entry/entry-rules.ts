@@ -1,6 +1,6 @@
 /**
  * Decides which requests may enter the server. All entries use the same rules
- * (docs/decisions/open-internet.md, rules 3 and 7):
+ * (docs/explanation/open-internet.md, rules 3 and 7):
  *
  * - `Host` must be a name of this server, or an IP address. A website that uses DNS rebinding sends
  *   its own host name, so it is refused. It cannot do the same with an IP address.

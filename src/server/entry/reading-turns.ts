@@ -1,5 +1,5 @@
 /**
- * Lets sources take turns, however expensive their bytes are (docs/decisions/open-internet.md, 19).
+ * Lets sources take turns, however expensive their bytes are (docs/explanation/open-internet.md, 19).
  *
  * In one turn of the event loop, Node reads up to 2 MB from each connection. Limits of bytes and frames
  * cannot know how long that takes. So the time is measured, and when a source has used its part of a turn,

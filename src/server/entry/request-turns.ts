@@ -1,5 +1,5 @@
 /**
- * Lets the HTTP requests of sources take turns (docs/decisions/open-internet.md, 19). One address can send
+ * Lets the HTTP requests of sources take turns (docs/explanation/open-internet.md, 19). One address can send
  * thousands at the same moment, and their answers would keep all others waiting for seconds.
  */
 import { requestsPerTurn } from "../limits.ts";

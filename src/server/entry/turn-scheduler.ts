@@ -1,5 +1,5 @@
 /**
- * Decides when sources that wait for their turn continue (docs/decisions/open-internet.md, 19).
+ * Decides when sources that wait for their turn continue (docs/explanation/open-internet.md, 19).
  *
  * Node accepts only one connection of a port in each turn of the event loop. If all turns were long, somebody
  * could keep the system's queue of new connections full, and nobody else would get in. So while connections

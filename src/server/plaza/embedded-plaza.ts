@@ -1,7 +1,7 @@
 /**
  * The plaza inside the server: the MQTT broker aedes. It does not limit bytes, rates, topics and
  * slow readers itself, so `PacketFilter` and `ClientSession` do that
- * (docs/decisions/embedded-plaza.md).
+ * (docs/explanation/embedded-plaza.md).
  */
 import type { EventEmitter } from "node:events";
 import type { Duplex } from "node:stream";

@@ -1,7 +1,7 @@
 /**
  * Recognises messages that stop Go naras. The plaza drops them, because Go naras do not check them.
  *
- * | message | what it does to a Go nara (docs/protocol) |
+ * | message | what it does to a Go nara (docs/reference/protocol) |
  * |---|---|
  * | a howdy whose `Me.Observations` is missing or null | the next howdy with observations crashes it (presence-and-life.md, Traps) |
  * | a howdy or newspaper with impossible coordinates | it waits forever after its next ping (presence-and-life.md, Traps), or pings only the sender (§6) |

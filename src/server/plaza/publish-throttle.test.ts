@@ -184,7 +184,7 @@ test("1000 visitors of a plaza hear each other within a second, also when some a
   const naras = Array.from({ length: 1_000 }, (_, at) => join(`198.51.${at >> 8}.${at & 255}`));
   let published = 0;
   for (let second = 0; second < 60; second += 1) {
-    // Excited naras publish 2.1 messages a minute (docs/scale.md).
+    // Excited naras publish 2.1 messages a minute (docs/explanation/scale.md).
     for (let count = 0; count < 35; count += 1) {
       naras[(published * 7) % 1_000]?.publish(Buffer.alloc(800));
       published += 1;

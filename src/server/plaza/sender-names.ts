@@ -10,7 +10,7 @@ import type { SenderNameLimits } from "../limits.ts";
 import { createBudgets, createSourceBudgets } from "../relay/budgets.ts";
 import { maxSources } from "../relay/limits.ts";
 
-/** The messages that make a nara remember their sender (docs/protocol/presence-and-life.md §2). */
+/** The messages that make a nara remember their sender (docs/reference/protocol/presence-and-life.md §2). */
 const presenceTopic = /^nara\/(?:plaza\/(?:hey_there|howdy|chau)|newspaper\/(.+))$/;
 
 /**

@@ -1,6 +1,6 @@
 /**
  * A village has no relay. So it keeps the latest chau of each reader itself, and publishes it if the reader
- * disappears without saying chau (docs/decisions/leaving.md). Anybody can connect under any name. So a chau
+ * disappears without saying chau (docs/explanation/leaving.md). Anybody can connect under any name. So a chau
  * belongs to a name and a key, and only a later chau with a signature of this key replaces or cancels it.
  */
 import { nsOfMs } from "../../nara/base/nanoseconds.ts";

@@ -1,6 +1,6 @@
 /**
  * Villages: each website that embeds naras has a small plaza of its own, where its readers meet
- * (docs/decisions/embedding.md). A village opens when its first reader comes, and closes a minute after
+ * (docs/explanation/embedding.md). A village opens when its first reader comes, and closes a minute after
  * the last one has left. It has residents of its own, without a mesh, so nothing that is said there
  * leaves it.
  */

@@ -1,5 +1,5 @@
 /**
- * Gives naras with a tunnel addresses that any unmodified nara can call (docs/server.md, The mesh):
+ * Gives naras with a tunnel addresses that any unmodified nara can call (docs/reference/server.md, The mesh):
  *
  * | mode | address | listening |
  * |---|---|---|

@@ -1,6 +1,6 @@
 /**
  * The relay's connection to the plaza. It collects the mesh addresses that naras announce in their
- * hey_theres. Only verified hey_theres count. (docs/protocol/presence-and-life.md §2)
+ * hey_theres. Only verified hey_theres count. (docs/reference/protocol/presence-and-life.md §2)
  */
 
 import type { Clock, Crypto, Plaza, PlazaFrame, Random } from "../../nara/base/ports.ts";

@@ -1,6 +1,6 @@
 /**
  * Limits the memory of the lists of events that all residents together get as answers
- * (docs/decisions/open-internet.md, rule 20). Each question goes through these steps:
+ * (docs/explanation/open-internet.md, rule 20). Each question goes through these steps:
  *
  * 1. It waits in a queue while many questions are open, or many answers are not read yet.
  * 2. Its answer arrives. The question leaves the queue, and the answer is refused if there is no room.

@@ -1,7 +1,7 @@
 /**
  * Rules for answers of naras at their mesh addresses. A stranger wrote them, but browsers see them
  * under the operator's host name. So a browser must not run them, show them as a page, follow their
- * redirects or store them. (docs/server.md, The mesh)
+ * redirects or store them. (docs/reference/server.md, The mesh)
  */
 import type { HeadFields, ResponseHead } from "../../tunnel/frames.ts";
 import { dataOnlyHeaders } from "../entry/data-only.ts";

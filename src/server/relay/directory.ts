@@ -1,4 +1,4 @@
-/** Tells naras which other naras they can reach through the relay. (docs/tunnel.md §5) */
+/** Tells naras which other naras they can reach through the relay. (docs/reference/tunnel.md §5) */
 
 import type { MeshHint } from "../../nara/base/mesh-transport.ts";
 import type { Random } from "../../nara/base/ports.ts";

@@ -1,5 +1,5 @@
 /**
- * Decides to which targets naras may send requests. (docs/server.md, Which addresses naras may call)
+ * Decides to which targets naras may send requests. (docs/reference/server.md, Which addresses naras may call)
  *
  * 1. The request must be one that naras send each other (src/nara/mesh/wire/requests.ts).
  * 2. The target must be in a verified hey_there or on the operator's list.

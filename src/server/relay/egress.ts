@@ -2,7 +2,7 @@
  * Sends requests of naras with a tunnel to naras elsewhere over plain HTTP, and returns the
  * answers. It limits what each nara sends, what each source sends, and what all of them send to one
  * target. `egress-rules.ts` decides where requests may go. Redirects are not followed.
- * (docs/server.md, Which addresses naras may call)
+ * (docs/reference/server.md, Which addresses naras may call)
  */
 import type { ClientRequest, IncomingMessage, RequestOptions } from "node:http";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";

@@ -1,4 +1,4 @@
-/** Decides which HTTP headers pass through the relay, in both directions. (docs/tunnel.md §3) */
+/** Decides which HTTP headers pass through the relay, in both directions. (docs/reference/tunnel.md §3) */
 import type { HeadFields } from "../../tunnel/frames.ts";
 
 const forwardedNames = new Set([

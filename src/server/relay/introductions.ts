@@ -1,6 +1,6 @@
 /**
  * Hey_theres and chaus contain the key of their author. So the relay can verify them without knowing
- * their author. (docs/protocol/events-and-ledger.md §1, §3)
+ * their author. (docs/reference/protocol/events-and-ledger.md §1, §3)
  */
 import type { SignatureClaim } from "../../nara/base/ports.ts";
 import { decodeBase64 } from "../../nara/codec/base64.ts";

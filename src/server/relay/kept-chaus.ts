@@ -1,6 +1,6 @@
 /**
  * Keeps the latest chau that each nara has left here, and publishes it if the nara disappears
- * without saying chau. (docs/decisions/leaving.md)
+ * without saying chau. (docs/explanation/leaving.md)
  */
 import type { Cancel, Clock, Crypto } from "../../nara/base/ports.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";

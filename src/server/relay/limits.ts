@@ -56,7 +56,7 @@ export const unreadRequestLimits = {
 export const unsentFrameBytes = 256;
 /**
  * Time in which the nara must read each frame. It is checked at this interval, so the longest wait
- * is twice as long. An honest nara has at most 512 KB to read first (docs/tunnel.md §4), for which
+ * is twice as long. An honest nara has at most 512 KB to read first (docs/reference/tunnel.md §4), for which
  * 9 KB/s are enough.
  */
 export const frameReadTimeoutMs = 60_000;
@@ -76,7 +76,7 @@ export const callerKeepAliveMs = 15_000;
  * long.
  */
 export const callersCheckedEveryMs = 2_000;
-/** A name belongs to its key for this time after the nara was last seen (docs/tunnel.md §2). */
+/** A name belongs to its key for this time after the nara was last seen (docs/reference/tunnel.md §2). */
 export const nameKeptMs = 7 * 24 * 60 * 60 * 1_000;
 /**
  * This time after a new name was claimed, it is free again if its nara is gone and was connected for
@@ -173,7 +173,7 @@ export const residentMemoryLimits: ResidentMemoryLimits = {
 export interface EgressLimits {
   /**
    * Open requests of one nara. A gossip round sends 5, a start some more
-   * (docs/protocol/events-and-ledger.md §6).
+   * (docs/reference/protocol/events-and-ledger.md §6).
    */
   readonly maxOpen: number;
   /**
@@ -191,7 +191,7 @@ export interface EgressLimits {
    * MB.
    */
   readonly bytesPerMinute: number;
-  /** The reference's client waits 5 s (docs/protocol/mesh-runtime-checkpoints.md §1). */
+  /** The reference's client waits 5 s (docs/reference/protocol/mesh-runtime-checkpoints.md §1). */
   readonly connectMs: number;
   /** A request fails if its connection transfers nothing for this time. */
   readonly silenceMs: number;
@@ -201,7 +201,7 @@ export interface EgressLimits {
   readonly fullAfterMs: number;
   /**
    * Different targets of one nara in a minute. When a nara starts, it calls up to 32 strangers from
-   * two lists (docs/tunnel.md §5) and about 10 neighbours.
+   * two lists (docs/reference/tunnel.md §5) and about 10 neighbours.
    */
   readonly targetsPerMinute: number;
   /**
@@ -244,7 +244,7 @@ export const egressLimits: EgressLimits = {
 };
 /**
  * How long the relay waits for the answer to its own `/ping`, like the reference
- * (docs/protocol/mesh-runtime-checkpoints.md §1, Discovery).
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §1, Discovery).
  */
 export const naraPingMs = 2_000;
 /** A name of 63 letters, a key and an address take 3 KB if every character is escaped. */
@@ -301,7 +301,7 @@ export const directoryRequests = { perSecond: 1 / 10, burst: 20 };
  * others.
  */
 export const maxListedPerSource = 2;
-/** Requests that a nara answers at the same time. It refuses more (docs/tunnel.md §4). */
+/** Requests that a nara answers at the same time. It refuses more (docs/reference/tunnel.md §4). */
 export const maxExchanges = streamLimits.maxStreams;
 /** How long a new tunnel waits until other relays can find its nara. The bus may be unavailable. */
 export const busRegistrationTimeoutMs = 1_000;

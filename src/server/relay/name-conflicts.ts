@@ -1,7 +1,7 @@
 /**
  * Finds naras elsewhere that have the same name as a nara that opens a tunnel, but another key.
  * Anybody can announce any name on the plaza, so an announcement counts only if that nara answers
- * `/ping` at its address. (docs/decisions/open-internet.md, 10)
+ * `/ping` at its address. (docs/explanation/open-internet.md, 10)
  */
 import type { MeshHint } from "../../nara/base/mesh-transport.ts";
 import type { ClientCounter } from "../entry/client-counter.ts";

@@ -1,6 +1,6 @@
 /**
  * Remembers which key each name belongs to. The first key that was proven for a name owns it.
- * (docs/tunnel.md §2)
+ * (docs/reference/tunnel.md §2)
  */
 import {
   evictNamesEveryMs,

@@ -1,7 +1,7 @@
 /**
  * Checks that a nara answers at a target before any other request goes there: the relay itself
  * sends `/ping` first. So nobody can use the relay to send requests to other servers or to search
- * for them. (docs/server.md, Which addresses naras may call)
+ * for them. (docs/reference/server.md, Which addresses naras may call)
  */
 import { once } from "node:events";
 import type { IncomingMessage } from "node:http";

@@ -1,6 +1,6 @@
 /**
  * Decides which addresses naras may call without the operator's list: public ones, but neither this
- * server's own addresses nor others in its networks. (docs/server.md, Which addresses naras may call)
+ * server's own addresses nor others in its networks. (docs/reference/server.md, Which addresses naras may call)
  */
 import { isIP, isIPv4 } from "node:net";
 import { interfaceAddresses } from "../entry/own-hosts.ts";

@@ -1,6 +1,6 @@
 /**
  * The relay's end of all tunnels: opens them, gives their naras addresses, and closes them.
- * (docs/server.md, The mesh)
+ * (docs/reference/server.md, The mesh)
  */
 import type { IncomingMessage } from "node:http";
 import type { WebSocket } from "ws";

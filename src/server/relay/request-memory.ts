@@ -1,5 +1,5 @@
 /**
- * Limits the memory of complete requests to all residents together (docs/decisions/open-internet.md, rule
+ * Limits the memory of complete requests to all residents together (docs/explanation/open-internet.md, rule
  * 21). A request counts with its head until its handler returns, also if its caller has left.
  */
 import { maxFrameBytes } from "../../nara/base/limits.ts";

@@ -1,6 +1,6 @@
 /**
  * Limits the memory that all residents together use for the bodies of requests and answers, whoever
- * sent them. (docs/decisions/open-internet.md, rule 20)
+ * sent them. (docs/explanation/open-internet.md, rule 20)
  *
  * | a body | is in memory as | limit |
  * |---|---|---|

@@ -1,6 +1,6 @@
 /**
  * Decides where a nara's request goes: to the relay itself, to another nara of this relay, to a
- * nara of another relay over the bus, or to another server. (docs/server.md, The mesh)
+ * nara of another relay over the bus, or to another server. (docs/reference/server.md, The mesh)
  */
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
 import { relayAuthority } from "../../tunnel/directory.ts";

@@ -1,5 +1,5 @@
 /**
- * The places where a relay can listen, one for each nara (docs/server.md, The mesh): ports of one
+ * The places where a relay can listen, one for each nara (docs/reference/server.md, The mesh): ports of one
  * address, or addresses with the mesh's port.
  */
 
@@ -57,7 +57,7 @@ export function portSlots(range: PortRange, host: string, announced: string): Sl
 /**
  * One address for each nara, without the first and the last address, which are reserved. The
  * reference uses port 7433 for addresses that are announced without a port
- * (docs/protocol/mesh-runtime-checkpoints.md §1).
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
  */
 export function prefixSlots(prefix: Ipv4Prefix, port: number): Slots {
   return {

@@ -1,6 +1,6 @@
 /**
  * Accepts new tunnels: sends the challenge, checks the answer, and refuses those that break the
- * rules. (docs/tunnel.md §2)
+ * rules. (docs/reference/tunnel.md §2)
  */
 import type { IncomingMessage } from "node:http";
 import type { Duplex } from "node:stream";

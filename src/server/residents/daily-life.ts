@@ -1,6 +1,6 @@
 /**
  * While a visitor is online, the residents wave, tease, play and write postcards, so that the first
- * screen has something true to show (docs/decisions/living-scene.md). The whole server does one thing
+ * screen has something true to show (docs/explanation/living-scene.md). The whole server does one thing
  * at a time, however many visitors there are. A resident in read-only mode refuses all of it.
  */
 

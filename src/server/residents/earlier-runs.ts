@@ -1,7 +1,7 @@
 /**
  * Reports the runs of other naras that began before the residents joined a remote plaza. Go naras report no
  * departures, and no restarts of a nara whose start they do not know. But its own hey_theres and chaus show
- * both (docs/decisions/reports.md).
+ * both (docs/explanation/reports.md).
  */
 import { secondsOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock, Crypto } from "../../nara/base/ports.ts";
@@ -33,7 +33,7 @@ const maxRuns = 2;
 const metAllAfterMs = 300_000;
 /** Anybody can invent naras with earlier runs, and each report needs a signature. */
 const maxNaras = 100;
-/** Start times that differ by less are the same (docs/protocol/events-and-ledger.md, consensus.go). */
+/** Start times that differ by less are the same (docs/reference/protocol/events-and-ledger.md, consensus.go). */
 const sameStartWithinS = 60;
 /**
  * No request starts after this time. Slow keys must not delay the reports, because residents refuse reports about

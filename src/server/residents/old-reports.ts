@@ -1,7 +1,7 @@
 /**
  * Sends reports of the residents to naras outside of their server, if they are too old for usual zines. Go naras
  * never report that somebody came or left, so their uptimes and votes depend on these reports
- * (docs/decisions/reports.md).
+ * (docs/explanation/reports.md).
  */
 
 import type { Cancel, Clock } from "../../nara/base/ports.ts";

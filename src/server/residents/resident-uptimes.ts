@@ -2,7 +2,7 @@
  * Remembers when the residents were online, in a file beside their souls. Each line contains the runs of
  * one resident and its latest checkpoint. After a restart, all residents get the checkpoints back, and the
  * runs as signed status changes. Other naras fetch these like all reports, so everybody counts the same
- * uptimes (docs/decisions/reports.md). The time in which the machine sleeps is reported in the same way.
+ * uptimes (docs/explanation/reports.md). The time in which the machine sleeps is reported in the same way.
  */
 import { nsOfMs, nsOfS, secondsOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock, Crypto, Log } from "../../nara/base/ports.ts";

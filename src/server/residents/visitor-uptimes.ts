@@ -1,8 +1,8 @@
 /**
  * Remembers when visitors came and left, in a file beside the souls of the residents. After a restart, pages
  * have only some of the old reports. If the residents got only the report that a visitor came, they would count
- * its absence as uptime (docs/decisions/reports.md). The file has only the latest visits, and a summary of all
- * (docs/decisions/uptime-summaries.md).
+ * its absence as uptime (docs/explanation/reports.md). The file has only the latest visits, and a summary of all
+ * (docs/explanation/uptime-summaries.md).
  */
 import { secondsOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock, Crypto, Log } from "../../nara/base/ports.ts";

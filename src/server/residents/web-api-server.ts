@@ -1,6 +1,6 @@
 /**
  * Serves a resident's web API on a port of its own, with a stream of events
- * (docs/protocol/ui-and-api.md §b; docs/server.md, Web API).
+ * (docs/reference/protocol/ui-and-api.md §b; docs/reference/server.md, Web API).
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { maxBatchBytes } from "../../nara/base/limits.ts";

@@ -1,6 +1,6 @@
 /**
  * The residents' web APIs. Resident i answers on PORT + i as soon as it has joined.
- * (docs/server.md, Web API)
+ * (docs/reference/server.md, Web API)
  */
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { WebApi } from "../../nara/web-api/web-api.ts";

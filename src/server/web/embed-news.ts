@@ -1,6 +1,6 @@
 /**
  * Tells embedded naras on other websites what is new: `GET /embed/NAME/news` answers with server-sent
- * events (docs/decisions/embedding.md). The data is a `EmbeddedNara`, or null while no resident has met it.
+ * events (docs/explanation/embedding.md). The data is a `EmbeddedNara`, or null while no resident has met it.
  */
 import type { ServerResponse } from "node:http";
 import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";

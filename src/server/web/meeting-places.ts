@@ -1,6 +1,6 @@
 /**
  * Places where two devices of one person meet: one leaves an encrypted parcel with a nara, and the other
- * one fetches it (docs/decisions/one-device.md). The server cannot read parcels.
+ * one fetches it (docs/explanation/one-device.md). The server cannot read parcels.
  *
  * | request | answer |
  * |---|---|

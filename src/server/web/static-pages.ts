@@ -67,7 +67,7 @@ const isFrameOfVillage = (path: string): boolean => /^\/village\/[^/]+$/.test(pa
 
 /**
  * The sandbox gives the frame no origin, so it cannot reach what the visitor has stored here
- * (docs/decisions/embedding.md).
+ * (docs/explanation/embedding.md).
  */
 const policyOfNara = [
   "default-src 'none'",

@@ -43,7 +43,7 @@ import { isForEmbeds } from "./static-pages.ts";
 
 /** `/mqtt` is the plaza, and `/mqtt/NAME` that of a village (src/worker/plaza-choice.ts). */
 const plazaPath = /^\/mqtt(?:\/([^/]+))?$/;
-/** The path at which naras open tunnels (docs/tunnel.md §1). */
+/** The path at which naras open tunnels (docs/reference/tunnel.md §1). */
 const tunnelPath = "/tunnel";
 /** The name in MQTT 3.1.1 §6, and the one that MQTT 3.1 clients request. */
 const subprotocols = ["mqtt", "mqttv3.1"];

@@ -1,7 +1,7 @@
 /**
- * An avatar's colours from its aura and personality (docs/protocol/ui-and-api.md §a Avatar). The hue
+ * An avatar's colours from its aura and personality (docs/reference/protocol/ui-and-api.md §a Avatar). The hue
  * is that of the aura. Lightness and chroma stay in ranges in which the creature stands out by day and
- * by night, and is neither brown nor grey (docs/decisions/living-scene.md).
+ * by night, and is neither brown nor grey (docs/explanation/living-scene.md).
  */
 
 import type { NaraLooks } from "../../nara/view/view.ts";

@@ -1,6 +1,6 @@
 /**
  * The animation loop of the page. It draws every frame while the person is active, and a few frames
- * a second while nobody touches the page, which saves the battery (docs/decisions/battery.md).
+ * a second while nobody touches the page, which saves the battery (docs/explanation/battery.md).
  */
 export interface FrameLoop {
   /** Starts the loop, if it does not run. */

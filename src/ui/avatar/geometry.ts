@@ -1,5 +1,5 @@
 /**
- * Computes the shape of an avatar (docs/protocol/ui-and-api.md §a Avatar, the table of inputs and
+ * Computes the shape of an avatar (docs/reference/protocol/ui-and-api.md §a Avatar, the table of inputs and
  * features). The silhouette follows from the id and never changes; the temper follows from the
  * personality. Pure functions.
  */

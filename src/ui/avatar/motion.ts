@@ -35,7 +35,7 @@ export interface Motion {
 
 export const noPointer: Pointer = { x: 0, y: 0, near: false };
 
-/** Largest offset of the spring (docs/protocol/ui-and-api.md §a Avatar). */
+/** Largest offset of the spring (docs/reference/protocol/ui-and-api.md §a Avatar). */
 const maxOffset = 0.12;
 
 export const createMotion = (initialTemper: AvatarTemper, initialPhase: number): Motion => {

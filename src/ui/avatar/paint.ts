@@ -1,5 +1,5 @@
 /**
- * Paints the layers of an avatar on a canvas (docs/protocol/ui-and-api.md §a Avatar, Layers): halo,
+ * Paints the layers of an avatar on a canvas (docs/reference/protocol/ui-and-api.md §a Avatar, Layers): halo,
  * body, two ghosts, fog, glint, grain, and the hole of a ring. All edges are blurred. Canvas shadows
  * make the blur, because not every browser has canvas filters.
  */

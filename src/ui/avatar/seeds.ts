@@ -1,6 +1,6 @@
 /**
  * Random numbers that follow from the id of a nara, so that its avatar looks the same everywhere
- * (docs/protocol/ui-and-api.md §a, Avatar).
+ * (docs/reference/protocol/ui-and-api.md §a, Avatar).
  */
 
 /** Seed of one stream (`geometry`, `noise`, `field`, `motion`): FNV-1a 32 over the UTF-16 units of `label:id`. */

@@ -1,4 +1,4 @@
-/** `<nara-embed>` for the scripts of a website (docs/embedding.md). The npm package has these types, too. */
+/** `<nara-embed>` for the scripts of a website (docs/how-to/embedding.md). The npm package has these types, too. */
 
 export interface NaraEmbedEvents {
   /** The naras are visible now. */

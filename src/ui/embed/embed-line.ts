@@ -1,4 +1,4 @@
-/** The lines of HTML that show naras on any website (docs/embedding.md). */
+/** The lines of HTML that show naras on any website (docs/how-to/embedding.md). */
 import { addressOf } from "../../addresses.ts";
 import { escapeHtml } from "../escape-html.ts";
 

@@ -1,6 +1,6 @@
 /**
  * Shows one nara inside a frame on any website. It has no worker, no storage and no origin. It follows
- * the news of the server, and tells the host page only its height (docs/decisions/embedding.md).
+ * the news of the server, and tells the host page only its height (docs/explanation/embedding.md).
  */
 import { addressOf, decodeSubject } from "../../addresses.ts";
 import type { Cancel } from "../../nara/base/ports.ts";

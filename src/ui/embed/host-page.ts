@@ -1,4 +1,4 @@
-/** What a frame and the page of the website around it tell each other (docs/decisions/embedding.md). */
+/** What a frame and the page of the website around it tell each other (docs/explanation/embedding.md). */
 
 /** What the frame tells the host page. */
 export interface FromFrame {

@@ -1,6 +1,6 @@
 /**
  * `/embed.js`, which runs in the pages of other websites. It defines `<nara-embed>`, which shows naras in a
- * frame (docs/embedding.md). Everything inside the element, such as a picture, stays visible until the frame
+ * frame (docs/how-to/embedding.md). Everything inside the element, such as a picture, stays visible until the frame
  * shows them.
  *
  * | element | what the frame shows |

@@ -1,6 +1,6 @@
 /**
  * A nara in a hidden page stays online, so residents cannot know when its owner is back. It tells one
- * of them with a wave, and they welcome it (docs/decisions/living-scene.md).
+ * of them with a wave, and they welcome it (docs/explanation/living-scene.md).
  */
 import { type Accessor, createEffect } from "solid-js";
 import type { NaraClient } from "../nara-client.ts";

@@ -1,4 +1,4 @@
-/** Lets the person choose the language. The page is then loaded again (docs/decisions/texts.md). */
+/** Lets the person choose the language. The page is then loaded again (docs/explanation/texts.md). */
 
 import type { Language } from "../../nara/texts/languages.ts";
 import { Answer, createAnswer } from "../answer.tsx";

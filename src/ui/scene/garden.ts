@@ -1,6 +1,6 @@
 /**
  * A plant beside my nara grows one step on each new day on which the person comes. It is part of the
- * picture, like a habit, and is stored in this browser only (docs/decisions/living-scene.md).
+ * picture, like a habit, and is stored in this browser only (docs/explanation/living-scene.md).
  */
 
 export type PlantStage = "seed" | "sprout" | "leaves" | "flower";

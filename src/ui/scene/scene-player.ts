@@ -1,6 +1,6 @@
 /**
  * Plays the news of my nara, one scene after the other, and keeps the list of those who stand on the stage.
- * The first screen and villages use it (docs/decisions/living-scene.md).
+ * The first screen and villages use it (docs/explanation/living-scene.md).
  */
 import { type Accessor, createEffect, createMemo, createSignal, onCleanup } from "solid-js";
 import type { NeighbourView } from "../../nara/view/view.ts";

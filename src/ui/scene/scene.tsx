@@ -1,5 +1,5 @@
 /**
- * Plays on the first screen what happens among the naras (docs/decisions/living-scene.md): neighbours
+ * Plays on the first screen what happens among the naras (docs/explanation/living-scene.md): neighbours
  * on the hill, the scenes, and the sentence that says what is happening.
  */
 import { createEffect, createMemo, createSignal, For, Show } from "solid-js";

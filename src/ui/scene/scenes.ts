@@ -1,5 +1,5 @@
 /**
- * What the first screen plays for each kind of news (docs/decisions/living-scene.md). Every kind of
+ * What the first screen plays for each kind of news (docs/explanation/living-scene.md). Every kind of
  * entry of the timeline has a line in the table. Null means that nothing is played, because another
  * entry tells the same, or because it is no news for people.
  */

@@ -1,7 +1,7 @@
 /**
  * Moves the bodies of naras and small things between them for the length of one scene. All movements
  * are handed to the browser at once, as animations of transforms, so no script runs while they play
- * (docs/decisions/living-scene.md). For people who want no animations, all movements stop in their middle,
+ * (docs/explanation/living-scene.md). For people who want no animations, all movements stop in their middle,
  * which gives one still picture.
  */
 

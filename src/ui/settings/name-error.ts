@@ -1,4 +1,4 @@
-/** Rules for names that this program gives (docs/differences.md, Trust). */
+/** Rules for names that this program gives (docs/reference/differences.md, Trust). */
 import type { nameTexts } from "../texts/en/name.ts";
 
 const maxNameCharacters = 63;

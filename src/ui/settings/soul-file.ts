@@ -1,6 +1,6 @@
 /** Soul files contain the text of a soul. The name of the nara is in the name of the file. */
 
-/** A soul has about 54 characters (docs/protocol/identity.md §1), so larger files are no soul files. */
+/** A soul has about 54 characters (docs/reference/protocol/identity.md §1), so larger files are no soul files. */
 export const largestSoulFileBytes = 4096;
 
 export const soulFileName = (name: string): string => `${name}.soul.txt`;

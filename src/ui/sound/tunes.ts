@@ -1,4 +1,4 @@
-/** The tones and the vibration with which my nara answers (docs/decisions/living-scene.md). */
+/** The tones and the vibration with which my nara answers (docs/explanation/living-scene.md). */
 import type { News, Temper } from "../scene/scenes.ts";
 
 /** What happens to my nara. */

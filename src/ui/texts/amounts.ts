@@ -19,7 +19,7 @@ export const largestUnit = (ms: number): readonly [number, TimeUnit] => {
 /** 0 for the last minute, and negative for a time that is clearly in the future. */
 export const roundedAgeMs = (nowMs: number, atMs: number): number => {
   const seconds = Math.floor((nowMs - atMs) / 1000);
-  // Seconds are not shown, because each change costs a frame (docs/decisions/battery.md).
+  // Seconds are not shown, because each change costs a frame (docs/explanation/battery.md).
   return seconds >= -5 && seconds < 60 ? 0 : seconds * 1000;
 };
 

@@ -1,4 +1,4 @@
-/** The languages of the page, and which one a person gets (docs/decisions/texts.md). */
+/** The languages of the page, and which one a person gets (docs/explanation/texts.md). */
 
 import type { Language } from "../../nara/texts/languages.ts";
 import { firstLanguageIn } from "./language-tags.ts";

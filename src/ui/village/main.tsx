@@ -1,5 +1,5 @@
 /**
- * The frame in which the readers of a website are naras (docs/decisions/embedding.md). Its address is
+ * The frame in which the readers of a website are naras (docs/explanation/embedding.md). Its address is
  * `/village/VILLAGE`, or `/village/VILLAGE?count` to show only how many they are.
  */
 import { render } from "solid-js/web";

@@ -1,6 +1,6 @@
 /**
  * Asks the person whether the nara of this browser shall meet the readers of a website. Its soul stays here
- * (docs/decisions/embedding.md).
+ * (docs/explanation/embedding.md).
  */
 import { Answer, createAnswer } from "../answer.tsx";
 import { Avatar } from "../avatar/Avatar.tsx";

@@ -1,6 +1,6 @@
 /**
  * The code that moves a nara to another device. One device creates and shows it, as text and as a QR
- * code, and the other one reads it (docs/decisions/one-device.md).
+ * code, and the other one reads it (docs/explanation/one-device.md).
  */
 
 /** Without I, L, O and U, which people confuse with others. Each character has five bits. */

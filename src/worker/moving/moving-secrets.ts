@@ -1,6 +1,6 @@
 /**
  * The place where two devices meet at the server, and the key of the parcel. Both follow from the moving
- * code, so the server never learns the key (docs/decisions/one-device.md).
+ * code, so the server never learns the key (docs/explanation/one-device.md).
  */
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { sha256 } from "@noble/hashes/sha2.js";

@@ -4,7 +4,7 @@ import type { TimelineEntry } from "../../nara/view/view.ts";
 import { protocolVersion, type ToPage } from "../protocol.ts";
 import { hello, type TestHost, type TestPage } from "./test-host.ts";
 
-/** See docs/decisions/hosts.md. */
+/** See docs/explanation/hosts.md. */
 export type HostKind = "shared" | "leading-tab" | "single-page";
 
 export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): void {

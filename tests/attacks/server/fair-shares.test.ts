@@ -113,7 +113,7 @@ test("a nara that floods another one through its tunnel is refused, and others a
   expect(await ask(carol)).toBe(true);
 });
 
-/** As many exchanges as a nara accepts (docs/tunnel.md §4). */
+/** As many exchanges as a nara accepts (docs/reference/tunnel.md §4). */
 const allExchanges = 64;
 
 test("unfinished requests from one source cannot keep others from a nara", async () => {

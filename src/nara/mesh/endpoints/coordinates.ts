@@ -6,7 +6,7 @@ import { jsonAnswer } from "../wire/answers.ts";
 import type { Endpoint, EndpointParts } from "./endpoint.ts";
 
 export const coordinatesAnswer = struct({
-  /** Vivaldi, ms (docs/protocol/presence-and-life.md §6). */
+  /** Vivaldi, ms (docs/reference/protocol/presence-and-life.md §6). */
   coordinates: pointer(struct({ x: float64, y: float64, height: float64, error: float64 })),
   name: text,
 });

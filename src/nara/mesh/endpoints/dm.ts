@@ -1,5 +1,5 @@
 /**
- * `/dm`: one event that its author sends directly to this nara (docs/protocol/events-and-ledger.md
+ * `/dm`: one event that its author sends directly to this nara (docs/reference/protocol/events-and-ledger.md
  * §7).
  */
 

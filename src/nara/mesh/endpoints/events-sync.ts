@@ -1,4 +1,4 @@
-/** `/events/sync`: events in the memory of this nara (docs/protocol/events-and-ledger.md §6). */
+/** `/events/sync`: events in the memory of this nara (docs/reference/protocol/events-and-ledger.md §6). */
 
 import { maxFrameBytes } from "../../base/limits.ts";
 import type { MeshResponse } from "../../base/mesh-transport.ts";

@@ -1,6 +1,6 @@
 /**
  * `/gossip/zine`: exchanges zines. The sender must have signed its zine within the last minutes,
- * and each event in it is verified (docs/protocol/events-and-ledger.md §7).
+ * and each event in it is verified (docs/reference/protocol/events-and-ledger.md §7).
  */
 
 import type { DropReason } from "../../base/drops.ts";

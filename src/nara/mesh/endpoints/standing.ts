@@ -1,6 +1,6 @@
 /**
  * `/standing`: whom this nara believes, the start times, restarts and uptimes that it knows, and the ids and keys of
- * those that voted for checkpoints. A newcomer asks its guides for it (docs/decisions/standing.md). The
+ * those that voted for checkpoints. A newcomer asks its guides for it (docs/explanation/standing.md). The
  * reference has no such request.
  */
 import { maxFrameBytes } from "../../base/limits.ts";

@@ -1,6 +1,6 @@
 /**
  * `/world/relay`: a postcard that this nara should send on
- * (docs/protocol/mesh-runtime-checkpoints.md §2).
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §2).
  */
 
 import { maxFrameBytes } from "../../base/limits.ts";

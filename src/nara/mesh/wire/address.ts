@@ -1,6 +1,6 @@
 /**
  * Converts the mesh address of a nara into the URL of its HTTP server
- * (docs/protocol/mesh-runtime-checkpoints.md §1).
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
  */
 
 /** §1. */

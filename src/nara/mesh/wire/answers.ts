@@ -1,5 +1,5 @@
 /**
- * Creates HTTP answers like those of Go's HTTP library (docs/protocol/mesh-runtime-checkpoints.md
+ * Creates HTTP answers like those of Go's HTTP library (docs/reference/protocol/mesh-runtime-checkpoints.md
  * §1).
  */
 
@@ -49,12 +49,12 @@ export const successAnswer = (from: string, success: boolean): MeshResponse =>
 
 export const methodNotAllowed = (): MeshResponse => textAnswer(405, "Method not allowed");
 export const notFound = (): MeshResponse => textAnswer(404, "404 page not found");
-/** The reference has no such limit (docs/differences.md, HTTP between naras). */
+/** The reference has no such limit (docs/reference/differences.md, HTTP between naras). */
 export function tooBusy(retryAfterS: number): MeshResponse {
   const answer = textAnswer(429, `Too busy to answer you now. Ask again in ${retryAfterS} s`);
   return { ...answer, headers: new Map([...answer.headers, ["retry-after", `${retryAfterS}`]]) };
 }
-/** The reference accepts bodies of any size (docs/differences.md, HTTP between naras). */
+/** The reference accepts bodies of any size (docs/reference/differences.md, HTTP between naras). */
 export const bodyTooLarge = (): MeshResponse => textAnswer(413, "Request body too large");
-/** The reference does not check this (docs/differences.md, HTTP between naras). */
+/** The reference does not check this (docs/reference/differences.md, HTTP between naras). */
 export const notTheSender = (): MeshResponse => textAnswer(403, "from is not the sender");

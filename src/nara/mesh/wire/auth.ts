@@ -1,6 +1,6 @@
 /**
  * Signs and verifies requests and answers. The signature is in three headers
- * (docs/protocol/mesh-runtime-checkpoints.md §1 "Auth").
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §1 "Auth").
  *
  * | header | request | response |
  * |---|---|---|

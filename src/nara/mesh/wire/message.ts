@@ -1,6 +1,6 @@
 /**
  * The JSON format of a runtime message. The fields have the order in which they are printed.
- * (docs/protocol/mesh-runtime-checkpoints.md §3 "Message")
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §3 "Message")
  */
 import type { DropReason } from "../../base/drops.ts";
 import { maxStringBytes } from "../../base/limits.ts";

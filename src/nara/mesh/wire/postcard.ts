@@ -1,4 +1,4 @@
-/** The JSON format of a postcard (docs/protocol/mesh-runtime-checkpoints.md §2 "WorldMessage"). */
+/** The JSON format of a postcard (docs/reference/protocol/mesh-runtime-checkpoints.md §2 "WorldMessage"). */
 import { maxPostcardHops } from "../../base/limits.ts";
 import { int64, list, struct, text, type ValueOf } from "../../codec/go-types.ts";
 

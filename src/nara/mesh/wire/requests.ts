@@ -1,16 +1,16 @@
 /**
  * All paths of the mesh protocol, and the method with which naras request them. Endpoints and
  * requests use the paths in this table, so the compiler reports a missing one. A relay only
- * forwards these requests. (docs/protocol/mesh-runtime-checkpoints.md §1, Endpoints)
+ * forwards these requests. (docs/reference/protocol/mesh-runtime-checkpoints.md §1, Endpoints)
  */
 export const meshRequests = {
   "/ping": "GET",
   "/coordinates": "GET",
   "/peer/query": "GET",
   "/api/checkpoints/all": "GET",
-  /** Only for naras of this program (docs/decisions/standing.md). */
+  /** Only for naras of this program (docs/explanation/standing.md). */
   "/standing": "GET",
-  /** Only for naras of this program (docs/decisions/people-and-facts.md). */
+  /** Only for naras of this program (docs/explanation/people-and-facts.md). */
   "/clout": "GET",
   "/events/sync": "POST",
   "/gossip/zine": "POST",

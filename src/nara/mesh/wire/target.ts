@@ -1,6 +1,6 @@
 /**
  * Reads the target of a request like Go's server: the decoded path, which is signed, and the query
- * (docs/protocol/mesh-runtime-checkpoints.md §1).
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
  */
 import { fromUtf8, utf8 } from "../../codec/utf8.ts";
 

@@ -1,5 +1,5 @@
 /**
- * Finds out what the votes of a round agree on (docs/protocol/mesh-runtime-checkpoints.md §5,
+ * Finds out what the votes of a round agree on (docs/reference/protocol/mesh-runtime-checkpoints.md §5,
  * Consensus, Round 2). Only the signed part of a vote counts. The field `approved` is not signed,
  * so it is ignored.
  */

@@ -1,7 +1,7 @@
 /** What the page shows about checkpoints. */
 
 /**
- * Votes about this nara, and its votes about others (docs/protocol/mesh-runtime-checkpoints.md §5).
+ * Votes about this nara, and its votes about others (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
  */
 export interface CheckpointsView {
   /** The current vote about this nara, or the last one since it started. */
@@ -58,7 +58,7 @@ export interface CheckpointView {
   readonly figures: FiguresView;
   /** The id of the previous checkpoint that its voters knew; "" for none. */
   readonly previousId: string;
-  /** Voters with standing whose signatures were verified, each once (docs/decisions/standing.md). */
+  /** Voters with standing whose signatures were verified, each once (docs/explanation/standing.md). */
   readonly voters: readonly VoterView[];
 }
 

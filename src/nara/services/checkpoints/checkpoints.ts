@@ -16,7 +16,7 @@
  *
  * After the machine slept, or while the plaza is closed, a nara neither proposes nor votes for some
  * minutes, because its figures may be out of date. Sources:
- * docs/protocol/mesh-runtime-checkpoints.md §5; docs/differences.md, Checkpoints.
+ * docs/reference/protocol/mesh-runtime-checkpoints.md §5; docs/reference/differences.md, Checkpoints.
  */
 
 import type { DropReason } from "../../base/drops.ts";
@@ -148,7 +148,7 @@ export function createCheckpoints(parts: CheckpointsParts): Checkpoints {
 
     /**
      * Since its start, this nara knows all votes about itself, because it has proposed them
-     * (docs/decisions/checkpoint-proof.md).
+     * (docs/explanation/checkpoint-proof.md).
      */
     const whyFalse = (
       { payload }: SyncEventOf<"checkpoint">,

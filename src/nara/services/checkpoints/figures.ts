@@ -1,12 +1,12 @@
 /**
  * Computes what this nara would sign about the life of another one: how often it restarted, how
- * long it was online, and when it was first seen (docs/protocol/mesh-runtime-checkpoints.md §5,
+ * long it was online, and when it was first seen (docs/reference/protocol/mesh-runtime-checkpoints.md §5,
  * Vote).
  *
  * The reference believes each event in its ledger, for instance the earliest start time. Here, the
  * figures of the last checkpoint stay, and the median of the observers with standing counts. So a
- * single liar can change the figures only as much as voters tolerate (docs/decisions/standing.md;
- * docs/differences.md, Checkpoints).
+ * single liar can change the figures only as much as voters tolerate (docs/explanation/standing.md;
+ * docs/reference/differences.md, Checkpoints).
  */
 import { type CheckpointPayload, voterTolerance } from "../../events/checkpoint.ts";
 import type { SyncEventOf } from "../../events/sync-event.ts";

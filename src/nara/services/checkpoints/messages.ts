@@ -1,6 +1,6 @@
 /**
  * The messages of a vote, which are published with QoS 1 like in the reference
- * (docs/protocol/mesh-runtime-checkpoints.md §5).
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
  *
  * | kind | topic | verified with |
  * |---|---|---|
@@ -91,7 +91,7 @@ export type CheckpointVote = ValueOf<typeof voteWire>;
 export const attestationVersion = 2n;
 /** How long a nara can vote on a proposal (§5). */
 export const voteWindowS = 60n;
-/** How much clocks may differ (docs/differences.md, Trust). */
+/** How much clocks may differ (docs/reference/differences.md, Trust). */
 const clockToleranceS = 60n;
 /**
  * Messages of one author that are accepted in a minute. A nara proposes at most twice, and votes

@@ -1,6 +1,6 @@
 /**
  * A round: a proposal of this nara, and the votes on it, one for each nara
- * (docs/protocol/mesh-runtime-checkpoints.md §5, Collect; Weaknesses 3).
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §5, Collect; Weaknesses 3).
  */
 import type { DropReason } from "../../base/drops.ts";
 import type { CheckpointVote, Proposal } from "./messages.ts";

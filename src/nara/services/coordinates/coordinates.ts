@@ -1,7 +1,7 @@
 /**
  * Finds the place of this nara on a map of round trips. Every 30 s, it pings one neighbour. The
  * result moves its place, and is emitted as a signed `ping` event. If requests go through a relay,
- * the round trip includes the way through it. (docs/protocol/presence-and-life.md §6)
+ * the round trip includes the way through it. (docs/reference/protocol/presence-and-life.md §6)
  */
 
 import { secondsOf } from "../../base/nanoseconds.ts";
@@ -104,5 +104,5 @@ async function fetchPlace({ mesh }: ServiceContext, name: string): Promise<Coord
     : undefined;
 }
 
-/** The content of the event has tenths of a millisecond (docs/protocol/events-and-ledger.md §2). */
+/** The content of the event has tenths of a millisecond (docs/reference/protocol/events-and-ledger.md §2). */
 const roundToTenths = (ms: number): number => Math.round(ms * 10) / 10;

@@ -1,4 +1,4 @@
-/** Chooses the neighbour to ping next (docs/protocol/presence-and-life.md §6). */
+/** Chooses the neighbour to ping next (docs/reference/protocol/presence-and-life.md §6). */
 import type { Random } from "../../base/ports.ts";
 
 /** The first ping is sent this long after the start. Then one is sent in each period (§6). */
@@ -19,7 +19,7 @@ export interface PingTarget {
   readonly name: string;
   /**
    * Unix seconds of the last ping, answered or not; 0 for none. The reference only counts answered
-   * pings (docs/differences.md, Postcards and places).
+   * pings (docs/reference/differences.md, Postcards and places).
    */
   readonly triedAtS: number;
   /** The error of its coordinates, if known. */

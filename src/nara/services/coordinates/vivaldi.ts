@@ -1,6 +1,6 @@
 /**
  * The Vivaldi algorithm: each ping moves the place of a nara a little
- * (docs/protocol/presence-and-life.md §6). Distances and the error are in milliseconds.
+ * (docs/reference/protocol/presence-and-life.md §6). Distances and the error are in milliseconds.
  */
 
 import { maxCoordinateMs } from "../../base/limits.ts";

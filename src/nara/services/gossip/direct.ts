@@ -1,7 +1,7 @@
 /**
  * Delivers a social event, such as a tease, to the nara that it is meant for. If that fails, the
- * event is published on the plaza, or sent with the next zines. (docs/protocol/events-and-ledger.md
- * §7; docs/protocol/presence-and-life.md §7)
+ * event is published on the plaza, or sent with the next zines. (docs/reference/protocol/events-and-ledger.md
+ * §7; docs/reference/protocol/presence-and-life.md §7)
  */
 
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";

@@ -2,7 +2,7 @@
  * Finds other naras for a nara that does not use the plaza. It asks the relay
  * (`MeshTransport.hints`), and reads addresses in the hey_theres that others have sent. It
  * exchanges a zine with each nara that answers with the expected key, and then knows it.
- * (docs/protocol/mesh-runtime-checkpoints.md §1, Discovery; docs/differences.md, "by gossip alone")
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §1, Discovery; docs/reference/differences.md, "by gossip alone")
  */
 
 import type { MeshHint } from "../../base/mesh-transport.ts";
@@ -42,7 +42,7 @@ const secondSearchMs = 35_000;
 const searchPeriodMs = 300_000;
 /**
  * Naras that are contacted in one search: as many as a relay allows at the same time
- * (docs/server.md, Limits).
+ * (docs/reference/server.md, Limits).
  */
 const maxContacts = 16;
 /**
@@ -51,7 +51,7 @@ const maxContacts = 16;
  */
 const askAgainMs = 10_000;
 const unauthorisedStatus = 401;
-/** A nara without events for this time needs somebody who has seen it (docs/protocol/presence-and-life.md §5, Seen event). */
+/** A nara without events for this time needs somebody who has seen it (docs/reference/protocol/presence-and-life.md §5, Seen event). */
 const quietAfterNs = 300_000_000_000n;
 
 export function createDiscovery(parts: DiscoveryParts): Discovery {

@@ -1,9 +1,9 @@
 /**
  * Gossip: every 30 s to 5 min, depending on chattiness, this nara sends a zine with the events of
  * the last five minutes to some online neighbours, and gets theirs in return. Half of them have
- * standing (docs/decisions/standing.md). When it stops, the last zine contains its chau, and no
+ * standing (docs/explanation/standing.md). When it stops, the last zine contains its chau, and no
  * events of others. A nara that does not use the plaza also searches for others (discovery.ts).
- * (docs/protocol/events-and-ledger.md §7)
+ * (docs/reference/protocol/events-and-ledger.md §7)
  */
 
 import { msOf } from "../../base/nanoseconds.ts";

@@ -1,5 +1,5 @@
 /**
- * When a nara sends its zine, and to how many others (docs/protocol/events-and-ledger.md §7,
+ * When a nara sends its zine, and to how many others (docs/reference/protocol/events-and-ledger.md §7,
  * Round).
  */
 import { newspaperIntervalS } from "../../neighbours/chattiness.ts";

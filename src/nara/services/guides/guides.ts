@@ -1,7 +1,7 @@
 /**
  * Finds out whose words count: counts how long the neighbours are online, and asks the guides of
  * this nara whom they believe. Guides are residents of its server
- * (docs/decisions/standing.md).
+ * (docs/explanation/standing.md).
  */
 import type { Guide } from "../../base/mesh-transport.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";

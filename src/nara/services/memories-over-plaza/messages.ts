@@ -1,6 +1,6 @@
 /**
  * The messages with which older naras exchange events over the plaza. They are not signed, but each
- * event in them is verified. (docs/protocol/events-and-ledger.md §6, Legacy MQTT)
+ * event in them is verified. (docs/reference/protocol/events-and-ledger.md §6, Legacy MQTT)
  *
  * | kind | topic |
  * |---|---|

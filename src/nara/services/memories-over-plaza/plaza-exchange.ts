@@ -2,7 +2,7 @@
  * Exchanges events over the plaza, for naras without a mesh. It answers requests with the social
  * events that name the requested naras, and can send such requests itself. Received events must be
  * signed, so an unsigned copy never replaces the signed original.
- * (docs/protocol/events-and-ledger.md §6, Legacy MQTT; docs/differences.md, Lists of events)
+ * (docs/reference/protocol/events-and-ledger.md §6, Legacy MQTT; docs/reference/differences.md, Lists of events)
  */
 import { isValidPeerName } from "../../identity/names.ts";
 import { provenOnly } from "../../ledger/queries.ts";

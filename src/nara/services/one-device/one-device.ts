@@ -1,6 +1,6 @@
 /**
  * A soul lives on one device: the one that opened it last. All others must stop
- * (docs/decisions/one-device.md).
+ * (docs/explanation/one-device.md).
  *
  * | received message | what this device does |
  * |---|---|

@@ -1,6 +1,6 @@
 /**
  * The chain of hops of a postcard. Each nara that carries it signs the message and all earlier hops
- * (docs/protocol/mesh-runtime-checkpoints.md §2; docs/protocol/identity.md §11, 2). The signature
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §2; docs/reference/protocol/identity.md §11, 2). The signature
  * of a hop covers neither its own stamp nor its own time. The next hop covers them, so nothing
  * covers those of the last one.
  */

@@ -1,7 +1,7 @@
 /**
  * Remembers journeys of postcards: those that this nara has started, those of others that it has
  * carried and that have not ended, and its own postcards that came home
- * (docs/protocol/mesh-runtime-checkpoints.md §2). This file sends no messages. Times are monotonic
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §2). This file sends no messages. Times are monotonic
  * milliseconds.
  */
 
@@ -33,7 +33,7 @@ const minIdBytes = 8;
 /** A stamp is one emoji, and those of the reference have up to 4 bytes (§2, Next). */
 const maxStampBytes = 32;
 
-/** How much a postcard adds to the buzz (docs/protocol/presence-and-life.md §4). */
+/** How much a postcard adds to the buzz (docs/reference/protocol/presence-and-life.md §4). */
 export const buzzOfPassing = 2;
 export const buzzOfHomecoming = 10;
 

@@ -1,7 +1,7 @@
 /**
  * The message that announces on the plaza that a postcard has come home. It has no signature of its
  * own. But the last hop, which the originator has signed, covers everything else in it. This hop is
- * verified if the key of the originator is known (docs/protocol/mesh-runtime-checkpoints.md §2;
+ * verified if the key of the originator is known (docs/reference/protocol/mesh-runtime-checkpoints.md §2;
  * Weaknesses 6).
  */
 

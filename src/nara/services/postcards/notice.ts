@@ -1,6 +1,6 @@
 /**
  * The format of the notice that a postcard has come home. It is not signed, so it only counts for
- * journeys that this nara remembers (docs/protocol/mesh-runtime-checkpoints.md §2, Hearing it).
+ * journeys that this nara remembers (docs/reference/protocol/mesh-runtime-checkpoints.md §2, Hearing it).
  */
 import { decodeGo, list, omitEmpty, struct, text, type ValueOf } from "../../codec/go-types.ts";
 import { type Postcard, postcardHop } from "../../mesh/wire/postcard.ts";

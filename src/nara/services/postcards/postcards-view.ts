@@ -1,6 +1,6 @@
 /** What the page shows about postcards. */
 
-/** The postcards of this nara (docs/protocol/mesh-runtime-checkpoints.md §2). */
+/** The postcards of this nara (docs/reference/protocol/mesh-runtime-checkpoints.md §2). */
 export interface PostcardsView {
   /** Postcards that have not come home, the newest first. */
   readonly underWay: readonly PostcardUnderWay[];

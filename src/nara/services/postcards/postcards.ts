@@ -10,8 +10,8 @@
  * | the notice that a postcard has come home | ends the journey, if it has carried this postcard |
  *
  * The postcard is sent on before the request that brought it is answered. So the sender learns
- * about a failure, and can try another nara. Sources: docs/protocol/mesh-runtime-checkpoints.md §2;
- * docs/differences.md, Postcards and places.
+ * about a failure, and can try another nara. Sources: docs/reference/protocol/mesh-runtime-checkpoints.md §2;
+ * docs/reference/differences.md, Postcards and places.
  */
 
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";

@@ -1,6 +1,6 @@
 /**
  * Receives a postcard: checks it, adds the hop of this nara, and remembers it
- * (docs/protocol/mesh-runtime-checkpoints.md §2, Receive).
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §2, Receive).
  */
 
 import { nsPerS } from "../../base/nanoseconds.ts";

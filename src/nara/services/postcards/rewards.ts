@@ -1,4 +1,4 @@
-/** The rewards for a postcard, which only the web API shows (docs/protocol/mesh-runtime-checkpoints.md §2). */
+/** The rewards for a postcard, which only the web API shows (docs/reference/protocol/mesh-runtime-checkpoints.md §2). */
 import type { Postcard } from "../../mesh/wire/postcard.ts";
 import { hopsOf, isComplete } from "./chain.ts";
 

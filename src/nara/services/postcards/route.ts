@@ -1,4 +1,4 @@
-/** Chooses the next carrier of a postcard (docs/protocol/mesh-runtime-checkpoints.md §2, Next). */
+/** Chooses the next carrier of a postcard (docs/reference/protocol/mesh-runtime-checkpoints.md §2, Next). */
 
 import { maxPostcardHops } from "../../base/limits.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";

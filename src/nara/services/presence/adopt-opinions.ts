@@ -1,6 +1,6 @@
 /**
  * Adopts what others report about the start times and restarts of all neighbours, and of this nara
- * itself (docs/decisions/reports.md).
+ * itself (docs/explanation/reports.md).
  *
  * A nara counts restarts itself, but may miss some. So it also believes a number that a guide has signed, or
  * the highest one that two others report. It never believes less than it has noticed itself, because
@@ -14,7 +14,7 @@ import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import type { LifeFacts } from "../../projections/opinion.ts";
 import { changeNeighbour, latestEventNs, nowS, type PresenceState } from "./state.ts";
 
-/** Time between two calls of `adoptOpinions` (docs/protocol/presence-and-life.md §3). */
+/** Time between two calls of `adoptOpinions` (docs/reference/protocol/presence-and-life.md §3). */
 export const adoptOpinionsPeriodMs = 30_000;
 
 export function adoptOpinions(state: PresenceState): void {

@@ -1,6 +1,6 @@
 /**
  * Sends what a nara says about itself: hey_there, newspapers, evidence that it is online, and chau
- * (docs/protocol/presence-and-life.md §2, §3). Howdys are sent by howdy-sender.ts.
+ * (docs/reference/protocol/presence-and-life.md §2, §3). Howdys are sent by howdy-sender.ts.
  */
 
 import type { DropReason } from "../../base/drops.ts";
@@ -41,12 +41,12 @@ export interface Announcer {
   endReadOnly(): void;
   /**
    * Why a chau of this nara that it has not said is false. Others believe the chau, so the nara
-   * sends evidence. (docs/decisions/leaving.md)
+   * sends evidence. (docs/explanation/leaving.md)
    */
   whyChauIsFalse(saidAtNs: bigint): DropReason | undefined;
 }
 
-/** Longest wait before the first hey_there (docs/protocol/presence-and-life.md §3). */
+/** Longest wait before the first hey_there (docs/reference/protocol/presence-and-life.md §3). */
 const joinJitterMs = 5000;
 /** From the first hey_there to the first newspaper (presence-and-life §3). */
 const firstNewspaperMs = 1000;
@@ -54,14 +54,14 @@ const firstNewspaperMs = 1000;
  * After a longer silence, others may think that this nara is missing. Then they would count its
  * next hey_there or newspaper as a restart. They count no restart if they receive evidence first.
  * They read their ledgers once a second, so all other messages wait until they have seen the
- * evidence. (docs/protocol/presence-and-life.md §5, Every 1 s; docs/decisions/signs-of-life.md)
+ * evidence. (docs/reference/protocol/presence-and-life.md §5, Every 1 s; docs/explanation/signs-of-life.md)
  */
 const maxSilenceMs = (missingAfterS - 30) * 1000;
 const evidenceSeenAfterMs = 3000;
 /**
  * From the first hey_there to the next evidence. If a server restarts with its plaza, others come back
  * up to 34 s later, and have missed the hey_theres of its residents. Until they receive something that
- * has a date, they believe the last chaus. (docs/protocol/presence-and-life.md §1, Connection lost)
+ * has a date, they believe the last chaus. (docs/reference/protocol/presence-and-life.md §1, Connection lost)
  */
 const secondEvidenceMs = 35_000;
 /**

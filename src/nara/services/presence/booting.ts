@@ -3,7 +3,7 @@
  * others.
  */
 
-/** See docs/protocol/presence-and-life.md §3. */
+/** See docs/reference/protocol/presence-and-life.md §3. */
 const bootingS = 120;
 
 /**

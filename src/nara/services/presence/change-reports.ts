@@ -1,4 +1,4 @@
-/** Reports that a neighbour came or left. Uptimes are computed from these status changes (docs/decisions/reports.md). */
+/** Reports that a neighbour came or left. Uptimes are computed from these status changes (docs/explanation/reports.md). */
 import { setNewest } from "../../base/bounded-map.ts";
 import { nsOfS, nsPerS, secondsOf } from "../../base/nanoseconds.ts";
 import { oldestFirst } from "../../events/time-order.ts";

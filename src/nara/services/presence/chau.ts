@@ -1,5 +1,5 @@
 /**
- * Sending and receiving a chau, the last message of a nara (docs/protocol/presence-and-life.md §2).
+ * Sending and receiving a chau, the last message of a nara (docs/reference/protocol/presence-and-life.md §2).
  */
 
 import type { LifeRecord } from "../../neighbours/life-record.ts";
@@ -54,8 +54,8 @@ const buzzOfChau = 2;
 /**
  * Marks the author as OFFLINE. A chau of an unknown nara does not make it known. A chau from well
  * before the author's last sign of life is a copy that somebody sent again, and changes nothing.
- * The ledger keeps the event in all cases. (docs/protocol/presence-and-life.md §2, Chau in;
- * docs/differences.md, Presence)
+ * The ledger keeps the event in all cases. (docs/reference/protocol/presence-and-life.md §2, Chau in;
+ * docs/reference/differences.md, Presence)
  */
 export function receiveChau(
   known: Neighbour | undefined,

@@ -1,4 +1,4 @@
-/** The rules by which neighbours are forgotten (docs/protocol/presence-and-life.md §5). */
+/** The rules by which neighbours are forgotten (docs/reference/protocol/presence-and-life.md §5). */
 import type { OnlineState } from "../../identity/looks.ts";
 
 /** Times are Unix seconds, 0 if unknown. */

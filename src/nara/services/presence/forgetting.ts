@@ -1,6 +1,6 @@
 /**
  * Finds the neighbours to forget: those that have been absent for too long, and those about which
- * nobody knows anything (docs/protocol/presence-and-life.md §5, Ghost, Prune).
+ * nobody knows anything (docs/reference/protocol/presence-and-life.md §5, Ghost, Prune).
  */
 import type { ObservationPayload } from "../../events/observation.ts";
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
@@ -32,7 +32,7 @@ const nothingKnown: KnownLife = { online: "", startTimeS: 0, restarts: 0, lastRe
 
 /**
  * What each neighbour has reported about the subject, by its events in the ledger. This nara does
- * not keep the observations that others publish in their Status (docs/differences.md, Presence).
+ * not keep the observations that others publish in their Status (docs/reference/differences.md, Presence).
  */
 function readReports(
   { nara }: PresenceState,

@@ -1,4 +1,4 @@
-/** Sending and receiving a hey_there (docs/protocol/presence-and-life.md §2). */
+/** Sending and receiving a hey_there (docs/reference/protocol/presence-and-life.md §2). */
 import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import {
   isReplay,
@@ -58,7 +58,7 @@ const buzzOfHeyThere = 1;
 /**
  * Marks the author as online. A hey_there from well before the author's last sign of life is a copy
  * that somebody sent again. It changes nothing, but it is kept in the ledger and answered with a
- * howdy. (docs/protocol/presence-and-life.md §2, hey_there in; docs/differences.md, Presence)
+ * howdy. (docs/reference/protocol/presence-and-life.md §2, hey_there in; docs/reference/differences.md, Presence)
  */
 export function receiveHeyThere(
   known: Neighbour | undefined,

@@ -5,7 +5,7 @@
  * Howdys are counted twice. On arrival they are not verified yet, and anybody can invent them, so
  * this count only delays an answer, unless the nara is too far behind to verify them. After verification,
  * one howdy of each sender counts, and only for a hey_there of the last 30 s. The reference counts howdys
- * before it verifies them: ten forged ones would silence everybody (docs/differences.md, Presence).
+ * before it verifies them: ten forged ones would silence everybody (docs/reference/differences.md, Presence).
  */
 import { copyText } from "../../codec/json-reader.ts";
 import { enoughHowdys } from "./howdy-turn.ts";
@@ -73,7 +73,7 @@ export interface HowdyCoordinator {
   introduce(target: string, nowMs: number): number;
 }
 
-/** How long a hey_there is remembered (docs/protocol/presence-and-life.md §2). */
+/** How long a hey_there is remembered (docs/reference/protocol/presence-and-life.md §2). */
 const rememberedMs = 30_000;
 /** Hey_theres that are remembered at the same time. It is enough if 2000 naras restart together. */
 const maxGreetings = 2_000;

@@ -1,6 +1,6 @@
 /**
  * Sends howdys: answers to hey_theres, and one that makes the id of this nara known
- * (docs/protocol/presence-and-life.md §2, Howdy).
+ * (docs/reference/protocol/presence-and-life.md §2, Howdy).
  */
 import { newForMs, newspaperWaitMs } from "../../base/limits.ts";
 import { pick } from "../../base/pick.ts";

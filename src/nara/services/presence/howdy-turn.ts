@@ -18,7 +18,7 @@
  * too many of a crowd. So its rank is the number of hey_theres between its own and the one to answer.
  * Each rank then belongs to exactly one nara. The first nine volunteer. When messages arrive late, only
  * seven do, because naras without this delay have already answered from the reserve.
- * (docs/protocol/presence-and-life.md §2, Howdy; docs/decisions/open-internet.md, 9)
+ * (docs/reference/protocol/presence-and-life.md §2, Howdy; docs/explanation/open-internet.md, 9)
  */
 
 import type { Random } from "../../base/ports.ts";
@@ -38,9 +38,9 @@ export interface AnswerSituation {
   readonly ageMs: number;
 }
 
-/** Howdys that answer one hey_there (docs/protocol/presence-and-life.md §2). */
+/** Howdys that answer one hey_there (docs/reference/protocol/presence-and-life.md §2). */
 export const enoughHowdys = 10;
-/** Longest wait of a volunteer (docs/protocol/presence-and-life.md §2). */
+/** Longest wait of a volunteer (docs/reference/protocol/presence-and-life.md §2). */
 export const maxAnswerDelayMs = 3_000;
 /** About this many naras answer first or volunteer. If no more are online, all of them do. */
 export const volunteerCount = 15;

@@ -1,7 +1,7 @@
 /**
  * The howdy, which answers a hey_there. It is published as
  * `{From,To,Seq,You,Neighbors,Me,Signature}` on `nara/plaza/howdy`. The signature covers only
- * `From`, `To` and `Seq`, so everything else in it is hearsay. (docs/protocol/presence-and-life.md
+ * `From`, `To` and `Seq`, so everything else in it is hearsay. (docs/reference/protocol/presence-and-life.md
  * §1)
  */
 
@@ -43,7 +43,7 @@ export interface Howdy {
 }
 
 /**
- * Neighbours in one howdy, in general and with short memory (docs/protocol/presence-and-life.md
+ * Neighbours in one howdy, in general and with short memory (docs/reference/protocol/presence-and-life.md
  * §2).
  */
 const maxNeighbours = 10;
@@ -54,7 +54,7 @@ const maxNeighboursShortMemory = 5;
  */
 const maxNeighboursRead = 20;
 /**
- * A howdy is small, because everybody on the plaza receives it (docs/decisions/open-internet.md,
+ * A howdy is small, because everybody on the plaza receives it (docs/explanation/open-internet.md,
  * 9).
  */
 export const maxHowdyBytes = 3 * 1024;
@@ -92,14 +92,14 @@ const wireType = struct({
   Signature: text,
 });
 
-/** The text that is signed (docs/protocol/presence-and-life.md §1). */
+/** The text that is signed (docs/reference/protocol/presence-and-life.md §1). */
 export const howdyText = (howdy: Pick<Howdy, "from" | "to" | "seq">): string =>
   `howdy:${howdy.from}:${howdy.to}:${howdy.seq}`;
 
 /**
  * Writes the same bytes as the reference. An empty list of neighbours is written as `null`.
  * `Me.Observations` is never null, because that would make a Go peer panic later
- * (docs/protocol/presence-and-life.md, Traps).
+ * (docs/reference/protocol/presence-and-life.md, Traps).
  *
  * @throws RangeError if a number cannot be written as JSON
  */
@@ -134,7 +134,7 @@ const sampleSignature = "A".repeat(88);
 
 /**
  * The part of a life record that a howdy contains. The receiver ignores all other fields.
- * (docs/protocol/presence-and-life.md §2, Howdy)
+ * (docs/reference/protocol/presence-and-life.md §2, Howdy)
  */
 export const introducedAs = ({
   restarts,
@@ -193,7 +193,7 @@ export interface Recommendable {
 /**
  * Chooses the neighbours that a howdy recommends. It leaves out the sender, the target and those
  * that other howdys have mentioned. Online naras come first, then those that were seen longest ago,
- * then the order is alphabetical. (docs/protocol/presence-and-life.md §2)
+ * then the order is alphabetical. (docs/reference/protocol/presence-and-life.md §2)
  */
 export function chooseNeighbours<Known extends Recommendable>(
   known: readonly Known[],

@@ -1,6 +1,6 @@
 /**
  * The chau that the relay keeps for this nara. The relay publishes it if the nara disappears, for
- * example because the browser quits. (docs/decisions/leaving.md)
+ * example because the browser quits. (docs/explanation/leaving.md)
  */
 import type { Cancel } from "../../base/ports.ts";
 import { chau } from "../../events/chau.ts";
@@ -18,7 +18,7 @@ export interface KeptChau {
 const renewEveryMs = 15_000;
 /**
  * A chau only counts if it is later than everything that others report about this nara
- * (docs/protocol/presence-and-life.md, Traps). So its time is after the next renewal, with 10 s for
+ * (docs/reference/protocol/presence-and-life.md, Traps). So its time is after the next renewal, with 10 s for
  * differences between clocks. When the relay publishes it, that time has passed, unless its server stops.
  */
 const aheadNs = 25_000_000_000n;

@@ -2,7 +2,7 @@
  * Finds out when this nara could not receive messages: while the machine slept, and while the plaza
  * was closed. Somebody may have left, come back or restarted in this time. So afterwards this nara
  * knows less than others, and must not tell them who is online or missing.
- * (docs/protocol/presence-and-life.md, Traps; docs/differences.md, Presence)
+ * (docs/reference/protocol/presence-and-life.md, Traps; docs/reference/differences.md, Presence)
  */
 import { msOf, nsOfMs, secondsOf } from "../../base/nanoseconds.ts";
 import { evidenceDelayMs, missingAfterS } from "../../neighbours/evidence.ts";

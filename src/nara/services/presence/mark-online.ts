@@ -1,6 +1,6 @@
 /**
  * Marks a nara as online, and finds out whether it is new or has restarted
- * (docs/protocol/presence-and-life.md §5).
+ * (docs/reference/protocol/presence-and-life.md §5).
  */
 
 import { missingAfterS } from "../../neighbours/evidence.ts";
@@ -25,7 +25,7 @@ export interface MarkOnlineInput {
   readonly isKnown: boolean;
   readonly life: LifeRecord;
   /**
-   * When it was seen, in Unix seconds. A time in the future counts as now (docs/differences.md,
+   * When it was seen, in Unix seconds. A time in the future counts as now (docs/reference/differences.md,
    * Presence).
    */
   readonly seenAtS: number;
@@ -43,10 +43,10 @@ interface MarkedOnline {
   readonly reports: readonly PresenceReport[];
 }
 
-/** How much a new nara or a restart adds to the buzz (docs/protocol/presence-and-life.md §4). */
+/** How much a new nara or a restart adds to the buzz (docs/reference/protocol/presence-and-life.md §4). */
 const buzzOfNews = 3;
 
-/** The steps are the same as in docs/protocol/presence-and-life.md §5, "Mark online". */
+/** The steps are the same as in docs/reference/protocol/presence-and-life.md §5, "Mark online". */
 export function markOnline(input: MarkOnlineInput): MarkedOnline {
   const { name, isMe, nowS, booting } = input;
   const seenAtS = Math.min(input.seenAtS, nowS);
@@ -109,11 +109,11 @@ export interface HeardRestart {
   readonly restartNum: number;
 }
 
-/** Longest wait before a restart is reported (docs/protocol/presence-and-life.md §5). */
+/** Longest wait before a restart is reported (docs/reference/protocol/presence-and-life.md §5). */
 const maxReportDelayMs = 5_000;
 /**
  * If another nara reported a restart in this time, no report is needed
- * (docs/protocol/presence-and-life.md §5).
+ * (docs/reference/protocol/presence-and-life.md §5).
  */
 export const reportedRecentlyNs = 15_000_000_000n;
 
@@ -123,7 +123,7 @@ export const restartReportDelayMs = (fraction: number): number => fraction * max
 /**
  * Whether a restart should still be reported after the wait. It should not if another observer has
  * just reported a restart, or if this same restart is known already.
- * (docs/protocol/presence-and-life.md §5; events-and-ledger.md §5, content dedupe)
+ * (docs/reference/protocol/presence-and-life.md §5; events-and-ledger.md §5, content dedupe)
  */
 export function worthReporting(
   report: PresenceReport & { readonly type: "restart" },

@@ -1,10 +1,10 @@
-/** Combines the known Status of a nara with a new one (docs/protocol/presence-and-life.md §2). */
+/** Combines the known Status of a nara with a new one (docs/reference/protocol/presence-and-life.md §2). */
 import type { HostStats, NaraStatus } from "../../neighbours/status.ts";
 
 /**
  * Looks and moods are always replaced. Facts are only replaced if the new Status contains them.
  * Observations are combined by name. Every field is listed, so that the compiler finds a missing one.
- * (docs/protocol/presence-and-life.md §2, "Updating a Status")
+ * (docs/reference/protocol/presence-and-life.md §2, "Updating a Status")
  */
 export function mergeStatus(old: NaraStatus, received: NaraStatus): NaraStatus {
   return {

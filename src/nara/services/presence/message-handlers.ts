@@ -1,5 +1,5 @@
 /**
- * What this nara does when it receives a message of presence (docs/protocol/presence-and-life.md
+ * What this nara does when it receives a message of presence (docs/reference/protocol/presence-and-life.md
  * §2).
  */
 
@@ -160,7 +160,7 @@ export function createMessageHandlers(
   /**
    * Whether an event shows who is online now. Zines and direct messages contain news of naras that
    * are not on the plaza. Lists of past events say nothing about the present.
-   * (docs/protocol/events-and-ledger.md §4, Batch order)
+   * (docs/reference/protocol/events-and-ledger.md §4, Batch order)
    */
   const isAboutPresent = (event: SyncEvent, { source }: EventArrival): boolean => {
     // An old event may be backdated, so it must not be the first sight of a nara that was only recommended.

@@ -1,6 +1,6 @@
 /**
  * Declares howdys and newspapers. Both contain the key that verifies them, and this key is pinned.
- * (docs/protocol/presence-and-life.md §1, §2; docs/differences.md, Presence)
+ * (docs/reference/protocol/presence-and-life.md §1, §2; docs/reference/differences.md, Presence)
  */
 
 import { accept } from "../../base/outcome.ts";

@@ -1,6 +1,6 @@
 /**
  * Finds out which neighbours are missing, and which of them are back
- * (docs/protocol/presence-and-life.md §5).
+ * (docs/reference/protocol/presence-and-life.md §5).
  *
  * It pauses when this nara could not have received messages (listening.ts). Otherwise a tab that
  * slept for a night would report everybody as missing.

@@ -1,7 +1,7 @@
 /**
  * The newspaper: the Status of a nara, published every 30 to 300 s on `nara/newspaper/{name}`. The
  * topic contains the name of its author. The signature covers the text of the `Status` value, so
- * this text is kept exactly as it was received. (docs/protocol/presence-and-life.md §1)
+ * this text is kept exactly as it was received. (docs/reference/protocol/presence-and-life.md §1)
  */
 
 import { setNewest } from "../../base/bounded-map.ts";
@@ -68,7 +68,7 @@ export function decodeNewspaper(topic: string, json: string): Outcome<Newspaper,
 /**
  * Updates the record of the author. The signature covers the whole Status, so all of it is
  * believed. A newspaper has no date, so the return of a nara that was absent does not count as a
- * restart. After a restart, a nara sends a hey_there. (docs/protocol/presence-and-life.md §2)
+ * restart. After a restart, a nara sends a hey_there. (docs/reference/protocol/presence-and-life.md §2)
  */
 export function receiveNewspaper(
   known: Neighbour | undefined,

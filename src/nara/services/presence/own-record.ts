@@ -2,7 +2,7 @@
  * Go naras believe unsigned reports from anybody. They pass them on, and sign the figures in their votes. So
  * a nara with standing may vouch or vote for what a stranger has invented. A stranger may also have standing
  * itself, because it was there when this nara started. Once this nara or one of its guides has watched a
- * neighbour, it believes that record more than either (docs/decisions/hearsay.md).
+ * neighbour, it believes that record more than either (docs/explanation/hearsay.md).
  */
 import { setNewest } from "../../base/bounded-map.ts";
 import { newForMs } from "../../base/limits.ts";

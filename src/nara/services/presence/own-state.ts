@@ -31,11 +31,11 @@ import { createBarrioCache } from "./barrio-cache.ts";
 import { isBooting } from "./booting.ts";
 import { withoutDetails } from "./stealth.ts";
 
-/** The protocol version of this nara (docs/protocol/identity.md §8). */
+/** The protocol version of this nara (docs/reference/protocol/identity.md §8). */
 const wireVersion = "0.2.0";
 /** Without a known load, the machine counts as idle, and the Status contains no load. */
 const unknownLoad = 0;
-/** How much a new flair adds to the buzz (docs/protocol/presence-and-life.md §4). */
+/** How much a new flair adds to the buzz (docs/reference/protocol/presence-and-life.md §4). */
 const buzzOfNewFlair = 2;
 /** Chattiness during quiet hours. Newspapers are published as rarely as possible. */
 const quietChattiness = 0;
@@ -253,7 +253,7 @@ function roundFigures({ procCpuPercent, ...whole }: HostFigures): HostFigures {
   };
 }
 
-/** Cuts the number to two decimals (docs/protocol/presence-and-life.md §4). */
+/** Cuts the number to two decimals (docs/reference/protocol/presence-and-life.md §4). */
 const cutToHundredths = (load: number): number => Math.trunc(load * 100) / 100;
 
 const locatedNara = ({ name, status }: Neighbour): LocatedNara => ({

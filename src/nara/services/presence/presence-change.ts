@@ -38,7 +38,7 @@ export const stranger = (name: string): Neighbour => ({
 });
 
 /**
- * Clocks may differ by this much, as for events from the future (docs/differences.md, Presence).
+ * Clocks may differ by this much, as for events from the future (docs/reference/differences.md, Presence).
  */
 export const clockToleranceS = 60;
 

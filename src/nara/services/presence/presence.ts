@@ -17,7 +17,7 @@
  * | social event as evidence | about every 125 s |
  * | chau | when the nara stops |
  *
- * Sources: docs/protocol/presence-and-life.md §2, §3, §5; docs/differences.md, Presence.
+ * Sources: docs/reference/protocol/presence-and-life.md §2, §3, §5; docs/reference/differences.md, Presence.
  */
 
 import { accept } from "../../base/outcome.ts";

@@ -3,7 +3,7 @@
  * covers only `From`, `To` and `Seq`, so anybody can send it again with another content. It shows
  * that a nara exists that this one has not met. About a nara that it has met, the howdy says nothing
  * new, except for missing parts of its Status. The neighbours in it are hearsay.
- * (docs/protocol/presence-and-life.md §1, §2; docs/differences.md, Presence)
+ * (docs/reference/protocol/presence-and-life.md §1, §2; docs/reference/differences.md, Presence)
  */
 
 import { fillBlanks, mergeLife, plausibleLife } from "../../neighbours/life-record.ts";
@@ -23,7 +23,7 @@ interface HowdyChange extends PresenceChange {
   readonly hearsay: readonly Neighbour[];
 }
 
-/** How much a howdy adds to the buzz (docs/protocol/presence-and-life.md §2). */
+/** How much a howdy adds to the buzz (docs/reference/protocol/presence-and-life.md §2). */
 const buzzOfHowdy = 1;
 
 /** @param findNeighbour returns the record of a name before this howdy */

@@ -1,6 +1,6 @@
 /**
  * What this nara reports to the network about others: new naras, restarts, and who came or left
- * (docs/protocol/presence-and-life.md §5; docs/decisions/reports.md).
+ * (docs/reference/protocol/presence-and-life.md §5; docs/explanation/reports.md).
  */
 import { nsOfMs } from "../../base/nanoseconds.ts";
 import { isOwnGuide } from "../../mesh/is-own-guide.ts";

@@ -1,4 +1,4 @@
-/** Reports that a neighbour has restarted (docs/decisions/reports.md). */
+/** Reports that a neighbour has restarted (docs/explanation/reports.md). */
 import { nsOfS } from "../../base/nanoseconds.ts";
 import {
   type HeardRestart,

@@ -1,4 +1,4 @@
-/** Reports when a neighbour started for the first time, with a first-seen event (docs/decisions/reports.md). */
+/** Reports when a neighbour started for the first time, with a first-seen event (docs/explanation/reports.md). */
 import { setNewest } from "../../base/bounded-map.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";

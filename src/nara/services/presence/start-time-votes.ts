@@ -1,8 +1,8 @@
 /**
  * Finds out when this nara was first seen. Each neighbour that answers with a howdy says which
  * start time it remembers, and these votes are combined. They count only while this nara trusts everybody
- * (docs/decisions/standing.md). (docs/protocol/presence-and-life.md §2;
- * docs/protocol/events-and-ledger.md §8, consensus.go)
+ * (docs/explanation/standing.md). (docs/reference/protocol/presence-and-life.md §2;
+ * docs/reference/protocol/events-and-ledger.md §8, consensus.go)
  */
 
 export interface StartTimeVote {
@@ -23,7 +23,7 @@ const clusterWidthS = 60;
 /**
  * Groups similar votes into clusters. The result is the median of the heaviest cluster that has at
  * least two votes. If there is none, it is the value of the heaviest cluster.
- * (docs/protocol/events-and-ledger.md §8, consensus.go)
+ * (docs/reference/protocol/events-and-ledger.md §8, consensus.go)
  *
  * @returns Unix seconds; undefined if there are no votes
  */
@@ -52,12 +52,12 @@ export interface StartTimeVotes {
 
 /**
  * The largest weight of a vote, a month of uptime. With a larger one, a single liar could outweigh
- * all others. A month is also the age at which an aura stops changing (docs/protocol/identity.md
+ * all others. A month is also the age at which an aura stops changing (docs/reference/protocol/identity.md
  * §5).
  */
 const maxWeightS = 2_592_000;
 /**
- * Voters that are remembered. Ten howdys answer one hey_there (docs/protocol/presence-and-life.md
+ * Voters that are remembered. Ten howdys answer one hey_there (docs/reference/protocol/presence-and-life.md
  * §2).
  */
 const maxVoters = 200;

@@ -1,6 +1,6 @@
 /**
  * Pings a silent neighbour before it is marked as missing. If it answers, it is online
- * (docs/protocol/presence-and-life.md §5, Verification ping).
+ * (docs/reference/protocol/presence-and-life.md §5, Verification ping).
  */
 
 import { ping } from "../../events/ping.ts";

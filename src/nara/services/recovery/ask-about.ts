@@ -1,5 +1,5 @@
 /**
- * Asks neighbours what they have observed about one nara (docs/protocol/events-and-ledger.md §6).
+ * Asks neighbours what they have observed about one nara (docs/reference/protocol/events-and-ledger.md §6).
  */
 import type { EventKindName } from "../../events/event-kinds.ts";
 import type { ServiceContext } from "../../runtime/service.ts";

@@ -1,7 +1,7 @@
 /**
  * Every half an hour, one or two neighbours with a long memory are asked for their latest hundred
  * events, and for the observations of the last day. Observations are only sent once, in zines that
- * reach some naras, but opinions need all of them. (docs/protocol/presence-and-life.md §3,
+ * reach some naras, but opinions need all of them. (docs/reference/protocol/presence-and-life.md §3,
  * Background sync; events-and-ledger.md §4)
  */
 

@@ -1,7 +1,7 @@
 /**
  * After the machine slept or the connection was lost, fetches the important events of that time.
  * Nobody publishes a chau again, and observations are only sent once, in zines with the events of
- * five minutes (docs/protocol/events-and-ledger.md §7). So two neighbours are asked for the missed
+ * five minutes (docs/reference/protocol/events-and-ledger.md §7). So two neighbours are asked for the missed
  * events, page by page (§6). Few naras know of a tease, so more neighbours are asked for teases.
  * The reference has no such function. Residents that slept together also ask naras outside of their
  * server (server/residents/after-sleep.ts).

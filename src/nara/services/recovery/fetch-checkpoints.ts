@@ -1,7 +1,7 @@
 /**
  * Fetches checkpoints from neighbours, page by page, until five neighbours have sent some. The
  * number of neighbours, the pages and the time are limited, so that a neighbour with endless
- * pages cannot block the recovery. (docs/protocol/mesh-runtime-checkpoints.md §5, Boot sync; Weaknesses, endless
+ * pages cannot block the recovery. (docs/reference/protocol/mesh-runtime-checkpoints.md §5, Boot sync; Weaknesses, endless
  * cursor)
  */
 import { maxSyncEvents } from "../../base/limits.ts";
@@ -30,7 +30,7 @@ const maxAsked = 20;
 /** Checkpoints in one page (§5). */
 const pageSize = 1000;
 /**
- * A page also contains all events with the same time as its last event (docs/differences.md, Lists
+ * A page also contains all events with the same time as its last event (docs/reference/differences.md, Lists
  * of events).
  */
 const maxEventsOfPage = pageSize + maxSyncEvents;

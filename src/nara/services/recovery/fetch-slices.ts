@@ -1,7 +1,7 @@
 /**
  * Requests events from older naras: each neighbour sends one slice of its events. Slices that
  * failed or were empty are requested again, from neighbours that have answered.
- * (docs/protocol/presence-and-life.md §3, legacy; docs/protocol/events-and-ledger.md §6, other)
+ * (docs/reference/protocol/presence-and-life.md §3, legacy; docs/reference/protocol/events-and-ledger.md §6, other)
  */
 import { maxSyncEvents } from "../../base/limits.ts";
 import type { ServiceContext } from "../../runtime/service.ts";

@@ -1,6 +1,6 @@
 /**
  * How many events a nara requests from its neighbours after its start
- * (docs/protocol/presence-and-life.md §3).
+ * (docs/reference/protocol/presence-and-life.md §3).
  */
 import type { MemoryMode } from "../../identity/memory-mode.ts";
 

@@ -11,7 +11,7 @@
  * | catching up | after each sleep of the machine, fetches the missed events (catch-up.ts) |
  *
  * If a connection is lost, the received events stay, and the rest is requested when it is back.
- * (docs/protocol/presence-and-life.md §3)
+ * (docs/reference/protocol/presence-and-life.md §3)
  */
 
 import { msOf } from "../../base/nanoseconds.ts";

@@ -1,10 +1,10 @@
 /**
  * Requests samples of the neighbours' events, until there are enough events, or no neighbour has
  * more. If a neighbour sends less than a full sample, it has sent all its events and is not asked
- * again. (docs/protocol/presence-and-life.md §3, Mesh sample)
+ * again. (docs/reference/protocol/presence-and-life.md §3, Mesh sample)
  *
  * Some events are in all samples. If there are many of them, samples contain nothing else
- * (docs/protocol/events-and-ledger.md §6). So if most events of a sample are known or of this kind,
+ * (docs/reference/protocol/events-and-ledger.md §6). So if most events of a sample are known or of this kind,
  * the neighbour is asked for pages from then on. If most events of a page are known too, its next
  * page begins at the latest time that any neighbour has reached.
  *
@@ -190,7 +190,7 @@ function questionAt(
   if (cursorNs === undefined) {
     return { question: { mode: "sample", sampleSize: page }, maxEvents: page };
   }
-  // A page also contains all events with the same time as its last event (docs/differences.md,
+  // A page also contains all events with the same time as its last event (docs/reference/differences.md,
   // Lists of events).
   const question: SyncQuestion = { mode: "page", pageSize: page, cursorNs };
   const maxEvents = page + maxSyncEvents;

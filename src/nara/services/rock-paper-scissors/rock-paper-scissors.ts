@@ -1,4 +1,4 @@
-/** Rock-paper-scissors between two naras: the worked example of docs/writing-a-service.md. */
+/** Rock-paper-scissors between two naras: the worked example of docs/tutorials/writing-a-service.md. */
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { compareHands, type Hand } from "../../base/hands.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";

@@ -1,4 +1,4 @@
-/** Numbers that naras like (docs/protocol/tables/tease-reasons.json, nice_numbers). */
+/** Numbers that naras like (docs/reference/protocol/tables/tease-reasons.json, nice_numbers). */
 import { utf8 } from "../../codec/utf8.ts";
 import { hash64 } from "../../identity/hash64.ts";
 

@@ -2,7 +2,7 @@
  * Teases neighbours. When a neighbour is seen and there is a reason, this nara waits, and teases it
  * unless another one has done so. The owner can also ask for a tease. The nara and its owner
  * each wait five minutes before they tease the same neighbour again. The owner does not wait for the nara.
- * (docs/protocol/presence-and-life.md §7; reasons: teases.ts; texts:
+ * (docs/reference/protocol/presence-and-life.md §7; reasons: teases.ts; texts:
  * events/quips.ts)
  */
 

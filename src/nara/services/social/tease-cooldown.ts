@@ -14,7 +14,7 @@ export interface TeaseCooldown {
   readonly size: number;
 }
 
-/** `cooldown_forget` of docs/protocol/tables/tease-reasons.json. */
+/** `cooldown_forget` of docs/reference/protocol/tables/tease-reasons.json. */
 const forgetAfterS = 600;
 
 /** @param nowS Unix seconds. */

@@ -1,6 +1,6 @@
 /**
  * Decides whether a nara teases another one, and why. The first reason that applies is used
- * (docs/protocol/presence-and-life.md §7; docs/protocol/tables/tease-reasons.json).
+ * (docs/reference/protocol/presence-and-life.md §7; docs/reference/protocol/tables/tease-reasons.json).
  */
 
 import { utf8 } from "../../codec/utf8.ts";

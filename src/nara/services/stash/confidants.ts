@@ -1,8 +1,8 @@
 /**
  * Ranks neighbours by how reliably they keep a note. The reference takes those with the longest
- * uptime first, and then any others (docs/protocol/mesh-runtime-checkpoints.md §4). Here, it does
+ * uptime first, and then any others (docs/reference/protocol/mesh-runtime-checkpoints.md §4). Here, it does
  * not matter what naras say about themselves, but how long this nara and its guides have seen them
- * online (docs/decisions/standing.md).
+ * online (docs/explanation/standing.md).
  */
 import type { Random } from "../../base/ports.ts";
 import { shuffled } from "../../base/shuffled.ts";

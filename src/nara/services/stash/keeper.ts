@@ -1,6 +1,6 @@
 /**
  * Keeps the notes of others: one encrypted text for each owner. They are only kept in memory, and
- * their number and size are limited (docs/protocol/mesh-runtime-checkpoints.md §4; Weaknesses 5).
+ * their number and size are limited (docs/reference/protocol/mesh-runtime-checkpoints.md §4; Weaknesses 5).
  */
 
 import type { DropReason } from "../../base/drops.ts";

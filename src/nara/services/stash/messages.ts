@@ -10,7 +10,7 @@
  * | stash-refresh | owner → plaza | the owner is back, and asks its confidants for the note |
  * | stash:recovered | only within this nara | the note of this nara was recovered |
  *
- * Format: docs/protocol/mesh-runtime-checkpoints.md §4. Stricter rules: docs/differences.md, Stash.
+ * Format: docs/reference/protocol/mesh-runtime-checkpoints.md §4. Stricter rules: docs/reference/differences.md, Stash.
  */
 import { bytes } from "../../codec/go-bytes.ts";
 import { bool, omitEmpty, safeInt, struct, text, type ValueOf } from "../../codec/go-types.ts";
@@ -129,7 +129,7 @@ export const createStashRefresh = (keepsFor: (ownerName: string) => boolean) =>
   });
 
 /**
- * The plan of the reference has this message (docs/differences.md, stash). No service
+ * The plan of the reference has this message (docs/reference/differences.md, stash). No service
  * listens to it yet. `count`: recovered copies that could be decrypted.
  */
 export const stashRecovered = local("stash:recovered", struct({ count: safeInt }));

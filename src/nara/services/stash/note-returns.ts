@@ -1,6 +1,6 @@
 /**
  * Sends a kept note back to its owner, 100–599 ms after the owner's hey_there
- * (docs/protocol/mesh-runtime-checkpoints.md §4, Push). After a restart, the owner knows no keys
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §4, Push). After a restart, the owner knows no keys
  * yet and refuses messages of unknown naras. Then the runtime sends the note again later.
  */
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";

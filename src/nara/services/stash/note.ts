@@ -1,6 +1,6 @@
 /**
  * The text of the note that only other naras keep. It contains the id of its owner, so that another
- * nara with the same seed does not use it. (docs/differences.md, stash)
+ * nara with the same seed does not use it. (docs/reference/differences.md, stash)
  */
 
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";

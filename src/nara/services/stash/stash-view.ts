@@ -2,7 +2,7 @@
 
 /**
  * The note that others keep for this nara, and the notes that it keeps for others
- * (docs/protocol/mesh-runtime-checkpoints.md §4). The page requests the text of the note with a
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §4). The page requests the text of the note with a
  * command.
  */
 export interface StashView {

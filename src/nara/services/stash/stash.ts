@@ -13,8 +13,8 @@
  * runs, it makes sure that three naras keep the note. Before it stops, it sends away all notes that
  * would be lost.
  *
- * Sources: docs/protocol/mesh-runtime-checkpoints.md §4;
- * docs/differences.md, Stash.
+ * Sources: docs/reference/protocol/mesh-runtime-checkpoints.md §4;
+ * docs/reference/differences.md, Stash.
  */
 
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
@@ -277,7 +277,7 @@ export function createStash(parts: StashParts): Stash {
 const authorOf = ({ from, fromId }: Message): Addressee => ({ name: from, id: fromId });
 
 /**
- * Emits an event that adds to the clout of both naras (docs/protocol/events-and-ledger.md §8,
+ * Emits an event that adds to the clout of both naras (docs/reference/protocol/events-and-ledger.md §8,
  * Clout), once for each owner.
  */
 function emitStashStored(nara: ServiceContext, owner: string): void {

@@ -1,6 +1,6 @@
 /**
  * The chances with which a nara joins, leaves and starts trends. It decides every 30 s
- * (docs/protocol/presence-and-life.md §7, Trends). Each decision draws a random number below
+ * (docs/reference/protocol/presence-and-life.md §7, Trends). Each decision draws a random number below
  * `trendSides`. The functions return the limit below which the answer is yes.
  */
 import type { Personality } from "../../identity/looks.ts";

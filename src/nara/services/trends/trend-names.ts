@@ -1,4 +1,4 @@
-/** The names and emojis of trends (docs/protocol/tables/trends.json; identity.md §8). */
+/** The names and emojis of trends (docs/reference/protocol/tables/trends.json; identity.md §8). */
 import { founderOf, trendNameOf } from "../../base/trend-founder.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import type { NaraStatus } from "../../neighbours/status.ts";

@@ -1,7 +1,7 @@
 /**
  * Follows trends: every 30 s, a nara decides whether it joins the trend of others, leaves its own,
  * or starts a new one. The result is shown in its Status and flair. There is no event for it.
- * (docs/protocol/presence-and-life.md §7, Trends; chances: services/trends/chances.ts)
+ * (docs/reference/protocol/presence-and-life.md §7, Trends; chances: services/trends/chances.ts)
  */
 
 import { accept } from "../../base/outcome.ts";

@@ -1,4 +1,4 @@
-/** What each emoji in a flair means (docs/protocol/identity.md §4; docs/differences.md). */
+/** What each emoji in a flair means (docs/reference/protocol/identity.md §4; docs/reference/differences.md). */
 
 export const flairTexts = {
   topic: "flair" as const,
