@@ -23,7 +23,8 @@ test("the program in the docs meets the residents of a server", async () => {
   npm("install", "--offline", "--prefix", project, join(test.info().outputDir, filename));
 
   const server = await startServer("--residents", "2");
-  const [, program = ""] = /```js\n(.*?)```/s.exec(readFileSync("docs/tutorials/library.md", "utf8")) ?? [];
+  const [, program = ""] =
+    /```js\n(.*?)```/s.exec(readFileSync("docs/tutorials/library.md", "utf8")) ?? [];
   const address = /http:\/\/[^"]+/;
   expect(program).toMatch(address);
   writeFileSync(join(project, "program.mjs"), program.replace(address, server.url));
