@@ -150,13 +150,12 @@ test("a waiting update is installed when the only page starts", async () => {
   await page.addInitScript(storeFilesLoadedAtTakeOver);
   await page.reload();
   // Chromium delays the update by minutes if the page loads a file while the old service worker stops.
-  // Settings is the view that is loaded last.
   const loadedFiles = () =>
     page
       .evaluate(() => sessionStorage.getItem("loaded at take-over"))
       // A reload interrupts the question.
       .catch(() => null);
-  await expect.poll(loadedFiles, { timeout: 60_000 }).toMatch(/\/settings-\S+\.js/);
+  await expect.poll(loadedFiles, { timeout: 60_000 }).toMatch(/\/later-views-\S+\.js/);
   const isWaiting = (): Promise<boolean> =>
     page
       .evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null)

@@ -5,11 +5,10 @@
  * that can happen on the first screen.
  */
 import { spawn } from "node:child_process";
-import { fileURLToPath } from "node:url";
 import { createServer } from "vite";
 
-const start = fileURLToPath(new URL("./start.mjs", import.meta.url));
-const server = spawn(process.execPath, [start, "--souls", "off", ...process.argv.slice(2)], {
+const options = ["--souls", "off", ...process.argv.slice(2)];
+const server = spawn(process.execPath, ["dist/server/main.js", ...options], {
   stdio: ["ignore", "pipe", "inherit"],
 });
 const target = await addressOf(server.stdout);
@@ -27,7 +26,6 @@ const scenesPage = {
 
 const page = await createServer({
   plugins: [scenesPage],
-  root: fileURLToPath(new URL("..", import.meta.url)),
   // The proxy does not change `Host` and `Origin`, so that the server can refuse other websites.
   server: {
     proxy: {

@@ -48,7 +48,7 @@ const mayPageImport = (target: string, typeOnly: boolean): boolean =>
   workerFilesForPages.includes(target) ||
   naraFilesForPages.includes(target) ||
   (typeOnly && target.startsWith("src/nara/")) ||
-  isOneOf(target, "solid-js", "@solidjs/router", "qr", "src/addresses.ts");
+  isOneOf(target, "solid-js", "@solidjs/router", "qr", "valibot", "src/addresses.ts");
 
 /** With these, the server draws pictures of naras, and describes them as the page does. */
 const pageFilesForServer = [
@@ -116,13 +116,8 @@ const layers: readonly Layer[] = [
       mayPageImport(target, typeOnly),
   },
   {
-    folder: "src/ui/souvenirs/",
-    rule: "the album may also check with valibot what it has stored, because it is loaded later",
-    mayImport: (target, typeOnly) => target === "valibot" || mayPageImport(target, typeOnly),
-  },
-  {
     folder: "src/ui/",
-    rule: "the page imports itself, Solid, qr, the addresses, the page protocol and a few other files for pages, and the nara's types only",
+    rule: "the page imports itself, Solid, qr, valibot, the addresses, the page protocol and a few other files for pages, and the nara's types only",
     mayImport: mayPageImport,
   },
   {
@@ -144,10 +139,11 @@ const layers: readonly Layer[] = [
       isPackage(target) || startsWithAny(target, "src/nara/", "src/adapters/", "src/tunnel/"),
   },
   {
-    folder: "src/library/",
-    rule: "the library imports the nara, its adapters, and the types of the element for websites",
+    folder: "src/index.ts",
+    rule: "the library imports the nara, its adapters, ws, and the types of the element for websites",
     mayImport: (target, typeOnly) =>
       startsWithAny(target, "src/nara/", "src/adapters/") ||
+      target === "ws" ||
       (typeOnly && target === "src/ui/embed/embed-element.ts"),
   },
   {

@@ -10,7 +10,7 @@ export async function visit(page: Page, url: string): Promise<string> {
 /** Like `visit`, and skips the animation of the nara's birth. */
 export async function visitAfterBirth(page: Page, url: string): Promise<string> {
   const name = await visit(page, url);
-  // The code of the animation is loaded after the name is shown.
+  // The animation is built after the name is shown.
   await expect(page.locator("html[data-step]:not([data-step=home]):not(:has(.skip))")).toHaveCount(
     0,
   );

@@ -20,6 +20,8 @@ export interface ServerConnectionParts extends Pick<Ports, "clock" | "random"> {
   readonly relayUrl: string;
   /** The plaza is the village of a website. */
   readonly isInVillage?: boolean;
+  /** The default is the global one, which Node 20 does not have. */
+  readonly WebSocket?: typeof WebSocket;
 }
 
 export interface ServerConnection {
@@ -37,13 +39,16 @@ const noRelay: TunnelClient = {
 export function connectToServer(parts: ServerConnectionParts): ServerConnection {
   const { identity, keyPair, plazaUrl, relayUrl, clock, random } = parts;
   const { name, id } = identity;
-  const plazaAlone = createWebSocketPlaza({ url: plazaUrl, texts: parts.texts });
+  const openSocket = (url: string, protocols: string | string[]): WebSocket =>
+    new (parts.WebSocket ?? WebSocket)(url, protocols);
+  const plazaAlone = createWebSocketPlaza({ url: plazaUrl, texts: parts.texts, openSocket });
   if (parts.isInVillage) return connectToVillage(plazaAlone, noRelay);
   if (relayUrl === "") return { plaza: withNewClientIds(plazaAlone), mesh: noRelay };
   const mesh = createTunnelClient({
     clock,
     random,
     url: relayUrl,
+    openSocket,
     identity: { name, id, keyPair },
   });
   const plaza: Plaza = {

@@ -282,10 +282,7 @@ test("old memories that come back are no news, but are remembered", async () => 
   const ids = alice.view().timeline.map(({ id }) => id);
   expect([ids.includes(old.id), ids.includes(fresh.id)]).toEqual([false, true]);
   const query = { kinds: ["chau"], name: "ann", words: "", cursor: "", limit: 9 };
-  expect((await alice.recall.details()).page(query).entries.map(({ id }) => id)).toEqual([
-    fresh.id,
-    old.id,
-  ]);
+  expect(alice.recall.details.page(query).entries.map(({ id }) => id)).toEqual([fresh.id, old.id]);
 });
 
 test("the timeline shows events at the time when they happened, and the same news once", async () => {
@@ -359,7 +356,7 @@ test("after a change of the language, earlier lines, the search and refusals are
   await clock.pass({ seconds: 20 });
   alice.setTransport("gossip");
   const before = alice.view().timeline;
-  const details = await alice.recall.details();
+  const details = alice.recall.details;
   const found = (words: string) =>
     details.page({ kinds: [], name: "", words, cursor: "", limit: 9 }).total;
 

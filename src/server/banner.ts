@@ -1,25 +1,47 @@
 /** The text that the server prints after its start. */
+import encodeQR from "qr";
+import type { Options } from "./options.ts";
 import type { RunningServer } from "./server.ts";
 
 type BannerParts = Pick<RunningServer, "url" | "plazaAddresses" | "residents" | "webApis">;
 
-/** @param publicUrl origin under which browsers reach the server, if it is not the one at which it listens. */
 export function banner(
   { url, plazaAddresses, residents, webApis }: BannerParts,
-  publicUrl?: string,
+  { publicUrls: [publicUrl], lanAddresses }: Pick<Options, "publicUrls" | "lanAddresses">,
 ): string {
   const names = residents.length === 0 ? "nobody yet: you will be the first" : residents.join(", ");
+  const lines = [
+    "",
+    publicUrl === undefined ? "The server is running." : `The server is running at ${url}`,
+    "",
+    `Open ${publicUrl ?? url} and you are a nara.`,
+    "",
+    ...linesForPhones(lanAddresses.map((address) => withHost(url, address))),
+    `plaza      ${plazaAddresses.join("  ")}`,
+    `residents  ${names}`,
+    ...(webApis.length === 0 ? [] : [`web API    ${webApis.join("  ")}`]),
+    "",
+    "Press Ctrl+C to stop.",
+    "",
+  ];
+  return lines.map((line) => line && `  ${line}`).join("\n");
+}
+
+function linesForPhones([url, ...others]: readonly string[]): readonly string[] {
+  if (url === undefined) return [];
   return [
+    `On a phone in the same network, scan this code or open ${url}`,
+    ...(others.length === 0 ? [] : [`If that does not open, try ${others.join(" or ")}`]),
     "",
-    publicUrl === undefined ? "  The server is running." : `  The server is running at ${url}`,
-    "",
-    `  Open ${publicUrl ?? url} and you are a nara.`,
-    "",
-    `  plaza      ${plazaAddresses.join("  ")}`,
-    `  residents  ${names}`,
-    ...(webApis.length === 0 ? [] : [`  web API    ${webApis.join("  ")}`]),
-    "",
-    "  Press Ctrl+C to stop.",
-    "",
-  ].join("\n");
+    ...encodeQR(url, "ascii").split("\n"),
+    ...(url.startsWith("https:")
+      ? []
+      : ["Installing the app, using it offline and scanning codes in it need HTTPS.", ""]),
+  ];
+}
+
+function withHost(url: string, host: string): string {
+  const changed = new URL(url);
+  changed.hostname = host;
+  return changed.href;
 }

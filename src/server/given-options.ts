@@ -31,7 +31,7 @@ export function collectOptions(
   if (!fromArguments.ok) return fromArguments;
   const given = new Map([...readEnvironment(environment), ...fromArguments.value]);
   const file = given.get("config")?.text;
-  if (file === undefined || given.has("help")) return accept(given);
+  if (file === undefined || given.has("help") || given.has("version")) return accept(given);
   const fromFile = readConfigFile(file);
   return fromFile.ok ? accept(new Map([...fromFile.value, ...given])) : fromFile;
 }
@@ -48,7 +48,10 @@ const isOption = (name: string): name is OptionName => Object.hasOwn(optionTable
 
 function readEnvironment(environment: Environment): GivenOptions {
   const given = new Map<OptionName, GivenOption>();
+  if (environment.PORT) given.set("port", { text: environment.PORT, label: "PORT" });
   for (const [name] of optionRows) {
+    // Images and deployments often have a variable NARA_TAB_VERSION for their own use.
+    if (name === "version") continue;
     const label = variableOf(name);
     const text = environment[label] ?? "";
     if (text !== "") given.set(name, { text, label });
@@ -114,7 +117,7 @@ function readConfigFile(file: string): Outcome<GivenOptions> {
   const given = new Map<OptionName, GivenOption>();
   for (const [name, value] of Object.entries(content)) {
     const label = `${quoted(name)} in ${file}`;
-    if (!isOption(name) || name === "config" || name === "help") {
+    if (!isOption(name) || ["config", "help", "version"].includes(name)) {
       return refuse(`${label} is not an option (see --help)`);
     }
     if (value === false && !("value" in optionTable[name])) continue;

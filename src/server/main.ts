@@ -1,4 +1,5 @@
-/** `npm start`: the page, a plaza and a few naras in one process. `--help` lists the options. */
+#!/usr/bin/env node
+/** The `nara-tab` command: the page, a plaza and a few naras in one process. `--help` lists the options. */
 import { dirname, join } from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
@@ -14,6 +15,16 @@ const pageFolder = join(dirname(fileURLToPath(import.meta.url)), "..", "page");
 
 const host = createNodeHost();
 
+/**
+ * `npm start` and `npx` run the server in a shell, and send their signals only to the shell. Debian's shell
+ * then ends alone, and the server gets another parent.
+ */
+function onNpmEnded(listener: () => void): void {
+  if (process.env.npm_lifecycle_event === undefined) return;
+  const parent = process.ppid;
+  setInterval(() => process.ppid !== parent && listener(), 250).unref();
+}
+
 await run(
   {
     args: process.argv.slice(2),
@@ -25,6 +36,7 @@ await run(
       process.on("SIGINT", listener);
       process.on("SIGTERM", listener);
     },
+    onNpmEnded,
     onDumpSignal: (listener) => process.on("SIGUSR2", listener),
     onUncaughtError: (caught) => process.on("uncaughtException", caught),
   },

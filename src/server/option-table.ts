@@ -157,6 +157,10 @@ export const optionTable = {
     help: "address to listen on",
     schema: v.pipe(v.string(), v.regex(/^[\p{L}\p{N}.:_-]+$/u, "must be an address")),
   },
+  lan: {
+    help: "listen on the local network, and print its address and a QR code for phones",
+    schema: onOrOff,
+  },
   "tls-cert": {
     value: "FILE",
     help: "certificate in PEM format: serve the page, its plaza and tunnels over HTTPS",
@@ -274,7 +278,7 @@ export const optionTable = {
   "mesh-ports": {
     value: "FIRST-LAST|off",
     preset: "7500-7999",
-    help: "ports at which naras with a tunnel are called, one for each",
+    help: "ports at which others call this server's naras, one for each; off: they only call each other",
     schema: v.union([off, portRange], "must be like 7500-7999 or off"),
   },
   "mesh-host": {
@@ -315,12 +319,17 @@ export const optionTable = {
     help: "turn on the residents' web APIs: the first one at this port, the others at the next ports",
     schema: port,
   },
+  metrics: {
+    help: "answer /metrics for Prometheus, to all who can reach the port",
+    schema: onOrOff,
+  },
   config: {
     value: "FILE",
     help: 'JSON file with options: {"port": 8080, "read-only": true}',
     schema: anyText,
   },
   verbose: { help: "log what the residents and the plaza do", schema: onOrOff },
+  version: { help: "show the version and exit", schema: onOrOff },
   help: { help: "show this text and exit", schema: onOrOff },
 } as const satisfies Readonly<Record<string, OptionRow>>;
 

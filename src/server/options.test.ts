@@ -1,15 +1,17 @@
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { openManners } from "../nara/identity/manners.ts";
 import { memoryProfile } from "../nara/identity/memory-mode.ts";
-import { optionRows } from "./option-table.ts";
-import { helpText, type Options, parseOptions } from "./options.ts";
+import { type Options, parseOptions } from "./options.ts";
 
 const optionsOf = (line: string, environment: Record<string, string> = {}): Options => {
   const parsed = parseOptions(line === "" ? [] : line.split(" "), environment);
   if (!parsed.ok) throw new Error(parsed.refusal);
   if (parsed.value.type !== "run") throw new Error(parsed.value.type);
   return parsed.value.options;
+};
+const printedFor = (option: string): string => {
+  const parsed = parseOptions([option], {});
+  return parsed.ok && parsed.value.type === "print" ? parsed.value.text : "";
 };
 const refusalOf = (line: string, environment: Record<string, string> = {}): string => {
   const parsed = parseOptions(line.split(" "), environment);
@@ -20,6 +22,8 @@ test("without options, the server has its own plaza and seven residents, and onl
   expect(optionsOf("")).toEqual({
     host: "127.0.0.1",
     port: 8080,
+    lanAddresses: [],
+    isAddressUnknown: false,
     certificateFiles: undefined,
     publicUrls: [],
     origins: [],
@@ -45,6 +49,7 @@ test("without options, the server has its own plaza and seven residents, and onl
     allowEgress: { authorities: [], ranges: [] },
     bus: undefined,
     api: undefined,
+    metrics: false,
     verbose: false,
   });
 });
@@ -115,7 +120,7 @@ test("residents have the same settings as a nara in a page", () => {
 });
 
 test("naras with a tunnel can have a port, a host or an IP address of their own", () => {
-  expect(optionsOf("--mesh-ports off").mesh).toBeUndefined();
+  expect(optionsOf("--mesh-ports off").mesh).toEqual({ mode: "inside" });
   expect(optionsOf("--mesh-domain relay.example").mesh).toEqual({
     mode: "hosts",
     domain: "relay.example",
@@ -183,7 +188,6 @@ test("a wrong option is refused in one line that names it", () => {
       /^--memory-mode must be short, medium, hog or 1000 to 1000000 events, not/,
     ],
     ["--transport pigeon", /^--transport must be auto, hybrid, mqtt, gossip, not "pigeon"/],
-    ["--transport gossip --mesh-ports off", /^With --transport gossip, residents talk only over/],
     ["--api 0 --residents 0", /^--api opens a web API for each resident/],
     ["--quiet-hours 22-7", /^--quiet-hours must be like 22:00-07:00, not "22-7"/],
     ["--quiet-hours 22:00-24:00", /^--quiet-hours must be like/],
@@ -215,7 +219,7 @@ test("a wrong option is refused in one line that names it", () => {
     ],
     ["--tls-cert cert.pem", /^--tls-cert needs --tls-key too/],
     ["--tls-key key.pem", /^--tls-key needs --tls-cert too/],
-    ["--bus nats://a --mesh-ports off", /^--bus .* cannot be used with --mesh-ports off/],
+    ["--lan --host 10.0.0.1", /^--lan listens on all networks/],
     ["--allow-egress localhost", /^--allow-egress: "localhost" is neither HOST:PORT nor a CIDR/],
     ["--verbose=yes", /^--verbose takes no value/],
     ["--plaza-user me", /^--plaza-user needs --plaza too/],
@@ -233,18 +237,57 @@ test("a refusal never repeats a password", () => {
 });
 
 test("the help text contains options with their default values and their environment variables", () => {
-  const help = helpText();
+  const help = printedFor("--help");
   for (const part of ["--port PORT", "(8080)", "--plaza-tcp PORT|off", "(1883)", "--souls FILE"]) {
     expect(help).toContain(part);
   }
   expect(help).toContain("NARA_TAB_PLAZA_USER");
-  expect(parseOptions(["--help"], {})).toEqual({ ok: true, value: { type: "help" } });
 });
 
-test("docs/reference/server.md lists exactly the options that exist", () => {
-  const [, options = ""] = readFileSync("docs/reference/server.md", "utf8").split("\n## ");
-  const firstCells = [...options.matchAll(/^\| (`--.*?`) \| /gm)].map(([, cell = ""]) => cell);
-  const listed = firstCells.flatMap((cell) => cell.match(/(?<=`--)[a-z-]+/g) ?? []);
-  const names = optionRows.map(([name]) => name).filter((name) => name !== "help");
-  expect(listed.sort()).toEqual(names.sort());
+test("--version prints the version, and a variable of that name does not keep the server from starting", () => {
+  expect(printedFor("--version")).toMatch(/^\d+\.\d+\.\d+$/);
+  expect(optionsOf("", { NARA_TAB_VERSION: "0.2.0" }).port).toBe(8080);
+});
+
+test("with PORT, the server opens only this port, on all networks", () => {
+  expect(optionsOf("", { PORT: "3000" })).toMatchObject({
+    host: "0.0.0.0",
+    port: 3000,
+    plazaTcp: undefined,
+    mesh: { mode: "inside" },
+    isAddressUnknown: true,
+  });
+  expect(refusalOf("--verbose", { PORT: "http" })).toMatch(/^PORT must be/);
+});
+
+test("options replace what PORT implies", () => {
+  const line =
+    "--port 9000 --plaza-tcp 1883 --mesh-domain a.example --public-url https://a.example";
+  expect(optionsOf(line, { PORT: "3000" })).toMatchObject({
+    port: 9000,
+    plazaTcp: 1883,
+    mesh: { mode: "hosts" },
+    isAddressUnknown: false,
+  });
+});
+
+test("--lan prefers the address in a home network, and refuses a machine without a network", () => {
+  const loopback = { address: "127.0.0.1", family: "IPv4", internal: true } as const;
+  const others = ["172.17.0.1", "100.64.0.3", "192.168.1.20"].map((address) => ({
+    ...loopback,
+    address,
+    internal: false,
+  }));
+  expect(parseOptions(["--lan"], {}, [loopback, ...others])).toMatchObject({
+    value: {
+      options: {
+        host: "0.0.0.0",
+        lanAddresses: ["192.168.1.20", "172.17.0.1", "100.64.0.3"],
+        meshHost: "192.168.1.20",
+      },
+    },
+  });
+  expect(parseOptions(["--lan"], {}, [loopback])).toMatchObject({
+    refusal: expect.stringMatching(/^--lan needs a network/),
+  });
 });

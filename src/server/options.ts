@@ -1,10 +1,12 @@
 /** Reads the server's options, and checks their values. */
 import * as v from "valibot";
+import { version } from "../../package.json";
 import type { PlazaUrl } from "../adapters/plaza/plaza-url.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import { openManners } from "../nara/identity/manners.ts";
 import type { NaraParts } from "../nara/nara.ts";
 import type { CertificateFiles } from "./entry/certificate.ts";
+import { interfaceAddresses } from "./entry/own-hosts.ts";
 import {
   collectOptions,
   type Environment,
@@ -13,6 +15,7 @@ import {
   usage,
   variableOf,
 } from "./given-options.ts";
+import { lanAddressesOf, type MachineAddress } from "./lan.ts";
 import { type OptionName, type OptionValue, optionRows, type optionTable } from "./option-table.ts";
 import type { Addressing } from "./relay/addressing.ts";
 import type { EgressList } from "./relay/egress-list.ts";
@@ -22,6 +25,13 @@ export interface Options {
   readonly host: string;
   /** 0 takes any free port. */
   readonly port: number;
+  /** With `--lan`, the addresses of this machine in its local networks, the likeliest first. Else empty. */
+  readonly lanAddresses: readonly string[];
+  /**
+   * The server runs in a container or on a platform (`PORT`), and no option names the address at which
+   * browsers reach it.
+   */
+  readonly isAddressUnknown: boolean;
   /** The server uses HTTPS with these files. Undefined: it uses HTTP. */
   readonly certificateFiles: CertificateFiles | undefined;
   /** Origins under which browsers reach this server, such as `https://nara.example`. */
@@ -56,8 +66,8 @@ export interface Options {
   readonly memories: string | undefined;
   /** The file into which the residents' memories are written. */
   readonly dump: string | undefined;
-  /** How naras with a tunnel get addresses. Undefined: there are no tunnels. */
-  readonly mesh: Addressing | undefined;
+  /** How naras with a tunnel get addresses. */
+  readonly mesh: Addressing;
   /**
    * The host by which others reach this machine. Undefined: the one on which the server listens.
    */
@@ -71,40 +81,55 @@ export interface Options {
   readonly bus: string | undefined;
   /** Port of the first resident's web API. Undefined: the web APIs are off. */
   readonly api: number | undefined;
+  /** Whether `/metrics` is answered. */
+  readonly metrics: boolean;
   readonly verbose: boolean;
 }
 
 export type ServerCommand =
   | { readonly type: "run"; readonly options: Options }
-  | { readonly type: "help" };
+  | { readonly type: "print"; readonly text: string };
 
 /**
  * A refusal names the wrong option.
  *
  * @param args the command line without program and script.
+ * @param addresses those of this machine's network interfaces.
  */
 export function parseOptions(
   args: readonly string[],
   environment: Environment,
+  addresses: readonly MachineAddress[] = interfaceAddresses(),
 ): Outcome<ServerCommand> {
   const given = collectOptions(args, environment);
   if (!given.ok) return given;
-  const values = readValues(given.value);
+  const isOnPlatform = Boolean(environment.PORT);
+  const values = readValues(given.value, isOnPlatform ? platformPresets : {});
   if (!values.ok) return values;
-  if (values.value.help === true) return accept({ type: "help" });
+  const { help, lan } = values.value;
+  if (help) return accept({ type: "print", text: helpText() });
+  if (values.value.version) return accept({ type: "print", text: version });
   const conflict = conflictIn(given.value, values.value);
   if (conflict !== undefined) return refuse(conflict);
-  return accept({ type: "run", options: optionsFrom(given.value, values.value) });
+  const lanAddresses = lan ? lanAddressesOf(addresses) : [];
+  if (lan && lanAddresses.length === 0) {
+    return refuse("--lan needs a network, but this machine has no IPv4 address in one");
+  }
+  const options = optionsFrom(given.value, values.value, { lanAddresses, isOnPlatform });
+  return accept({ type: "run", options });
 }
 
+/** A container or a platform sets `PORT`, and forwards only this port, from another address. */
+const platformPresets: Presets = { host: "0.0.0.0", "plaza-tcp": "off", "mesh-ports": "off" };
+
 /** The text of `--help`. */
-export function helpText(): string {
+function helpText(): string {
   const width = Math.max(...optionRows.map(([name]) => usage(name).length));
   const lines = optionRows.map(([name, { preset = "", help }]) => {
     return `  ${usage(name).padEnd(width)}  ${help}${preset === "" ? "" : ` (${preset})`}`;
   });
   return [
-    "npm start -- [options]",
+    "nara-tab [options]    or, in its source folder:    npm start -- [options]",
     "",
     "Serves the page, a plaza (or a connection to one) and a few naras that live here.",
     "",
@@ -112,6 +137,7 @@ export function helpText(): string {
     "",
     `Each option is also an environment variable: --plaza-user is ${variableOf("plaza-user")}.`,
     "The command line replaces the environment, which replaces the configuration file.",
+    "PORT, as containers and platforms set it, makes the server open only this port, on all networks.",
   ].join("\n");
 }
 
@@ -122,10 +148,16 @@ type Values = {
     | ((typeof optionTable)[Name] extends { readonly preset: string } ? never : undefined);
 };
 
-function readValues(given: GivenOptions): Outcome<Values> {
+/** They replace presets of the table. */
+type Presets = { readonly [Name in OptionName]?: string };
+
+function readValues(given: GivenOptions, presets: Presets): Outcome<Values> {
   const values: Partial<Record<OptionName, unknown>> = {};
   for (const [name, { preset, schema }] of optionRows) {
-    const { text, label } = given.get(name) ?? { text: preset, label: `--${name}` };
+    const { text, label } = given.get(name) ?? {
+      text: presets[name] ?? preset,
+      label: `--${name}`,
+    };
     if (text === undefined) continue;
     const parsed = v.safeParse(schema, text, { abortEarly: true });
     if (!parsed.success) return refuse(`${label}${valueRefusal(parsed.issues[0], text)}`);
@@ -148,17 +180,14 @@ function conflictIn(given: GivenOptions, values: Values): string | undefined {
     .map(labelOf)
     .filter((label) => label !== undefined);
   if (second !== undefined) return `${first} and ${second} cannot be used together. Use only one`;
+  if (values.lan && given.has("host")) {
+    return `${labelOf("lan")} listens on all networks. It cannot be used with ${labelOf("host")}`;
+  }
   const [certFile, keyFile] = (["tls-cert", "tls-key"] as const).map(labelOf);
   if (certFile === undefined && keyFile !== undefined) return `${keyFile} needs --tls-cert too`;
   if (keyFile === undefined && certFile !== undefined) return `${certFile} needs --tls-key too`;
-  if (values.bus !== undefined && addressingFrom(values) === undefined) {
-    return `${labelOf("bus")} connects the meshes of several servers. It cannot be used with --mesh-ports off`;
-  }
   if (values.api !== undefined && values.residents === 0) {
     return `${labelOf("api")} opens a web API for each resident. It cannot be used with --residents 0`;
-  }
-  if (values.transport === "gossip" && addressingFrom(values) === undefined) {
-    return `With ${labelOf("transport")} gossip, residents talk only over the mesh. It cannot be used with --mesh-ports off`;
   }
   if (values.plaza === undefined) {
     const needsPlaza = (["plaza-user", "plaza-pass", "plaza-insecure"] as const)
@@ -171,12 +200,19 @@ function conflictIn(given: GivenOptions, values: Values): string | undefined {
     : undefined;
 }
 
-function optionsFrom(given: GivenOptions, values: Values): Options {
-  const { host, plaza } = values;
+function optionsFrom(
+  given: GivenOptions,
+  values: Values,
+  { lanAddresses, isOnPlatform }: { lanAddresses: readonly string[]; isOnPlatform: boolean },
+): Options {
+  const { plaza } = values;
+  const host = values.lan ? "0.0.0.0" : values.host;
   const publicUrls = values["public-url"];
   return {
     host,
     port: values.port,
+    lanAddresses,
+    isAddressUnknown: isOnPlatform && publicUrls.length === 0,
     certificateFiles: certificateFilesFrom(values),
     publicUrls,
     origins: values.origin,
@@ -203,10 +239,11 @@ function optionsFrom(given: GivenOptions, values: Values): Options {
     memories: values.memories,
     dump: values.dump,
     mesh: addressingFrom(values),
-    meshHost: values["mesh-host"] ?? meshHostOf(host, publicUrls),
+    meshHost: values["mesh-host"] ?? meshHostOf(host, publicUrls) ?? lanAddresses[0],
     allowEgress: values["allow-egress"],
     bus: values.bus,
     api: values.api,
+    metrics: values.metrics ?? false,
     verbose: values.verbose ?? false,
   };
 }
@@ -216,14 +253,14 @@ function certificateFilesFrom(values: Values): CertificateFiles | undefined {
   return certFile === undefined || keyFile === undefined ? undefined : { certFile, keyFile };
 }
 
-function addressingFrom(values: Values): Addressing | undefined {
+function addressingFrom(values: Values): Addressing {
   const port = values["mesh-port"];
   const domain = values["mesh-domain"];
   if (domain !== undefined) return { mode: "hosts", domain, port };
   const prefix = values["mesh-cidr"];
   if (prefix !== undefined) return { mode: "prefix", prefix, port };
   const range = values["mesh-ports"];
-  return range === undefined ? undefined : { mode: "ports", range };
+  return range === undefined ? { mode: "inside" } : { mode: "ports", range };
 }
 
 /**

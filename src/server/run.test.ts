@@ -32,6 +32,7 @@ function fakeProcess(line = ""): FakeProcess {
     onSignal: (listener) => {
       signal = listener;
     },
+    onNpmEnded: () => {},
     onDumpSignal: (listener) => {
       dumpSignal = listener;
     },

@@ -3,7 +3,7 @@ import type { Outcome } from "../nara/base/outcome.ts";
 import type { Log } from "../nara/base/ports.ts";
 import { banner } from "./banner.ts";
 import { dumpDeadlineMs, shutdownDeadlineMs } from "./limits.ts";
-import { helpText, type Options, parseOptions } from "./options.ts";
+import { type Options, parseOptions } from "./options.ts";
 import type { RunningServer } from "./server.ts";
 import { createTerminalLog, oneLine } from "./terminal-log.ts";
 
@@ -16,6 +16,8 @@ export interface ProcessPorts {
   exit(code: number): void;
   /** SIGINT and SIGTERM. */
   onSignal(listener: () => void): void;
+  /** npm has started this program, and was ended. */
+  onNpmEnded(listener: () => void): void;
   /** SIGUSR2. */
   onDumpSignal(listener: () => void): void;
   onUncaughtError(listener: (error: unknown) => void): void;
@@ -26,8 +28,8 @@ export type StartServer = (options: Options, log: Log) => Promise<Outcome<Runnin
 export async function run(ports: ProcessPorts, start: StartServer): Promise<void> {
   const command = parseOptions(ports.args, ports.environment);
   if (!command.ok) return fail(ports, command.refusal);
-  if (command.value.type === "help") {
-    ports.print(helpText());
+  if (command.value.type === "print") {
+    ports.print(command.value.text);
     return ports.exit(0);
   }
   const { options } = command.value;
@@ -49,10 +51,14 @@ export async function run(ports: ProcessPorts, start: StartServer): Promise<void
         ports.exit(code);
       });
   };
-  ports.onSignal(() => {
+  const receiveSignal = (): void => {
     signals += 1;
-    if (signals > 1 || server === undefined) return ports.exit(signals > 1 ? 1 : 0);
-    shutDown(0);
+    if (signals > 1 || server === undefined) ports.exit(signals > 1 ? 1 : 0);
+    else shutDown(0);
+  };
+  ports.onSignal(receiveSignal);
+  ports.onNpmEnded(() => {
+    if (signals === 0) receiveSignal();
   });
   ports.onUncaughtError((error) => {
     if (server?.recover(error) === true) return;
@@ -68,7 +74,7 @@ export async function run(ports: ProcessPorts, start: StartServer): Promise<void
   if (!started.ok) return fail(ports, started.refusal);
   server = started.value;
   if (options.dump !== undefined) ports.onDumpSignal(() => void server?.dump());
-  ports.print(banner(server, options.publicUrls[0]));
+  ports.print(banner(server, options));
   if (options.residentSettings.manners.readOnly)
     ports.print("  The residents are read-only, so pages do not see them.\n");
 }

@@ -1,8 +1,6 @@
 /** The whole page: shows home or why there is none, and creates what all components share. */
 import { createEffect, Match, Switch } from "solid-js";
-import { Birth } from "./home/hero.tsx";
 import { InTurn } from "./in-turn.tsx";
-import { lazyComponent } from "./lazy-component.ts";
 import type { Connection, createNaraClient } from "./nara-client.ts";
 import { guardNote } from "./notebook/guard-note.ts";
 import { createPageContext, PageContextProvider, usePage, useTexts } from "./page-context.ts";
@@ -10,23 +8,14 @@ import { firstScreenTexts } from "./texts/en/first-screen.ts";
 import type { Translation } from "./texts/languages.ts";
 import { applyAura, tintBrowserFrame } from "./theme/apply-aura.ts";
 import { writeLastLooks } from "./theme/last-looks.ts";
+import { loadLater } from "./views/load-later.ts";
 import { Views } from "./views/views.tsx";
 
-const Elsewhere = lazyComponent(async () => (await import("./settings/elsewhere.tsx")).Elsewhere);
-
-const NoNara = lazyComponent(async () => (await import("./moving/no-nara.tsx")).NoNara);
-
-const SoulUnreadable = lazyComponent(
-  async () => (await import("./settings/soul-unreadable.tsx")).SoulUnreadable,
-);
-
-const OnOtherDevice = lazyComponent(
-  async () => (await import("./moving/on-other-device.tsx")).OnOtherDevice,
-);
-
-const AmongReaders = lazyComponent(
-  async () => (await import("./village/among-readers.tsx")).AmongReaders,
-);
+const Elsewhere = loadLater((views) => views.Elsewhere);
+const NoNara = loadLater((views) => views.NoNara);
+const SoulUnreadable = loadLater((views) => views.SoulUnreadable);
+const OnOtherDevice = loadLater((views) => views.OnOtherDevice);
+const AmongReaders = loadLater((views) => views.AmongReaders);
 
 export const App = (props: { readonly host: Connection; readonly translation: Translation }) => {
   const context = createPageContext(props.host, props.translation);
@@ -40,8 +29,6 @@ export const App = (props: { readonly host: Connection; readonly translation: Tr
 
 const Screen = () => {
   const { client, lastLooks, startQueue } = usePage();
-  // It is loaded while the nara starts. If that fails, it is loaded when it is shown.
-  if (lastLooks === undefined) Birth.preload().catch(() => {});
   createEffect(() => {
     const isRunning = client.host().status === "running";
     const { name, aura } = isRunning ? client.view.me : (lastLooks ?? {});

@@ -2,6 +2,7 @@
  * A nara forgets how its neighbours look when it stops, and their next newspapers may take minutes.
  * The looks follow from the soul and the name, so this browser remembers them by public key and name.
  */
+import * as v from "valibot";
 import type { NeighbourView } from "../nara/view/view.ts";
 import { isCharacterKnown } from "./profile/known-character.ts";
 
@@ -52,25 +53,19 @@ const keyOf = ({ publicKey, name }: NeighbourView): string => `${publicKey} ${na
 const looksOf = ({ id, aura, personality }: Looks): string =>
   JSON.stringify({ id, aura, personality });
 
-/**
- * Leaves out looks with a wrong form, and throws if the text is no list of pairs with JSON.
- * It has no schema, because valibot does not fit into the first paint.
- */
+const finite = v.pipe(v.number(), v.finite());
+const storedLooks = v.object({
+  id: v.string(),
+  aura: v.object({ primary: v.string(), secondary: v.string() }),
+  personality: v.object({ agreeableness: finite, sociability: finite, chill: finite }),
+});
+
+/** Leaves out looks with a wrong form, and throws if the text is no list of pairs with JSON. */
 const parseKnownLooks = (text: string): Map<string, string> => {
   const known = new Map<string, string>();
   for (const [key, json] of JSON.parse(text)) {
     const looks: unknown = JSON.parse(json);
-    if (isLooks(looks)) known.set(String(key), looksOf(looks));
+    if (v.is(storedLooks, looks)) known.set(String(key), looksOf(looks));
   }
   return known;
-};
-
-const isLooks = (value: unknown): value is Looks => {
-  const { id, aura, personality } = (value ?? {}) as Partial<Looks>;
-  return (
-    [id, aura?.primary, aura?.secondary].every((one) => typeof one === "string") &&
-    [personality?.agreeableness, personality?.sociability, personality?.chill].every(
-      Number.isFinite,
-    )
-  );
 };

@@ -8,6 +8,7 @@ import type { Log, Ports } from "../nara/base/ports.ts";
 import { encodeBase64 } from "../nara/codec/base64.ts";
 import { unknownHost } from "../nara/identity/host.ts";
 import { createNara } from "../nara/nara.ts";
+import { createNaraWebApi } from "../nara/nara-web-api.ts";
 import type { CurrentTexts } from "../nara/texts/texts.ts";
 import { createBrowserMachine } from "./browser-machine.ts";
 import { eventsAboutItself } from "./guest-memories.ts";
@@ -17,7 +18,6 @@ import type { NaraMaker } from "./hosted-nara.ts";
 import { createIndexedDbValues, createValuesInMemory, type KeyValues } from "./key-values.ts";
 import type { Locks } from "./locks.ts";
 import { createOutbox } from "./outbox.ts";
-import { createWebApiSwitch } from "./public-web-api.ts";
 import { createSoulStore, withMemoryInstead } from "./soul-store.ts";
 import { fetchPlazaOfConfig } from "./static-config.ts";
 import { hasServer, plazaOfStaticPage } from "./static-host.ts";
@@ -91,8 +91,9 @@ async function createNaraMaker(
         checkpointSchedule: "when-asked",
         ports: { ...shared, crypto, ...connection },
       });
-      const setPublicWebApi = createWebApiSwitch(nara, shared.log, texts);
-      if (settings.publicWebApi) void setPublicWebApi(true);
+      const setPublicWebApi = (isPublic: boolean): void =>
+        nara.setWebApi(isPublic ? createNaraWebApi : undefined);
+      setPublicWebApi(settings.publicWebApi);
       // The browser stores nothing about other readers.
       const kept = { nara, identity, clock: shared.clock };
       const notes = isInVillage ? createValuesInMemory() : values;

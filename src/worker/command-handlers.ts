@@ -9,6 +9,7 @@ import type { CommandInputs, CommandName, CommandResults, InspectedSoul } from "
 import { exportEvents, importEvents } from "./event-files.ts";
 import type { HostedNara } from "./hosted-nara.ts";
 import { isSameIdentity, recentlyReplaced } from "./identities.ts";
+import { createMovingCommands } from "./moving/moving-commands.ts";
 import type { NaraRunner, NaraRunnerParts } from "./nara-runner.ts";
 
 type CommandOutcome<Result> = Outcome<Result> | Promise<Outcome<Result>>;
@@ -51,8 +52,7 @@ export function createCommandHandlers(
 
   const fromDetails = <Input, Result>(
     read: (details: Details, input: Input) => Result | Promise<Result>,
-  ) =>
-    atOnce(async ({ recall }, input: Input) => accept(await read(await recall.details(), input)));
+  ) => atOnce(async ({ recall }, input: Input) => accept(await read(recall.details, input)));
 
   const describeSoul = (identity: Identity): InspectedSoul => {
     const { name, id, personality, bondValid } = identity;
@@ -83,9 +83,7 @@ export function createCommandHandlers(
       return [{ ...replaced, identity: identity.value }];
     });
 
-  /** Loaded on first use, because most naras never move. */
-  const movingCommands = async () =>
-    (await import("./moving/moving-commands.ts")).createMovingCommands(runner, parts, describeSoul);
+  const moving = createMovingCommands(runner, parts, describeSoul);
 
   return {
     "preview-rename": inTurn(async ({ name }) => {
@@ -127,9 +125,9 @@ export function createCommandHandlers(
     }),
     "bring-here": inTurn(runner.bringHere),
     "go-to-village": inTurn(({ village }) => runner.goToVillage(village)),
-    "pack-nara": afterChanges(async (nara, input) => (await movingCommands()).pack(nara, input)),
-    "inspect-parcel": async (input) => (await movingCommands()).inspect(input),
-    "unpack-nara": inTurn(async (input) => (await movingCommands()).unpack(input)),
+    "pack-nara": afterChanges(moving.pack),
+    "inspect-parcel": moving.inspect,
+    "unpack-nara": inTurn(moving.unpack),
     "change-setting": inTurn(runner.changeSetting),
 
     "write-note": afterChanges(({ stash }, { text }) => stash.write(text)),

@@ -1,12 +1,13 @@
 /** Exports remembered events to a file, and imports them from one. */
 
 import { dumpLines } from "../nara/backup/dump.ts";
-import type { MemoryOwner, RestoreReport } from "../nara/backup/restore.ts";
+import { type MemoryOwner, type RestoreReport, restoreMemories } from "../nara/backup/restore.ts";
 import { errorMessage } from "../nara/base/error-message.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Clock } from "../nara/base/ports.ts";
 import type { SyncEvent } from "../nara/events/sync-event.ts";
 import type { Texts } from "../nara/texts/texts.ts";
+import { chunksOf } from "./stream-chunks.ts";
 
 /** JSON lines, one event each (docs/reference/protocol/ui-and-api.md §c, Backup tool). */
 const fileType = "application/x-ndjson";
@@ -36,10 +37,18 @@ export async function importEvents(
   stillRuns: () => boolean,
   texts: Texts,
 ): Promise<Outcome<RestoreReport>> {
+  const textOf = async function* (): AsyncIterable<string> {
+    const decoder = new TextDecoder();
+    for await (const bytes of chunksOf(dump.stream()))
+      yield decoder.decode(bytes, { stream: true });
+    yield decoder.decode();
+  };
+  const remember: MemoryOwner["remember"] = async (events) => {
+    if (!stillRuns()) throw new Error("another nara runs now");
+    return nara.remember(events);
+  };
   try {
-    // Loaded on first use, because most naras never import a file.
-    const { readEventFile } = await import("./read-event-file.ts");
-    return accept(await readEventFile(dump, nara, stillRuns));
+    return accept(await restoreMemories(textOf, remember));
   } catch (error) {
     return refuse(texts.host.importStopped(errorMessage(error)));
   }

@@ -1,4 +1,4 @@
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import type { Language } from "../nara/texts/languages.ts";
 import {
   ask,
@@ -13,7 +13,6 @@ import {
 async function visitIn(language: Language, host: TestHost): Promise<TestPage> {
   const page = host.open();
   page.send({ ...hello, language });
-  await vi.dynamicImportSettled();
   await host.pass(20);
   return page;
 }
@@ -34,14 +33,12 @@ test("a Spanish page gets refusals in Spanish, and a later English one in Englis
   expect(host.naras.all).toHaveLength(1);
 });
 
-test("a page gets no state before its texts are loaded, and then the other pages get a new one", async () => {
+test("after a page in another language has come, the other pages get a new state", async () => {
   const host = createTestHost();
   const first = await visit(host);
   const before = first.received.length;
   const second = host.open();
   second.send({ ...hello, language: "es" });
-  expect(stateOf(second)).toBeUndefined();
-  await vi.dynamicImportSettled();
   await host.pass(20);
   expect(stateOf(second)?.status).toBe("running");
   expect(first.received.slice(before).map(({ type }) => type)).toEqual(["state"]);

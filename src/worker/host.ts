@@ -5,7 +5,7 @@
  * | what happens | what the host does |
  * |---|---|
  * | the first page says hello | starts the nara |
- * | a page says hello in another language | loads its texts first, and sends all pages a new snapshot |
+ * | a page says hello in another language | changes its language, and sends all pages a new snapshot |
  * | the last page leaves, and the worker outlives it | waits {@link reloadWaitMs}, says chau, closes the worker |
  * | the last page leaves, and the worker ends with it | says chau immediately |
  * | the page that owns the worker leaves, and others remain | closes the worker without a chau; another page continues the nara |
@@ -139,14 +139,11 @@ export function createHost(parts: HostParts): Host {
     outlivesPages = hello.outlivesPages;
     page.stopWatching();
     page.stopWatching = watchPage(page, hello.pageLock);
-    parts.chooseLanguage(hello.language, (isChanged) => {
-      if (isChanged) sendStateToAll();
-      if (!pages.has(page)) return;
-      runner.start(hello);
-      copies.receiveHello(page.port, hello.copy);
-      if (pendingDeltas.length === 0) sendState(page);
-      else page.updates = "waiting";
-    });
+    if (parts.chooseLanguage(hello.language)) sendStateToAll();
+    runner.start(hello);
+    copies.receiveHello(page.port, hello.copy);
+    if (pendingDeltas.length === 0) sendState(page);
+    else page.updates = "waiting";
   };
 
   /** The page holds the lock while it is open, so the host gets the lock when the page is closed. */

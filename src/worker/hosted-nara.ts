@@ -1,6 +1,5 @@
 /** What a host needs of a nara, the settings that it starts with, and how changed ones are applied. */
 
-import type { Outcome } from "../nara/base/outcome.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { MemoryProfile } from "../nara/identity/memory-mode.ts";
 import type { Nara, NaraParts } from "../nara/nara.ts";
@@ -18,8 +17,8 @@ type MethodsUsedByHost =
   | ("stash" | "tease" | "wave" | "play" | "answerPostcard");
 
 export interface HostedNara extends Pick<Nara, MethodsUsedByHost> {
-  /** Switches the public web API on or off. A refusal is a sentence for a person. */
-  setPublicWebApi(publicWebApi: boolean): Promise<Outcome<void>>;
+  /** Switches the public web API on or off. */
+  setPublicWebApi(isPublic: boolean): void;
   readonly visits: Pick<Visits, "last" | "whileAway" | "markRead">;
   /** Sends a postcard, or keeps it until there is a connection. */
   sendPostcard: Outbox["send"];
@@ -66,9 +65,7 @@ export function startSettings(
 }
 
 /** `restart`: the nara must be stopped and created again. */
-type ApplySetting =
-  | "restart"
-  | ((nara: HostedNara, settings: StartSettings) => Promise<Outcome<void>> | void);
+type ApplySetting = "restart" | ((nara: HostedNara, settings: StartSettings) => void);
 
 /** How a changed setting is applied to a running nara. */
 export const howToApply: { readonly [Name in SettingName]: ApplySetting } = {

@@ -327,9 +327,9 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
       await run(old.identity, old.unlock, stopsBefore, {}, old.villageVisit);
       return accept(undefined);
     }
-    const applied = await apply(old.nara, startSettingsOf(settings, old.villageVisit));
-    if (stopsBefore === stops) enter({ ...old, settings });
-    return applied ?? accept(undefined);
+    apply(old.nara, startSettingsOf(settings, old.villageVisit));
+    enter({ ...old, settings });
+    return accept(undefined);
   };
 
   return {

@@ -3,15 +3,8 @@ import { createBrowserHost } from "./browser-host.ts";
 import { chooseLocks, createOpenLocks } from "./locks.ts";
 import { acceptOtherTabs, openBroadcastChannel } from "./tab-channels.ts";
 
-// WebKit runs this script a second time when a script that is loaded later imports from it. The host
-// of the first run is listening then, and must stay the only one.
-if ("SharedWorkerGlobalScope" in self) {
-  const scope = self as unknown as SharedWorkerGlobalScope;
-  if (scope.onconnect === null) hostForAllTabs(scope);
-} else {
-  const scope = self as unknown as DedicatedWorkerGlobalScope;
-  if (scope.onmessage === null) hostForOneTab(scope);
-}
+if ("SharedWorkerGlobalScope" in self) hostForAllTabs(self as unknown as SharedWorkerGlobalScope);
+else hostForOneTab(self as unknown as DedicatedWorkerGlobalScope);
 
 /** It sets `onconnect` synchronously, because a missed connect event is not sent again. */
 function hostForAllTabs(scope: SharedWorkerGlobalScope): void {

@@ -1,7 +1,7 @@
 /** Parses the messages of pages. */
 import * as v from "valibot";
 import { maxStringBytes } from "../nara/base/limits.ts";
-import { type Language, loadTexts } from "../nara/texts/languages.ts";
+import { type Language, textsByLanguage } from "../nara/texts/languages.ts";
 import type { Texts } from "../nara/texts/texts.ts";
 import { type CommandName, commands, memoryDump } from "./commands.ts";
 import { earlierLife } from "./moving/earlier-life.ts";
@@ -27,7 +27,7 @@ const hello = v.object({
   outlivesPages: v.boolean(),
   origin: webOrigin,
   bringsNara: v.boolean(),
-  language: v.picklist(Object.keys(loadTexts) as Language[]),
+  language: v.picklist(Object.keys(textsByLanguage) as Language[]),
   copy: v.optional(v.object({ naraId: text, life: earlierLife, memories: memoryDump })),
 });
 

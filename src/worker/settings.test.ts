@@ -121,17 +121,6 @@ test("the web API is not public at first, can change without a restart, and is s
   expect(later.naras.first().settings().publicWebApi).toBe(true);
 });
 
-test("a setting that the nara cannot apply is refused, but stored for the next start", async () => {
-  const profile = createProfile({});
-  const host = createTestHost(profile);
-  const page = await visit(host);
-  host.naras.first().refusePublicWebApi("it could not be loaded");
-  const result = await ask(host, page, "change-setting", { setting: "publicWebApi", value: true });
-  expect(result).toEqual({ ok: false, refusal: "it could not be loaded" });
-  expect(host.naras.first().settings().publicWebApi).toBe(false);
-  expect(profile.values.stored.get("settings")).toMatchObject({ publicWebApi: true });
-});
-
 test("an invalid setting does not affect the others", async () => {
   const kept = { plazaUrl: "wss://elsewhere.example/", memory: { mode: "elephant" } };
   const page = await visit(createTestHost(createProfile({ settings: kept })));

@@ -302,7 +302,7 @@ test("the page knows how a tease arrived that the personality of its nara ignore
   void residents[0]?.tease(visitor.name, "soup");
   await clock.advance(1000);
   const tease = visitor.runtime.ignoredTeases.all().at(-1);
-  expect((await visitor.recall.details()).event(tease?.id ?? "")?.arrival).toMatchObject({
+  expect(visitor.recall.details.event(tease?.id ?? "")?.arrival).toMatchObject({
     path: "direct",
   });
 });
@@ -338,7 +338,7 @@ test("a visitor that returns after an hour learns within ten seconds what happen
   returned.catchUp(leftAtNs);
   await clock.pass({ seconds: 2 });
   const before = names.map((name) => ({ name, isOnline: true }));
-  const lines = await returned.recall.whileAway({
+  const lines = returned.recall.whileAway({
     myName: "vera",
     fromMs: msOf(leftAtNs),
     toMs,
@@ -355,9 +355,7 @@ test("a teased visitor finds the tease in its memories by the words of the joke"
   void residents[0]?.tease(visitor.name, "soup");
   await clock.advance(1000);
   for (const jokes of [jokeTexts, spanishJokes]) {
-    const ask = askWithJokes(jokes, async (query) =>
-      accept((await visitor.recall.details()).page(query)),
-    );
+    const ask = askWithJokes(jokes, async (query) => accept(visitor.recall.details.page(query)));
     const words = jokes.about.soup.slice(-20);
     expect(await ask({ kinds: [], name: "", words, cursor: "", limit: 10 })).toMatchObject({
       value: { entries: [{ action: "tease", target: visitor.name }] },

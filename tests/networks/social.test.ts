@@ -334,7 +334,7 @@ test("a wave arrives with everybody, and changes nobody's clout", async () => {
   expect(await waitFor(clock, ana.wave("bob"))).toMatchObject({ ok: true });
   const line = bob.view().timeline.find(({ text }) => text === "ana waves at bob");
   expect(line).toMatchObject({ icon: "👋", about: "ana", signed: true });
-  const { steps } = await (await bob.recall.details()).clout();
+  const { steps } = await bob.recall.details.clout();
   expect(steps.find(({ name }) => name === "ana")?.points ?? 0).toBe(0);
   await waitFor(clock, ana.wave("bob"));
   expect(await waitFor(clock, ana.wave("bob"))).toEqual({
@@ -358,7 +358,7 @@ test("a page learns the true opinions of its guides, and asks nobody else", asyn
   // The page knows nothing of this event, so it could not guess it.
   const timeout = { type: "observation", actor: "ana", target: "page", reason: "journey-timeout" };
   addEvent(ana.runtime.ledger, newSyncEvent("social", clock.nowNs(), timeout));
-  const details = await page.recall.details();
+  const details = page.recall.details;
   const { opinionsOfMe } = await waitFor(clock, details.clout());
   const points = ana.runtime.projections.clout.scoreOf("page", secondsOf(clock.nowNs()));
   expect(points).not.toBe(0);

@@ -5,6 +5,7 @@
 import { expect } from "vitest";
 import { auraOf } from "../../src/nara/identity/aura.ts";
 import {
+  areInSameBarrio,
   barrioOf,
   type Coordinate,
   cellIndex,
@@ -18,7 +19,6 @@ import {
   memoryModeForRam,
   memoryProfile,
 } from "../../src/nara/identity/memory-mode.ts";
-import { areInSameBarrio } from "../../src/nara/identity/same-barrio.ts";
 import { isBoundTo, parseSoul } from "../../src/nara/identity/soul.ts";
 import { barrios } from "../../src/nara/identity/words.ts";
 import {

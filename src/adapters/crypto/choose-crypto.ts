@@ -1,8 +1,8 @@
 /** Chooses the fastest implementation of Ed25519 that accepts the same signatures as Go. */
 
+import { hexToBytes } from "@noble/hashes/utils.js";
 import type { Clock, Crypto, SignatureClaim } from "../../nara/base/ports.ts";
 import { createSystemClock } from "../clock.ts";
-import { hexConstant } from "./encodings.ts";
 import { createNobleCrypto } from "./noble-crypto.ts";
 import { createWebCrypto, importPublicKey, verifyWith } from "./web-crypto.ts";
 
@@ -65,9 +65,9 @@ async function agreesWithGo(subtle: SubtleCrypto): Promise<boolean> {
 
 async function verifyProbe(subtle: SubtleCrypto, probe: Probe): Promise<boolean> {
   const claim: SignatureClaim = {
-    publicKey: hexConstant(probe.publicKeyHex),
-    message: hexConstant(probe.messageHex),
-    signature: hexConstant(probe.signatureHex),
+    publicKey: hexToBytes(probe.publicKeyHex),
+    message: hexToBytes(probe.messageHex),
+    signature: hexToBytes(probe.signatureHex),
   };
   return verifyWith(subtle, await importPublicKey(subtle, claim.publicKey), claim);
 }

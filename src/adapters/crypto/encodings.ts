@@ -3,17 +3,14 @@
  * the corner cases in which engines differ (docs/explanation/ed25519.md).
  */
 import { Point } from "@noble/ed25519";
+import { hexToBytes } from "@noble/hashes/utils.js";
 import type { SignatureClaim } from "../../nara/base/ports.ts";
 
 /** Bytes of a seed, a public key, and of each half of a signature (RFC 8032 §5.1.5, §5.1.6). */
 export const encodingBytes = 32;
 
-/** Reads a constant of our own code. It checks nothing, and so is much smaller than noble's `hexToBytes`. */
-export const hexConstant = (hex: string): Uint8Array =>
-  Uint8Array.from(hex.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
-
 const littleEndian = (value: bigint): Uint8Array =>
-  hexConstant(value.toString(16).padStart(2 * encodingBytes, "0")).reverse();
+  hexToBytes(value.toString(16).padStart(2 * encodingBytes, "0")).reverse();
 
 const curve = Point.CURVE();
 

@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { barrioOf, cellIndex, gridSize, monthAt, vibeOf } from "./barrio.ts";
-import { areInSameBarrio } from "./same-barrio.ts";
+import { areInSameBarrio, barrioOf, cellIndex, gridSize, monthAt, vibeOf } from "./barrio.ts";
 
 const march = { year: 2026, month: 3 };
 const index = (x: number, y: number) => ({ x, y, height: 0, error: 1 });

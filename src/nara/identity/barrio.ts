@@ -64,6 +64,18 @@ export function barrioOf(nara: LocatedNara, grid: BarrioGrid): Barrio {
   return pick(barrios, cellIndex(nara.coordinate, grid.gridMs) ?? vibeIndex(nara, grid));
 }
 
+/**
+ * Whether two naras are in the same barrio. If one coordinate is unknown, their vibes are compared.
+ */
+export function areInSameBarrio(left: LocatedNara, right: LocatedNara, grid: BarrioGrid): boolean {
+  const cell = cellIndex(left.coordinate, grid.gridMs);
+  const otherCell = cellIndex(right.coordinate, grid.gridMs);
+  if (cell === undefined || otherCell === undefined) {
+    return vibeIndex(left, grid) === vibeIndex(right, grid);
+  }
+  return cell === otherCell;
+}
+
 /** Index of the barrio at a coordinate; undefined if it is unknown or not finite. */
 export function cellIndex(coordinate: Coordinate | undefined, gridMs: number): number | undefined {
   const cell = cellOf(coordinate, gridMs);
@@ -99,7 +111,7 @@ export function vibeOf(name: string, { year, month }: Month): bigint {
 }
 
 /** Index of the barrio of a nara without a coordinate. */
-export function vibeIndex({ name }: LocatedNara, { month }: BarrioGrid): number {
+function vibeIndex({ name }: LocatedNara, { month }: BarrioGrid): number {
   return barrioIndex(vibeOf(name, month));
 }
 

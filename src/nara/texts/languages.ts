@@ -1,9 +1,9 @@
-/** The languages of the texts. All but English are loaded when somebody wants them. */
+/** The languages of the texts. */
+import { spanish } from "./es/spanish.ts";
 import { english, type Texts } from "./texts.ts";
 
-export const loadTexts = {
-  en: async () => english,
-  es: async () => (await import("./es/spanish.ts")).spanish,
-} satisfies Readonly<Record<string, () => Promise<Texts>>>;
+export const textsByLanguage = { en: english, es: spanish } satisfies Readonly<
+  Record<string, Texts>
+>;
 
-export type Language = keyof typeof loadTexts;
+export type Language = keyof typeof textsByLanguage;

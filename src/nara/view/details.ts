@@ -1,4 +1,4 @@
-/** Answers for the pages about clout, the map, single naras and events. `Recall` loads them on first use. */
+/** Answers for the pages about clout, the map, single naras and events. */
 import type { Coordinate } from "../identity/barrio.ts";
 import { isOnline } from "../neighbours/neighbourhood.ts";
 import { type AcquaintanceParts, acquaintance } from "./acquaintance.ts";
@@ -18,9 +18,6 @@ import type {
   MemoryPage,
   MemoryQuery,
 } from "./view.ts";
-
-// Exported here so that the bundler puts it into this chunk. A separate chunk would make the download larger.
-export { whileAwayFromLedger } from "./while-away.ts";
 
 export interface Details extends Explanations {
   page(query: MemoryQuery): MemoryPage;

@@ -97,8 +97,8 @@ test("a tease that the nara ignored is told after an absence, but is not in the 
   const event = tease(1000, "ann", "me");
   ignoredTeases.add(event);
   const absence = { myName: "me", fromMs: 999_000, toMs: 1_001_000, before: [] };
-  expect((await recall.whileAway(absence)).map(({ text }) => text)).toEqual(["ann teased you"]);
-  expect(await recall.whileAway({ ...absence, toMs: 999_999 })).toEqual([]);
+  expect(recall.whileAway(absence).map(({ text }) => text)).toEqual(["ann teased you"]);
+  expect(recall.whileAway({ ...absence, toMs: 999_999 })).toEqual([]);
   expect(recall.event(event.id)).toMatchObject({ text: "ann teases me", signed: true });
   expect(recall.page(everything).total).toBe(0);
 });

@@ -6,14 +6,14 @@
 import type { EventKindName } from "../events/event-kinds.ts";
 import type { MemoryMode } from "../identity/memory-mode.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
-import type { Details, DetailsParts } from "./details.ts";
+import { createDetails, type Details, type DetailsParts } from "./details.ts";
 import type { AwayLine, AwayQuery, MemoryOfKind, MemoryView } from "./view.ts";
+import { whileAwayFromLedger } from "./while-away.ts";
 
 export interface Recall {
-  /** What happened between two visits of a person, in a few lines. Its code is loaded on first use. */
-  whileAway(query: AwayQuery): Promise<readonly AwayLine[]>;
-  /** Their code is loaded on first use, because a nara does not need it to start. */
-  details(): Promise<Details>;
+  /** What happened between two visits of a person, in a few lines. */
+  whileAway(query: AwayQuery): readonly AwayLine[];
+  readonly details: Details;
   memory(mode: MemoryMode): MemoryView;
 }
 
@@ -26,14 +26,9 @@ type Remembered = Pick<
 
 export function createRecall(parts: RecallParts): Recall {
   const { ledger } = parts;
-  let details: Details | undefined;
   return {
-    whileAway: async (query) => (await import("./details.ts")).whileAwayFromLedger(query, parts),
-    async details() {
-      const { createDetails } = await import("./details.ts");
-      details ??= createDetails(parts);
-      return details;
-    },
+    whileAway: (query) => whileAwayFromLedger(query, parts),
+    details: createDetails(parts),
     memory: (mode) => ({
       mode,
       capacity: ledger.capacity,

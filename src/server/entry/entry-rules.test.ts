@@ -53,6 +53,26 @@ test("no challenge contains a foreign address, so a server in between cannot use
   expect(rules.calledHost({ host, origin: `http://${host}` }).ok).toBe(false);
 });
 
+test("a server that does not know its address accepts any IP address, and names behind a proxy with HTTPS", () => {
+  const rules = createEntryRules({ isAddressUnknown: true });
+  for (const headers of [
+    { host: "192.168.1.20:8080", origin: "http://192.168.1.20:8080" },
+    { host: "app.example", origin: "https://app.example", "x-forwarded-proto": "https" },
+  ]) {
+    expect(rules.refusalOf(headers)).toBeUndefined();
+    expect(rules.calledHost(headers)).toEqual({ ok: true, value: headers.host });
+  }
+});
+
+test("a server that does not know its address refuses DNS rebinding too", () => {
+  const rules = createEntryRules({ isAddressUnknown: true });
+  const headers = { host: "evil.example:8080", origin: "http://evil.example:8080" };
+  expect(rules.refusalOf(headers)?.status).toBe(421);
+  expect(rules.refusalOf({ ...headers, "x-forwarded-proto": "https" })?.status).toBe(421);
+  const throughProxy = { host: "evil.example", "x-forwarded-proto": "https" };
+  expect(createEntryRules().refusalOf(throughProxy)?.status).toBe(421);
+});
+
 test("invented host names cannot fill the log, or keep a later unknown name out of it", () => {
   const lines: string[] = [];
   let nowMs = 0;

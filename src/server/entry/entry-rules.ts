@@ -4,6 +4,8 @@
  *
  * - `Host` must be a name of this server, or an IP address. A website that uses DNS rebinding sends
  *   its own host name, so it is refused. It cannot do the same with an IP address.
+ *   A server that does not know its address also accepts the names that come through a proxy with HTTPS,
+ *   because a foreign website has no certificate at that proxy.
  * - `Origin` must be the `host:port` in `Host` (with `--tls-cert` only over HTTPS), or be listed by
  *   `--public-url` or `--origin`. Browsers always send it with WebSockets and when a page wants to
  *   read the answer. Other programs send none and pass.
@@ -56,8 +58,8 @@ export interface EntryRules {
   refusalOfWebsite(headers: IncomingHttpHeaders): EntryRefusal | undefined;
   /**
    * The `host:port` that a nara called, for the challenge of its tunnel. It must be a name or an
-   * address of this server. Otherwise a server in between could use our challenge. A refusal is not
-   * counted here.
+   * address of this server, if the server knows them. Otherwise a server in between could use our
+   * challenge. A refusal is not counted here.
    */
   calledHost(headers: IncomingHttpHeaders): Outcome<string, EntryRefusal>;
   sourceOf(connection: IncomingConnection): NetworkSource;
@@ -96,6 +98,8 @@ export interface EntryRulesParts {
   /** Origins of pages that are hosted elsewhere. */
   readonly origins?: readonly string[];
   readonly trustedProxies?: readonly IpRange[];
+  /** Browsers reach the server through a container's port or a platform, at an address that no option names. */
+  readonly isAddressUnknown?: boolean;
   /** Whether the server itself serves HTTPS. */
   readonly usesTls?: boolean;
   readonly log?: Log;
@@ -157,12 +161,14 @@ export function createEntryRules(parts: EntryRulesParts = {}): EntryRules {
     });
   };
 
-  const refusalOfHost = ({ host = "" }: IncomingHttpHeaders): EntryRefusal | undefined => {
+  const refusalOfHost = (headers: IncomingHttpHeaders): EntryRefusal | undefined => {
+    const { host = "" } = headers;
     const called = readRecentHost(host);
     if (called === undefined) {
       return { status: 400, reason: "not a host", sentence: "The Host header is no host name." };
     }
     if (isIP(called.host) !== 0 || ownHosts.has(called.host)) return undefined;
+    if (parts.isAddressUnknown && isThroughHttpsProxy(headers)) return undefined;
     return unknownHost(host.toLowerCase());
   };
   const refusalOfOrigin = ({
@@ -225,7 +231,7 @@ export function createEntryRules(parts: EntryRulesParts = {}): EntryRules {
       const isListed = publicOrigins.has(normalOrigin(origin));
       const called =
         isListed || isOwnPage(origin, host) ? new URL(origin).host : host.toLowerCase();
-      return ownHosts.has(readHost(called)?.host ?? "")
+      return parts.isAddressUnknown || ownHosts.has(readHost(called)?.host ?? "")
         ? accept(called)
         : refuse(unknownHost(called));
     },
@@ -287,6 +293,14 @@ export function sendRefusal(response: ServerResponse, { status, sentence }: Entr
  */
 const isEmbedded = (headers: IncomingHttpHeaders): boolean =>
   headers["sec-fetch-site"] === "cross-site" && headers["sec-fetch-dest"] !== "document";
+
+/**
+ * A page can forge the first header, but not its `Origin`. So DNS rebinding lets it only read the files and
+ * pictures that every website may embed.
+ */
+const isThroughHttpsProxy = (headers: IncomingHttpHeaders): boolean =>
+  /^(https|wss)\b/.test(String(headers["x-forwarded-proto"])) &&
+  !headers.origin?.startsWith("http:");
 
 /** Whether the origin has this `host:port`. The scheme may differ, because of proxies. */
 function isOfHost(origin: string, host: string): boolean {

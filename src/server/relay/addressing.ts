@@ -1,14 +1,17 @@
 /**
- * Gives naras with a tunnel addresses that any unmodified nara can call (docs/reference/server.md, The mesh):
+ * Gives naras with a tunnel their addresses. Any unmodified nara can call those of the first three modes
+ * (docs/reference/server.md, The mesh):
  *
  * | mode | address | listening |
  * |---|---|---|
  * | ports | `relay.example:7512` | one port each |
  * | hosts | `alice.relay.example:7433` | one port for all, told apart by `Host` |
  * | prefix | `127.1.0.7` | one IP address each, port 7433 |
+ * | inside | `alice.nara-tab.invalid:7433` | none: only naras of this relay and its bus can call |
  */
 import type { Server } from "node:http";
 import type { Clock } from "../../nara/base/ports.ts";
+import { meshPort } from "../../nara/mesh/wire/address.ts";
 import { quarterPerSource } from "../entry/connections.ts";
 import type { EntryRules } from "../entry/entry-rules.ts";
 import type { ClientCountLimits } from "../limits.ts";
@@ -25,7 +28,11 @@ import type { TargetNara } from "./target-nara.ts";
 export type Addressing =
   | { readonly mode: "ports"; readonly range: PortRange }
   | { readonly mode: "hosts"; readonly domain: string; readonly port: number }
-  | { readonly mode: "prefix"; readonly prefix: Ipv4Prefix; readonly port: number };
+  | { readonly mode: "prefix"; readonly prefix: Ipv4Prefix; readonly port: number }
+  | { readonly mode: "inside" };
+
+/** No name server answers for `.invalid` (RFC 6761 §6.4), so calls from outside fail at once. */
+const insideDomain = "nara-tab.invalid";
 
 export interface AddressingParts {
   readonly addressing: Addressing;
@@ -71,14 +78,16 @@ export function createAddresses(parts: AddressingParts): Addresses {
     entries.limitParser(server);
     return server;
   };
+  const byName = { host, clock, findAtOtherRelay: parts.findAtOtherRelay };
+  if (addressing.mode === "inside") {
+    return createHostAddresses({ ...byName, domain: insideDomain, port: meshPort });
+  }
   if (addressing.mode === "hosts") {
     const { domain, port } = addressing;
     return createHostAddresses({
+      ...byName,
       domain,
-      host,
       port,
-      clock,
-      findAtOtherRelay: parts.findAtOtherRelay,
       createIngress: (naraAt) =>
         openIngress(quarterPerSource(limits.maxClients), {
           naraAt,

@@ -43,7 +43,7 @@ export function createEgressHint(log: Log, addressing: Addressing): EgressHint {
 }
 
 function addressTest(addressing: Addressing): (target: Authority) => boolean {
-  if (addressing.mode === "hosts") return () => false;
+  if (addressing.mode === "hosts" || addressing.mode === "inside") return () => false;
   if (addressing.mode === "ports") {
     const { first, last } = addressing.range;
     return ({ port }) => first <= port && port <= last;

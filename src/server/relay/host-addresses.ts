@@ -20,8 +20,8 @@ export interface HostAddressesParts {
   readonly clock: Clock;
   /** Finds a nara by its name at another relay with the same domain. */
   findAtOtherRelay(name: string): TargetNara | undefined;
-  /** The server does not listen yet. */
-  createIngress(naraAt: (authority: string) => TargetNara | undefined): Server;
+  /** The server does not listen yet. Without this function, no port is opened. */
+  createIngress?(naraAt: (authority: string) => TargetNara | undefined): Server;
 }
 
 interface HostLease {
@@ -33,7 +33,7 @@ interface HostLease {
 export function createHostAddresses(parts: HostAddressesParts): Addresses {
   const { domain, port, clock } = parts;
   const leases = new Map<string, HostLease>();
-  let listening: Promise<Server | string> | undefined;
+  let listening: Promise<Server | string | undefined> | undefined;
   let stopped = false;
 
   /** The nara's name in an authority. Undefined when the host is not in our domain. */
@@ -50,8 +50,9 @@ export function createHostAddresses(parts: HostAddressesParts): Addresses {
       ? undefined
       : (leases.get(name)?.targetNara ?? parts.findAtOtherRelay(name));
   };
-  const open = async (): Promise<Server | string> => {
-    const server = parts.createIngress(find);
+  const open = async (): Promise<Server | string | undefined> => {
+    const server = parts.createIngress?.(find);
+    if (server === undefined) return undefined;
     const opened = await listenOn(server, {
       host: parts.host,
       port,

@@ -57,13 +57,14 @@ export interface WebServerParts {
   admit(client: ClientConnection, village: string): void;
   /** What the residents know about a nara, for other websites. */
   findNara?(name: string): EmbeddedNara | undefined;
-  /** Undefined: this server has no tunnels. */
-  readonly mesh?: Pick<RelayMesh, "admit" | "metrics"> | undefined;
+  admitTunnel: RelayMesh["admit"];
+  /** The text of `/metrics`. Undefined: the path does not exist. */
+  readonly metrics?: (() => string) | undefined;
 }
 
 /** The server does not listen yet. */
 export function createWebServer(parts: WebServerParts): Server {
-  const { mesh, entries, certificate, findNara = () => undefined } = parts;
+  const { entries, certificate, findNara = () => undefined } = parts;
   const clock = createSystemClock();
   const meetingPlaces = createMeetingPlaces(clock);
   const cards = createCards({ clock, findNara });
@@ -85,7 +86,7 @@ export function createWebServer(parts: WebServerParts): Server {
         return embedNews.answer(newsOf, outgoing as ServerResponse, source);
       }
       return (
-        metricsOf(incoming, mesh) ??
+        metricsOf(incoming, parts.metrics) ??
         (await meetingPlaces.answer(request, outgoing as ServerResponse, source)) ??
         (await cards.answer(request, source)) ??
         parts.pages.fetch(request)
@@ -130,7 +131,7 @@ export function createWebServer(parts: WebServerParts): Server {
   server.on("upgrade", (request, connection, head) => {
     ignoreErrors(connection);
     const cancelDeadline = limitHandshakeTime(connection);
-    const isTunnel = pathOf(request) === tunnelPath && mesh !== undefined;
+    const isTunnel = pathOf(request) === tunnelPath;
     const [isPlaza, village = ""] = plazaPath.exec(pathOf(request)) ?? [];
     if (!isTunnel && isPlaza === undefined) return endWithStatus(connection, 404);
     if (!mayRequest(request)) return endWithStatus(connection, 429);
@@ -142,7 +143,7 @@ export function createWebServer(parts: WebServerParts): Server {
       if (refusal !== undefined) {
         return closeWebSocket(socket, closeCode.policy, reasonFor(refusal));
       }
-      if (isTunnel) return mesh.admit(socket, request);
+      if (isTunnel) return parts.admitTunnel(socket, request);
       const client = webSocketClient(socket, connection, entries.sourceOf(request));
       parts.admit(client, copyText(village));
     });
@@ -164,9 +165,9 @@ function limitHandshakeTime(connection: Duplex): Cancel {
   return cancel;
 }
 
-function metricsOf(request: Incoming, mesh: WebServerParts["mesh"]): Response | undefined {
-  if (pathOf(request) !== "/metrics" || mesh === undefined) return undefined;
-  return new Response(mesh.metrics(), {
+function metricsOf(request: Incoming, metrics: WebServerParts["metrics"]): Response | undefined {
+  if (pathOf(request) !== "/metrics" || metrics === undefined) return undefined;
+  return new Response(metrics(), {
     headers: { "Content-Type": "text/plain; version=0.0.4; charset=utf-8" },
   });
 }

@@ -2,20 +2,15 @@
 import { createSignal, For, Show } from "solid-js";
 import { Avatar } from "../avatar/Avatar.tsx";
 import type { AvatarHandle } from "../avatar/avatar-renderer.ts";
+import { Birth } from "../birth/birth.tsx";
 import type { BirthSteps } from "../birth/birth-steps.ts";
 import { InTurn } from "../in-turn.tsx";
-import { lazyComponent } from "../lazy-component.ts";
 import { Traits } from "../me/traits.tsx";
 import { usePage, useTexts } from "../page-context.ts";
+import { Scene } from "../scene/scene.tsx";
 import { ShownNickname } from "../shown-nickname.tsx";
 import { commonTexts } from "../texts/en/common.ts";
 import { firstScreenTexts } from "../texts/en/first-screen.ts";
-
-/** The first neighbours say howdy some time after the first paint. */
-const Scene = lazyComponent(async () => (await import("../scene/scene.tsx")).Scene);
-
-/** Later visits do not need its code. */
-export const Birth = lazyComponent(async () => (await import("../birth/birth.tsx")).Birth);
 
 export const Hero = (props: { readonly birth: BirthSteps }) => {
   const { client } = usePage();

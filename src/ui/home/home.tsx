@@ -2,16 +2,13 @@
 import { createEffect, onCleanup } from "solid-js";
 import { createBirthSteps } from "../birth/birth-steps.ts";
 import { InTurn } from "../in-turn.tsx";
-import { lazyComponent } from "../lazy-component.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { Roster } from "../roster/roster.tsx";
 import { firstScreenTexts } from "../texts/en/first-screen.ts";
 import { Timeline } from "../timeline/timeline.tsx";
 import { useViews } from "../views/navigation.tsx";
 import { Hero } from "./hero.tsx";
-
-/** They appear some time after the first paint, which does not wait for their code. */
-const HomeNotices = lazyComponent(async () => (await import("./home-notices.tsx")).HomeNotices);
+import { HomeNotices } from "./home-notices.tsx";
 
 export const Home = () => {
   const { flags, reducedMotion, startQueue } = usePage();

@@ -10,9 +10,9 @@ import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
 import { Notice } from "../notice.tsx";
 import { usePage, useTexts } from "../page-context.ts";
 import { noticesTexts } from "../texts/en/notices.ts";
+import { preloadViews } from "../views/load-later.ts";
 
-/** @param props.preloadViews resolves when the page has tried to load the code of the views behind its first screen. */
-export const UpdateNotice = (props: { readonly preloadViews: () => Promise<void> }) => {
+export const UpdateNotice = () => {
   const page = usePage();
   const { client } = page;
   const texts = useTexts(noticesTexts);
@@ -42,7 +42,7 @@ export const UpdateNotice = (props: { readonly preloadViews: () => Promise<void>
     installServiceWorker(async (version) => {
       // If a tab loads a file while the old service worker stops, Chromium starts that one again, and
       // the new version has to wait.
-      await props.preloadViews();
+      await preloadViews();
       if (mounted.signal.aborted) return;
       setWaiting(version);
       if (version.isFoundAtStart && !wouldLoseText(page)) void update(version, true);

@@ -2,11 +2,9 @@
 import { createSignal, Show } from "solid-js";
 import { readMovingCode } from "../../worker/moving/moving-code.ts";
 import { Answer, type CommandAnswer } from "../answer.tsx";
-import { lazyComponent } from "../lazy-component.ts";
 import { useTexts } from "../page-context.ts";
 import { movingTexts } from "../texts/en/moving.ts";
-
-const CodeScanner = lazyComponent(async () => (await import("./code-scanner.tsx")).CodeScanner);
+import { CodeScanner } from "./code-scanner.tsx";
 
 interface CodeFormProps {
   readonly button: string;

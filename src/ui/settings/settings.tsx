@@ -5,7 +5,6 @@
 
 import { type Component, createMemo, For, Show } from "solid-js";
 import { Dialog } from "../dialog.tsx";
-import { lazyComponent } from "../lazy-component.ts";
 import { Notice } from "../notice.tsx";
 import { useTexts } from "../page-context.ts";
 import { settingsTexts } from "../texts/en/settings.ts";
@@ -19,11 +18,9 @@ import { PlazaChoice } from "./plaza-choice.tsx";
 import { PublicWebApi } from "./public-web-api.tsx";
 import { RejectedMessages } from "./rejected-messages.tsx";
 import "./settings.css";
+import { Devices } from "../moving/devices.tsx";
 import { Soul } from "./soul.tsx";
 import { Sound } from "./sound.tsx";
-
-/** Reading and writing QR codes needs more code than all other settings together. */
-const Devices = lazyComponent(async () => (await import("../moving/devices.tsx")).Devices);
 
 const BehaviourSettings = () => (
   <>

@@ -1,4 +1,5 @@
 /** Stores the name and the colours of my nara, so that the next start can show them immediately. */
+import * as v from "valibot";
 import type { Aura } from "../../nara/view/view.ts";
 
 export interface LastLooks {
@@ -8,19 +9,17 @@ export interface LastLooks {
 
 const key = "nara-tab:looks";
 
-/** Checked by hand, because valibot does not fit into the budget of the first paint. */
-const isLastLooks = (value: unknown): value is LastLooks => {
-  const { name, aura } = (value ?? {}) as Partial<LastLooks>;
-  return [name, aura?.primary, aura?.secondary].every((text) => typeof text === "string");
-};
+const lastLooks = v.object({
+  name: v.string(),
+  aura: v.object({ primary: v.string(), secondary: v.string() }),
+});
 
 /** Undefined at the first start, if the stored text is damaged, and if the browser forbids storage. */
 export const readLastLooks = (page: {
   readonly localStorage: Pick<Storage, "getItem">;
 }): LastLooks | undefined => {
   try {
-    const stored: unknown = JSON.parse(page.localStorage.getItem(key) ?? "null");
-    return isLastLooks(stored) ? stored : undefined;
+    return v.parse(lastLooks, JSON.parse(page.localStorage.getItem(key) ?? "null"));
   } catch {
     return undefined;
   }

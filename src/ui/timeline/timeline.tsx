@@ -1,13 +1,11 @@
-/** The diary. Its stories are below the first screen, so the first paint does not wait for their code. */
+/** The diary. */
 
-import { lazyComponent } from "../lazy-component.ts";
 import { useTexts } from "../page-context.ts";
-import { timelineTexts } from "../texts/en/timeline.ts";
-
-const DiaryDays = lazyComponent(async () => (await import("./diary-days.tsx")).DiaryDays);
+import { diaryTexts } from "../texts/en/diary.ts";
+import { DiaryDays } from "./diary-days.tsx";
 
 export const Timeline = () => {
-  const texts = useTexts(timelineTexts);
+  const texts = useTexts(diaryTexts);
   return (
     <section class="timeline" aria-labelledby="timeline-title">
       <header class="section-head">

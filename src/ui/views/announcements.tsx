@@ -12,7 +12,7 @@ import { SoulReminder } from "../settings/soul-reminder.tsx";
 import { openAlbum } from "../souvenirs/album.ts";
 import { keepSouvenirs } from "../souvenirs/keep-souvenirs.ts";
 
-export const Announcements = (props: { readonly preloadViews: () => Promise<void> }) => {
+export const Announcements = () => {
   const { client, flags, ...page } = usePage();
   const [absence, setAbsence] = page.absence;
   watchHiddenTime(document, client, setAbsence);
@@ -29,7 +29,7 @@ export const Announcements = (props: { readonly preloadViews: () => Promise<void
   };
   return (
     <>
-      <UpdateNotice preloadViews={props.preloadViews} />
+      <UpdateNotice />
       {/* On a phone, it would cover what happened while the person was away. */}
       <Show when={isReminding() && absence() === undefined}>
         <SoulReminder onClose={closeReminder} />

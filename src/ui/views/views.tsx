@@ -5,75 +5,33 @@ import { Dynamic } from "solid-js/web";
 import { addresses, decodeSubject, isPage, type PageName, type ViewName } from "../../addresses.ts";
 import { Home } from "../home/home.tsx";
 import { InTurn } from "../in-turn.tsx";
-import { lazyComponent } from "../lazy-component.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { firstScreenTexts } from "../texts/en/first-screen.ts";
 import { titlesTexts } from "../texts/en/titles.ts";
+import { Announcements } from "./announcements.tsx";
+import { loadLater, preloadViews } from "./load-later.ts";
 import { basePath, isBehindHash, Link, putPageBelowSheet, useView } from "./navigation.tsx";
 import { NavigationBar } from "./navigation-bar.tsx";
 
-const About = lazyComponent(async () => (await import("../about.tsx")).About);
-const Checkpoints = lazyComponent(
-  async () => (await import("../checkpoints/checkpoints.tsx")).Checkpoints,
-);
-const Clout = lazyComponent(async () => (await import("../clout/clout.tsx")).Clout);
-const Event = lazyComponent(async () => (await import("../timeline/event.tsx")).Event);
-const Game = lazyComponent(async () => (await import("../games/game.tsx")).Game);
-const Me = lazyComponent(async () => (await import("../me/me.tsx")).Me);
-const MemoryBrowser = lazyComponent(
-  async () => (await import("../memory-browser/memory-browser.tsx")).MemoryBrowser,
-);
-const Neighbours = lazyComponent(async () => (await import("../roster/neighbours.tsx")).Neighbours);
-const Notebook = lazyComponent(async () => (await import("../notebook/notebook.tsx")).Notebook);
-const Postcard = lazyComponent(async () => (await import("../postcards/postcard.tsx")).Postcard);
-const Postcards = lazyComponent(async () => (await import("../postcards/postcards.tsx")).Postcards);
-const Profile = lazyComponent(async () => (await import("../profile/profile.tsx")).Profile);
-const Settings = lazyComponent(async () => (await import("../settings/settings.tsx")).Settings);
+const About = loadLater((views) => views.About);
+const Checkpoints = loadLater((views) => views.Checkpoints);
+const Clout = loadLater((views) => views.Clout);
+const Event = loadLater((views) => views.Event);
+const Game = loadLater((views) => views.Game);
+const Me = loadLater((views) => views.Me);
+const MemoryBrowser = loadLater((views) => views.MemoryBrowser);
+const Neighbours = loadLater((views) => views.Neighbours);
+const Notebook = loadLater((views) => views.Notebook);
+const Postcard = loadLater((views) => views.Postcard);
+const Postcards = loadLater((views) => views.Postcards);
+const Profile = loadLater((views) => views.Profile);
+const Settings = loadLater((views) => views.Settings);
+const AlbumSheet = loadLater((views) => views.AlbumSheet);
+const BringHere = loadLater((views) => views.BringHereSheet);
+const MeetReaders = loadLater((views) => views.MeetReaders);
 
-const AlbumSheet = lazyComponent(
-  async () => (await import("../souvenirs/album-sheet.tsx")).AlbumSheet,
-);
-
-const BringHere = lazyComponent(
-  async () => (await import("../moving/bring-here-sheet.tsx")).BringHereSheet,
-);
-
-const MeetReaders = lazyComponent(
-  async () => (await import("../village/meet-readers.tsx")).MeetReaders,
-);
-
-/** They appear some time after the first paint, which does not wait for their code. */
-const Announcements = lazyComponent(
-  async () => (await import("./announcements.tsx")).Announcements,
-);
-
-const laterViews = [
-  ...[
-    About,
-    AlbumSheet,
-    Checkpoints,
-    Clout,
-    Event,
-    Game,
-    Me,
-    MeetReaders,
-    MemoryBrowser,
-    BringHere,
-  ],
-  ...[Neighbours, Notebook, Postcard, Postcards, Profile, Settings],
-];
-
-/**
- * Their code is loaded some time after the first paint, so that they open without a delay. One after the
- * other, so that the page has time to draw in between.
- */
+/** The later views are loaded this long after the first paint, so that they open without a delay. */
 const preloadDelayMs = 2500;
-const preloadViews = async (): Promise<void> => {
-  for (const View of laterViews) {
-    // Without a connection, it is loaded when it is opened.
-    await View.preload().catch(() => {});
-  }
-};
 
 type Sheet = Component<{ readonly subject: string }>;
 
@@ -142,7 +100,7 @@ const PageWithSheet = (props: RouteSectionProps) => {
       <div class="dock">
         <div class="announcements">
           <InTurn>
-            <Announcements preloadViews={preloadViews} />
+            <Announcements />
           </InTurn>
         </div>
         <InTurn>

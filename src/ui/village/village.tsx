@@ -3,18 +3,13 @@ import { createEffect, createSignal, onCleanup, onMount, Show } from "solid-js";
 import { createAnswer } from "../answer.tsx";
 import { followHostPage, tellHostPage } from "../embed/host-page.ts";
 import { observeLeastHeight } from "../embed/least-height.ts";
-import { lazyComponent } from "../lazy-component.ts";
 import { usePage, useTexts } from "../page-context.ts";
 import { villageTexts } from "../texts/en/village.ts";
 import { applyAura } from "../theme/apply-aura.ts";
+import { FollowKeptGuest } from "./follow-kept-guest.ts";
 import { Readers } from "./readers.tsx";
 import { hereText, neighboursIn } from "./shown-in-village.ts";
-
-/** The first paint does not need their code. */
-const WhatIsThis = lazyComponent(async () => (await import("./what-is-this.tsx")).WhatIsThis);
-const FollowKeptGuest = lazyComponent(
-  async () => (await import("./follow-kept-guest.ts")).FollowKeptGuest,
-);
+import { WhatIsThis } from "./what-is-this.tsx";
 
 /** How long my nara waves if the website wants it. */
 const waveMs = 4000;

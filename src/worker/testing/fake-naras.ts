@@ -22,8 +22,6 @@ export interface FakeNara {
   readonly identity: Identity;
   /** Its present settings. */
   settings(): StartSettings;
-  /** From now on it refuses to change the public web API. */
-  refusePublicWebApi(why: string): void;
   /** The calls of `start` and `stop`, in order. */
   readonly calls: readonly string[];
   isRunning(): boolean;
@@ -79,7 +77,6 @@ function createFakeNara(
   const memories: SyncEvent[] = [];
   let hangs = false;
   let note: Note | undefined;
-  let whyNoWebApi: string | undefined;
   let settings = first;
   let view = firstView(identity, first.plazaUrl);
   const hosted: HostedNara = {
@@ -99,7 +96,7 @@ function createFakeNara(
       return () => listeners.delete(listener);
     },
     recall: {
-      details: async () => ({
+      details: {
         page: ({ cursor }) => pageAfter(cursor),
         event: () => undefined,
         beliefs: (name) => [{ ...noBelief, total: name.length }],
@@ -108,9 +105,9 @@ function createFakeNara(
         distances: () => [],
         checkpoints: (name) => (name === "nobody" ? [] : [{ ...oneCheckpoint, id: `of ${name}` }]),
         clout: async () => ({ steps: [], opinionsOfMe: [], isRoughGuess: false }),
-      }),
+      },
       memory: () => view.memory,
-      whileAway: async () => [],
+      whileAway: () => [],
     },
     visits: {
       last: () => Promise.resolve(null),
@@ -140,9 +137,7 @@ function createFakeNara(
       settings = { ...settings, manners: next };
     },
     setPublicWebApi: (next) => {
-      if (whyNoWebApi !== undefined) return Promise.resolve(refuse(whyNoWebApi));
       settings = { ...settings, publicWebApi: next };
-      return Promise.resolve(accept(undefined));
     },
     tease: (name) =>
       Promise.resolve(
@@ -179,9 +174,6 @@ function createFakeNara(
     hosted,
     identity,
     settings: () => settings,
-    refusePublicWebApi: (why) => {
-      whyNoWebApi = why;
-    },
     calls,
     memories,
     life: hosted.life,

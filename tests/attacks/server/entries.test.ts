@@ -23,7 +23,7 @@ import { connectPacket, createTestPage, packetBytes } from "../../../src/server/
 
 async function openServer(more = "", connections?: ConnectionTotals) {
   const { first, last } = await freeRange();
-  const line = `--port 0 --plaza-tcp 0 --residents 1 --api 0 --mesh-ports ${first}-${last}${more}`;
+  const line = `--port 0 --plaza-tcp 0 --residents 1 --api 0 --metrics --mesh-ports ${first}-${last}${more}`;
   const parsed = parseOptions(line.split(" "), {});
   if (!parsed.ok || parsed.value.type !== "run") throw new Error(line);
   const page = createTestPage();

@@ -1,24 +1,154 @@
 /**
- * `/api/events/import`: the owner sends events from a backup, signed with the key of this nara. Few naras ever
- * get this request, so the code that answers it is loaded on first use.
+ * `/api/events/import`: the owner sends events from a backup, signed with the key of this nara. All answers
+ * are unsigned JSON, also refusals (mesh-runtime-checkpoints §1).
  */
-import { maxBatchBytes } from "../../base/limits.ts";
-import type { Endpoint } from "./endpoint.ts";
-import type { EventsImportParts } from "./events-import-answer.ts";
 
-export function eventsImportEndpoint(parts: EventsImportParts): Endpoint {
-  let answer: Endpoint["answer"] | undefined;
-  return {
-    path: "/api/events/import",
-    isAuthenticated: false,
-    onlyReads: false,
-    maxBodyBytes: maxBatchBytes,
-    // The owner's requests are always read. All others share one limit.
-    cost: "free",
-    async answer(request) {
-      const { createImportAnswerer } = await import("./events-import-answer.ts");
-      answer ??= createImportAnswerer(parts);
-      return answer(request);
-    },
+import { createBoundedSet } from "../../base/bounded-set.ts";
+import { isSuspicious } from "../../base/drops.ts";
+import { maxBatchBytes, maxFrameBytes } from "../../base/limits.ts";
+import type { MeshResponse } from "../../base/mesh-transport.ts";
+import { createRateLimit } from "../../base/rate-limit.ts";
+import { encodeBase64 } from "../../codec/base64.ts";
+import { base64ErrorIndex } from "../../codec/base64-error.ts";
+import { goDuration } from "../../codec/go-duration.ts";
+import { bool, omitEmpty, safeInt, struct, text } from "../../codec/go-types.ts";
+import {
+  type ImportRequest,
+  importAgeNs,
+  importClaim,
+  importWindowNs,
+  quickImportClaim,
+  readImportRequest,
+} from "../../sync/import-request.ts";
+import { runInTurns } from "../../sync/list-message.ts";
+import { countUnprovedCheckpoints } from "../../trust/unproved-checkpoints.ts";
+import { jsonAnswer, methodNotAllowed } from "../wire/answers.ts";
+import type { Endpoint, EndpointParts } from "./endpoint.ts";
+
+const importAnswer = struct({
+  success: bool,
+  imported: safeInt,
+  duplicates: safeInt,
+  /**
+   * Events that are not proven or not readable. The reference's backup tool calls them invalid
+   * signatures. Events that this nara ignores for other reasons are not counted.
+   */
+  warnings: omitEmpty(safeInt),
+  error: omitEmpty(text),
+});
+
+type EventsImportParts = Pick<
+  EndpointParts,
+  "me" | "keyPair" | "clock" | "crypto" | "intake" | "countDrop"
+>;
+
+export const eventsImportEndpoint = (parts: EventsImportParts): Endpoint => ({
+  path: "/api/events/import",
+  isAuthenticated: false,
+  onlyReads: false,
+  maxBodyBytes: maxBatchBytes,
+  // The owner's requests are always read. All others share one limit.
+  cost: "free",
+  answer: createImportAnswerer(parts),
+});
+
+function createImportAnswerer(parts: EventsImportParts): Endpoint["answer"] {
+  const { me, keyPair, clock, crypto, intake, countDrop } = parts;
+  const isWithinRate = createRateLimit(clock, 1);
+  /** Digests of the owner's requests. Somebody may have copied one and send it again. */
+  const ownersRequests = createBoundedSet(maxOwnersRequests);
+
+  /**
+   * Whether this is a new request of the owner. The check takes hardly longer than receiving the
+   * body.
+   */
+  const isNewFromOwner = async (body: string): Promise<boolean> => {
+    const claim = quickImportClaim(body, keyPair.publicKey, clock.nowNs());
+    if (claim === undefined || (await crypto.verify([claim]))[0] !== true) return false;
+    const digest = encodeBase64(claim.message);
+    if (ownersRequests.has(digest)) return false;
+    ownersRequests.add(digest);
+    return true;
+  };
+
+  /** Undefined if the request is from the owner. */
+  const whyNotOwner = async (request: ImportRequest): Promise<string | undefined> => {
+    const nowNs = clock.nowNs();
+    const ageNs = importAgeNs(request, nowNs);
+    if (ageNs > importWindowNs || ageNs < -importWindowNs) {
+      return `timestamp too old or in future: ${goDuration(ageNs)}`;
+    }
+    const fault = base64ErrorIndex(request.signature);
+    if (fault !== undefined) {
+      return `invalid signature encoding: illegal base64 data at input byte ${fault}`;
+    }
+    const claim = importClaim(request, keyPair.publicKey, nowNs);
+    if (claim !== undefined && (await crypto.verify([claim]))[0] === true) return undefined;
+    return "signature verification failed";
+  };
+
+  return async ({ method, body, spendUnprovenBudget }) => {
+    if (method !== "POST") return methodNotAllowed();
+    const mayRead =
+      (await isNewFromOwner(body)) ||
+      (isWithinRate(sharedKey, batchUnitsPerMinute, batchUnits(body)) &&
+        spendUnprovenBudget?.() !== false);
+    if (!mayRead) {
+      countDrop("rate_limited");
+      return refused(403, "Authentication failed: too many failed attempts");
+    }
+    const read = await runInTurns(readImportRequest(body), clock);
+    if (!read.ok) {
+      countDrop(read.refusal);
+      return refused(400, "Invalid JSON");
+    }
+    const request = read.value;
+    const why = await whyNotOwner(request);
+    if (why !== undefined) {
+      countDrop("invalid_signature");
+      return refused(403, `Authentication failed: ${why}`);
+    }
+    let warnings = 0;
+    for (const [reason, count] of request.drops) {
+      warnings += count;
+      countDrop(reason, count);
+    }
+    const { added, dropped } = await intake.take(request.events, {
+      path: "import",
+      from: me.name,
+    });
+    for (const [reason, count] of dropped) {
+      if (reason === "unknown_sender" || isSuspicious(reason)) warnings += count;
+    }
+    const unproved = countUnprovedCheckpoints((reason) => dropped.get(reason));
+    return answered(200, {
+      success: true,
+      imported: added,
+      duplicates: dropped.get("duplicate") ?? 0,
+      warnings,
+      error:
+        unproved === 0
+          ? ""
+          : `checkpoints whose subjects or voters are not known well enough: ${unproved}`,
+    });
   };
 }
+
+/** The cost of a body in the shared limit: one for each 256 KB that it begins. */
+const batchUnits = (body: string): number => Math.max(1, Math.ceil(body.length / maxFrameBytes));
+/** Two bodies of the largest size, or 128 of the usual size. */
+const batchUnitsPerMinute = (2 * maxBatchBytes) / maxFrameBytes;
+
+/** The largest backup needs 160 requests (identity.md §7), and each is valid for ten minutes. */
+const maxOwnersRequests = 1_000;
+
+/** All unverified requests share one limit, because their names are not proven. */
+const sharedKey = "";
+
+type Report = Parameters<(typeof importAnswer)["print"]>[0];
+
+const refused = (status: 400 | 403, error: string): MeshResponse =>
+  answered(status, { success: false, imported: 0, duplicates: 0, warnings: 0, error });
+
+const answered = (status: number, report: Report): MeshResponse =>
+  jsonAnswer(importAnswer, report, { status, contentType: "application/json" });

@@ -38,7 +38,6 @@ export const hostTexts = {
   outboxFull: (most: number) =>
     `There is no connection, and ${most} postcards wait already. Try again later.`,
   noOutbox: "There is no connection, and this browser cannot keep the postcard. Try again later.",
-  noWebApi: "The web API could not be loaded. Load the page again to try once more.",
 
   badAddress: (untranslatedDetail: string) => untranslatedDetail,
   hashInAddress: (address: string) =>

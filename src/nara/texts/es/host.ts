@@ -38,7 +38,6 @@ export const host: typeof hostTexts = {
   outboxFull: (most) =>
     `No hay conexión, y ya hay ${most} postales esperando. Inténtalo más tarde.`,
   noOutbox: "No hay conexión, y este navegador no puede guardar la postal. Inténtalo más tarde.",
-  noWebApi: "No se pudo cargar la API web. Recarga la página para intentarlo otra vez.",
 
   badAddress: () =>
     "Esta no es la dirección de una plaza. Revisa también el usuario y la contraseña.",

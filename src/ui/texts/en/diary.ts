@@ -7,6 +7,7 @@ const neighbours = (count: number): string => `${commonTexts.countInWords(count)
 
 export const diaryTexts = {
   topic: "diary" as const,
+  title: "Diary",
   empty: "Nothing has happened yet.",
   allMemories: "All memories",
   today: "Today",

@@ -1,4 +1,4 @@
-/** Neighbours as windows. They are in the first paint. */
+/** Neighbours as windows. */
 
 export const rosterTexts = {
   topic: "roster" as const,

@@ -41,7 +41,6 @@ import { sharing } from "./sharing.ts";
 import { soul } from "./soul.ts";
 import { soulReminder } from "./soul-reminder.ts";
 import { sound } from "./sound.ts";
-import { timeline } from "./timeline.ts";
 import { titles } from "./titles.ts";
 import { touch } from "./touch.ts";
 import { village } from "./village.ts";
@@ -88,7 +87,6 @@ export const spanish: readonly Topic[] = [
   soul,
   soulReminder,
   sound,
-  timeline,
   titles,
   touch,
   village,

@@ -7,6 +7,7 @@ const neighbours = (count: number): string => `${common.countInWords(count)} vec
 
 export const diary: typeof diaryTexts = {
   topic: "diary",
+  title: "Diario",
   empty: "Todavía no ha pasado nada.",
   allMemories: "Todos los recuerdos",
   today: "Hoy",

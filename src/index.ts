@@ -1,17 +1,17 @@
 /** A nara for other programs. It runs in a page, in a worker and in Node (docs/tutorials/library.md). */
-import { createSystemClock } from "../adapters/clock.ts";
-import { chooseCrypto } from "../adapters/crypto/choose-crypto.ts";
-import { createSystemRandom } from "../adapters/random.ts";
-import { connectToServer, socketUrl } from "../adapters/server-connection.ts";
-import { accept } from "../nara/base/outcome.ts";
-import type { Cancel, Log } from "../nara/base/ports.ts";
-import { identityOf } from "../nara/identity/given-identity.ts";
-import { mintIdentity } from "../nara/identity/identity.ts";
-import { createNara as createAnyNara, type Nara } from "../nara/nara.ts";
-import type { NaraView, ViewPartName } from "../nara/view/view-parts.ts";
+import { createSystemClock } from "./adapters/clock.ts";
+import { chooseCrypto } from "./adapters/crypto/choose-crypto.ts";
+import { createSystemRandom } from "./adapters/random.ts";
+import { connectToServer, socketUrl } from "./adapters/server-connection.ts";
+import { accept } from "./nara/base/outcome.ts";
+import type { Cancel, Log } from "./nara/base/ports.ts";
+import { identityOf } from "./nara/identity/given-identity.ts";
+import { mintIdentity } from "./nara/identity/identity.ts";
+import { createNara as createAnyNara, type Nara } from "./nara/nara.ts";
+import type { NaraView, ViewPartName } from "./nara/view/view-parts.ts";
 
 /** For websites that show naras without this library (docs/how-to/embedding.md). */
-export type { EmbedNews, NaraEmbedElement, NaraEmbedEvents } from "../ui/embed/embed-element.ts";
+export type { EmbedNews, NaraEmbedElement, NaraEmbedEvents } from "./ui/embed/embed-element.ts";
 
 export interface NaraOptions {
   /** Web address of a nara server, for example `https://nara.example`. */
@@ -45,6 +45,7 @@ export async function createNara({ server, soul, name = "" }: NaraOptions): Prom
     keyPair: crypto.keyPair(identity.soul.seed),
     plazaUrl: socketUrl("mqtt", server),
     relayUrl: socketUrl("tunnel", server),
+    WebSocket: await findWebSocket(),
     clock,
     random,
   });
@@ -64,6 +65,10 @@ export async function createNara({ server, soul, name = "" }: NaraOptions): Prom
     stop: () => nara.stop().finally(connection.mesh.stop),
   };
 }
+
+/** Node 20 has no WebSocket. That of `ws` has all that a nara uses. */
+const findWebSocket = async (): Promise<typeof WebSocket> =>
+  globalThis.WebSocket ?? (await import("ws")).WebSocket;
 
 const logErrors: Log = ({ level, service, text }) => {
   if (level === "error") console.error(`${service}: ${text}`);

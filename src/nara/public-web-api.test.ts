@@ -1,16 +1,14 @@
 import { expect, test } from "vitest";
 import { chooseCrypto } from "../adapters/crypto/choose-crypto.ts";
-import { createIdentity } from "../nara/identity/identity.ts";
-import { bindSoul } from "../nara/identity/soul.ts";
-import { createNara, type WebApiFactory } from "../nara/nara.ts";
-import { createNaraWebApi } from "../nara/nara-web-api.ts";
-import { createInMemoryMesh } from "../nara/testing/in-memory-mesh.ts";
-import { createInMemoryPlaza } from "../nara/testing/in-memory-plaza.ts";
-import { textOf } from "../nara/testing/mesh-nara.ts";
-import { createSeededRandom } from "../nara/testing/seeded-random.ts";
-import { createVirtualClock } from "../nara/testing/virtual-clock.ts";
-import { alwaysEnglish } from "../nara/texts/texts.ts";
-import { createWebApiSwitch } from "./public-web-api.ts";
+import { createIdentity } from "./identity/identity.ts";
+import { bindSoul } from "./identity/soul.ts";
+import { createNara } from "./nara.ts";
+import { createNaraWebApi } from "./nara-web-api.ts";
+import { createInMemoryMesh } from "./testing/in-memory-mesh.ts";
+import { createInMemoryPlaza } from "./testing/in-memory-plaza.ts";
+import { textOf } from "./testing/mesh-nara.ts";
+import { createSeededRandom } from "./testing/seeded-random.ts";
+import { createVirtualClock } from "./testing/virtual-clock.ts";
 
 const crypto = await chooseCrypto(globalThis.crypto.subtle);
 
@@ -46,19 +44,18 @@ const shown = [
 
 test("the web API answers at the mesh address only while it is public, without a restart", async () => {
   const { nara, ask } = alice();
-  const setPublicWebApi = createWebApiSwitch(nara, () => {}, alwaysEnglish);
   const statuses = () => Promise.all(shown.map(async (path) => (await ask(path))[0]));
   expect(await statuses()).toEqual(shown.map(() => 404));
   expect(nara.view().mesh.isWebApiOn).toBe(false);
 
-  expect(await setPublicWebApi(true)).toMatchObject({ ok: true });
+  nara.setWebApi(createNaraWebApi);
   expect(await statuses()).toEqual(shown.map(() => 200));
   expect(JSON.parse((await ask("/narae.json"))[1])).toMatchObject({ server: "alice" });
   expect(nara.view().mesh.isWebApiOn).toBe(true);
   expect((await ask("/world/start"))[0]).toBe(405);
   expect((await ask("/api/stash/status"))[0]).toBe(401);
 
-  expect(await setPublicWebApi(false)).toMatchObject({ ok: true });
+  nara.setWebApi(undefined);
   expect(await statuses()).toEqual(shown.map(() => 404));
   expect(nara.view().mesh.isWebApiOn).toBe(false);
   expect((await ask("/ping"))[0]).toBe(200);
@@ -70,47 +67,9 @@ test("the view shows whether the web API is public", async () => {
   nara.watch(({ mesh }) => {
     if (mesh !== undefined) told.push(mesh.isWebApiOn);
   });
-  const setPublicWebApi = createWebApiSwitch(nara, () => {}, alwaysEnglish);
-  await setPublicWebApi(true);
+  nara.setWebApi(createNaraWebApi);
   await clock.pass({ seconds: 2 });
-  await setPublicWebApi(false);
+  nara.setWebApi(undefined);
   await clock.pass({ seconds: 2 });
   expect(told).toEqual([true, false]);
-});
-
-test("the web API stays off if it was switched off while it was loading", async () => {
-  const { nara, ask } = alice();
-  let loaded: (module: { readonly createNaraWebApi: WebApiFactory }) => void = () => {};
-  const setPublicWebApi = createWebApiSwitch(
-    nara,
-    () => {},
-    alwaysEnglish,
-    () =>
-      new Promise((resolve) => {
-        loaded = resolve;
-      }),
-  );
-  const on = setPublicWebApi(true);
-  await setPublicWebApi(false);
-  loaded({ createNaraWebApi });
-  await on;
-  expect((await ask("/narae.json"))[0]).toBe(404);
-});
-
-test("an error while loading is refused with a sentence, and the nara runs on", async () => {
-  const { nara, ask } = alice();
-  const logged: string[] = [];
-  const setPublicWebApi = createWebApiSwitch(
-    nara,
-    ({ text }) => void logged.push(text),
-    alwaysEnglish,
-    () => Promise.reject(new Error("gone after a deploy")),
-  );
-  expect(await setPublicWebApi(true)).toMatchObject({
-    ok: false,
-    refusal: expect.stringContaining("could not be loaded"),
-  });
-  expect(logged).toEqual([expect.stringContaining("gone after a deploy")]);
-  expect((await ask("/narae.json"))[0]).toBe(404);
-  expect((await ask("/ping"))[0]).toBe(200);
 });

@@ -1,0 +1,22 @@
+/** All views that the first screen does not show. They are built into one script (load-later.ts). */
+export { About } from "../about.tsx";
+export { Checkpoints } from "../checkpoints/checkpoints.tsx";
+export { Clout } from "../clout/clout.tsx";
+export { Game } from "../games/game.tsx";
+export { Me } from "../me/me.tsx";
+export { MemoryBrowser } from "../memory-browser/memory-browser.tsx";
+export { BringHereSheet } from "../moving/bring-here-sheet.tsx";
+export { NoNara } from "../moving/no-nara.tsx";
+export { OnOtherDevice } from "../moving/on-other-device.tsx";
+export { Notebook } from "../notebook/notebook.tsx";
+export { Postcard } from "../postcards/postcard.tsx";
+export { Postcards } from "../postcards/postcards.tsx";
+export { Profile } from "../profile/profile.tsx";
+export { Neighbours } from "../roster/neighbours.tsx";
+export { Elsewhere } from "../settings/elsewhere.tsx";
+export { Settings } from "../settings/settings.tsx";
+export { SoulUnreadable } from "../settings/soul-unreadable.tsx";
+export { AlbumSheet } from "../souvenirs/album-sheet.tsx";
+export { Event } from "../timeline/event.tsx";
+export { AmongReaders } from "../village/among-readers.tsx";
+export { MeetReaders } from "../village/meet-readers.tsx";
