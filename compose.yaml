@@ -1,0 +1,34 @@
+# nara-tab with HTTPS (docs/how-to/hosting.md):
+#
+#     DOMAIN=nara.example docker compose up --detach --build
+name: nara-tab
+
+services:
+  nara-tab:
+    build: .
+    restart: unless-stopped
+    environment:
+      NARA_TAB_PUBLIC_URL: https://${DOMAIN:?set DOMAIN to the domain name of this machine}
+      # Docker chooses Caddy's address from these networks. Nobody else can reach the port.
+      NARA_TAB_TRUST_PROXY: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
+    volumes:
+      - souls:/var/lib/nara-tab
+
+  caddy:
+    image: caddy:2
+    restart: unless-stopped
+    depends_on:
+      - nara-tab
+    ports:
+      - "80:80"
+      - "443:443"
+    environment:
+      DOMAIN: ${DOMAIN}
+      UPSTREAM: nara-tab:8080
+    volumes:
+      - ./deploy/Caddyfile:/etc/caddy/Caddyfile:ro
+      - certificates:/data
+
+volumes:
+  souls:
+  certificates:
