@@ -28,6 +28,7 @@ import {
   journeyTopic,
   printedAgain,
   type RecordedMessage,
+  type Replayed,
   type ReplayedMessage,
   replay,
 } from "./plaza-replay.ts";
@@ -42,7 +43,7 @@ coverSections("plaza-mesh-recording.jsonl", {
   lines(lines: readonly string[]) {
     const recording = lines.map((line) => JSON.parse(line) as RecordedMessage);
     const of = (topic: string) => recording.filter((message) => message.topic === topic);
-    let lived: Awaited<ReturnType<typeof replay>>;
+    let lived: Replayed;
     const heardOn = (...topics: readonly string[]): readonly ReplayedMessage[] =>
       lived.heard.filter(({ topic }) => topics.includes(topic));
 
@@ -91,12 +92,8 @@ coverSections("plaza-mesh-recording.jsonl", {
     });
 
     test("a proposal is voted on as those who were there did, over what the pages say", () => {
-      const own = lived.said(checkpointTopics.vote, "the-listener");
-      const asked = lived.answered.map(({ payload }) => questionIn(payload));
-      // Votes have random delays, so their order may differ.
-      expect(own).toHaveLength(asked.length);
-      expect(own.map(questionIn)).toEqual(expect.arrayContaining(asked));
-      for (const text of own) {
+      expectVotes(lived);
+      for (const text of lived.said(checkpointTopics.vote, "the-listener")) {
         const { publicKey } = lived.listener.runtime.me;
         const word = documentedSignatureOf(
           checkpointTopics.vote,
@@ -106,6 +103,11 @@ coverSections("plaza-mesh-recording.jsonl", {
         );
         expect(word.isValid).toBe(true);
       }
+    });
+
+    test("a proposal is voted on even if it is the last message of the recording", async () => {
+      const first = recording.findIndex(({ topic }) => topic === checkpointTopics.propose);
+      expectVotes(await replay(recording.slice(0, first + 1)));
     });
 
     test("everybody is called where its greetings say", () => {
@@ -148,10 +150,24 @@ coverSections("plaza-mesh-recording.jsonl", {
   },
 });
 
+/** The listener has voted once on each proposal that it must answer. */
+function expectVotes({ said, answered, maybeAnswered }: Replayed): void {
+  const optional = new Set(maybeAnswered.map(({ payload }) => questionIn(payload)));
+  // Votes have random delays, so their order may differ.
+  const questionsIn = (texts: readonly string[]) =>
+    texts
+      .map(questionIn)
+      .filter((question) => !optional.has(question))
+      .sort();
+  expect(questionsIn(said(checkpointTopics.vote, "the-listener"))).toEqual(
+    questionsIn(answered.map(({ payload }) => payload)),
+  );
+}
+
 /** The values that a proposal and its votes have in common. */
-function questionIn(text: string): object {
+function questionIn(text: string): string {
   const { subject_id, as_of_time, round } = JSON.parse(text);
-  return { subject_id, as_of_time, round };
+  return JSON.stringify({ subject_id, as_of_time, round });
 }
 
 const tells = ({ path }: HttpExchange): boolean =>

@@ -57,6 +57,10 @@ const isHeard = (topic: string): boolean =>
 
 /** After this time a nara may report others (docs/reference/protocol/presence-and-life.md §3). */
 const upBeforeMs = 600_000;
+/** A nara waits up to this long before it votes (docs/reference/protocol/mesh-runtime-checkpoints.md §5). */
+const voteJitterMs = 3000;
+
+export type Replayed = Awaited<ReturnType<typeof replay>>;
 
 export async function replay(recording: readonly RecordedMessage[]) {
   const first = recording[0] ?? { at: 0, ms: 0 };
@@ -67,7 +71,11 @@ export async function replay(recording: readonly RecordedMessage[]) {
   const listener = network.join("the-listener");
   const told: TimelineEntry[] = [];
   listener.watch(({ timeline = [] }) => void told.push(...timeline));
-  const rules = createRules();
+  const rules = createRules((name) =>
+    [...listener.runtime.ledger.targeting("observation", name)].some(
+      ({ payload }) => payload.start_time > 0n,
+    ),
+  );
   const keys = keysIn(recording);
   const heard: ReplayedMessage[] = [];
   for (const message of recording) {
@@ -94,13 +102,16 @@ export async function replay(recording: readonly RecordedMessage[]) {
     const verdict = drops.join(" and ") || "accepted";
     heard.push({ ...message, ...judged, word, verdict, before, after });
   }
+  const end = listener.view();
+  // A recording may end right after a proposal, while the listener still waits to vote.
+  await clock.advance(voteJitterMs);
   const said = (topic: string, from: string): readonly string[] =>
     broker.traffic
       .filter((entry) => entry.topic === topic && entry.from === from)
       .map(({ payload }) => fromUtf8(payload));
-  const { answered, settledIds } = rules;
+  const { answered, maybeAnswered, settledIds } = rules;
   const { errors } = network;
-  return { heard, end: listener.view(), told, listener, said, errors, answered, settledIds };
+  return { heard, end, told, listener, said, errors, answered, maybeAnswered, settledIds };
 }
 
 /**
@@ -131,21 +142,25 @@ function without(reasons: readonly DropReason[], excused: readonly string[]): re
 
 /** Minimum time between two checkpoints about the same nara (docs/reference/differences.md). */
 const restS = 600;
-/**
- * Naras vote only on newer proposals, with 3 s less for the jitter (§5), and drop those that are
- * twice as old.
- */
-const votableS = 57;
+/** A nara votes only within this time after a proposal (§5). It counts in whole seconds. */
+const voteWindowS = 60;
+/** Older proposals are dropped. */
 const audibleS = 120;
 
-/** Computes the expected results (docs/reference/protocol/presence-and-life.md §2, docs/reference/differences.md). */
-function createRules() {
+/**
+ * Computes the expected results (docs/reference/protocol/presence-and-life.md §2, docs/reference/differences.md).
+ *
+ * @param knowsStartOf whether the listener has a report of the start of this nara by now
+ */
+function createRules(knowsStartOf: (name: string) => boolean) {
   const greetings = new Map<string, { atMs: number; answeredBy: Set<string> }>();
   const texts = new Set<string>();
   /** The time of the last accepted checkpoint about each nara. */
   const settledAtS = new Map<string, number>();
   const settledIds = new Set<string>();
+  const proposalSignatures = new Set<string>();
   const answered: RecordedMessage[] = [];
+  const maybeAnswered: RecordedMessage[] = [];
   const waiting = createWaitingMessages<RecordedMessage>();
 
   /** The result of a proposal or a checkpoint when its ids are known. */
@@ -157,11 +172,17 @@ function createRules() {
       settledIds.add(id);
       return "accepted";
     }
-    const { subject, as_of_time: asOfS } = JSON.parse(payload);
+    const { subject, observation, signature, as_of_time: asOfS } = JSON.parse(payload);
     const ageS = atMs / 1000 - asOfS;
     if (ageS > audibleS) return "stale";
+    // The round is not signed, so two rounds in one second with the same figures are one proposal.
+    if (proposalSignatures.has(signature)) return "duplicate";
+    proposalSignatures.add(signature);
     if (asOfS - (settledAtS.get(subject) ?? 0) < restS) return "rate_limited";
-    if (ageS <= votableS) answered.push(message);
+    const hasFigures = settledAtS.has(subject) || knowsStartOf(subject);
+    if (!hasFigures && !isNearZero(observation)) return "accepted";
+    if (ageS + voteJitterMs / 1000 <= voteWindowS) answered.push(message);
+    else if (Math.floor(ageS) <= voteWindowS) maybeAnswered.push(message);
     return "accepted";
   };
 
@@ -200,6 +221,8 @@ function createRules() {
   return {
     /** Proposals on which the listener votes. */
     answered,
+    /** Proposals that are so old that the random delay decides whether the listener votes. */
+    maybeAnswered,
     /** Ids of the checkpoints that it accepts. */
     settledIds,
     judge(message: RecordedMessage, word: DocumentedSignature, before: NaraView): Judged {
@@ -225,6 +248,10 @@ function createRules() {
 }
 
 type Judged = Pick<ReplayedMessage, "expected" | "moves" | "late">;
+
+/** A nara that knows nothing about the proposer votes only on such figures (docs/reference/differences.md). */
+const isNearZero = ({ restarts = 0, total_uptime = 0, start_time = 0 }): boolean =>
+  start_time === 0 && restarts <= 5 && total_uptime <= 60;
 
 /** Ids that must be known before a proposal or a checkpoint can be checked. */
 function idsIn({ topic, payload }: RecordedMessage): readonly string[] {
