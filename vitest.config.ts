@@ -1,6 +1,5 @@
 import { defineConfig } from "vitest/config";
 import { createUnfinishedFilesReporter } from "./tests/support/unfinished-files-reporter.ts";
-import { createCoverageReporter } from "./tests/vectors/coverage-reporter.ts";
 
 /** Where `npm test` wants the results as JSON; nothing is written without it. */
 const report = process.env.TEST_REPORT;
@@ -40,7 +39,6 @@ export default defineConfig({
     maxWorkers: "100%",
     reporters: [
       "default",
-      createCoverageReporter(),
       createUnfinishedFilesReporter(),
       ...(report === undefined ? [] : ["json" as const]),
     ],

@@ -1,18 +1,11 @@
 import { expect, test } from "@playwright/test";
 import { createNobleCrypto } from "../src/adapters/crypto/noble-crypto.ts";
 import { ownVectorsFolder, readVectors } from "../tests/vectors/folder.ts";
+import { type Ed25519Case, smallOrderCases } from "../tests/vectors/small-order-cases.ts";
 import { type ModuleServer, serveModules } from "./support/module-server.ts";
 
-interface Case {
-  readonly name: string;
-  readonly publicKeyHex: string;
-  readonly messageHex: string;
-  readonly signatureHex: string;
-  /** The result of Go's crypto/ed25519.Verify. */
-  readonly go: boolean;
-}
-
-const cases = Object.values(readVectors(ownVectorsFolder, "ed25519.json")).flat() as Case[];
+const recorded = Object.values(readVectors(ownVectorsFolder, "ed25519.json")).flat();
+const cases = [...(recorded as Ed25519Case[]), ...smallOrderCases()];
 
 let modules: ModuleServer;
 

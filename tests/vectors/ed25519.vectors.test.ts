@@ -4,21 +4,13 @@
  */
 import { Point } from "@noble/ed25519";
 import { hexToBytes } from "@noble/hashes/utils.js";
-import { expect } from "vitest";
+import { describe, expect, test } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import { createNodeCrypto } from "../../src/adapters/crypto/server-crypto.ts";
 import { createWebCrypto } from "../../src/adapters/crypto/web-crypto.ts";
 import type { Crypto } from "../../src/nara/base/ports.ts";
-import { coverSections, testCases } from "./support.ts";
-
-interface Ed25519Vector {
-  readonly name: string;
-  readonly publicKeyHex: string;
-  readonly messageHex: string;
-  readonly signatureHex: string;
-  /** The result of crypto/ed25519.Verify in Go. */
-  readonly go: boolean;
-}
+import { type Ed25519Case, smallOrderCases } from "./small-order-cases.ts";
+import { coverSections, testCases, vectors } from "./support.ts";
 
 const { subtle } = globalThis.crypto;
 const noble = createNobleCrypto();
@@ -29,19 +21,30 @@ const implementations: readonly Crypto[] = [
   createWebCrypto(refusingSmallOrder(), noble),
 ];
 
-const checkAll = (cases: readonly Ed25519Vector[]) => testCases(cases, checkVerdict);
+const checkAll = (cases: readonly Ed25519Case[]) => testCases(cases, checkVerdict);
+
+/** All lists of the file have the same form. Another folder may have more of them than ours. */
+const lists = Object.entries(vectors("ed25519.json")).filter(([, data]) => Array.isArray(data));
 
 coverSections("ed25519.json", {
-  speccheck: checkAll,
-  zip215: checkAll,
-  rfc8032: checkAll,
-  wycheproof: checkAll,
+  ...Object.fromEntries(lists.map(([section]) => [section, checkAll])),
   mixedOrder: checkAll,
   unreduced: checkAll,
   scalarBounds: checkAll,
 });
 
-async function checkVerdict(vector: Ed25519Vector): Promise<void> {
+describe("a key and an R of small order", () => {
+  const cases = smallOrderCases();
+
+  test("the cases have all 14 encodings, and both results", () => {
+    expect(new Set(cases.map(({ publicKeyHex }) => publicKeyHex)).size).toBe(14);
+    expect(new Set(cases.map(({ go }) => go)).size).toBe(2);
+  });
+
+  checkAll(cases);
+});
+
+async function checkVerdict(vector: Ed25519Case): Promise<void> {
   const claim = {
     publicKey: hexToBytes(vector.publicKeyHex),
     message: hexToBytes(vector.messageHex),

@@ -8,26 +8,8 @@ import { fileURLToPath } from "node:url";
 
 export type Sections = { readonly [section: string]: unknown };
 
-export interface Section {
-  readonly file: string;
-  readonly section: string;
-  readonly cases: number;
-  /** The cases of the file share this section, so it needs no test of its own. */
-  readonly shared: boolean;
-}
-
 /** The vectors that belong to this repository. */
 export const ownVectorsFolder = dirname(fileURLToPath(import.meta.url));
-
-const sharedKeys = new Set([
-  "about",
-  "fingerprintHex",
-  "me",
-  "now",
-  "people",
-  "signers",
-  "version",
-]);
 
 /** The folder in `VECTORS`, or this one. @throws if it has no vectors. */
 export function vectorsFolder(): string {
@@ -59,26 +41,12 @@ export function readVectors(folder: string, fileName: string): Sections {
   return Array.isArray(parsed) ? { cases: parsed } : (parsed as Sections);
 }
 
-/** Every section of every file in the folder that has cases. */
-export function sectionsIn(folder: string): readonly Section[] {
-  return vectorFilesIn(folder).flatMap((file) =>
-    Object.entries(readVectors(folder, file))
-      .map(([section, data]) => ({
-        file,
-        section,
-        cases: caseCount(data),
-        shared: sharedKeys.has(section),
-      }))
-      .filter(({ cases }) => cases > 0),
-  );
-}
-
 /** The number of cases in a section: the items of a list or the keys of an object. */
 export function caseCount(data: unknown): number {
   return typeof data === "object" && data !== null ? Object.keys(data).length : 0;
 }
 
-function vectorFilesIn(folder: string): readonly string[] {
+export function vectorFilesIn(folder: string): readonly string[] {
   return readdirSync(folder)
     .filter((name) => name.endsWith(".json") || name.endsWith(".jsonl"))
     .sort();

@@ -2,7 +2,8 @@
  * Declares the tests of golden vectors, which are recorded inputs and results of the reference.
  *
  * A missing file or section is a failure in the repository's own vectors. With `VECTORS=<folder>`
- * it is only reported.
+ * its test is listed as todo. Another folder has other cases, so a test must take all names, ids
+ * and times from the data.
  */
 import { describe, test } from "vitest";
 import {

@@ -32,24 +32,25 @@ interface Probe {
 }
 
 /**
- * Signatures with Go's verdicts, to test an engine: speccheck cases 3 and 4. An engine that multiplies
- * by the cofactor accepts both (docs/explanation/ed25519.md).
+ * Signatures with Go's verdicts, to test an engine: the two cases "mixed order A+1T R+1T" of
+ * tests/vectors/ed25519.json. An engine that multiplies by the cofactor accepts both
+ * (docs/explanation/ed25519.md).
  */
 const probes: readonly Probe[] = [
   {
-    publicKeyHex: "cdb267ce40c5cd45306fa5d2f29731459387dbf9eb933b7bd5aed9a765b88d4d",
-    messageHex: "9bd9f44f4dcc75bd531b56b2cd280b0bb38fc1cd6d1230e14861d861de092e79",
+    publicKeyHex: "b01473561c2fceab728d6412c5580c7bf1da9777c9d0e15dc63e760fc4d7e0db",
+    messageHex: "6d69786564206f726465722031",
     signatureHex:
-      "9046a64750444938de19f227bb80485e92b83fdb4b6506c160484c016cc1852f" +
-      "87909e14428a7a1d62e9f22f3d3ad7802db02eb2e688b6c52fcd6648a98bd009",
+      "1c74c2ca4baf5747ab33e3d55c7183da9c0f146a8f891bdc93a080859fcd4bb4" +
+      "cffcb03a7aceb3827a64a1fa4fe763239add021d9ef7d7033675fd762298de0e",
     isValidInGo: true,
   },
   {
-    publicKeyHex: "cdb267ce40c5cd45306fa5d2f29731459387dbf9eb933b7bd5aed9a765b88d4d",
-    messageHex: "e47d62c63f830dc7a6851a0b1f33ae4bb2f507fb6cffec4011eaccd55b53f56c",
+    publicKeyHex: "b01473561c2fceab728d6412c5580c7bf1da9777c9d0e15dc63e760fc4d7e0db",
+    messageHex: "6d69786564206f726465722030",
     signatureHex:
-      "160a1cb0dc9c0258cd0a7d23e94d8fa878bcb1925f2c64246b2dee1796bed512" +
-      "5ec6bc982a269b723e0668e540911a9a6a58921d6925e434ab10aa7940551a09",
+      "1c74c2ca4baf5747ab33e3d55c7183da9c0f146a8f891bdc93a080859fcd4bb4" +
+      "3041ea54be03f97302a06624e2e85b642fde53c65807f3e2f416c59156f7620a",
     isValidInGo: false,
   },
 ];

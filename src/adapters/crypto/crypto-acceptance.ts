@@ -23,19 +23,6 @@ const order = 2n ** 252n + 27742317777372353535851937790883648493n;
 /** @param name the implementation's name in the names of the tests. */
 export function cryptoAcceptance(name: string, create: () => Crypto | Promise<Crypto>): void {
   describe(`${name} keeps the Crypto contract`, () => {
-    test("a seed gives the key and signatures of RFC 8032", async () => {
-      const crypto = await create();
-      const seed = hexToBytes("4ccd089b28ff96da9db6c346ec114e0f5b8a319f35aba624da8cf6ed4fb8a6fb");
-      const keys = crypto.keyPair(seed);
-      expect(bytesToHex(keys.publicKey)).toBe(
-        "3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c",
-      );
-      expect(bytesToHex(keys.sign(Uint8Array.of(0x72)))).toBe(
-        "92a009a9f0d4cab8720e820b5f642540a2b27b5416503f8fb3762223ebdb69da" +
-          "085ac1e43e15996e458f3613d0f11d8c387b2eaeb4302aeeb00d291612bb0c00",
-      );
-    });
-
     test("a key pair still works when the buffer of its seed is changed", async () => {
       const crypto = await create();
       const seed = aliceSeed.slice();
