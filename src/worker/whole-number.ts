@@ -1,6 +1,6 @@
 import * as v from "valibot";
 
-/** A schema for a safe integer. One check is smaller than three of valibot's, and the worker has a size budget. */
+/** A schema for a safe integer. */
 export const wholeNumber = (min = Number.MIN_SAFE_INTEGER, max = Number.MAX_SAFE_INTEGER) =>
   v.pipe(
     v.number(),
