@@ -1,23 +1,15 @@
 import { defineConfig } from "@playwright/test";
-import { findChromium } from "./scripts/find-chromium.mjs";
-
-const executablePath = findChromium();
-if (executablePath === undefined) {
-  throw new Error(
-    'No Chromium found: run "npm run test:e2e", which installs one, or set CHROMIUM.',
-  );
-}
-
-/** Where `npm test` wants the results as JSON; nothing is written without it. */
-const report = process.env.TEST_REPORT;
-
-/** Chromium refuses its sandbox to root. */
-const rootFlags = process.getuid?.() === 0 ? ["--no-sandbox"] : [];
+import { ensureChromium } from "./tests/e2e/support/chromium.ts";
 
 export default defineConfig({
-  testDir: "e2e",
+  testDir: "tests/e2e",
   outputDir: "test-results/e2e",
-  globalSetup: "./e2e/support/build-if-needed.ts",
+  globalSetup: "./tests/e2e/support/build-if-needed.ts",
+  projects: [
+    { name: "core", grep: /@core/ },
+    { name: "pages", grepInvert: /@core|@slow/ },
+    { name: "slow", grep: /@slow/ },
+  ],
   // On two slow cores, a test takes up to three times as long as it does alone.
   timeout: 180_000,
   expect: { timeout: 30_000 },
@@ -26,16 +18,12 @@ export default defineConfig({
   // One more than the cores of the slowest machine: most of a test is waiting for naras.
   workers: 3,
   fullyParallel: true,
-  reporter: [
-    ["list"],
-    ...(report === undefined ? [] : [["json", { outputFile: report }] as const]),
-  ],
+  reporter: "list",
   use: {
     browserName: "chromium",
     launchOptions: {
-      executablePath,
+      executablePath: ensureChromium(),
       args: [
-        ...rootFlags,
         "--disable-gpu",
         "--disable-quic",
         "--no-first-run",

@@ -1,14 +1,4 @@
 import { defineConfig } from "vitest/config";
-import { createUnfinishedFilesReporter } from "./tests/support/unfinished-files-reporter.ts";
-
-/** Where `npm test` wants the results as JSON; nothing is written without it. */
-const report = process.env.TEST_REPORT;
-
-/**
- * No module of ours keeps state, so test files can share a process and load each module once. Projects do
- * not inherit this option. Attacks measure their process, so each of their files gets a new one.
- */
-const inSharedProcesses = { isolate: false };
 
 /** These lie beside their code, but measure the memory of their process. They run with the attacks. */
 const memoryTests = [
@@ -20,9 +10,8 @@ const memoryTests = [
   "src/tunnel/byte-queue.test.ts",
 ];
 
-/** These lie beside their code, but run whole servers or simulations for seconds. They run with the networks. */
-const slowTests = [
-  "sim/run.test.ts",
+/** These lie beside their code, but run whole servers for seconds. They run with the networks. */
+const serverTests = [
   "src/server/bus/broker-bus.test.ts",
   "src/server/entry/https-server.test.ts",
   "src/server/plaza/embedded-plaza.test.ts",
@@ -32,70 +21,39 @@ const slowTests = [
   "src/server/relay/two-relays.test.ts",
 ];
 
+/** Files that take long, or need another program. Only the project "slow" runs them. */
+const slowTests = "**/*.slow.test.ts";
+
+/**
+ * No module of ours keeps state, so test files share a process and load each module once. Attacks measure
+ * their process, so each of their files gets a new one.
+ */
+const projects = {
+  unit: {
+    include: ["src/**/*.test.ts", "tests/*.test.ts", "tests/properties/*.test.ts"],
+    exclude: [...memoryTests, ...serverTests, slowTests],
+    isolate: false,
+  },
+  vectors: { include: ["tests/vectors/*.test.ts"], isolate: false },
+  networks: {
+    include: ["tests/{networks,sim}/*.test.ts", ...serverTests],
+    exclude: [slowTests],
+    isolate: false,
+  },
+  attacks: { include: ["tests/attacks/**/*.test.ts", ...memoryTests], exclude: [slowTests] },
+  slow: { include: [`{src,tests}/${slowTests}`] },
+};
+
+/** Many tests run networks for hours of virtual time, and slow machines need real seconds for it. */
+const timeouts = { testTimeout: 120_000, hookTimeout: 120_000 };
+
 export default defineConfig({
   test: {
     allowOnly: false,
     // Vitest would leave one core free.
     maxWorkers: "100%",
-    reporters: [
-      "default",
-      createUnfinishedFilesReporter(),
-      ...(report === undefined ? [] : ["json" as const]),
-    ],
-    outputFile: report === undefined ? {} : { json: report },
-    projects: [
-      {
-        test: {
-          name: "unit",
-          ...inSharedProcesses,
-          include: [
-            "src/**/*.test.ts",
-            "tests/**/*.test.ts",
-            "bench/**/*.test.ts",
-            "sim/**/*.test.ts",
-          ],
-          exclude: [
-            "tests/vectors/**",
-            "tests/networks/**",
-            "tests/attacks/**",
-            "tests/nats/**",
-            ...memoryTests,
-            ...slowTests,
-          ],
-          // Some run networks for hours of virtual time, and slow machines need real seconds for it.
-          testTimeout: 30_000,
-        },
-      },
-      // `npm test` leaves out attacks and whole networks, because they take longer than all unit tests.
-      {
-        test: {
-          name: "attacks",
-          include: ["tests/attacks/**/*.test.ts", ...memoryTests],
-          testTimeout: 120_000,
-        },
-      },
-      {
-        test: {
-          name: "networks",
-          ...inSharedProcesses,
-          include: ["tests/networks/**/*.test.ts", ...slowTests],
-          // They share the cores with a simulation (scripts/test.mjs).
-          testTimeout: 180_000,
-          hookTimeout: 180_000,
-        },
-      },
-      // These need the program nats-server.
-      { test: { name: "nats", include: ["tests/nats/**/*.test.ts"], testTimeout: 30_000 } },
-      {
-        test: {
-          name: "vectors",
-          ...inSharedProcesses,
-          include: ["tests/vectors/**/*.test.ts"],
-          // Some draw thousands of samples, or run a network for minutes of virtual time.
-          testTimeout: 30_000,
-          hookTimeout: 30_000,
-        },
-      },
-    ],
+    projects: Object.entries(projects).map(([name, files]) => ({
+      test: { name, ...files, ...timeouts },
+    })),
   },
 });

@@ -15,7 +15,9 @@ const sources = [
   ...["src", "public"].flatMap(pathsIn),
 ];
 // A build writes the first file in its first step, and the second one in its last step.
-const [pageAtMs = 0, serverAtMs = 0] = ["dist/page/index.html", "dist/server/main.js"].map(changedAtMs);
+const [pageAtMs = 0, serverAtMs = 0] = ["dist/page/index.html", "dist/server/main.js"].map(
+  changedAtMs,
+);
 const isCurrent = serverAtMs >= pageAtMs && sources.every((path) => changedAtMs(path) < pageAtMs);
 // Platforms build first, and then remove the tools for it.
 const isFinal = serverAtMs > 0 && !existsSync("node_modules/vite");

@@ -288,7 +288,7 @@ export function repeatedTypeNames(
 }
 
 /** Static and dynamic imports, re-exports, and modules named by `new URL(…, import.meta.url)`. */
-export function importsOf(source: string): readonly Import[] {
+function importsOf(source: string): readonly Import[] {
   const code = source.replace(/\/\*[\s\S]*?\*\//g, "").replace(/^\s*\/\/.*$/gm, "");
   const fromClauses = code.matchAll(
     /^\s*(?:import|export)\s+(type\s+)?(?:[\w$*\s{},]+?\s+from\s+)?["']([^"']+)["']/gm,

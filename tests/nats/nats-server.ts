@@ -1,7 +1,7 @@
 /** A real nats-server on a free port of 127.0.0.1, for tests. */
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { startProgram } from "../../e2e/support/program.ts";
+import { startProgram } from "../e2e/support/program.ts";
 
 export interface NatsServer {
   /** `nats://127.0.0.1:port`. */

@@ -40,7 +40,8 @@ beforeEach(async () => {
   writeFileSync(join(page.folder, "large.png"), Buffer.alloc(largeFileBytes));
   const pages = createStaticPages(page.folder);
   if (!pages.ok) throw new Error(pages.refusal);
-  server = createWebServer({ admitTunnel: () => {},
+  server = createWebServer({
+    admitTunnel: () => {},
     pages: new Hono().get("/never", () => new Promise<Response>(() => {})).route("/", pages.value),
     entries: createEntryRules({ count: (reason) => void counted.push(reason) }),
     certificate: certificate.value,

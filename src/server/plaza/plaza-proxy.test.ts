@@ -75,7 +75,8 @@ async function openPipe(
   const page = createTestPage();
   const pages = createStaticPages(page.folder);
   if (!pages.ok) throw new Error(pages.refusal);
-  const web = createWebServer({ admitTunnel: () => {},
+  const web = createWebServer({
+    admitTunnel: () => {},
     pages: pages.value,
     entries: createEntryRules(),
     admit: pipe.admit,

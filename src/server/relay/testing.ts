@@ -82,7 +82,13 @@ export async function openTestRelay(parts: Partial<RelayMeshParts> = {}) {
     ...parts,
     entries,
   });
-  const server = createWebServer({ admitTunnel: mesh.admit, metrics: mesh.metrics, entries, pages: new Hono(), admit: () => {} });
+  const server = createWebServer({
+    admitTunnel: mesh.admit,
+    metrics: mesh.metrics,
+    entries,
+    pages: new Hono(),
+    admit: () => {},
+  });
   const connections = new Set<Connection>();
   server.on("connection", (connection) => connections.add(connection));
   const tunnelUrl = `ws://127.0.0.1:${await listen(server)}/tunnel`;

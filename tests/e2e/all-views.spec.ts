@@ -1,0 +1,135 @@
+/** Checks every view with axe, on a laptop and on a phone, in light and dark. */
+import { expect, type Locator, type Page, test } from "@playwright/test";
+import { addressOf, type ViewName } from "../../src/addresses.ts";
+import { complaintsOf } from "./support/axe.ts";
+import { createMemoryDump } from "./support/memory-dump.ts";
+import {
+  firstNeighbourName,
+  importMemories,
+  naraNameOn,
+  navigateTo,
+  openView,
+  visit,
+} from "./support/nara-page.ts";
+import { serverForAllTests } from "./support/shared-server.ts";
+
+const server = serverForAllTests("--residents", "3", "--calm-residents");
+
+/** Each test runs axe up to fifty times. */
+test.describe.configure({ timeout: 240_000 });
+
+const sheet = (page: Page): Locator => page.getByRole("dialog");
+
+async function expectNoComplaints(page: Page, view: string): Promise<void> {
+  for (const width of [1280, 390]) {
+    await page.setViewportSize({ width, height: 844 });
+    for (const colorScheme of ["light", "dark"] as const) {
+      await page.emulateMedia({ colorScheme });
+      expect.soft(await complaintsOf(page), `${view}, ${width} px, ${colorScheme}`).toEqual([]);
+    }
+  }
+}
+
+/** Opens a sheet, waits for this text in it, and checks it. */
+async function checkSheet(page: Page, address: string, text: string | RegExp = ""): Promise<void> {
+  await openView(page, address);
+  await expect(sheet(page)).toContainText(text || /\S/);
+  await expectNoComplaints(page, address);
+}
+
+async function closeSheet(page: Page): Promise<void> {
+  await sheet(page).getByRole("button", { name: "Close", exact: true }).click();
+  await expect(page.locator("dialog")).toHaveCount(0);
+}
+
+/** @returns the name of a neighbour */
+async function openWithNeighbour(page: Page): Promise<string> {
+  await visit(page, server.url);
+  return firstNeighbourName(page);
+}
+
+test("axe finds no violation in any page", async ({ page }) => {
+  await openWithNeighbour(page);
+  for (const name of ["Home", "Post", "Me", "Neighbours"]) {
+    await navigateTo(page, name);
+    await expectNoComplaints(page, name);
+  }
+  for (const layout of ["Table", "Map"]) {
+    await page.getByRole("button", { name: layout }).click();
+    await expectNoComplaints(page, layout);
+  }
+});
+
+test("a laptop and a phone show the whole map when it is chosen", async ({ page }) => {
+  await openWithNeighbour(page);
+  await navigateTo(page, "Neighbours");
+  for (const size of [
+    { width: 1280, height: 720 },
+    { width: 360, height: 640 },
+  ]) {
+    await page.setViewportSize(size);
+    await page.getByRole("button", { name: "Table" }).click();
+    await page.getByRole("button", { name: "Map" }).click();
+    await expect(page.locator(".neighbour-map > svg")).toBeInViewport({
+      ratio: 1,
+      timeout: 120_000,
+    });
+    await expect(page.getByRole("button", { name: "Map" })).toBeInViewport();
+  }
+});
+
+test("axe finds no violation in the settings and the sheets of my nara", async ({ page }) => {
+  await openWithNeighbour(page);
+  await checkSheet(page, addressOf("nara", await naraNameOn(page)), /It is .*own nara.*Its life/);
+  await closeSheet(page);
+  for (const tab of ["soul", "name", "devices", "flair", "manners", "connection"]) {
+    await checkSheet(page, addressOf("settings", tab));
+    await closeSheet(page);
+  }
+  const views: readonly ViewName[] = ["album", "notebook", "about", "bring", "readers", "postcard"];
+  for (const view of views) {
+    await checkSheet(page, addressOf(view, "example.org"));
+    await closeSheet(page);
+  }
+});
+
+test("axe finds no violation in the sheets that show memories", async ({ page }) => {
+  const neighbour = await openWithNeighbour(page);
+  // With these teases, there is a ladder of clout.
+  const { dump, events } = createMemoryDump(200, neighbour, Date.now());
+  await openView(page, addressOf("settings", "memory"));
+  await sheet(page).getByRole("radio", { name: "Custom number" }).check();
+  await importMemories(page, dump);
+  await expect(sheet(page)).toContainText("200 remembered");
+  await expectNoComplaints(page, "memory settings");
+  await closeSheet(page);
+
+  await openView(page, addressOf("memories"));
+  const search = sheet(page).getByRole("combobox", { name: "Search" });
+  // The list renders only its first rows, and the imported events are the oldest.
+  await search.fill("citizen-");
+  await expect(sheet(page).getByRole("listitem").first()).toContainText("citizen-");
+  await expectNoComplaints(page, "memories");
+  await search.fill("nobody-at-all");
+  await expect(sheet(page)).toContainText("No memories found.");
+  await expectNoComplaints(page, "no memories");
+  await closeSheet(page);
+
+  await checkSheet(page, addressOf("nara", neighbour), "You two");
+  await sheet(page).getByText("Details", { exact: true }).click();
+  const online = page.getByRole("group").filter({ hasText: /^Online status/ });
+  await online.getByText("Why?").click();
+  await expect(online).toHaveAttribute("open", "");
+  await expectNoComplaints(page, "details of a neighbour");
+  await closeSheet(page);
+
+  for (const [address, text] of [
+    [addressOf("clout"), /Your nara (puts|has no opinion of) itself/],
+    [addressOf("event", events[0]?.id), "How your nara knows it"],
+    [addressOf("checkpoints", neighbour), neighbour],
+    [addressOf("game", neighbour), "Paper"],
+  ] as const) {
+    await checkSheet(page, address, text);
+    await closeSheet(page);
+  }
+});

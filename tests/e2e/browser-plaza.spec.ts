@@ -1,0 +1,62 @@
+import { expect, test } from "@playwright/test";
+import { startBroker, type TestBroker } from "./support/broker.ts";
+import { type ModuleServer, serveModules } from "./support/module-server.ts";
+
+const user = "plaza";
+const password = "open sesame";
+
+let broker: TestBroker;
+let modules: ModuleServer;
+
+test.beforeEach(async ({ page }) => {
+  broker = await startBroker({ user, password });
+  modules = await serveModules();
+  await modules.open(page);
+});
+
+test.afterEach(async () => {
+  await modules.stop();
+  await broker.stop();
+});
+
+const withPassword = (given: string): string =>
+  broker.webSocketUrl.replace("://", `://${user}:${encodeURIComponent(given)}@`);
+
+/** Runs in the page: connects, publishes a message, receives it, and disconnects. */
+async function joinAndSpeak(url: string) {
+  const path = "/src/adapters/plaza/mqtt-web-socket.ts";
+  const { createWebSocketPlaza } = (await import(
+    path
+  )) as typeof import("../../src/adapters/plaza/mqtt-web-socket.ts");
+  const plaza = createWebSocketPlaza({ url });
+  return new Promise<{ readonly heard: readonly string[]; readonly reason: string }>((resolve) => {
+    const heard: string[] = [];
+    const link = plaza.connect({
+      clientId: "alice",
+      onOpen: async () => {
+        await link.subscribe("nara/plaza/#");
+        link.publish("nara/plaza/hey_there", new TextEncoder().encode("it is me"), 0);
+      },
+      onFrame: ({ payload }) => {
+        heard.push(new TextDecoder().decode(payload));
+        void link.close();
+      },
+      onClosed: ({ reason }) => resolve({ heard, reason }),
+    });
+  });
+}
+
+test("the plaza in a browser connects, publishes and disconnects", async ({ page }) => {
+  const answer = await page.evaluate(joinAndSpeak, withPassword(password));
+  expect(answer.heard).toEqual(["it is me"]);
+  await expect
+    .poll(() => broker.published().map(({ clientId, topic }) => [clientId, topic]))
+    .toEqual([["alice", "nara/plaza/hey_there"]]);
+  await expect.poll(() => broker.clients()).toEqual([]);
+});
+
+test("the plaza in a browser says that the password is wrong", async ({ page }) => {
+  const answer = await page.evaluate(joinAndSpeak, withPassword("open barley"));
+  expect(answer.heard).toEqual([]);
+  expect(answer.reason).toContain("password");
+});

@@ -1,0 +1,83 @@
+/** The first ten minutes of a server that was started without options, seen by its residents. */
+import { expect, test } from "@playwright/test";
+import { compareBeliefs, noMistakes, type Presence } from "../../bench/belief-mistakes.ts";
+import { firstOfFreePorts } from "./support/free-port.ts";
+import { visit } from "./support/nara-page.ts";
+import { startServer } from "./support/server.ts";
+
+const residentCount = 7;
+const minuteMs = 60_000;
+const toleranceS = 60;
+
+test("within ten minutes the residents of a new server know who is here, for how long, and who has left", async ({
+  browser,
+}) => {
+  test.setTimeout(13 * minuteMs);
+  const firstApi = await firstOfFreePorts(residentCount);
+  const startS = Date.now() / 1000;
+  const server = await startServer("--souls", "off", "--api", String(firstApi));
+  const apis = Array.from(
+    { length: residentCount },
+    (_, index) => `http://127.0.0.1:${firstApi + index}`,
+  );
+  try {
+    const presences = new Map<string, Presence>();
+    const open = async () => {
+      const context = await browser.newContext();
+      const sinceS = Date.now() / 1000;
+      const name = await visit(await context.newPage(), server.url);
+      presences.set(name, { sinceS, untilS: undefined });
+      return { name, sinceS, context };
+    };
+    const page = await open();
+    const visitor = await open();
+    const visitorAt = (api: string) => beliefAt(api, visitor.name);
+    // Before its tunnel is open, a nara cannot leave a chau with the relay.
+    await expect.poll(() => meshAddressAt(apis[0] ?? "", visitor.name)).toBeTruthy();
+    await visitor.context.close();
+    presences.set(visitor.name, { sinceS: visitor.sinceS, untilS: Date.now() / 1000 });
+
+    // The condition is true sooner or later; ten minutes is the latest.
+    await expect(async () => {
+      const mistakes = noMistakes();
+      await compareBeliefs(apis, presences, mistakes, 0);
+      expect([...mistakes.examples.keys()]).toEqual([]);
+      for (const api of apis) expect((await visitorAt(api))?.Online).toBe("OFFLINE");
+      const present = await Promise.all([
+        ...apis.map((api) => beliefAt(api)),
+        beliefAt(apis[0] ?? "", page.name),
+      ]);
+      for (const badge of ["🧓", "🐤"]) {
+        expect(present.filter((nara) => nara?.Flair.includes(badge))).toHaveLength(1);
+      }
+      const checkpoints = await checkpointsAt(apis[0] ?? "");
+      expect(checkpoints.length).toBeGreaterThan(0);
+      for (const { start_time, total_uptime, as_of_time } of checkpoints) {
+        expect(Math.abs(start_time - startS)).toBeLessThan(toleranceS);
+        expect(Math.abs(total_uptime - (as_of_time - startS))).toBeLessThan(toleranceS);
+      }
+    }).toPass({ timeout: startS * 1000 + 10 * minuteMs - Date.now(), intervals: [15_000] });
+  } finally {
+    await server.stop();
+  }
+});
+
+/** @param name default: the nara that has this API */
+async function beliefAt(
+  api: string,
+  name?: string,
+): Promise<{ Flair: string; Online: string } | undefined> {
+  const { naras, server } = await (await fetch(`${api}/narae.json`)).json();
+  return naras.find(({ Name }: { Name: string }) => Name === (name ?? server));
+}
+
+async function checkpointsAt(
+  api: string,
+): Promise<readonly { start_time: number; total_uptime: number; as_of_time: number }[]> {
+  return (await (await fetch(`${api}/api/inspector/checkpoints`)).json()).checkpoints ?? [];
+}
+
+async function meshAddressAt(api: string, name: string): Promise<string | undefined> {
+  const answer = await fetch(`${api}/profile/${name}.json`);
+  return answer.ok ? (await answer.json()).mesh_ip : undefined;
+}

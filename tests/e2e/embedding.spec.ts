@@ -1,0 +1,163 @@
+/** A nara on another website (docs/how-to/embedding.md). */
+import { expect, type Page, test } from "@playwright/test";
+import type { EmbeddedNara } from "../../src/nara/view/view.ts";
+import { embedLine } from "../../src/ui/embed/embed-line.ts";
+import { startServer, type TestServer } from "./support/server.ts";
+import { startWebsite, type Website } from "./support/website.ts";
+
+let server: TestServer;
+let website: Website;
+let name: string;
+
+test.use({ reducedMotion: "no-preference" });
+
+test.beforeAll(async () => {
+  server = await startServer("--residents", "1", "--mesh-ports", "off");
+  name = /residents +(\S+)/.exec(server.output())?.[1] ?? "";
+  website = await startWebsite();
+});
+test.beforeEach(() => {
+  website.html = embedLine(name, server.url);
+  website.policy = "";
+});
+test.afterAll(async () => {
+  website.stop();
+  await server.stop();
+});
+
+const frameOn = (page: Page) => page.frameLocator("nara-embed iframe");
+
+/** The frame gets the real news about the nara, with these changes. */
+async function replaceNews(page: Page, changes: Partial<EmbeddedNara>): Promise<void> {
+  const news = await fetch(`${server.url}/embed/${name}/news`);
+  const reader = news.body?.pipeThrough(new TextDecoderStream()).getReader();
+  const nara = JSON.parse((await reader?.read())?.value?.replace("data:", "") ?? "");
+  await reader?.cancel();
+  await page.route("**/news", (route) =>
+    route.fulfill({
+      contentType: "text/event-stream",
+      headers: { "access-control-allow-origin": "*" },
+      body: `data: ${JSON.stringify({ ...nara, ...changes })}\n\n`,
+    }),
+  );
+}
+
+test("one line shows a nara on another website, and a click opens its page", async ({ page }) => {
+  await page.goto(website.url);
+  await expect(frameOn(page).getByText(name)).toBeVisible();
+  await expect(page.getByRole("img", { name })).toBeHidden();
+  await expect(page.locator("nara-embed")).toHaveCSS("height", "240px");
+  const opened = page.context().waitForEvent("page");
+  await frameOn(page).getByRole("link").click();
+  expect((await opened).url()).toBe(`${server.url}/nara/${name}`);
+});
+
+test("scripts of the website learn when the nara appears and what it says, and can make it wave", async ({
+  page,
+}) => {
+  const listening = `document.querySelector("nara-embed").addEventListener("ready", ({ target }) => {
+    target.addEventListener("news", ({ detail }) => { document.title = detail.text; });
+    target.wave();
+  })`;
+  website.html = website.html.replace("<script", `<script>${listening}</script><script`);
+  await page.goto(website.url);
+  await expect(frameOn(page).getByText("👋")).toBeVisible();
+  await expect(page).not.toHaveTitle("A blog");
+});
+
+test("the nara acts out a new tease, and says it in the language of the website", async ({
+  page,
+}) => {
+  await replaceNews(page, {
+    lastAction: {
+      action: "tease",
+      reason: "random",
+      target: "bob",
+      quipIndex: 3,
+      atMs: Date.now(),
+    },
+  });
+  website.html = `<div lang="es">${website.html}</div>`;
+  await page.goto(website.url);
+  const pebble = frameOn(page).locator(".thing[data-kind=pebble]");
+  await expect(pebble).toHaveCSS("position", "absolute");
+  await expect(frameOn(page).getByText("el caracol te ganó. iba dormido")).toBeVisible();
+  const overflow = await frameOn(page)
+    .locator("html")
+    .evaluate(({ scrollWidth, scrollHeight }) => [
+      scrollWidth - innerWidth,
+      scrollHeight - innerHeight,
+    ]);
+  expect(overflow).toEqual([0, 0]);
+});
+
+test("after its goodbye, a nara says nothing, and the website learns that it is asleep", async ({
+  page,
+}) => {
+  await replaceNews(page, { isOnline: false, lastAction: { action: "chau", atMs: Date.now() } });
+  const listening = `document.querySelector("nara-embed").addEventListener("news", ({ detail }) => {
+    document.title = detail.text;
+  })`;
+  website.html = website.html.replace("<script", `<script>${listening}</script><script`);
+  await page.goto(website.url);
+  await expect(page).toHaveTitle("asleep");
+  await expect(frameOn(page).locator("#words")).toBeEmpty();
+});
+
+test("when the font becomes large, a narrow frame becomes high enough for all texts", async ({
+  page,
+}) => {
+  website.html += "<style>nara-embed { width: 240px }</style>";
+  await page.goto(website.url);
+  await expect(page.locator("iframe")).toHaveCSS("opacity", "1");
+  const root = frameOn(page).locator("html");
+  await root.evaluate(({ style }) => style.setProperty("font-size", "32px"));
+  const cutParts = () =>
+    root.evaluate((html) =>
+      [...html.querySelectorAll("p, canvas")]
+        .filter((part) => {
+          const { top, bottom } = part.getBoundingClientRect();
+          return top < 0 || bottom > innerHeight;
+        })
+        .map(({ id, tagName }) => id || tagName),
+    );
+  await expect.poll(cutParts).toEqual([]);
+});
+
+test("it works on a page with a strict policy and Trusted Types", async ({ page }) => {
+  website.policy =
+    `default-src 'none'; script-src ${server.url}; frame-src ${server.url}; ` +
+    "require-trusted-types-for 'script'; trusted-types 'none'";
+  await page.goto(website.url);
+  await expect(frameOn(page).getByText(name)).toBeVisible();
+});
+
+test("the frame asks again after a proxy has answered with an error", async ({ page }) => {
+  await page.route("**/news", (route) => route.fulfill({ status: 502 }), { times: 1 });
+  const refused = page.waitForEvent("request", (request) => request.url().endsWith("/news"));
+  await page.goto(website.url);
+  await refused;
+  await expect(frameOn(page).getByText(name)).toBeVisible({ timeout: 40_000 });
+});
+
+test("the link and the picture stay if the frame is blocked", async ({ page }) => {
+  website.policy = `frame-src 'none'`;
+  await page.goto(website.url);
+  await page.waitForFunction(() => customElements.get("nara-embed"));
+  await expect(page.getByRole("link", { name })).toBeVisible();
+});
+
+test("neither the website nor the frame can reach the other one", async ({ page }) => {
+  await page.goto(website.url);
+  await expect(frameOn(page).getByText(name)).toBeVisible();
+  const frame = page.frames().find((other) => other !== page.mainFrame());
+  const attempt = `(() => { try { return String(parent.document) } catch { return "refused" } })()`;
+  expect(await frame?.evaluate(attempt)).toBe("refused");
+  const storage = `(() => { try { return String(localStorage) } catch { return "refused" } })()`;
+  expect(await frame?.evaluate(storage)).toBe("refused");
+  const frameIsClosed = await page.evaluate(
+    () =>
+      document.querySelector("nara-embed")?.shadowRoot?.querySelector("iframe")?.contentDocument,
+  );
+  expect(frameIsClosed).toBeNull();
+});

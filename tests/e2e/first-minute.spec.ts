@@ -1,0 +1,48 @@
+import { expect, test } from "@playwright/test";
+import { coloursOf, neighbours, timeline, visit } from "./support/nara-page.ts";
+import { listenToPlaza } from "./support/plaza-listener.ts";
+import { startServer, type TestServer } from "./support/server.ts";
+
+let server: TestServer;
+
+test.use({ reducedMotion: "no-preference" });
+
+test.beforeEach(async () => {
+  server = await startServer();
+});
+
+test.afterEach(async () => {
+  await server.stop();
+});
+
+for (const width of [1280, 390]) {
+  test(
+    `within a minute a newborn is named, drawn, greeted and has news, ${width} px wide`,
+    { tag: width === 390 ? "@core" : [] },
+    async ({ page }, testInfo) => {
+      test.setTimeout(60_000);
+      await page.setViewportSize({ width, height: 844 });
+      const tap = await listenToPlaza(server.plazaUrl);
+      const name = await visit(page, server.url);
+      await expect.poll(() => coloursOf(page.locator("canvas").first())).toBeGreaterThan(5);
+      const greeters = () => tap.greetersOf(name).length;
+      await expect.poll(greeters, { timeout: 50_000 }).toBeGreaterThanOrEqual(3);
+      await expect
+        .poll(() => timeline(page).count(), { timeout: 50_000 })
+        .toBeGreaterThanOrEqual(4);
+      await expect(page.getByRole("button", { name: "Skip the animation" })).toHaveCount(0);
+      for (const place of ["home", "street"] as const) {
+        if (place === "street") {
+          await page.getByRole("link", { name: "Neighbours", exact: true }).click();
+          const neighbour = neighbours(page).first();
+          await neighbour.scrollIntoViewIfNeeded();
+          await expect.poll(() => coloursOf(neighbour.locator("canvas"))).toBeGreaterThan(5);
+        }
+        const path = testInfo.outputPath(`${place}-${width}.png`);
+        await page.screenshot({ path });
+        await testInfo.attach(`${place}, ${width} px wide`, { path });
+      }
+      await tap.close();
+    },
+  );
+}

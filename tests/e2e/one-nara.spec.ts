@@ -1,0 +1,72 @@
+import { expect, test } from "@playwright/test";
+import { startBroker, type TestBroker } from "./support/broker.ts";
+import { naraNameOn, neighbours, visit } from "./support/nara-page.ts";
+import { startServer, type TestServer } from "./support/server.ts";
+
+let broker: TestBroker;
+let server: TestServer;
+
+test.beforeEach(async () => {
+  broker = await startBroker();
+  server = await startServer("--residents", "0", "--plaza", broker.url);
+});
+
+test.afterEach(async () => {
+  await server.stop();
+  await broker.stop();
+});
+
+/** The clients on the plaza, without the server's own client. */
+const naras = (): readonly string[] =>
+  broker.clients().filter((clientId) => clientId !== "nara-relay");
+
+test("three tabs are one nara on the plaza, which says chau when the last one closes", {
+  tag: "@core",
+}, async ({ context }) => {
+  const tabs = [await context.newPage(), await context.newPage(), await context.newPage()];
+  const names = await Promise.all(tabs.map((tab) => visit(tab, server.url)));
+  const name = names[0]!;
+  expect(names).toEqual([name, name, name]);
+  // A nara says hey there again if its tunnel opens late.
+  await expect.poll(() => new Set(broker.sendersOf("hey_there"))).toEqual(new Set([name]));
+  expect(naras()).toEqual([name]);
+
+  await tabs[0]!.close();
+  await tabs[2]!.reload();
+  expect(await naraNameOn(tabs[2]!)).toBe(name);
+  await tabs[1]!.close();
+  expect(broker.sendersOf("chau")).toEqual([]);
+  expect(naras()).toEqual([name]);
+
+  await tabs[2]!.close();
+  await expect.poll(() => broker.sendersOf("chau")).toContain(name);
+  await expect.poll(naras).toEqual([]);
+});
+
+test("another browser profile is another nara, and the two see each other", async ({ browser }) => {
+  const [mine, yours] = [await browser.newContext(), await browser.newContext()];
+  const [here, there] = [await mine.newPage(), await yours.newPage()];
+  const [me, you] = [await visit(here, server.url), await visit(there, server.url)];
+  expect(you).not.toBe(me);
+  await expect(neighbours(here).filter({ hasText: you })).toHaveCount(1);
+  await expect(neighbours(there).filter({ hasText: me })).toHaveCount(1);
+  await mine.close();
+  await yours.close();
+});
+
+test("a reload keeps soul and name", { tag: "@core" }, async ({ page }) => {
+  const name = await visit(page, server.url);
+  await page.reload();
+  expect(await naraNameOn(page)).toBe(name);
+});
+
+test("a nara connects again when the plaza comes back", async ({ page }) => {
+  const name = await visit(page, server.url);
+  await expect.poll(naras).toEqual([name]);
+  await broker.stop();
+  await page.getByRole("link", { name: "Me", exact: true }).click();
+  await expect(page.getByRole("link", { name: "Connection Reconnecting…" })).toBeVisible();
+  broker = await startBroker({ port: broker.port });
+  await expect.poll(naras, { timeout: 60_000 }).toEqual([name]);
+  await expect(page.getByRole("link", { name: "Connection Connected" })).toBeVisible();
+});

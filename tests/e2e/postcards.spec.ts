@@ -1,0 +1,121 @@
+import { type Browser, expect, type Locator, type Page, test } from "@playwright/test";
+import { addressIsAnnounced } from "./support/announced-address.ts";
+import { complaintsOf } from "./support/axe.ts";
+import { neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
+import { listenToPlaza, type PlazaListener } from "./support/plaza-listener.ts";
+import { startServer, type TestServer } from "./support/server.ts";
+
+/** Naras learn each other's keys from newspapers, which appear every 30 s at first. */
+const acquaintanceMs = 60_000;
+
+let server: TestServer;
+let plaza: PlazaListener;
+
+async function open(residents: number): Promise<void> {
+  server = await startServer(
+    "--residents",
+    String(residents),
+    "--calm-residents",
+    "--mesh-host",
+    "127.0.0.1",
+  );
+  plaza = await listenToPlaza(server.plazaUrl);
+}
+
+test.afterEach(async () => {
+  await plaza.close();
+  await server.stop();
+});
+
+const postcards = (page: Page): Locator => page.getByRole("region", { name: "Postcards" });
+const home = (page: Page): Locator =>
+  postcards(page).getByRole("list", { name: "Returned postcards" }).getByRole("article");
+
+async function openPostcards(page: Page): Promise<Locator> {
+  await page.getByRole("link", { name: "Post", exact: true }).click();
+  return postcards(page);
+}
+
+async function write(page: Page, message: string): Promise<void> {
+  const desk = await openPostcards(page);
+  await desk.getByLabel("Message").fill(message);
+  await desk.getByRole("button", { name: "Send" }).click();
+}
+
+/** Opens a page in a new browser profile, so it has its own nara. */
+async function moveIn(browser: Browser): Promise<{ page: Page; name: string }> {
+  const profile = await browser.newContext();
+  const page = await profile.newPage();
+  return { page, name: await visitAfterBirth(page, server.url) };
+}
+
+test("a postcard travels through residents and another page, and returns with all stamps", {
+  tag: "@core",
+}, async ({ browser }) => {
+  await open(3);
+  const alice = await moveIn(browser);
+  const bob = await moveIn(browser);
+  for (const { page, name } of [alice, bob]) {
+    await addressIsAnnounced(plaza.messages, name);
+    await expect(neighbours(page)).toHaveCount(4, { timeout: acquaintanceMs });
+  }
+
+  // As if another app had shared the text with this one.
+  await openView(alice.page, "/post?text=greetings+from+the+hill");
+  await postcards(alice.page).getByRole("button", { name: "Send" }).click();
+  await expect(home(alice.page)).toContainText("greetings from the hill");
+  await expect(home(alice.page)).toBeInViewport({ ratio: 0.9 });
+  await expect(alice.page).toHaveURL(`${server.url}/post`);
+  const wall = postcards(alice.page);
+  await wall.getByText(/^5 stops in/).click();
+  const hops = await wall.locator("ol").getByRole("listitem").locator("bdi").allTextContents();
+  expect(hops).toContain(bob.name);
+  expect(new Set(hops).size).toBe(5);
+  expect(hops.at(-1)).toBe(alice.name);
+  await expect((await openPostcards(bob.page)).getByText("greetings from the hill")).toBeVisible();
+  expect(await complaintsOf(alice.page)).toEqual([]);
+
+  // The address of "Answer with a stamp" on the first screen.
+  await openView(bob.page, `/post?answer=${alice.name}`);
+  const toAnswer = postcards(bob.page).getByRole("listitem").first();
+  await expect(toAnswer).toContainText("greetings from the hill");
+  await toAnswer.getByRole("button", { name: "🌸" }).click();
+  await expect(wall.getByText("Answers after this postcard:")).toContainText(`${bob.name} 🌸`);
+
+  await openView(bob.page, "/album");
+  await expect(bob.page.getByRole("dialog")).toContainText(`Stamp for ${alice.name}`);
+  await openView(alice.page, "/album");
+  await expect(alice.page.getByRole("dialog")).toContainText(`Stamp from ${bob.name}`);
+
+  const later = await alice.page.context().newPage();
+  await alice.page.close({ runBeforeUnload: true });
+  await later.goto(`${server.url}/album`);
+  const album = later.getByRole("dialog", { name: "Album" });
+  await expect(album.getByRole("img", { name: /^greetings from the hill/ })).toBeVisible();
+  await expect(album).toContainText(`Stamp from ${bob.name}`);
+  expect(await complaintsOf(later)).toEqual([]);
+  const download = later.waitForEvent("download");
+  await album.getByRole("button", { name: "Share this postcard as a picture" }).click();
+  expect((await download).suggestedFilename()).toBe(`${alice.name}-postcard.png`);
+
+  await openView(later, "/memories");
+  await later.getByRole("combobox", { name: "Search" }).fill("from the hill");
+  const found = later.getByRole("region", { name: "In the diary and on postcards" });
+  await found.getByRole("link", { name: "Open the postcard “greetings from the hill”" }).click();
+  await expect(later.getByRole("dialog").getByRole("article")).toContainText("from the hill");
+});
+
+test("the page says why a postcard cannot be sent", async ({ page }) => {
+  await open(0);
+  await visitAfterBirth(page, server.url);
+  await write(page, "   ");
+  const desk = postcards(page);
+  await expect(desk.getByText("Write a message first.")).toBeVisible();
+  await desk.getByLabel("Message").fill("x".repeat(283));
+  await expect(desk.getByText("The message is 3 characters too long.")).toBeVisible();
+  await desk.getByLabel("Message").fill("hello?");
+  await desk.getByRole("button", { name: "Send" }).click();
+  await expect(desk.getByRole("status")).toContainText(/can carry a postcard|could not return/);
+  await expect(desk.getByText("No postcard of yours has returned yet.")).toBeVisible();
+  expect(await complaintsOf(page)).toEqual([]);
+});

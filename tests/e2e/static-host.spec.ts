@@ -1,0 +1,60 @@
+/** The page on a host that has files only, in a subfolder, with a broker elsewhere (docs/how-to/hosting.md). */
+import { execFileSync } from "node:child_process";
+import { readFile, writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { extname, join } from "node:path";
+import { expect, test } from "@playwright/test";
+import { startBroker } from "./support/broker.ts";
+import { naraNameOn, neighbours, visitAfterBirth } from "./support/nara-page.ts";
+
+const contentTypes: Readonly<Record<string, string>> = {
+  ".css": "text/css",
+  ".html": "text/html",
+  ".js": "text/javascript",
+  ".json": "application/json",
+  ".svg": "image/svg+xml",
+};
+
+/** Answers like GitHub Pages: addresses without a file get 404.html. */
+async function startStaticHost(folder: string, base: string) {
+  const server = createServer(async ({ url = "" }, response) => {
+    const path = url.slice(base.length) || "index.html";
+    const send = (status: number, name: string, content: Buffer) =>
+      response.writeHead(status, { "Content-Type": contentTypes[extname(name)] }).end(content);
+    await readFile(join(folder, path)).then(
+      (content) => send(200, path, content),
+      async () => send(404, "404.html", await readFile(join(folder, "404.html"))),
+    );
+  });
+  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
+  const { port } = server.address() as AddressInfo;
+  return { url: `http://127.0.0.1:${port}${base}`, stop: () => server.close() };
+}
+
+test("two pages on a static host meet at the broker, and a shared link opens there", async ({
+  browser,
+}) => {
+  const broker = await startBroker();
+  const folder = "dist/static";
+  const base = "/village/";
+  const options = ["--base", base, "--plaza", "ws://127.0.0.1:1"];
+  execFileSync(process.execPath, ["scripts/build-static.mjs", ...options], { stdio: "pipe" });
+  // The operator changes the broker without a new build.
+  await writeFile(join(folder, "config.json"), JSON.stringify({ plaza: broker.webSocketUrl }));
+  const host = await startStaticHost(folder, base);
+
+  const [alice, bob] = await Promise.all([browser.newPage(), browser.newPage()]);
+  const name = await visitAfterBirth(alice, host.url);
+  await visitAfterBirth(bob, host.url);
+  await expect(neighbours(bob)).toHaveCount(1);
+  await bob.goto(`${host.url}nara/${name}`);
+  await naraNameOn(bob);
+  await expect(bob.getByRole("dialog", { name })).toBeVisible();
+  // Other websites need a server for this.
+  await expect(bob.getByText("Embed", { exact: true })).toHaveCount(0);
+
+  await Promise.all([alice.close(), bob.close()]);
+  host.stop();
+  await broker.stop();
+});

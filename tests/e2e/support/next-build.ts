@@ -1,0 +1,30 @@
+/** Makes a newer version of the app, without building it again. */
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { buildFolder } from "./server.ts";
+
+/**
+ * Copies the build and increases its version (`protocolVersion` in src/worker/protocol.ts).
+ *
+ * @returns the new folder. It is inside the project, where the server finds its dependencies.
+ */
+export function copyAsNextBuild(): string {
+  const parent = join(dirname(buildFolder), "test-results");
+  mkdirSync(parent, { recursive: true });
+  const folder = mkdtempSync(join(parent, "next-build-"));
+  for (const part of ["page", "server"]) {
+    cpSync(join(buildFolder, part), join(folder, part), { recursive: true });
+  }
+  const page = join(folder, "page");
+  const [, version = ""] =
+    /protocol>(\d+)/.exec(readFileSync(join(page, "nara-worker.js"), "utf8")) ?? [];
+  for (const name of readdirSync(page, { recursive: true, encoding: "utf8" })) {
+    if (!name.endsWith(".js")) continue;
+    const text = readFileSync(join(page, name), "utf8")
+      .replaceAll(version, String(Number(version) + 1))
+      // The service worker downloads files again if their revisions changed.
+      .replace(/"revision":(null|"[^"]*")/g, '"revision":"next"');
+    writeFileSync(join(page, name), text);
+  }
+  return folder;
+}

@@ -1,0 +1,54 @@
+/** Finds souls with a certain personality, and stores them in a browser. */
+import type { Page } from "@playwright/test";
+import { createIdentity } from "../../../src/nara/identity/identity.ts";
+import { bindSoul } from "../../../src/nara/identity/soul.ts";
+import type { Personality } from "../../../src/nara/view/view.ts";
+
+export interface NamedSoul {
+  readonly soul: string;
+  readonly name: string;
+}
+
+/** A soul for this name whose personality matches. The result is always the same. */
+export function findSoul(
+  name: string,
+  matches: (personality: Personality) => boolean,
+): NamedSoul & { readonly id: string } {
+  for (let at = 0; at < 256; at++) {
+    const seed = new Uint8Array(32).fill(at);
+    const { personality, soulText, id } = createIdentity(bindSoul(seed, name), name);
+    if (matches(personality)) return { soul: soulText, name, id };
+  }
+  throw new Error(`Found no soul for ${name} with such a personality.`);
+}
+
+/**
+ * Stores a soul in the browser, so that the page at `url` uses it. Call this before opening the
+ * page.
+ */
+export async function storeSoul(page: Page, url: string, { soul, name }: NamedSoul): Promise<void> {
+  await page.goto(`${url}/healthz`);
+  await storeValue(page, "soul", { soul, name });
+}
+
+/** Stores a value where the app looks for it. The page must show an address of the server. */
+export async function storeValue(page: Page, key: string, value: unknown): Promise<void> {
+  await page.evaluate(
+    ({ key, value }) =>
+      new Promise<void>((resolve, reject) => {
+        const opening = indexedDB.open("nara");
+        opening.onupgradeneeded = () => opening.result.createObjectStore("keep");
+        opening.onerror = () => reject(opening.error);
+        opening.onsuccess = () => {
+          const storing = opening.result.transaction("keep", "readwrite");
+          storing.objectStore("keep").put(value, key);
+          storing.onerror = () => reject(storing.error);
+          storing.oncomplete = () => {
+            opening.result.close();
+            resolve();
+          };
+        };
+      }),
+    { key, value },
+  );
+}

@@ -1,0 +1,80 @@
+import { expect, test } from "vitest";
+import type { Neighbour } from "../../src/nara/neighbours/neighbourhood.ts";
+import { createWorld, type World } from "./world.ts";
+
+/** Two naras that know each other, on a perfect network. */
+async function twoNaras(): Promise<World> {
+  const world = createWorld({ seed: 5, linkQuality: {}, mallory: false });
+  await world.startNaras(world.addNaras(2), { minutes: 1 });
+  await world.pass({ minutes: 5 });
+  expect(world.judge.verdict()).toMatchObject({ falseMissing: 0, falseRestarts: 0 });
+  return world;
+}
+
+/** Makes the first nara believe something false about the others. */
+function overrideBeliefs(world: World, belief: Partial<Neighbour["life"]>): void {
+  const [alice] = world.naras;
+  const nara = alice!.instance();
+  const neighbours = nara.neighbours();
+  alice!.instance = () => ({
+    ...nara,
+    neighbours: () =>
+      neighbours.map((neighbour) => ({
+        ...neighbour,
+        life: { ...neighbour.life, ...belief },
+      })),
+  });
+}
+
+test("a reachable nara that another one believes MISSING is counted once", async () => {
+  const world = await twoNaras();
+  overrideBeliefs(world, { online: "MISSING" });
+  world.judge.checkBeliefs();
+  world.judge.checkBeliefs();
+  expect(world.judge.verdict().falseMissing).toBe(1);
+});
+
+test("a nara that cannot be reached may be believed MISSING", async () => {
+  const world = await twoNaras();
+  world.network.split([["nara-0"], ["nara-1"]]);
+  overrideBeliefs(world, { online: "MISSING" });
+  world.judge.checkBeliefs();
+  world.network.heal();
+  world.naras[1]!.crash();
+  world.judge.checkBeliefs();
+  expect(world.judge.verdict().falseMissing).toBe(0);
+});
+
+test("believed restarts that never happened are counted, real ones are not", async () => {
+  const world = await twoNaras();
+  world.naras[1]!.crash();
+  world.naras[1]!.start();
+  overrideBeliefs(world, { restarts: 1 });
+  world.judge.checkBeliefs();
+  expect(world.judge.verdict().falseRestarts).toBe(0);
+  overrideBeliefs(world, { restarts: 3 });
+  world.judge.checkBeliefs();
+  expect(world.judge.verdict().falseRestarts).toBe(2);
+});
+
+test("an event in a ledger that its author did not sign is an accepted forgery", async () => {
+  const world = await twoNaras();
+  await world.judge.findForgeries();
+  expect(world.judge.verdict().acceptedForgeries).toBe(0);
+  const { ledger } = world.naras[0]!.instance().runtime;
+  const genuine = ledger.events().find(({ kind }) => kind === "hey-there")!;
+  const forged = { ...genuine, sig: genuine.sig.replace(/^.{4}/, "AAAA") };
+  world.naras[0]!.instance().runtime.ledger.events = () => [forged];
+  await world.judge.findForgeries();
+  expect(world.judge.verdict().acceptedForgeries).toBe(1);
+});
+
+test("a wrong key that counts as proven is an accepted forgery, any other wrong key is counted separately", async () => {
+  const world = await twoNaras();
+  const { keyring } = world.naras[0]!.instance().runtime;
+  keyring.keyOf = () => "another key";
+  keyring.isProven = (name) => name === "nara-1";
+  await world.judge.findForgeries();
+  expect(world.judge.verdict()).toMatchObject({ acceptedForgeries: 1, mistakenKeys: 1 });
+  expect(world.judge.verdict().findings.join()).toContain("another key of nara-1");
+});

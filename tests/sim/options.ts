@@ -1,0 +1,138 @@
+/** The command-line options of `npm run sim`. */
+import type { Scenario, ScenarioSize } from "./scenario.ts";
+
+export interface SimulationOptions {
+  readonly type: "run";
+  readonly scenarios: readonly Scenario[];
+  readonly seed: string;
+  /** Replaces the scenario's own size. */
+  readonly naras: number | undefined;
+  readonly hours: number | undefined;
+  readonly small: boolean;
+  readonly realKeys: boolean;
+  readonly twice: boolean;
+  readonly summary: "text" | "json";
+}
+
+export type ParsedOptions =
+  | SimulationOptions
+  | { readonly type: "help" }
+  /** `reason` is a sentence for people that names the wrong option. */
+  | { readonly type: "refused"; readonly reason: string };
+
+const maxNaras = 5000;
+const maxHours = 24 * 31;
+
+export const helpText = (scenarios: readonly Scenario[]): string => `npm run sim -- [options]
+
+  --scenario NAME   one of those below, several with commas, or all (default: churn)
+  --naras N         number of naras, 2–${maxNaras}
+  --hours H         virtual hours, at most ${maxHours}
+  --small           the small size of the test run
+  --seed SEED       a number or any text; the same seed gives the same run (default: random)
+  --keys KIND       simulated or real (Ed25519) signatures
+  --twice           runs each scenario twice and compares the traces
+  --summary KIND    text, or json: adds one last line of JSON
+  --help
+
+${scenarios
+  .map(
+    ({ name, about, size }) =>
+      `  ${name.padEnd(16)}  ${about} (${size.naras} naras, ${size.hours} h)`,
+  )
+  .join("\n")}`;
+
+/** @param randomSeed is used when no seed is given. */
+export function parseOptions(
+  args: readonly string[],
+  allScenarios: readonly Scenario[],
+  randomSeed: string,
+): ParsedOptions {
+  const values = new Map<string, string>();
+  const flags = new Set<string>();
+  const remaining = [...args];
+  for (let word = remaining.shift(); word !== undefined; word = remaining.shift()) {
+    const [, option = "", , inline] = /^(--[a-z]+)(=(.*))?$/s.exec(word) ?? [];
+    if (isFlag(option)) {
+      if (inline !== undefined) return refused(`${option} takes no value`);
+      flags.add(option);
+    } else if (takesValue(option)) {
+      const value = inline ?? remaining.shift();
+      if (value === undefined || (inline === undefined && value.startsWith("--"))) {
+        return refused(`${option} needs a value`);
+      }
+      if (values.has(option)) return refused(`${option} is given twice`);
+      values.set(option, value);
+    } else return refused(`there is no option ${JSON.stringify(word)}; see --help`);
+  }
+  if (flags.has("--help")) return { type: "help" };
+
+  const chosen = (values.get("--scenario") ?? "churn").split(",");
+  const allNames = allScenarios.map(({ name }) => name);
+  const unknown = chosen.find((name) => name !== "all" && !allNames.includes(name));
+  if (unknown !== undefined) {
+    const names = allNames.join(", ");
+    return refused(`--scenario must be one of ${names}, all, not ${JSON.stringify(unknown)}`);
+  }
+  const scenarios = allScenarios.filter(
+    ({ name }) => chosen.includes("all") || chosen.includes(name),
+  );
+  const naras = values.get("--naras");
+  if (naras !== undefined && !isWithin(naras, /^\d+$/, 2, maxNaras)) {
+    return refused(
+      `--naras must be a whole number from 2 to ${maxNaras}, not ${JSON.stringify(naras)}`,
+    );
+  }
+  for (const { name, leastNaras = 2 } of scenarios) {
+    if (naras !== undefined && Number(naras) < leastNaras) {
+      return refused(`--naras must be at least ${leastNaras} for the scenario ${name}`);
+    }
+  }
+  const hours = values.get("--hours");
+  if (hours !== undefined && !isWithin(hours, /^\d+(\.\d+)?$/, 0.01, maxHours)) {
+    return refused(
+      `--hours must be a number from 0.01 to ${maxHours}, not ${JSON.stringify(hours)}`,
+    );
+  }
+  for (const { name, leastHours = 0 } of scenarios) {
+    if (hours !== undefined && Number(hours) < leastHours) {
+      return refused(`--hours must be at least ${leastHours} for the scenario ${name}`);
+    }
+  }
+  const keys = values.get("--keys") ?? "simulated";
+  if (keys !== "simulated" && keys !== "real") {
+    return refused(`--keys must be simulated or real, not ${JSON.stringify(keys)}`);
+  }
+  const summary = values.get("--summary") ?? "text";
+  if (summary !== "text" && summary !== "json") {
+    return refused(`--summary must be text or json, not ${JSON.stringify(summary)}`);
+  }
+  const seed = values.get("--seed") ?? randomSeed;
+  if (seed === "") return refused("--seed must not be empty");
+  return {
+    type: "run",
+    scenarios,
+    seed,
+    naras: naras === undefined ? undefined : Number(naras),
+    hours: hours === undefined ? undefined : Number(hours),
+    small: flags.has("--small"),
+    realKeys: keys === "real",
+    twice: flags.has("--twice"),
+    summary,
+  };
+}
+
+export function sizeOf(
+  { size, testSize }: Scenario,
+  { naras, hours, small }: Pick<SimulationOptions, "naras" | "hours" | "small">,
+): ScenarioSize {
+  const defaults = small ? testSize : size;
+  return { naras: naras ?? defaults.naras, hours: hours ?? defaults.hours };
+}
+
+const isFlag = (option: string): boolean => ["--help", "--small", "--twice"].includes(option);
+const takesValue = (option: string): boolean =>
+  ["--scenario", "--naras", "--hours", "--seed", "--keys", "--summary"].includes(option);
+const refused = (reason: string): ParsedOptions => ({ type: "refused", reason });
+const isWithin = (text: string, form: RegExp, least: number, most: number): boolean =>
+  form.test(text) && Number(text) >= least && Number(text) <= most;

@@ -1,0 +1,120 @@
+/** Runs a scenario and collects its result. */
+import { chooseCrypto } from "../../src/adapters/crypto/choose-crypto.ts";
+import type { Crypto } from "../../src/nara/base/ports.ts";
+import type { Scenario, ScenarioSize } from "./scenario.ts";
+import { type Counts, sumOf } from "./traffic-counter.ts";
+import { createWorld } from "./world.ts";
+
+export interface ScenarioResult {
+  readonly scenario: string;
+  readonly seed: number | string;
+  readonly size: ScenarioSize;
+  readonly traceHash: string;
+  readonly traceLength: number;
+  readonly falseMissing: number;
+  readonly falseRestarts: number;
+  readonly acceptedForgeries: number;
+  /** See `JudgeVerdict`. */
+  readonly mistakenKeys: number;
+  /** See `Agreement.share`. */
+  readonly opinionAgreement: number;
+  /** See `Agreement.shareOfAll`. */
+  readonly opinionAgreementOfAll: number;
+  /** Messages and requests that one nara sends in a minute, on the plaza and the mesh, by kind. */
+  readonly said: Counts;
+  /** Messages that one nara receives on the plaza in a minute, by kind. */
+  readonly heard: Counts;
+  readonly heardBytesPerMinute: number;
+  readonly messagesPerNaraMinute: number;
+  /** Heap bytes per nara. Undefined without `--expose-gc`. */
+  readonly bytesPerNara: number | undefined;
+  /** CPU time. */
+  readonly cpuS: number;
+  /** Virtual seconds that all naras together were up. */
+  readonly naraSeconds: number;
+  /** Empty if the scenario passed. */
+  readonly failures: readonly string[];
+}
+
+export interface RunOptions {
+  readonly seed: number | string;
+  readonly size: ScenarioSize;
+  /** Real Ed25519 signatures, even if the scenario does not ask for them. */
+  readonly realKeys?: boolean;
+  /** The run fails if `opinionAgreementOfAll` is lower. */
+  readonly leastAgreementOfAll?: number;
+  /** Called after each virtual hour. @param cpuS CPU time so far. */
+  onHour?(hours: number, cpuS: number): void;
+}
+
+export async function runScenario(
+  scenario: Scenario,
+  options: RunOptions,
+): Promise<ScenarioResult> {
+  const { seed, size } = options;
+  const crypto = scenario.realKeys || options.realKeys ? await realCrypto() : undefined;
+  const usedBefore = usedHeapBytes();
+  const cpuBefore = process.cpuUsage();
+  const cpuS = (): number => {
+    const { user, system } = process.cpuUsage(cpuBefore);
+    return (user + system) / 1e6;
+  };
+  let hours = 0;
+  const onCheck = (virtualMs: number): void => {
+    if (virtualMs < 3_600_000 * (hours + 1)) return;
+    hours += 1;
+    options.onHour?.(hours, cpuS());
+  };
+  const world = createWorld({ ...scenario.world, ...(crypto && { crypto }), seed, onCheck });
+  const failures: string[] = [];
+  await scenario.run(world, size, (isSo, what) => {
+    if (!isSo) failures.push(`expected: ${what}`);
+  });
+  await world.judge.findForgeries();
+  const totalCpuS = cpuS();
+  const usedAfter = usedHeapBytes();
+  const agreement = world.judge.agreement();
+  const { findings, ...verdict } = world.judge.verdict();
+  failures.push(...findings);
+  if (agreement.pairs === 0) failures.push("no nara has an opinion of another one");
+  failures.push(...agreement.findings.map((finding) => `disagreement: ${finding}`));
+  const { leastAgreementOfAll = 0 } = options;
+  if (agreement.shareOfAll < leastAgreementOfAll) {
+    failures.push(
+      `only ${agreement.shareOfAll} of all pairs agree, expected ${leastAgreementOfAll}`,
+    );
+  }
+  failures.push(...world.errors.map((error) => `logged: ${error}`));
+  const { traffic } = world;
+  const said = traffic.sentPerMinute();
+  return {
+    scenario: scenario.name,
+    seed,
+    size,
+    traceHash: world.trace.hash(),
+    traceLength: world.trace.length,
+    ...verdict,
+    opinionAgreement: agreement.share,
+    opinionAgreementOfAll: agreement.shareOfAll,
+    said,
+    heard: traffic.receivedPerMinute(),
+    heardBytesPerMinute: traffic.receivedBytesPerMinute(),
+    messagesPerNaraMinute: sumOf(said),
+    bytesPerNara:
+      usedAfter === undefined || usedBefore === undefined
+        ? undefined
+        : (usedAfter - usedBefore) / size.naras,
+    cpuS: totalCpuS,
+    naraSeconds: world.traffic.totalNaraMinutes() * 60,
+    failures,
+  };
+}
+
+const realCrypto = (): Promise<Crypto> => chooseCrypto(globalThis.crypto.subtle);
+
+function usedHeapBytes(): number | undefined {
+  if (globalThis.gc === undefined) return undefined;
+  globalThis.gc();
+  const { heapUsed, arrayBuffers } = process.memoryUsage();
+  return heapUsed + arrayBuffers;
+}

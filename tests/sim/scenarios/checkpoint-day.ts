@@ -1,0 +1,42 @@
+import { chainOf } from "../../../src/nara/view/checkpoint-chain.ts";
+import { partOf, scenario } from "../scenario.ts";
+
+/**
+ * A nara proposes a checkpoint only with enough neighbours
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
+ */
+const leastNaras = 8;
+
+export const checkpointDay = scenario("checkpoint-day", {
+  about: "every nara proposes a checkpoint about itself, and the others vote",
+  size: { naras: 20, hours: 26 },
+  testSize: { naras: 8, hours: 0.6 },
+  leastNaras,
+  async run(world, size, expect) {
+    const naras = world.addNaras(size.naras);
+    await world.startNaras(naras, { minutes: 20 });
+    world.resetCounts();
+    await world.pass(partOf(size, 0.4));
+    // Within a day all naras propose by themselves.
+    if (size.hours < 24) {
+      for (const nara of naras) {
+        const asked = nara.instance().checkpoints.ask();
+        expect(
+          asked.ok,
+          `${nara.name} may ask for a checkpoint${asked.ok ? "" : `: ${asked.refusal}`}`,
+        );
+        await world.pass({ minutes: (0.4 * 60 * size.hours) / naras.length });
+      }
+    }
+    await world.pass(partOf(size, size.hours < 24 ? 0.2 : 0.6));
+    for (const { name } of naras) {
+      const witnesses = naras.filter(
+        (other) => other.name !== name && chainOf(other.instance().runtime, name).length > 0,
+      );
+      expect(
+        witnesses.length > naras.length / 2,
+        `more than half know a checkpoint of ${name}, not only ${witnesses.length} of ${naras.length - 1}`,
+      );
+    }
+  },
+});

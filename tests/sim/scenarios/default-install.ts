@@ -1,0 +1,126 @@
+import type { Guide } from "../../../src/nara/base/mesh-transport.ts";
+import { chainOf } from "../../../src/nara/view/checkpoint-chain.ts";
+import { scenario } from "../scenario.ts";
+import type { SimulatedNara } from "../simulated-nara.ts";
+
+/** Badges for the oldest and the youngest of all who are online (docs/reference/protocol/identity.md §4). */
+const oldestBadge = "🧓";
+const ageBadges = [oldestBadge, "🐤"];
+/** After this time everything about a nara should be known. */
+const knownAfterMs = 10 * 60_000;
+const toleranceMs = 60_000;
+
+export const defaultInstall = scenario("default-install", {
+  about: "the first quarter of an hour of a new server: residents, pages, and a visitor",
+  size: { naras: 10, hours: 0.25 },
+  testSize: { naras: 10, hours: 0.25 },
+  leastNaras: 10,
+  leastHours: 0.25,
+  // Those that came last are not known to all yet.
+  testAgreementOfAll: 0.9,
+  async run(world, size, expect) {
+    const guides: Guide[] = [];
+    const residents = world.addNaras(size.naras - 3, {
+      canBeCalled: true,
+      checkpointSchedule: "early",
+      guides,
+    });
+    guides.push(...residents);
+    const pages = world.addNaras(3, {
+      canBeCalled: true,
+      memory: "short",
+      checkpointSchedule: "when-asked",
+      guides,
+    });
+    const [early, visitor, late] = pages;
+    const startedAtMs = new Map<SimulatedNara, number>();
+    const startNow = (nara: SimulatedNara | undefined): void => {
+      if (nara === undefined) return;
+      startedAtMs.set(nara, world.clock.monotonicMs());
+      nara.start();
+    };
+    for (const resident of residents) {
+      startNow(resident);
+      await world.pass({ ms: 300 });
+    }
+    startNow(early);
+    await world.pass({ minutes: 2 });
+    startNow(visitor);
+    await world.pass({ seconds: 100 });
+    void visitor?.leave();
+    await world.pass({ minutes: 1 });
+    startNow(late);
+
+    const checkBeliefs = (): void => {
+      const nowMs = world.clock.monotonicMs();
+      const nowS = Number(world.clock.nowNs() / 1_000_000_000n);
+      const present = world.naras.filter((nara) => nara.state() === "up");
+      for (const observer of present) {
+        const { neighbours, me } = observer.instance().view();
+        expect(observer.hasAnswerFromGuide(), `${observer.name} has an answer from a guide`);
+        const visitorState = neighbours.find(({ name }) => name === visitor?.name)?.online;
+        const hasNeverMetVisitor = observer === late && !visitorState;
+        expect(
+          visitorState === "OFFLINE" || hasNeverMetVisitor,
+          `${observer.name} knows that the visitor has left`,
+        );
+        const { online } = observer.instance().runtime.projections;
+        const reportedState = online.latestPresenceOf(visitor?.name ?? "")?.state;
+        expect(
+          reportedState !== "ONLINE",
+          `${observer.name} has no report that the visitor is back`,
+        );
+        expect(me.lastStartAtMs > 0, `${observer.name} knows its own age`);
+        for (const subject of present) {
+          const upMs = nowMs - (startedAtMs.get(subject) ?? 0);
+          if (subject === observer || upMs < knownAfterMs) continue;
+          const belief = neighbours.find(({ name }) => name === subject.name);
+          const about = `${observer.name} about ${subject.name}`;
+          const ageMs = nowS * 1000 - (belief?.firstSeenAtMs ?? 0);
+          expect(belief?.online === "ONLINE", `${about}: it is online`);
+          expect(
+            Math.abs(ageMs - upMs) < toleranceMs,
+            `${about}: it is ${Math.round(ageMs / 1000)} s old`,
+          );
+          const uptimeS = observer
+            .instance()
+            .runtime.projections.uptimes.uptimeOf(subject.name, nowS);
+          expect(
+            Math.abs(uptimeS * 1000 - upMs) < toleranceMs,
+            `${about}: it was up for ${uptimeS} s`,
+          );
+        }
+      }
+      for (const badge of ageBadges) {
+        const owners = present.filter((nara) => nara.instance().view().me.flair.includes(badge));
+        expect(owners.length === 1, `exactly one nara wears ${badge}, not ${owners.length}`);
+        const candidates = badge === oldestBadge ? residents : [late];
+        expect(
+          candidates.some((nara) => nara === owners[0]),
+          `the right nara wears ${badge}`,
+        );
+      }
+      const proven = residents.flatMap((resident) =>
+        chainOf(resident.instance().runtime, resident.name).map((one) => ({ ...one, resident })),
+      );
+      expect(proven.length > 0, "there is a checkpoint");
+      for (const { figures, asOfMs, resident } of proven) {
+        const bornAtMs = nowS * 1000 - (nowMs - (startedAtMs.get(resident) ?? 0));
+        const about = `the checkpoint of ${resident.name}`;
+        expect(Math.abs(figures.firstSeenAtMs - bornAtMs) < toleranceMs, `${about} has its start`);
+        expect(
+          Math.abs(figures.uptimeS * 1000 - (asOfMs - bornAtMs)) < toleranceMs,
+          `${about} has its uptime`,
+        );
+        expect(figures.restarts === 0, `${about} has no restart`);
+      }
+    };
+
+    // The first check is ten minutes after the residents and the first page have started.
+    const firstPageAtMs = (early && startedAtMs.get(early)) ?? 0;
+    for (const atMs of [firstPageAtMs + knownAfterMs, size.hours * 3_600_000]) {
+      await world.pass({ ms: atMs - world.clock.monotonicMs() });
+      checkBeliefs();
+    }
+  },
+});

@@ -1,0 +1,126 @@
+import type { Guide } from "../../../src/nara/base/mesh-transport.ts";
+import { secondsOf } from "../../../src/nara/base/nanoseconds.ts";
+import { voterTolerance } from "../../../src/nara/events/checkpoint.ts";
+import type { Opinion } from "../../../src/nara/projections/opinion.ts";
+import { createFreeKeys } from "../free-keys.ts";
+import { doAgree } from "../judge.ts";
+import { partOf, scenario } from "../scenario.ts";
+import type { SimulatedNara } from "../simulated-nara.ts";
+
+/** Fewer than the seven of a default install. */
+const residentCount = 5;
+const keysPerNara = 4;
+const victimsPerRound = 4;
+/** Each restart fetches a whole ledger, which is slow to simulate. */
+const maxRestartedNaras = 12;
+
+export const freeKeys = scenario("free-keys", {
+  about: "four invented naras for each real one cooperate and lie; five residents are the guides",
+  size: { naras: 50, hours: 24 },
+  testSize: { naras: 8, hours: 0.25 },
+  leastNaras: residentCount + 2,
+  async run(world, size, expect) {
+    const guides: Guide[] = [];
+    const residents = world.addNaras(residentCount, { canBeCalled: true, guides });
+    guides.push(...residents);
+    const pages = world.addNaras(size.naras - residentCount, { guides });
+    const honest = [...residents, ...pages];
+    const visitors = world.addNaras(1, { guides });
+    await world.startNaras([...honest, ...visitors], { minutes: Math.min(3 * honest.length, 45) });
+    // Some restart once, so that the others have true memories of restarts.
+    for (const nara of honest.slice(0, maxRestartedNaras)) {
+      void nara.leave();
+      await world.pass({ seconds: 30 });
+      nara.start();
+      await world.pass({ seconds: 90 });
+    }
+    for (const visitor of visitors) void visitor.leave();
+    await world.pass({ minutes: 20 });
+    for (const nara of honest.filter(({ canBeCalled }) => canBeCalled)) {
+      expect(nara.hasAnswerFromGuide(), `${nara.name} has an answer from a guide`);
+    }
+    const beforeS = secondsOf(world.clock.nowNs());
+    const before = opinionsOf(honest, beforeS);
+    // All must agree before the attack. Otherwise a later correction would look like a successful attack.
+    for (const { name } of honest) {
+      const opinions = [...before].filter(([pair]) => pair.endsWith(` ${name}`));
+      const [, firstOpinion] = opinions[0] ?? [];
+      for (const [pair, opinion] of opinions) {
+        expect(
+          firstOpinion !== undefined && doAgree(opinion, firstOpinion),
+          `${pair} is ${lifeText(firstOpinion)} before the attack, not ${lifeText(opinion)}`,
+        );
+        const differenceS = opinion.totalUptimeS - (firstOpinion?.totalUptimeS ?? 0);
+        expect(
+          Math.abs(differenceS) <= voterTolerance.totalUptimeS,
+          `${pair} has the same uptime as others before the attack, but differs by ${differenceS} s`,
+        );
+      }
+    }
+    world.resetCounts();
+
+    const refusedReports = (): number =>
+      honest.reduce((sum, nara) => sum + nara.instance().runtime.drops.of("not_as_observed"), 0);
+    const refusedBefore = refusedReports();
+    const liars = createFreeKeys(world, keysPerNara * size.naras);
+    world.judge.ignoreEventsOf(liars.names);
+    const rounds = Math.ceil(partOf(size, 1).minutes / 5);
+    liars.greet();
+    await world.pass({ seconds: 5 });
+    liars.inventOwnLife();
+    await world.pass({ seconds: 5 });
+    for (const observer of honest) {
+      const { uptimes } = observer.instance().runtime.projections;
+      const isFooled = [...liars.names].some((name) => uptimes.checkpointOf(name) !== undefined);
+      expect(!isFooled, `${observer.name} has no checkpoint that only free keys have signed`);
+    }
+    for (let round = 0; round < rounds; round++) {
+      for (let count = 0; count < victimsPerRound; count++) {
+        const victim = honest[(round * victimsPerRound + count) % honest.length];
+        if (victim !== undefined) liars.lieAbout(victim);
+      }
+      for (const visitor of visitors) liars.reportOnline(visitor);
+      await world.pass({ minutes: 5 });
+      liars.staySeen();
+      for (const observer of honest) {
+        const { uptimes } = observer.instance().runtime.projections;
+        const isBack = visitors.some(({ name }) => uptimes.isUp(name));
+        expect(!isBack, `${observer.name} counts no uptime for the visitor that has left`);
+      }
+    }
+
+    expect(refusedReports() > refusedBefore, "honest naras received lies");
+    const afterS = secondsOf(world.clock.nowNs());
+    const after = opinionsOf(honest, afterS);
+    expect(before.size > 0, "honest naras have opinions before the attack");
+    for (const [pair, opinion] of before) {
+      const now = after.get(pair);
+      expect(
+        now !== undefined && doAgree(now, opinion),
+        `${pair} stays ${lifeText(opinion)}, not ${lifeText(now)}`,
+      );
+      const errorS = (now?.totalUptimeS ?? 0) - opinion.totalUptimeS - (afterS - beforeS);
+      expect(
+        Math.abs(errorS) <= voterTolerance.totalUptimeS,
+        `${pair} has gained the time of the attack as uptime, with an error of ${errorS} s`,
+      );
+    }
+  },
+});
+
+const lifeText = (opinion: Opinion | undefined): string =>
+  `${opinion?.restarts} restarts since ${opinion?.startTimeS}`;
+
+/** What each nara believes about each other one, by a description of the pair. */
+function opinionsOf(naras: readonly SimulatedNara[], nowS: number): ReadonlyMap<string, Opinion> {
+  const opinions = new Map<string, Opinion>();
+  for (const observer of naras) {
+    const { projections } = observer.instance().runtime;
+    for (const { name } of naras) {
+      const opinion = projections.opinions.opinionOf(name, nowS);
+      const isKnown = name !== observer.name && opinion.startTimeS > 0;
+      if (isKnown) opinions.set(`what ${observer.name} believes about ${name}`, opinion);
+    }
+  }
+  return opinions;
+}

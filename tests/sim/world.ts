@@ -1,0 +1,232 @@
+/**
+ * A simulated network of naras in one process. Time is virtual, and one seed decides everything
+ * that is random. All naras share one plaza and one mesh.
+ */
+
+import type { Guide } from "../../src/nara/base/mesh-transport.ts";
+import type { Crypto, Plaza } from "../../src/nara/base/ports.ts";
+import { encodeBase64 } from "../../src/nara/codec/base64.ts";
+import { createIdentity } from "../../src/nara/identity/identity.ts";
+import { type MemoryMode, memoryProfile } from "../../src/nara/identity/memory-mode.ts";
+import { bindSoul } from "../../src/nara/identity/soul.ts";
+import type { CheckpointSchedule } from "../../src/nara/services/checkpoints/checkpoints.ts";
+import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
+import { createInMemoryMesh, type InMemoryMesh } from "../../src/nara/testing/in-memory-mesh.ts";
+import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
+import {
+  createNetworkConditions,
+  type LinkQuality,
+  type NetworkConditions,
+} from "../../src/nara/testing/network-conditions.ts";
+import { createSeededRandom, type SeededRandom } from "../../src/nara/testing/seeded-random.ts";
+import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import {
+  createVirtualClock,
+  type Span,
+  toMs,
+  type VirtualClock,
+} from "../../src/nara/testing/virtual-clock.ts";
+import { createJudge, type Judge } from "./judge.ts";
+import { createMallory } from "./mallory.ts";
+import { createSimulatedNara, type SimulatedNara } from "./simulated-nara.ts";
+import { createTrace, type Trace } from "./trace.ts";
+import { createTrafficCounter, type TrafficCounter } from "./traffic-counter.ts";
+
+export interface WorldSettings {
+  readonly seed: number | string;
+  readonly linkQuality?: Partial<LinkQuality>;
+  /** Real Ed25519 instead of the fast simulated signatures. */
+  readonly crypto?: Crypto;
+  /** Whether an attacker publishes forgeries, about twice a minute. Default: true. */
+  readonly mallory?: boolean;
+  /** Called after each check of the judge. @param virtualMs since the simulation began. */
+  onCheck?(virtualMs: number): void;
+}
+
+export interface World {
+  readonly clock: VirtualClock;
+  readonly random: SeededRandom;
+  readonly network: NetworkConditions;
+  readonly crypto: Crypto;
+  readonly mesh: InMemoryMesh;
+  readonly judge: Judge;
+  readonly traffic: TrafficCounter;
+  readonly trace: Trace;
+  readonly naras: readonly SimulatedNara[];
+  /** All errors that naras logged. */
+  readonly errors: readonly string[];
+  naraNamed(name: string): SimulatedNara;
+  /**
+   * Adds naras and does not start them. One in five cannot be called, like a page without a relay,
+   * unless the options say otherwise.
+   */
+  addNaras(count: number, options?: SimulatedNaraOptions): readonly SimulatedNara[];
+  addNara(name: string, options?: SimulatedNaraOptions): SimulatedNara;
+  /** Starts them at random moments within `span`. */
+  startNaras(naras: readonly SimulatedNara[], span: Span): Promise<void>;
+  /** Advances the time. The judge checks all beliefs regularly. */
+  pass(span: Span): Promise<void>;
+  /** Publishes on the plaza as the client `from`. */
+  publishAs(from: string, topic: string, payload: Uint8Array): void;
+  /** Ends all connections to the plaza. New ones fail until `plazaUp`. */
+  plazaDown(): void;
+  plazaUp(): void;
+  /** Starts all traffic counts again. Naras that have just started talk more than later. */
+  resetCounts(): void;
+}
+
+export interface SimulatedNaraOptions {
+  readonly canBeCalled?: boolean;
+  readonly memory?: MemoryMode;
+  /** The residents of its server. It has none by default. */
+  readonly guides?: readonly Guide[];
+  readonly checkpointSchedule?: CheckpointSchedule;
+  /** Wraps the nara's plaza, so that a test can hold back or change what it publishes. */
+  readonly throughPlaza?: (plaza: Plaza) => Plaza;
+}
+
+/** Virtual ms between two checks of the judge. A false MISSING lasts longer. */
+const judgeIntervalMs = 5000;
+
+export const usualLinkQuality: LinkQuality = {
+  latencyMs: { least: 10, most: 120 },
+  loss: 0.002,
+  duplicates: 0.002,
+};
+
+export function createWorld(settings: WorldSettings): World {
+  const clock = createVirtualClock();
+  const random = createSeededRandom(settings.seed);
+  const crypto = createAwaitedCrypto(settings.crypto ?? createSimulatedCrypto(), clock);
+  const trace = createTrace();
+  const network = createNetworkConditions(
+    random.fork("weather"),
+    settings.linkQuality ?? usualLinkQuality,
+  );
+  const byName = new Map<string, SimulatedNara>();
+  const nameAt = new Map<string, string>();
+  const errors: string[] = [];
+  const traffic = createTrafficCounter();
+  const nowMs = (): number => clock.monotonicMs();
+  const note = (what: string, payload?: Uint8Array): void => trace.note(nowMs(), what, payload);
+  const mallory =
+    settings.mallory === false
+      ? undefined
+      : createMallory(random.fork("mallory"), (topic, payload) =>
+          publishAs("mallory", topic, payload),
+        );
+
+  const plaza = createInMemoryPlaza({
+    clock,
+    deliveryDelaysMs: network.deliveryDelaysMs,
+    onTraffic(sent) {
+      note(`${sent.from} says ${sent.topic}`, sent.payload);
+      traffic.countPublished(sent);
+      if (sent.from !== "mallory") mallory?.overhear(sent);
+    },
+    onDelivery(to, sent) {
+      note(`${to} hears ${sent.topic} of ${sent.from}`);
+      traffic.countDelivered(sent);
+    },
+  });
+  const mesh = createInMemoryMesh({
+    clock,
+    deliveryDelaysMs: (from, to) =>
+      network.deliveryDelaysMs(nameAt.get(from) ?? "", nameAt.get(to) ?? ""),
+    onTraffic(exchange) {
+      const { from, baseUrl, request, response } = exchange;
+      note(`${from} asks ${baseUrl}${request.target}: ${response.status}`, response.body);
+      traffic.countRequest(exchange);
+    },
+  });
+  const publishAs = (from: string, topic: string, payload: Uint8Array): void => {
+    plaza.inject(topic, payload, { from });
+  };
+  const judge = createJudge({ naras: () => [...byName.values()], network, clock, crypto });
+
+  const addNara = (name: string, options: SimulatedNaraOptions = {}): SimulatedNara => {
+    const ownRandom = random.fork(`nara ${name}`);
+    const identity = createIdentity(bindSoul(ownRandom.fork("soul").bytes(32), name), name);
+    const index = byName.size;
+    const meshIp = options.canBeCalled === false ? "" : `100.64.${index >> 8}.${index & 255}`;
+    if (meshIp !== "") nameAt.set(meshIp, name);
+    const nara = createSimulatedNara({
+      identity,
+      publicKey: encodeBase64(crypto.keyPair(identity.soul.seed).publicKey),
+      clock,
+      crypto,
+      plaza,
+      throughPlaza: options.throughPlaza ?? ((plaza) => plaza),
+      mesh,
+      meshIp,
+      guides: options.guides ?? [],
+      checkpointSchedule: options.checkpointSchedule ?? "daily",
+      memory: memoryProfile(options.memory ?? (meshIp === "" ? "short" : "medium")),
+      random: ownRandom,
+      onLog({ level, service, text }) {
+        if (level === "error") errors.push(`${name}, ${service}: ${text}`);
+      },
+      note,
+    });
+    byName.set(name, nara);
+    return nara;
+  };
+
+  const pass = async (span: Span): Promise<void> => {
+    const untilMs = nowMs() + toMs(span);
+    while (nowMs() < untilMs) {
+      const stepMs = Math.min(judgeIntervalMs, untilMs - nowMs());
+      traffic.countUptime(
+        [...byName.values()].filter((nara) => nara.state() === "up").length,
+        stepMs,
+      );
+      await clock.advance(stepMs);
+      judge.checkBeliefs();
+      mallory?.act(stepMs);
+      settings.onCheck?.(nowMs());
+    }
+  };
+
+  return {
+    clock,
+    random,
+    network,
+    crypto,
+    mesh,
+    judge,
+    traffic,
+    trace,
+    errors,
+    pass,
+    publishAs,
+    addNara,
+    get naras() {
+      return [...byName.values()];
+    },
+    naraNamed(name) {
+      const found = byName.get(name);
+      if (found === undefined) throw new Error(`there is no nara ${name} in this simulation`);
+      return found;
+    },
+    addNaras: (count, options) =>
+      Array.from({ length: count }, () => {
+        const n = byName.size;
+        return addNara(`nara-${n}`, { canBeCalled: n % 5 !== 4, ...options });
+      }),
+    async startNaras(naras, span) {
+      const chance = random.fork(`waking ${nowMs()}`);
+      const moments = naras
+        .map((nara) => ({ nara, atMs: chance.fraction() * toMs(span) }))
+        .sort((a, b) => a.atMs - b.atMs);
+      const startMs = nowMs();
+      for (const { nara, atMs } of moments) {
+        await pass({ ms: startMs + atMs - nowMs() });
+        nara.start();
+      }
+      await pass({ ms: startMs + toMs(span) - nowMs() });
+    },
+    plazaDown: () => plaza.down(),
+    plazaUp: () => plaza.up(),
+    resetCounts: () => traffic.reset(),
+  };
+}
