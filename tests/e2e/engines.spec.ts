@@ -1,4 +1,4 @@
-/** The core of nara in three browser engines: `npm run test:engines`. */
+/** The core of nara in three browser engines. */
 import { expect, type LaunchOptions, test } from "@playwright/test";
 import { villageLimits } from "../../src/server/limits.ts";
 import { startChromium } from "./engines/chromium.ts";

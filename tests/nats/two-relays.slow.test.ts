@@ -1,9 +1,6 @@
 /** Two relays on one bus, each in its own process. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { WebSocket as Socket } from "ws";
-import { bundleForNode, root } from "../../scripts/bundle.mjs";
 import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import { meshAcceptance } from "../../src/adapters/mesh/mesh-acceptance.ts";
@@ -12,37 +9,26 @@ import { desertedPort } from "../../src/adapters/plaza/test-broker.ts";
 import { createSystemRandom } from "../../src/adapters/random.ts";
 import type { MeshRequest } from "../../src/nara/base/mesh-transport.ts";
 import { freeRange } from "../../src/server/relay/testing.ts";
-import { startProgram } from "../e2e/support/program.ts";
+import buildIfNeeded from "../e2e/support/build-if-needed.ts";
+import { startServer } from "../e2e/support/server.ts";
 import { type NatsServer, startNatsServer } from "./nats-server.ts";
 
 const crypto = createNobleCrypto();
 
-/** Inside node_modules, so that Node finds the dependencies of the server. */
-let folder: string;
-beforeAll(async () => {
-  folder = mkdtempSync(join(root, "node_modules", ".nara-two-relays-"));
-  mkdirSync(join(folder, "page"));
-  writeFileSync(join(folder, "page", "index.html"), "a page");
-  await bundleForNode("src/server/main.ts", join(folder, "relay"), "main.js");
-}, 60_000);
-afterAll(() => rmSync(folder, { recursive: true }));
+beforeAll(buildIfNeeded);
 
 async function startRelay(bus: string) {
   const { first, last } = await freeRange();
-  const line = `--port 0 --plaza-tcp off --residents 0 --mesh-ports ${first}-${last} --bus ${bus}`;
-  const server = await startProgram(
-    process.execPath,
-    [join(folder, "relay", "main.js"), ...line.split(" ")],
-    /http:(\/\/[^\s/]+\/)/,
-  );
-  const host = server.readyMatch[1] ?? "";
+  const line = `--residents 0 --metrics --mesh-ports ${first}-${last} --bus ${bus}`;
+  const server = await startServer(...line.split(" "));
+  const { host } = new URL(server.url);
   const clients: TunnelClient[] = [];
   return {
     /** Resolves with the nara's address, or with the reason why it has none. */
     join: (name: string, key: number) =>
       new Promise<{ client: TunnelClient; address: string | undefined; why: string }>((resolve) => {
         const client = createTunnelClient({
-          url: `ws:${host}tunnel`,
+          url: `ws://${host}/tunnel`,
           identity: { name, id: "A1ice", keyPair: crypto.keyPair(new Uint8Array(32).fill(key)) },
           clock: createSystemClock(),
           random: createSystemRandom(),
@@ -54,7 +40,7 @@ async function startRelay(bus: string) {
         });
         clients.push(client);
       }),
-    metrics: async () => (await fetch(`http:${host}metrics`)).text(),
+    metrics: async () => (await fetch(`${server.url}/metrics`)).text(),
     stop: async () => {
       for (const client of clients) client.stop();
       await server.stop();
