@@ -15,7 +15,8 @@ COPY --from=build /opt/nara-tab/dist /opt/nara-tab/dist
 RUN install --directory --owner node --group node /var/lib/nara-tab
 WORKDIR /var/lib/nara-tab
 VOLUME /var/lib/nara-tab
-USER node
+# The user node. Kubernetes can only tell by a number that it is not root.
+USER 1000:1000
 # With PORT, the server opens only this port, on all networks.
 ENV PORT=8080
 EXPOSE 8080
