@@ -106,11 +106,11 @@ export async function compareBeliefs(
   }
 }
 
-export function mistakesIn(
+function mistakesIn(
   belief: Belief | undefined,
   { sinceS, untilS, earlier }: Presence,
   nowS: number,
-  knownAfterS = tenMinutesS,
+  knownAfterS: number,
 ): readonly (keyof Mistakes["counts"])[] {
   const found: (keyof Mistakes["counts"])[] = [];
   const state = belief?.Online ?? "";

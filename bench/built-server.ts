@@ -1,9 +1,19 @@
-/** Starts the built server for measurements of real pages. */
+/** Starts the built server on loopback and free ports. */
 import { spawnSync } from "node:child_process";
-import { freePort } from "../e2e/support/free-port.ts";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { firstOfFreePorts, freePort } from "../e2e/support/free-port.ts";
 import { type Program, startProgram } from "../e2e/support/program.ts";
 
-/** @throws if the build fails. */
+export interface BuiltServer extends Program {
+  readonly port: number;
+  /** Of the page. */
+  readonly url: string;
+  /** Of its own plaza over TCP. Nothing listens there if the server joins another plaza. */
+  readonly mqttPort: number;
+  readonly mqttUrl: string;
+}
+
+/** Builds dist/server/main.js and dist/page. @throws if the build fails. */
 export function buildIfNeeded(): void {
   const { status } = spawnSync(process.execPath, ["scripts/build.mjs", "--if-needed"], {
     stdio: "inherit",
@@ -11,21 +21,41 @@ export function buildIfNeeded(): void {
   if (status !== 0) throw new Error("the build failed");
 }
 
-/** Starts the server on free ports. */
+/** Builds the server if needed, starts it, and resolves when it has printed its address. */
 export async function startBuiltServer(
-  residents: number,
-  moreOptions: readonly string[] = [],
-): Promise<Program & { readonly url: string }> {
-  const port = String(await freePort());
+  options: readonly string[] = [],
+  nodeOptions: readonly string[] = [],
+): Promise<BuiltServer> {
+  buildIfNeeded();
+  const [port, mqttPort] = [await freePort(), await freePort()];
   const server = await startProgram(
     process.execPath,
     [
-      "dist/server/main.js",
-      ...["--port", port, "--plaza-tcp", "0", "--mesh-ports", "off"],
-      ...["--residents", String(residents), "--souls", "off"],
-      ...moreOptions,
+      ...nodeOptions,
+      ...["dist/server/main.js", "--port", String(port), "--souls", "off"],
+      ...["--mesh-ports", await freePortRange(200)],
+      ...(options.includes("--plaza") ? [] : ["--plaza-tcp", String(mqttPort)]),
+      ...options,
     ],
     /http:\/\/[^\s/]+:\d+/,
   );
-  return { ...server, url: `http://127.0.0.1:${port}` };
+  const [url, mqttUrl] = [`http://127.0.0.1:${port}`, `mqtt://127.0.0.1:${mqttPort}`];
+  return { ...server, port, url, mqttPort, mqttUrl };
+}
+
+/** A value for `--mesh-ports`. */
+export async function freePortRange(count: number): Promise<string> {
+  const first = await firstOfFreePorts(count);
+  return `${first}-${first + count - 1}`;
+}
+
+/** Physical memory and open files of a running program. All are NaN on systems without /proc. */
+export function resourcesOf({ pid }: Program) {
+  const folder = `/proc/${pid}`;
+  const status = existsSync(folder) ? readFileSync(`${folder}/status`, "utf8") : "";
+  return {
+    megabytes: Number(/VmRSS:\s+(\d+)/.exec(status)?.[1]) / 1024,
+    peakMegabytes: Number(/VmHWM:\s+(\d+)/.exec(status)?.[1]) / 1024,
+    openFiles: status === "" ? Number.NaN : readdirSync(`${folder}/fd`).length,
+  };
 }

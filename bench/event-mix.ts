@@ -37,6 +37,8 @@ export interface MixOptions {
   readonly naras?: number;
   /** No event is later, Unix nanoseconds. */
   readonly untilNs?: bigint;
+  /** Selects from the `count` events. Default: all. */
+  readonly only?: (event: SyncEvent) => boolean;
 }
 
 const spanNs = 30n * 86_400n * 1_000_000_000n;
@@ -89,6 +91,7 @@ function draftEvents({
   count,
   naras: crowd = 500,
   untilNs = defaultUntilNs,
+  only = () => true,
 }: MixOptions): Drafts {
   const naras = mixedNaras(seed, crowd);
   const random = createSeededRandom(seed);
@@ -100,7 +103,7 @@ function draftEvents({
     const target = (actor + 1 + Math.floor(random.fraction() * (crowd - 1))) % crowd;
     return draftEvent(at % 100, tsNs, firstNs, naraAt(naras, actor), naraAt(naras, target), random);
   });
-  return { naras, drafts, random };
+  return { naras, drafts: drafts.filter(only), random };
 }
 
 /** @param kind 0 to 99, which decides the kind of event. */

@@ -7,6 +7,13 @@ import { addAll } from "./add-all.ts";
 import { decodeAgain, mixWithFakeSignatures } from "./event-mix.ts";
 import { median } from "./report.ts";
 
+export interface LedgerSizes {
+  /** Events of the long ledger. */
+  readonly capacity: number;
+  /** Events of one merge. */
+  readonly merged: number;
+}
+
 export interface LedgerMeasurements {
   readonly merges: MergeRates;
   readonly additions: AdditionCosts;
@@ -24,7 +31,7 @@ export interface MergeRates {
 export interface AdditionCosts {
   readonly short: number;
   readonly long: number;
-  /** Cost of one addition to a ledger with `shortLength` or `longLength` events. */
+  /** Cost of one addition to a ledger with `short` or `long` events. */
   readonly shortUs: number;
   readonly longUs: number;
 }
@@ -36,30 +43,29 @@ export interface FullLedger {
   readonly longestMs: number;
 }
 
-const mergedEvents = 50_000;
 const shortLength = 1000;
-/** Events of the hog mode (docs/reference/protocol/identity.md §7). */
-const longLength = 320_000;
-/** Number of events that fill such a ledger. It keeps only five pings for each nara. */
-const eventsToFill = 334_500;
+/** More events than the capacity fill a ledger, because it keeps only five pings for each nara. */
+const surplus = 1.05;
 const timedAdditions = 10_000;
 const rounds = 9;
 
-export async function measureLedger(): Promise<LedgerMeasurements> {
-  const mix = mixWithFakeSignatures({ seed: "ledger", count: eventsToFill + timedAdditions });
+export function measureLedger({ capacity, merged }: LedgerSizes): LedgerMeasurements {
+  const count = Math.ceil(capacity * surplus) + timedAdditions;
+  const mix = mixWithFakeSignatures({ seed: "ledger", count });
   const events = mix.events.map(alreadyChecked);
   return {
-    merges: measureMerges(events.slice(0, mergedEvents)),
-    additions: measureAdditions(events),
-    full: measureFullLedger(events),
+    merges: measureMerges(events.slice(0, merged), capacity),
+    additions: measureAdditions(events, capacity),
+    full: measureFullLedger(events, capacity),
   };
 }
 
-function measureMerges(events: readonly CheckedEvent[]): MergeRates {
+function measureMerges(events: readonly CheckedEvent[], capacity: number): MergeRates {
+  const perS = (ms: number): number => (events.length / ms) * 1000;
   const again = decodeAgain(events).map(alreadyChecked);
   const rates = Array.from({ length: rounds }, () => {
     const fresh = decodeAgain(events).map(alreadyChecked);
-    const ledger = createLedger({ capacity: longLength });
+    const ledger = createLedger({ capacity });
     return {
       bare: perS(mergeIntoMapMs(fresh)),
       merged: perS(durationMs(() => addAll(ledger, fresh))),
@@ -67,7 +73,7 @@ function measureMerges(events: readonly CheckedEvent[]): MergeRates {
     };
   });
   return {
-    events: mergedEvents,
+    events: events.length,
     mapOnlyPerS: median(rates.map(({ bare }) => bare)),
     mergedPerS: median(rates.map((rate) => rate.merged)),
     duplicatesPerS: median(rates.map(({ duplicates }) => duplicates)),
@@ -87,9 +93,9 @@ function mergeIntoMapMs(events: readonly CheckedEvent[]): number {
 }
 
 /** Measures short and long ledgers alternately, so that other load on the machine affects both. */
-function measureAdditions(events: readonly CheckedEvent[]): AdditionCosts {
+function measureAdditions(events: readonly CheckedEvent[], longLength: number): AdditionCosts {
   const turns = 40;
-  const perTurn = 500;
+  const perTurn = Math.min(500, Math.floor(longLength / (2 * turns)));
   const longLedger = createLedger({ capacity: Number.POSITIVE_INFINITY });
   addAll(longLedger, events.slice(0, longLength - turns * perTurn));
   const costs = Array.from({ length: turns }, (_, turn) => {
@@ -109,8 +115,8 @@ function measureAdditions(events: readonly CheckedEvent[]): AdditionCosts {
   };
 }
 
-function measureFullLedger(events: readonly CheckedEvent[]): FullLedger {
-  const ledger = createLedger({ capacity: longLength });
+function measureFullLedger(events: readonly CheckedEvent[], capacity: number): FullLedger {
+  const ledger = createLedger({ capacity });
   const begun = fill(ledger, events);
   const timed = events.slice(begun, begun + timedAdditions);
   const costsMs = timed.map((event) => durationMs(() => ledger.add(event)));
@@ -132,8 +138,6 @@ function fill(ledger: Ledger, events: readonly CheckedEvent[]): number {
   });
   return full + 1;
 }
-
-const perS = (ms: number): number => (mergedEvents / ms) * 1000;
 
 function durationMs(task: () => unknown): number {
   const startMs = performance.now();

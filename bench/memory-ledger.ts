@@ -1,14 +1,11 @@
 /** Reports the speed of the ledger in Node and in Chromium, and the memory that it uses. */
 import { setTimeout } from "node:timers/promises";
-import { setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
 import { alreadyChecked } from "../src/nara/ledger/checked-event.ts";
 import { createLedger, type Ledger } from "../src/nara/ledger/ledger.ts";
 import { addAll } from "./add-all.ts";
 import { mixWithFakeSignatures } from "./event-mix.ts";
-import { type LedgerMeasurements, measureLedger } from "./ledger-measurements.ts";
+import type { LedgerMeasurements } from "./ledger-measurements.ts";
 import { printMeasurement } from "./report.ts";
-import { measureInSharedWorker } from "./shared-worker.ts";
 
 const minMergesPerS = 250_000;
 const minDuplicatesPerS = 500_000;
@@ -17,8 +14,6 @@ const maxLengthRatio = 1.5;
 const maxMeanUs = 50;
 const maxLongestMs = 10;
 const maxBytesPerEvent = 600;
-/** Capacities of the memory modes (docs/reference/protocol/identity.md §7). */
-const capacities = [20_000, 80_000, 320_000];
 /**
  * Events that are added before the first measurement, so that the compiled code is not measured.
  */
@@ -29,14 +24,7 @@ const warmUpEvents = 1000;
  */
 const surplus = 1.05;
 
-export async function reportLedger(): Promise<void> {
-  createFilledLedger(warmUpEvents);
-  for (const capacity of capacities) await reportHeap(capacity);
-  report("Node", await measureLedger());
-  report("SharedWorker", await measureInSharedWorker("bench/ledger-worker.ts"));
-}
-
-function report(where: string, { merges, additions, full }: LedgerMeasurements): void {
+export function reportLedger(where: string, { merges, additions, full }: LedgerMeasurements): void {
   for (const [name, figure, budget] of [
     [`merge of ${merges.events} events, not verified`, merges.mergedPerS, minMergesPerS],
     ["merge of the same events again, all duplicates", merges.duplicatesPerS, minDuplicatesPerS],
@@ -78,7 +66,12 @@ function report(where: string, { merges, additions, full }: LedgerMeasurements):
 }
 
 /** Only in Node. Chromium has the same engine, with pointers of half the size. */
-async function reportHeap(capacity: number): Promise<void> {
+export async function reportHeap(capacities: readonly number[]): Promise<void> {
+  createFilledLedger(warmUpEvents);
+  for (const capacity of capacities) await reportHeapAt(capacity);
+}
+
+async function reportHeapAt(capacity: number): Promise<void> {
   const before = await usedBytes();
   const ledger = createFilledLedger(capacity);
   const figure = ((await usedBytes()) - before) / ledger.count();
@@ -103,10 +96,8 @@ function createFilledLedger(capacity: number): Ledger {
  * later.
  */
 async function usedBytes(): Promise<number> {
-  setFlagsFromString("--expose-gc");
-  const collect: unknown = runInNewContext("gc");
-  if (typeof collect !== "function")
-    throw new Error("this engine cannot collect garbage on demand");
+  const collect = globalThis.gc;
+  if (collect === undefined) throw new Error("this benchmark needs node --expose-gc");
   for (let turn = 0; turn < 3; turn++) {
     await setTimeout(10);
     collect();

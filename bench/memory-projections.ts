@@ -19,7 +19,7 @@ const rounds = 3;
 /** A nara with 320 000 events has run for a long time, so its code is compiled. */
 const warmUpEvents = 20_000;
 
-/** @param mix 320 000 events of 500 naras. @param nowNs must not be before the newest event. */
+/** @param nowNs must not be before the newest event. */
 export function reportProjections(mix: EventMix, nowNs: bigint): void {
   measure({ ...mix, events: mix.events.slice(0, warmUpEvents) }, nowNs);
   const all = Array.from({ length: rounds }, () => measure(mix, nowNs));

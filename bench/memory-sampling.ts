@@ -12,25 +12,28 @@ const sampleSize = 5000;
 /** The reference takes this long for 320 000 events. */
 const budgetMs = 60;
 const runs = 9;
-/** Events of the hog mode (docs/reference/protocol/identity.md §7). */
-const maxEvents = 320_000;
-/** Enough for `maxEvents` events without pings and without those that are in every sample. */
-const mixedEvents = 380_000;
+/** Enough to fill a ledger without pings and without the events that are in every sample. */
+const surplus = 1.19;
 
-export function reportSampling(nowNs: bigint): void {
+export function reportSampling(capacity: number, nowNs: bigint): void {
   const { events } = mixWithFakeSignatures({
     seed: "sampling",
-    count: mixedEvents,
+    count: Math.ceil(capacity * surplus),
     untilNs: nowNs,
   });
-  report("many of them in every sample", events, nowNs);
+  report("many of them in every sample", events, capacity, nowNs);
   const drawn = events.filter((event) => event.kind !== "ping" && !isAlwaysSampled(event));
-  report("all drawn at random", drawn, nowNs);
+  report("all drawn at random", drawn, capacity, nowNs);
 }
 
-function report(description: string, events: readonly SyncEvent[], nowNs: bigint): void {
+function report(
+  description: string,
+  events: readonly SyncEvent[],
+  capacity: number,
+  nowNs: bigint,
+): void {
   const random = createSystemRandom();
-  const ledger = createLedger({ capacity: maxEvents });
+  const ledger = createLedger({ capacity });
   addAll(ledger, events.map(alreadyChecked));
   const sampler = { me: "nara-0001", nowNs, random };
   const sampleMs = median(

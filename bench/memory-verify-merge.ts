@@ -1,19 +1,13 @@
 /** Reports how fast events of others are decoded, verified and merged, in Node and in Chromium. */
 import { printMeasurement } from "./report.ts";
-import { measureInSharedWorker } from "./shared-worker.ts";
-import { measureVerifyMerge, type VerifyMergeRates } from "./verify-merge-rates.ts";
+import type { VerifyMergeRates } from "./verify-merge-rates.ts";
 
 /** Decoding, hashing and merging may add 15 % to the time of verification. */
 const minShareOfRaw = 0.85;
 /** A page must not wait longer than this for its nara. */
 const maxPauseMs = 50;
 
-export async function reportVerifyMerge(): Promise<void> {
-  report("Node", await measureVerifyMerge());
-  report("SharedWorker", await measureInSharedWorker("bench/verify-merge-worker.ts"));
-}
-
-function report(where: string, rates: VerifyMergeRates): void {
+export function reportVerifyMerge(where: string, rates: VerifyMergeRates): void {
   printMeasurement({
     name: `${rates.events} events from JSON verified and merged, ${where}`,
     figure: rates.mergedPerS,

@@ -8,32 +8,33 @@ import { chooseCrypto } from "../src/adapters/crypto/choose-crypto.ts";
 import { createTunnelClient } from "../src/adapters/mesh/tunnel-client.ts";
 import { createWebSocketPlaza } from "../src/adapters/plaza/mqtt-web-socket.ts";
 import { createSystemRandom } from "../src/adapters/random.ts";
-import { maxBatchEvents } from "../src/nara/base/limits.ts";
+import { maxBatchEvents, maxSyncEvents } from "../src/nara/base/limits.ts";
 import type { MeshSend } from "../src/nara/base/mesh-transport.ts";
 import type { SyncEvent } from "../src/nara/events/sync-event.ts";
 import { createIdentity } from "../src/nara/identity/identity.ts";
 import { memoryProfile } from "../src/nara/identity/memory-mode.ts";
 import { bindSoul } from "../src/nara/identity/soul.ts";
 import { createNara, type Nara } from "../src/nara/nara.ts";
-import { parseOptions } from "../src/server/options.ts";
+import { remembers } from "../src/nara/trust/personality-filter.ts";
 import { createResidentNara } from "../src/server/residents/resident-nara.ts";
-import { startServer } from "../src/server/server.ts";
+import { freePortRange } from "./built-server.ts";
 import { mixWithRealSignatures } from "./event-mix.ts";
-import { serveParent, startProcess } from "./mesh-processes.ts";
+import { serveParent, startProcess, startServerWith } from "./mesh-processes.ts";
+import { rawClaims, rawVerify } from "./raw-verify.ts";
 import { printMeasurement } from "./report.ts";
-import { measureVerifyRates } from "./verify-rates.ts";
+import { waitUntil } from "./wait-until.ts";
 
-const requiredEvents = 50_000;
+/**
+ * `mixed` events are created, and signed by `authors` naras. A third of them can travel. The residents
+ * know these together, which is twice as many as `required`.
+ */
+const sizes = {
+  full: { required: 50_000, mixed: 300_000, authors: 400 },
+  small: { required: 2_000, mixed: 12_000, authors: 50 },
+};
 /** How much longer it may take than verifying the events alone. */
 const maxRatio = 2;
 const residents = 5;
-/**
- * Events that the residents know together. Each event is known to one resident, except the first
- * hey-there of each nara.
- */
-const residentEvents = 100_000;
-/** Naras that signed these events. */
-const authors = 400;
 const nsPerS = 1_000_000_000n;
 /**
  * Enough for the events of one resident. As a short memory it fetches few events from the others.
@@ -44,63 +45,43 @@ const residentMemory = { ...memoryProfile("short"), maxEvents: 30_000 };
  * Runs the server of the residents in its own process. Reports its port when the residents know all
  * events.
  */
-export async function serveResidents(args: readonly string[]): Promise<void> {
-  const parsed = parseOptions(args, {});
-  if (!parsed.ok || parsed.value.type !== "run") throw new Error("these options are wrong");
+export async function serveResidents(isSmall: boolean): Promise<void> {
   const naras: Nara[] = [];
-  const started = await startServer({
-    options: parsed.value.options,
-    log: () => {},
-    pageFolder: "dist/page",
+  const options = [`--residents=${residents}`, `--mesh-ports=${await freePortRange(100)}`];
+  const port = await startServerWith(options, {
     createResident: (identity, ports) => {
       const nara = createResidentNara({ identity, ports, memory: residentMemory });
       naras.push(nara);
       return nara;
     },
   });
-  if (!started.ok) throw new Error(started.refusal);
   const untilNs = createSystemClock().nowNs() - 600n * nsPerS;
-  const { events } = await mixWithRealSignatures({
-    seed: "boot",
-    count: residentEvents,
-    naras: authors,
-    untilNs,
-  });
-  while (naras.length < residents) await pauseShortly();
-  const introducedNaras = new Set<string>();
+  const { mixed, authors } = isSmall ? sizes.small : sizes.full;
+  const mix = { seed: "boot", count: mixed, naras: authors, untilNs, only: canTravel };
+  const { events } = await mixWithRealSignatures(mix);
+  await waitUntil("all residents have started", () => naras.length === residents);
+  const introduced = new Set<string>();
   const isFirstHeyThere = ({ kind, emitter }: SyncEvent): boolean =>
-    kind === "hey-there" && introducedNaras.size < introducedNaras.add(emitter).size;
-  const knownToAll = new Set(events.filter(isFirstHeyThere));
+    kind === "hey-there" && introduced.size < introduced.add(emitter).size;
+  // All residents get the keys of the authors. Each other event is known to one of them.
+  const keys = new Set(events.filter(isFirstHeyThere));
+  const others = events.filter((event) => !keys.has(event));
   for (const [at, nara] of naras.entries()) {
-    const knownToNara = events.filter(
-      (event, index) => knownToAll.has(event) || index % residents === at,
-    );
-    for (let start = 0; start < knownToNara.length; start += maxBatchEvents) {
-      await nara.remember(knownToNara.slice(start, start + maxBatchEvents));
-    }
+    await fill(nara, [...keys, ...others.filter((_, index) => index % residents === at)]);
   }
-  // The residents start too, and fetch events from each other. The measurement begins after that.
-  while (naras.some(({ view }) => view().mesh.lastRecovery === null)) await pauseShortly();
-  serveParent(Number(new URL(started.value.url).port), started.value.stop);
+  // The residents start too, and fetch events from each other. A real measurement begins after that.
+  const hasRecovered = ({ view }: Nara): boolean => view().mesh.lastRecovery !== null;
+  await waitUntil("the residents have recovered", () => isSmall || naras.every(hasRecovered));
+  serveParent(port);
 }
 
-function pauseShortly(): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, 100));
-}
-
-export async function reportBoot(): Promise<void> {
-  const { rawPerS } = await measureVerifyRates();
-  const server = await startProcess("residents", [
-    "--port=0",
-    "--plaza-tcp=off",
-    `--residents=${residents}`,
-    "--mesh-ports=26000-26999",
-  ]);
-  const bootS = (await measureBootMs(server.port)) / 1000;
-  await server.stop();
-  const baseline = requiredEvents / rawPerS;
+export async function reportBoot(isSmall: boolean): Promise<void> {
+  const { required } = isSmall ? sizes.small : sizes.full;
+  const baseline = await measureVerifyingS(required);
+  const server = await startProcess("residents", isSmall);
+  const bootS = (await measureBootMs(server.port, required).finally(server.stop)) / 1000;
   printMeasurement({
-    name: `fetching and verifying ${requiredEvents} events from ${residents} residents`,
+    name: `fetching and verifying ${required} events from ${residents} residents`,
     figure: bootS,
     unit: "s",
     baseline,
@@ -110,8 +91,41 @@ export async function reportBoot(): Promise<void> {
   });
 }
 
+/**
+ * Whether every nara keeps the event and passes it on. No nara passes on the observations of a nara
+ * without standing (sync/shareable-events.ts). A ledger keeps only five pings for each target. Some
+ * personalities ignore social events, and the residents get random personalities.
+ */
+function canTravel(event: SyncEvent): boolean {
+  const pickiest = { agreeableness: 100, sociability: 0, chill: 100 };
+  return event.kind !== "observation" && event.kind !== "ping" && remembers(pickiest, event);
+}
+
+/** @throws if the nara would not pass on all of the events. */
+async function fill(
+  { name, remember, runtime }: Nara,
+  events: readonly SyncEvent[],
+): Promise<void> {
+  for (let start = 0; start < events.length; start += maxBatchEvents) {
+    await remember(events.slice(start, start + maxBatchEvents));
+  }
+  const offered = new Set(runtime.ledger.sharedSamplePool().events.map(({ id }) => id));
+  const missing = events.filter(({ id }) => !offered.has(id)).length;
+  if (missing > 0)
+    throw new Error(`${name} does not pass on ${missing} of ${events.length} events`);
+}
+
+async function measureVerifyingS(count: number): Promise<number> {
+  const claims = await rawClaims(await mixWithRealSignatures({ seed: "raw", count, naras: 50 }));
+  const startMs = performance.now();
+  for (let start = 0; start < count; start += maxSyncEvents) {
+    await rawVerify(claims.slice(start, start + maxSyncEvents));
+  }
+  return (performance.now() - startMs) / 1000;
+}
+
 /** The time from the first request to the last event. */
-async function measureBootMs(port: number): Promise<number> {
+async function measureBootMs(port: number, required: number): Promise<number> {
   const shared = {
     clock: createSystemClock(),
     random: createSystemRandom(),
@@ -139,9 +153,9 @@ async function measureBootMs(port: number): Promise<number> {
     memory: memoryProfile("hog"),
     ports: { ...shared, mesh: { ...mesh, send }, plaza },
   });
-  const bootTimeMs = await new Promise<number>((resolve, reject) => {
+  return new Promise<number>((resolve, reject) => {
     nara.runtime.ledger.onAdd(() => {
-      if (firstRequestMs === undefined || nara.runtime.ledger.count() < requiredEvents) return;
+      if (firstRequestMs === undefined || nara.runtime.ledger.count() < required) return;
       resolve(performance.now() - firstRequestMs);
     });
     nara.watch(({ mesh: meshView }) => {
@@ -150,10 +164,10 @@ async function measureBootMs(port: number): Promise<number> {
       reject(new Error(`only ${count} events arrived: ${explainMissingEvents(nara)}`));
     });
     nara.start();
+  }).finally(async () => {
+    await nara.stop();
+    mesh.stop();
   });
-  await nara.stop();
-  mesh.stop();
-  return bootTimeMs;
 }
 
 function explainMissingEvents({ runtime, view }: Nara): string {

@@ -1,67 +1,77 @@
 /**
  * The other processes of the mesh benchmark: the server, and simpler servers for comparison. Each
- * runs the program of this benchmark again, with a role as its argument.
+ * runs the program of this benchmark again, with `--mesh-role`.
  */
 import { fork } from "node:child_process";
-import { once } from "node:events";
+import { on, once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type WebSocket, WebSocketServer } from "ws";
-
-/** Heap and buffers of a process after a garbage collection. */
-export interface HeapUse {
-  readonly bytes: number;
-}
+import { parseOptions } from "../src/server/options.ts";
+import { startServer } from "../src/server/server.ts";
 
 export interface ChildProcess {
   /** Of its HTTP server. */
   readonly port: number;
-  heapUse(): Promise<HeapUse>;
+  /** Its heap and buffers after a garbage collection. */
+  usedBytes(): Promise<number>;
   stop(): Promise<void>;
 }
 
-interface ChildMessage {
-  readonly port?: number;
-  readonly held?: HeapUse;
-}
+type ServerParts = Pick<Parameters<typeof startServer>[0], "createResident" | "meshLimits">;
 
-/** Starts this program with a role and waits until it listens. */
-export async function startProcess(role: string, args: readonly string[]): Promise<ChildProcess> {
+/** Starts this program with a role and waits until it listens. @throws if it ends before that. */
+export async function startProcess(role: string, isSmall: boolean): Promise<ChildProcess> {
   const [, program = ""] = process.argv;
-  const child = fork(program, [role, ...args], { execArgv: ["--expose-gc"] });
-  const waitingReaders: ((told: ChildMessage) => void)[] = [];
-  const nextMessage = (): Promise<ChildMessage> =>
-    new Promise((resolve) => waitingReaders.push(resolve));
-  child.on("message", (told: ChildMessage) => waitingReaders.shift()?.(told));
-  const { port = 0 } = await nextMessage();
+  const child = fork(program, ["--mesh-role", role, ...(isSmall ? ["--small"] : [])]);
+  const ended = once(child, "exit");
+  const messages = on(child, "message");
+  /** Several calls can wait. They get the messages in order. */
+  const nextNumber = async (): Promise<number> => {
+    const next = await Promise.race([messages.next(), ended.then(() => undefined)]);
+    const message: unknown = next?.value[0];
+    if (typeof message !== "number") throw new Error(`the process "${role}" has ended`);
+    return message;
+  };
   return {
-    port,
-    async heapUse() {
-      child.send("held");
-      const { held } = await nextMessage();
-      if (held === undefined) throw new Error(`the process ${role} did not report its memory`);
-      return held;
+    port: await nextNumber(),
+    usedBytes() {
+      child.send("used bytes");
+      return nextNumber();
     },
     async stop() {
-      const ended = once(child, "exit");
-      child.send("stop");
+      child.kill();
       await ended;
     },
   };
 }
 
-/** Sends the port to the parent process, and answers its requests. */
-export function serveParent(port: number, stop: () => Promise<void>): void {
-  process.on("message", (asked) => {
-    if (asked === "held") {
-      globalThis.gc?.();
-      const { heapUsed, arrayBuffers } = process.memoryUsage();
-      process.send?.({ held: { bytes: heapUsed + arrayBuffers } });
-    }
-    if (asked === "stop") void stop().finally(() => process.exit(0));
+/** Sends the port to the parent process, answers its requests, and ends with it. */
+export function serveParent(port: number): void {
+  process.on("message", () => {
+    globalThis.gc?.();
+    const { heapUsed, arrayBuffers } = process.memoryUsage();
+    process.send?.(heapUsed + arrayBuffers);
   });
   process.on("disconnect", () => process.exit(0));
-  process.send?.({ port });
+  process.send?.(port);
+}
+
+/** Starts the server in this process, with parts that no option can replace. @returns its port */
+export async function startServerWith(
+  options: readonly string[],
+  parts: ServerParts,
+): Promise<number> {
+  const parsed = parseOptions(["--port=0", "--plaza-tcp=off", "--souls=off", ...options], {});
+  if (!parsed.ok || parsed.value.type !== "run") throw new Error(`wrong options: ${options}`);
+  const started = await startServer({
+    ...parts,
+    options: parsed.value.options,
+    log: () => {},
+    pageFolder: "dist/page",
+  });
+  if (!started.ok) throw new Error(started.refusal);
+  return Number(new URL(started.value.url).port);
 }
 
 /** Answers each request directly, as a baseline for the delay. */
@@ -71,7 +81,7 @@ export async function serveDirectly(): Promise<void> {
   });
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
-  serveParent((server.address() as AddressInfo).port, async () => server.closeAllConnections());
+  serveParent((server.address() as AddressInfo).port);
 }
 
 /**
@@ -103,7 +113,7 @@ export async function serveThroughSocket(): Promise<void> {
   });
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
-  serveParent((server.address() as AddressInfo).port, async () => server.closeAllConnections());
+  serveParent((server.address() as AddressInfo).port);
 }
 
 export const answerBody = Buffer.from('{"success":true}');

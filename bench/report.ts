@@ -14,19 +14,16 @@ export interface Measurement {
 }
 
 export function printMeasurement(measurement: Measurement): void {
-  console.log(formatMeasurement(measurement));
-}
-
-export function formatMeasurement(measurement: Measurement): string {
   const { name, figure, unit, baseline, ratio, budget, isWithinBudget } = measurement;
   const compared = baseline === undefined ? "" : ` (baseline ${formatFigure(baseline)} ${unit})`;
-  return [
+  const columns = [
     `  ${name.padEnd(64)} `,
-    `${formatFigure(figure)} ${unit}${compared}`.padEnd(44),
+    `${formatFigure(figure)} ${unit}${compared} `.padEnd(44),
     (ratio === undefined ? "" : `ratio ${ratio.toPrecision(3)}`).padEnd(14),
     `budget ${budget}`.padEnd(36),
     isWithinBudget ? "ok" : "miss",
-  ].join("");
+  ];
+  console.log(columns.join(""));
 }
 
 /** The middle one, or the mean of the middle two. NaN of none. */

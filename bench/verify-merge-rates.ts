@@ -7,8 +7,8 @@ import { chooseCrypto } from "../src/adapters/crypto/choose-crypto.ts";
 import { createNobleCrypto } from "../src/adapters/crypto/noble-crypto.ts";
 import { maxSyncEvents } from "../src/nara/base/limits.ts";
 import type { Crypto } from "../src/nara/base/ports.ts";
-import { decodeBase64, encodeBase64 } from "../src/nara/codec/base64.ts";
-import { type SyncEvent, signedDigest } from "../src/nara/events/sync-event.ts";
+import { encodeBase64 } from "../src/nara/codec/base64.ts";
+import type { SyncEvent } from "../src/nara/events/sync-event.ts";
 import { createLedger, type Ledger } from "../src/nara/ledger/ledger.ts";
 import { inParallel } from "../src/nara/services/recovery/in-parallel.ts";
 import { runInTurns } from "../src/nara/sync/list-message.ts";
@@ -23,6 +23,7 @@ import { createKeyring } from "../src/nara/trust/keyring.ts";
 import { createStanding } from "../src/nara/trust/standing.ts";
 import { type EventMix, type MixedNara, mixWithRealSignatures } from "./event-mix.ts";
 import { longestPauseMs } from "./longest-pause.ts";
+import { type RawClaim, rawClaims, rawVerify } from "./raw-verify.ts";
 import { median } from "./report.ts";
 
 export interface VerifyMergeRates {
@@ -42,14 +43,12 @@ export interface VerifyMergeRates {
   readonly idlePauseMs: number;
 }
 
-const count = 50_000;
 const naras = 500;
 const rounds = 3;
-/** About as long as verifying and merging takes. */
-const idleMs = 3000;
 const untilNs = 1_800_000_000_000_000_000n;
 
-export async function measureVerifyMerge(): Promise<VerifyMergeRates> {
+/** @param count of events, a multiple of `maxSyncEvents` */
+export async function measureVerifyMerge(count: number): Promise<VerifyMergeRates> {
   const port = await chooseCrypto(crypto.subtle, clock);
   const mix = withoutIds(
     await mixWithRealSignatures({ seed: "verify and merge", count, naras, untilNs }),
@@ -57,6 +56,7 @@ export async function measureVerifyMerge(): Promise<VerifyMergeRates> {
   const pages = pagesOf(mix);
   const rates = await measureRates(port, mix, pages);
   const pauseMs = await measurePause(port, mix.naras, pages);
+  const idleMs = (1000 * count) / rates.mergedPerS;
   const idlePauseMs = await longestPauseMs(() => new Promise((done) => setTimeout(done, idleMs)));
   return { events: count, ...rates, pauseMs, idlePauseMs };
 }
@@ -145,7 +145,7 @@ const clock = createSystemClock();
 
 /** An empty ledger, and a keyring with the keys of all naras. */
 function createMergeRun(port: Crypto, known: readonly MixedNara[]): MergeRun {
-  const ledger: Ledger = createLedger({ capacity: 2 * count });
+  const ledger: Ledger = createLedger({ capacity: Number.POSITIVE_INFINITY });
   const keyring = createKeyring({ name: "me", id: "my-id", publicKey: "" }, () => 0);
   for (const { name, publicKey } of known) keyring.pin(name, "", encodeBase64(publicKey));
   let refused = 0;
@@ -190,44 +190,6 @@ function pagesOf({ naras: [author], events: all }: EventMix): readonly string[] 
     pages.push(writeSyncResponse(page, signer, untilNs));
   }
   return pages;
-}
-
-interface RawClaim {
-  readonly key: CryptoKey;
-  readonly signature: Uint8Array<ArrayBuffer>;
-  readonly digest: Uint8Array<ArrayBuffer>;
-}
-
-async function rawClaims({ naras: all, events: said }: EventMix): Promise<readonly RawClaim[]> {
-  const imported = all.map(
-    async ({ name, publicKey }: MixedNara) =>
-      [
-        name,
-        await crypto.subtle.importKey(
-          "raw",
-          publicKey as Uint8Array<ArrayBuffer>,
-          "Ed25519",
-          false,
-          ["verify"],
-        ),
-      ] as const,
-  );
-  const keys = new Map(await Promise.all(imported));
-  return said.map((event: SyncEvent) => {
-    const key = keys.get(event.emitter);
-    const signature = decodeBase64(event.sig);
-    if (key === undefined || signature === undefined) throw new Error("an event is not signed");
-    return { key, signature, digest: signedDigest(event) as Uint8Array<ArrayBuffer> };
-  });
-}
-
-async function rawVerify(claims: readonly RawClaim[]): Promise<void> {
-  const verdicts = await Promise.all(
-    claims.map(({ key, signature, digest }) =>
-      crypto.subtle.verify("Ed25519", key, signature, digest),
-    ),
-  );
-  if (verdicts.includes(false)) throw new Error("a good signature was refused");
 }
 
 async function durationMs(task: () => Promise<unknown>): Promise<number> {

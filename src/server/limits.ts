@@ -110,7 +110,7 @@ export interface PublishLimits {
   /**
    * All clients with one address, as in an office or on a server. 200 naras that join within 80 s
    * publish 90 KB a second during that time. 60 naras that join within 10 s publish 2 MB in their
-   * first minute (`npm run bench -- crowd`, with `bytesPerMessage`).
+   * first minute (`npm run bench -- mesh`, with `bytesPerMessage`).
    */
   readonly perAddress: Rate;
   /**

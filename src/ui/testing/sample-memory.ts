@@ -1,4 +1,4 @@
-/** Made-up answers to commands about memories, for the gallery and for benchmarks. */
+/** Made-up answers to commands about memories, for the gallery. */
 import { accept } from "../../nara/base/outcome.ts";
 import type { Belief, ReasonStatus } from "../../nara/projections/reasons.ts";
 import type {

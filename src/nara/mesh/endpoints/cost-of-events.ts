@@ -1,7 +1,7 @@
 /**
  * Estimates how long it takes to read and add events. A sender pays this in advance, and the
  * difference later if reading (router.ts) or adding a zine (gossip-zine.ts) takes longer. Reading, verifying and adding an event of 500
- * bytes takes 0.1 ms. Signing the answer takes about 1 ms (`npm run bench -- answers`).
+ * bytes takes 0.1 ms. Signing the answer takes about 1 ms.
  */
 export const costOfEvents = (bodyBytes: number): number => 1 + bodyBytes / 5_000;
 /** The same for a message that makes this nara sign and send a request of its own. */

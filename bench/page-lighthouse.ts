@@ -1,19 +1,15 @@
 /**
  * Prints what Lighthouse says about a first visit with a phone, and what it wants to be better.
  *
- *     npm run bench -- lighthouse
- *
  * The performance is only right on a machine that does nothing else. Even there it varies, so the run with
  * the median performance counts, as Lighthouse recommends. npx downloads Lighthouse, so that only this
  * measurement depends on it.
  */
 import { spawnSync } from "node:child_process";
-import { findChromium } from "../scripts/find-chromium.mjs";
-import { buildIfNeeded, startBuiltServer } from "./built-server.ts";
+import { chromiumPath, sandboxFlags } from "./chromium.ts";
 import { printMeasurement } from "./report.ts";
 
 const program = "lighthouse@12.2.3";
-const residents = 3;
 const minScore = 95;
 const runs = 5;
 
@@ -36,23 +32,20 @@ interface LighthouseReport {
   };
 }
 
-buildIfNeeded();
-const server = await startBuiltServer(residents);
-try {
-  printMedianRun(Array.from({ length: runs }, () => measure(server.url)));
-} finally {
-  await server.stop();
+export function reportLighthouse(url: string): void {
+  console.log(`  Lighthouse, median of ${runs}:`);
+  printMedianRun(Array.from({ length: runs }, () => measure(url)));
 }
 
 /** Lighthouse's default is its phone preset. */
 function measure(url: string): LighthouseReport {
-  const flags = ["--headless=new", ...(process.getuid?.() === 0 ? ["--no-sandbox"] : [])];
+  const flags = ["--headless=new", ...sandboxFlags];
   const { status, stdout } = spawnSync(
     "npx",
     ["--yes", program, url, "--output=json", "--quiet", `--chrome-flags=${flags.join(" ")}`],
     {
       encoding: "utf8",
-      env: { ...process.env, CHROME_PATH: findChromium() },
+      env: { ...process.env, CHROME_PATH: chromiumPath() },
       maxBuffer: 2 ** 28,
       stdio: ["ignore", "pipe", "inherit"],
     },

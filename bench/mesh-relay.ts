@@ -12,20 +12,16 @@ import { createSystemRandom } from "../src/adapters/random.ts";
 import type { MeshHandler } from "../src/nara/base/mesh-transport.ts";
 import { createIdentity } from "../src/nara/identity/identity.ts";
 import { bindSoul } from "../src/nara/identity/soul.ts";
-import { parseOptions } from "../src/server/options.ts";
 import { meshLimits } from "../src/server/relay/limits.ts";
 import { createResidentNara } from "../src/server/residents/resident-nara.ts";
-import { startServer } from "../src/server/server.ts";
-import { buildIfNeeded } from "./built-server.ts";
-import { reportBoot, serveResidents } from "./mesh-boot.ts";
+import { freePortRange } from "./built-server.ts";
 import { createKeepAliveAgent, sendAsFastAsPossible, sendAtRate } from "./mesh-load.ts";
 import {
   answerBody,
   type ChildProcess,
-  serveDirectly,
   serveParent,
-  serveThroughSocket,
   startProcess,
+  startServerWith,
 } from "./mesh-processes.ts";
 import { median, printMeasurement } from "./report.ts";
 
@@ -46,36 +42,44 @@ const maxBufferedMb = 1;
 /** Requests are spread over these naras, because the relay limits the requests to each nara. */
 const naraCount = 20;
 
-const [, , role, ...args] = process.argv;
-if (role === "relay") await serveRelay();
-else if (role === "residents") await serveResidents(args);
-else if (role === "direct") await serveDirectly();
-else if (role === "socket") await serveThroughSocket();
-else await measure();
+const sizes = {
+  full: { steadyRequests: 400, fastRequests: 3000, idleTunnels: 2000 },
+  small: { steadyRequests: 20, fastRequests: 100, idleTunnels: 50 },
+};
 
-async function measure(): Promise<void> {
-  buildIfNeeded();
-  const relay = await startProcess("relay", [
-    "--port=0",
-    "--plaza-tcp=off",
-    "--residents=0",
-    "--mesh-ports=20000-24999",
+export async function reportRelay(isSmall: boolean): Promise<void> {
+  const { steadyRequests, fastRequests, idleTunnels } = isSmall ? sizes.small : sizes.full;
+  const [relay, direct, socket] = await Promise.all([
+    startProcess("relay", isSmall),
+    startProcess("direct", isSmall),
+    startProcess("socket", isSmall),
   ]);
-  const direct = await startProcess("direct", []);
-  const socket = await startProcess("socket", []);
-  const naras = await Promise.all(
-    Array.from({ length: naraCount }, (_, n) => openTunnel(relay, `nara-${n}`, answerWithSuccess)),
-  );
-  await reportDelay(naras[0]?.address() ?? "", direct);
-  await reportThroughput(
-    naras.map((nara) => nara.address()),
-    socket,
-  );
-  for (const nara of naras) nara.stop();
-  await reportLargeAnswer(relay);
-  await reportIdleTunnels(relay);
-  await Promise.all([relay.stop(), direct.stop(), socket.stop()]);
-  await reportBoot();
+  try {
+    const naras = await Promise.all(
+      Array.from({ length: naraCount }, (_, n) =>
+        openTunnel(relay, `nara-${n}`, answerWithSuccess),
+      ),
+    );
+    const addresses = naras.map((nara) => nara.address());
+    await reportDelay(addresses[0] ?? "", direct, steadyRequests);
+    await reportThroughput(addresses, socket, fastRequests);
+    for (const nara of naras) nara.stop();
+    await reportLargeAnswer(relay);
+    await reportIdleTunnels(relay, idleTunnels);
+  } finally {
+    await Promise.all([relay.stop(), direct.stop(), socket.stop()]);
+  }
+}
+
+/** Runs the server in its own process. */
+export async function serveRelay(isSmall: boolean): Promise<void> {
+  // One source gets an eighth of the ports, and must have room for the first naras.
+  const range = await freePortRange(isSmall ? 250 : 2500);
+  const port = await startServerWith(["--residents=0", `--mesh-ports=${range}`], {
+    meshLimits: unlimitedMesh,
+    createResident: (identity, ports) => createResidentNara({ identity, ports }),
+  });
+  serveParent(port);
 }
 
 async function answerWithSuccess() {
@@ -86,26 +90,11 @@ async function answerWithSuccess() {
   };
 }
 
-/** Runs the server in its own process. */
-async function serveRelay(): Promise<void> {
-  const parsed = parseOptions(args, {});
-  if (!parsed.ok || parsed.value.type !== "run") throw new Error("these options are wrong");
-  const started = await startServer({
-    meshLimits: unlimitedMesh,
-    options: parsed.value.options,
-    log: () => {},
-    pageFolder: "dist/page",
-    createResident: (identity, ports) => createResidentNara({ identity, ports }),
-  });
-  if (!started.ok) throw new Error(started.refusal);
-  serveParent(Number(new URL(started.value.url).port), started.value.stop);
-}
-
 /** Sends 200 requests per second to a nara behind the relay, and the same to a direct server. */
-async function reportDelay(address: string, direct: ChildProcess): Promise<void> {
+async function reportDelay(address: string, direct: ChildProcess, count: number): Promise<void> {
   const agent = createKeepAliveAgent();
   const body = Buffer.from("{}");
-  const steady = { perS: 200, count: 400, agent };
+  const steady = { perS: 200, count, agent };
   const urls = { direct: urlOf(direct), relay: `http://${address}/ping` };
   const took: { readonly [way in keyof typeof urls]: number[] } = { direct: [], relay: [] };
   for (let round = 0; round < 6; round++) {
@@ -140,13 +129,17 @@ async function reportDelay(address: string, direct: ChildProcess): Promise<void>
  * Sends small requests as fast as possible, and the same to a minimal server that forwards them
  * through one WebSocket.
  */
-async function reportThroughput(addresses: readonly string[], socket: ChildProcess): Promise<void> {
+async function reportThroughput(
+  addresses: readonly string[],
+  socket: ChildProcess,
+  count: number,
+): Promise<void> {
   const bare = new WebSocket(`ws://127.0.0.1:${socket.port}/`, { perMessageDeflate: false });
   await once(bare, "open");
   bare.on("message", (data: Buffer) => bare.send(Buffer.concat([data.subarray(0, 4), answerBody])));
   const urls = addresses.map((address) => `http://${address}/ping`);
   const agent = createKeepAliveAgent();
-  const fast = { parallelRequests: 32, count: 3000, agent };
+  const fast = { parallelRequests: 32, count, agent };
   const body = Buffer.from('{"from":"somebody"}');
   const rates: { readonly relay: number[]; readonly bare: number[] } = { relay: [], bare: [] };
   for (let round = 0; round < 5; round++) {
@@ -175,7 +168,7 @@ async function reportLargeAnswer(relay: ChildProcess): Promise<void> {
     headers: new Map(),
     body: answer,
   }));
-  const before = (await relay.heapUse()).bytes;
+  const before = await relay.usedBytes();
   let peakBytes = 0;
   let receivedBytes = 0;
   await new Promise<void>((resolve, reject) => {
@@ -183,10 +176,10 @@ async function reportLargeAnswer(relay: ChildProcess): Promise<void> {
       incoming.on("data", (chunk: Buffer) => {
         receivedBytes += chunk.length;
         incoming.pause();
-        void relay.heapUse().then(({ bytes }) => {
+        void relay.usedBytes().then((bytes) => {
           peakBytes = Math.max(peakBytes, bytes - before);
           incoming.resume();
-        });
+        }, reject);
       });
       incoming.once("end", resolve);
     });
@@ -209,9 +202,8 @@ async function reportLargeAnswer(relay: ChildProcess): Promise<void> {
 }
 
 /** Opens tunnels without any requests, from ten addresses. */
-async function reportIdleTunnels(relay: ChildProcess): Promise<void> {
-  const count = 2000;
-  const before = (await relay.heapUse()).bytes;
+async function reportIdleTunnels(relay: ChildProcess, count: number): Promise<void> {
+  const before = await relay.usedBytes();
   const tunnels: TunnelClient[] = [];
   const atOnce = 50;
   for (let at = 0; at < count; at += atOnce) {
@@ -220,7 +212,7 @@ async function reportIdleTunnels(relay: ChildProcess): Promise<void> {
     );
     tunnels.push(...(await Promise.all(opening)));
   }
-  const figure = ((await relay.heapUse()).bytes - before) / count / 1024;
+  const figure = ((await relay.usedBytes()) - before) / count / 1024;
   for (const tunnel of tunnels) tunnel.stop();
   printMeasurement({
     name: `memory for each of ${count} idle tunnels`,

@@ -1,0 +1,142 @@
+/**
+ * Attacks a server with a small heap while three pages and seven residents use it, and measures
+ * whether the attacks disturb them. It needs Linux, where all of 127.0.0.0/8 is loopback.
+ */
+import { setTimeout as pause } from "node:timers/promises";
+import type { Browser } from "@playwright/test";
+import { visitAfterBirth } from "../e2e/support/nara-page.ts";
+import { listenToPlaza, type PlazaMessage } from "../e2e/support/plaza-listener.ts";
+import { type RunningAttacks, startAttacks } from "./attack-traffic.ts";
+import { type BuiltServer, resourcesOf, startBuiltServer } from "./built-server.ts";
+import { withChromium } from "./chromium.ts";
+import type { BenchOptions } from "./options.ts";
+import { median, printMeasurement } from "./report.ts";
+import { waitUntil } from "./wait-until.ts";
+
+interface Schedule {
+  readonly pages: number;
+  /** After this time all naras have greeted each other. */
+  readonly settleMs: number;
+  readonly attackMs: number;
+  /** After this time the server has closed all connections of the attackers. */
+  readonly recoverMs: number;
+}
+
+const full: Schedule = { pages: 3, settleMs: 30_000, attackMs: 60_000, recoverMs: 130_000 };
+const small: Schedule = { pages: 1, settleMs: 6_000, attackMs: 8_000, recoverMs: 1_000 };
+const heapMegabytes = 512;
+const residents = 7;
+const maxPageLoadMs = 2_000;
+
+export async function run({ isSmall, minutes }: BenchOptions): Promise<void> {
+  const size = isSmall ? small : full;
+  const schedule = minutes === undefined ? size : { ...size, attackMs: minutes * 60_000 };
+  const server = await startBuiltServer(
+    ["--residents", String(residents)],
+    [`--max-old-space-size=${heapMegabytes}`],
+  );
+  await withChromium((browser) => measure(server, browser, schedule)).finally(server.stop);
+}
+
+async function measure(server: BuiltServer, browser: Browser, schedule: Schedule): Promise<void> {
+  const plaza = await listenToPlaza(server.mqttUrl);
+  for (let index = 0; index < schedule.pages; index++) {
+    await visitAfterBirth(await browser.newPage({ reducedMotion: "reduce" }), server.url);
+  }
+  const count = residents + schedule.pages;
+  await waitUntil(`${count} naras are present`, () => addressesIn(plaza.messages()).size >= count);
+  await pause(schedule.settleMs);
+  const addresses = addressesIn(plaza.messages());
+  const names = [...addresses.keys()];
+  const calmLoadMs = await measurePageLoads(server, 3_000);
+  printResources("before", server);
+
+  const messagesBefore = plaza.messages().length;
+  const attacks = startAttacks({
+    httpPort: server.port,
+    mqttPort: server.mqttPort,
+    names,
+    meshPorts: [...addresses.values()]
+      .filter((address) => address !== "")
+      .map((address) => Number(address.split(":").at(-1))),
+  });
+  const pageLoadMs = await measurePageLoads(server, schedule.attackMs).finally(attacks.stop);
+  await pause(schedule.recoverMs);
+  printResources("afterwards", server);
+  await plaza.close();
+
+  const disturbed = plaza
+    .messages()
+    .slice(messagesBefore)
+    .filter(({ topic, payload }) => {
+      const [, kind] = /^nara\/plaza\/(hey_there|chau)$/.exec(topic) ?? [];
+      return kind !== undefined && names.includes(JSON.parse(payload)[kind].From);
+    });
+  printMeasurement({
+    name: `disconnections of the ${names.length} naras`,
+    figure: disturbed.length,
+    unit: "times",
+    budget: "0",
+    isWithinBudget: disturbed.length === 0,
+  });
+  reportSuccesses(attacks);
+  printMeasurement({
+    name: `longest time to load the page (median ${Math.round(median(pageLoadMs))} ms)`,
+    figure: Math.max(...pageLoadMs),
+    unit: "ms",
+    baseline: Math.max(...calmLoadMs),
+    budget: `≤ ${maxPageLoadMs} ms`,
+    isWithinBudget: Math.max(...pageLoadMs) <= maxPageLoadMs,
+  });
+}
+
+function reportSuccesses(attacks: RunningAttacks): void {
+  const figure = attacks.successes().length;
+  printMeasurement({
+    name: "attacks that succeeded",
+    figure,
+    unit: "",
+    budget: "0",
+    isWithinBudget: figure === 0,
+  });
+  for (const success of new Set(attacks.successes())) console.log(`      ! ${success}`);
+  for (const [name, count] of Object.entries(attacks.counts())) {
+    console.log(`      tried ${count} times: ${name}`);
+  }
+}
+
+/** Mesh addresses by name. Howdys count too, because a hey_there can come before the listener. */
+function addressesIn(messages: readonly PlazaMessage[]): ReadonlyMap<string, string> {
+  const addresses = new Map<string, string>();
+  for (const { topic, payload } of messages) {
+    if (topic === "nara/plaza/hey_there") {
+      const { From, MeshIP } = JSON.parse(payload).hey_there;
+      addresses.set(From, MeshIP ?? "");
+    } else if (topic === "nara/plaza/howdy") {
+      const { From, Me } = JSON.parse(payload);
+      addresses.set(From, Me.MeshIP ?? "");
+    }
+  }
+  return addresses;
+}
+
+/** Loads the page once a second for this time. @returns the duration of each load in ms */
+async function measurePageLoads(server: BuiltServer, spanMs: number): Promise<readonly number[]> {
+  const durationsMs: number[] = [];
+  const beganMs = performance.now();
+  while (performance.now() < beganMs + spanMs) {
+    const startMs = performance.now();
+    await (await fetch(server.url)).text();
+    durationsMs.push(performance.now() - startMs);
+    if (durationsMs.length % 30 === 0) {
+      printResources(`after ${Math.round((startMs - beganMs) / 1000)} s`, server);
+    }
+    await pause(1_000);
+  }
+  return durationsMs;
+}
+
+function printResources(when: string, server: BuiltServer): void {
+  const { megabytes, openFiles } = resourcesOf(server);
+  console.log(`      ${when}: ${Math.round(megabytes)} MB, ${openFiles} open files`);
+}

@@ -1,0 +1,185 @@
+/**
+ * Compares what naras believe about each other with the truth, once a minute, in a living network:
+ * residents of a server, one page that stays, one that comes back again and again, and pages that open for a
+ * minute and close again.
+ */
+import { setTimeout as pause } from "node:timers/promises";
+import type { Browser, BrowserContext, Page } from "@playwright/test";
+import { firstOfFreePorts } from "../e2e/support/free-port.ts";
+import { naraNameOn, openView } from "../e2e/support/nara-page.ts";
+import { compareBeliefs, type Mistakes, noMistakes, type Presence } from "./belief-mistakes.ts";
+import { startBuiltServer } from "./built-server.ts";
+import { withChromium } from "./chromium.ts";
+import type { BenchOptions } from "./options.ts";
+import { printMeasurement } from "./report.ts";
+
+/** How long a page is open, and then closed, in minutes. */
+interface Habit {
+  readonly open: number;
+  readonly closed: number;
+}
+
+interface Network {
+  readonly browser: Browser;
+  readonly pageUrl: string;
+  /** The truth, by name. */
+  readonly presences: Map<string, Presence>;
+  /** In the small size, a minute of the schedule is shorter than a real one. */
+  readonly minuteMs: number;
+  readonly minutes: number;
+}
+
+const residentCount = 3;
+const visitorHabit: Habit = { open: 1, closed: 0.5 };
+const sizes = {
+  full: { minuteMs: 60_000, minutes: 10, regularHabit: { open: 6, closed: 3 } },
+  small: { minuteMs: 6_000, minutes: 5, regularHabit: { open: 1, closed: 0.5 } },
+};
+
+export async function run(options: BenchOptions): Promise<void> {
+  const { regularHabit, minuteMs, ...size } = options.isSmall ? sizes.small : sizes.full;
+  const minutes = options.minutes ?? size.minutes;
+  const firstApi = await firstOfFreePorts(residentCount);
+  const server = await startBuiltServer([
+    ...["--residents", String(residentCount), "--api", String(firstApi)],
+    ...["--allow-egress", "127.0.0.0/8"],
+    ...(options.plaza === undefined ? [] : ["--plaza", options.plaza]),
+  ]);
+  const residentApis = Array.from(
+    { length: residentCount },
+    (_, index) => `http://127.0.0.1:${firstApi + index}`,
+  );
+  await withChromium(async (browser) => {
+    const network: Network = {
+      browser,
+      pageUrl: server.url,
+      presences: new Map(),
+      minuteMs,
+      minutes,
+    };
+    const staying = await openPage(network, await newProfile(network));
+    const ownApis = [...residentApis, await openWebApi(staying.page)];
+    const endMs = Date.now() + minutes * minuteMs;
+    await Promise.all([
+      compareUntil(network, endMs, ownApis, options.referenceApis),
+      visitUntil(network, endMs),
+      comeBackUntil(network, endMs, regularHabit),
+    ]);
+  }).finally(server.stop);
+}
+
+async function compareUntil(
+  { presences, minutes, minuteMs }: Network,
+  endMs: number,
+  ownApis: readonly string[],
+  referenceApis: readonly string[],
+): Promise<void> {
+  const [ours, theirs] = [noMistakes(), noMistakes()];
+  for (let minutesLeft = minutes - 1; minutesLeft >= 0; minutesLeft--) {
+    await pause(Math.max(0, endMs - minutesLeft * minuteMs - Date.now()));
+    await compareBeliefs(ownApis, presences, ours);
+    await compareBeliefs(referenceApis, presences, theirs);
+  }
+  console.log(`  Compared ${ours.beliefs} beliefs about ${presences.size} naras.`);
+  report(ours, theirs);
+}
+
+function newProfile({ browser }: Network): Promise<BrowserContext> {
+  return browser.newContext({ reducedMotion: "reduce" });
+}
+
+/** Opens a page, and notes how long its nara is present. */
+async function openPage({ pageUrl, presences }: Network, profile: BrowserContext) {
+  const page = await profile.newPage();
+  const sinceS = Date.now() / 1000;
+  await page.goto(pageUrl);
+  // The first page may have to wait for a busy machine.
+  await page.locator("[data-me]").first().waitFor({ timeout: 60_000 });
+  const name = await naraNameOn(page);
+  const before = presences.get(name);
+  const earlier = before && {
+    bornS: before.earlier?.bornS ?? before.sinceS,
+    restarts: (before.earlier?.restarts ?? 0) + 1,
+  };
+  presences.set(name, { sinceS, untilS: undefined, earlier });
+  return {
+    page,
+    async close() {
+      await page.close({ runBeforeUnload: true });
+      presences.set(name, { sinceS, untilS: Date.now() / 1000, earlier });
+    },
+  };
+}
+
+/** Turns on the web API of a page, as a person does. @returns its address */
+async function openWebApi(page: Page): Promise<string> {
+  await openView(page, "/settings/connection");
+  const form = page.getByRole("form", { name: "Web API" });
+  await form.getByRole("checkbox").check();
+  await form.getByRole("button", { name: "Save" }).click();
+  return new URL((await form.locator("code").textContent()) ?? "").origin;
+}
+
+/** The whole profile closes, so its relay has to say chau. */
+async function visitUntil(network: Network, endMs: number): Promise<void> {
+  const { open, closed } = visitorHabit;
+  while (Date.now() + open * network.minuteMs < endMs) {
+    const profile = await newProfile(network);
+    const visitor = await openPage(network, profile);
+    await pause(open * network.minuteMs);
+    await visitor.close();
+    await profile.close();
+    await pause(closed * network.minuteMs);
+  }
+}
+
+async function comeBackUntil(
+  network: Network,
+  endMs: number,
+  { open, closed }: Habit,
+): Promise<void> {
+  const profile = await newProfile(network);
+  while (Date.now() + (open + closed) * network.minuteMs < endMs) {
+    const regular = await openPage(network, profile);
+    await pause(open * network.minuteMs);
+    await regular.close();
+    await pause(closed * network.minuteMs);
+  }
+}
+
+function report(ours: Mistakes, theirs: Mistakes): void {
+  const hasBaseline = theirs.beliefs > 0;
+  const kinds = Object.keys(ours.counts) as (keyof Mistakes["counts"])[];
+  for (const kind of kinds) {
+    const figure = shareOf(ours, kind);
+    const baseline = shareOf(theirs, kind);
+    printMeasurement({
+      name: kind,
+      figure,
+      unit: "%",
+      ...(hasBaseline && { baseline }),
+      budget: hasBaseline ? "≤ the reference" : "0 %",
+      isWithinBudget: figure <= (hasBaseline ? baseline : 0),
+    });
+  }
+  printMeasurement({
+    name: "most minutes in which one belief was wrong",
+    figure: longestMinutes(ours),
+    unit: "min",
+    ...(hasBaseline && { baseline: longestMinutes(theirs) }),
+    budget: hasBaseline ? "≤ the reference" : "0 min",
+    isWithinBudget: longestMinutes(ours) <= longestMinutes(theirs),
+  });
+  for (const [mistake, count] of [...ours.examples].slice(0, 20)) {
+    console.log(`    ${mistake}, ${count} ${count === 1 ? "minute" : "minutes"}`);
+  }
+}
+
+function longestMinutes({ examples }: Mistakes): number {
+  return Math.max(0, ...examples.values());
+}
+
+/** In percent of all compared beliefs. */
+function shareOf({ counts, beliefs }: Mistakes, kind: keyof Mistakes["counts"]): number {
+  return beliefs === 0 ? 0 : (100 * counts[kind]) / beliefs;
+}

@@ -1,0 +1,74 @@
+/**
+ * `npm run bench`: runs groups of benchmarks (docs/how-to/benchmarks.md).
+ * Exit code 0: all have run, also if targets were missed. 1: one could not run. 2: wrong options.
+ */
+import { parseArgs } from "node:util";
+import type { BenchOptions } from "./options.ts";
+
+/** Loaded on demand, so that a group does not load the libraries of the others. */
+const groups = new Map<string, () => Promise<{ run(options: BenchOptions): Promise<void> }>>([
+  ["memory", () => import("./memory.ts")],
+  ["mesh", () => import("./mesh.ts")],
+  ["page", () => import("./page.ts")],
+  ["attacks", () => import("./attacks.ts")],
+  ["beliefs", () => import("./beliefs.ts")],
+]);
+
+const { names, options, meshRole } = readCommandLine();
+if (meshRole === undefined) process.exit(await runGroups());
+else await (await import("./mesh.ts")).serve(meshRole, options);
+
+/** @returns the exit code */
+async function runGroups(): Promise<number> {
+  if (options.isSmall) console.log("Small size: the figures only show that the benchmarks run.");
+  const failed: string[] = [];
+  for (const [name, load] of groups) {
+    if (names.length > 0 && !names.includes(name)) continue;
+    console.log(`\n${name}`);
+    const startMs = performance.now();
+    try {
+      await (await load()).run(options);
+      console.log(`  It took ${Math.round((performance.now() - startMs) / 1000)} s.`);
+    } catch (error) {
+      console.error(error);
+      failed.push(name);
+    }
+  }
+  if (failed.length > 0) console.error(`\nCould not run: ${failed.join(", ")}`);
+  return failed.length === 0 ? 0 : 1;
+}
+
+/** Ends the process if the command line is wrong. */
+function readCommandLine() {
+  try {
+    const { values, positionals } = parseArgs({
+      allowPositionals: true,
+      options: {
+        small: { type: "boolean" },
+        minutes: { type: "string" },
+        plaza: { type: "string" },
+        "reference-api": { type: "string", multiple: true },
+        // Not for people: the group `mesh` starts this program again for each of its servers.
+        "mesh-role": { type: "string" },
+      },
+    });
+    const unknown = positionals.find((name) => !groups.has(name));
+    if (unknown !== undefined) {
+      throw new Error(`There is no group "${unknown}". Groups: ${[...groups.keys()].join(", ")}.`);
+    }
+    const minutes = values.minutes === undefined ? undefined : Number(values.minutes);
+    if (minutes !== undefined && !(Number.isInteger(minutes) && minutes >= 1)) {
+      throw new Error(`--minutes must be a whole number from 1, not "${values.minutes}".`);
+    }
+    const options: BenchOptions = {
+      isSmall: values.small ?? false,
+      minutes,
+      plaza: values.plaza,
+      referenceApis: values["reference-api"] ?? [],
+    };
+    return { names: positionals, options, meshRole: values["mesh-role"] };
+  } catch (error) {
+    console.error(error instanceof Error ? error.message : error);
+    process.exit(2);
+  }
+}

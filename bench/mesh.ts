@@ -1,0 +1,23 @@
+/** Measures the relay, the recovery of a new nara, and many naras that join at the same time. */
+import { buildIfNeeded } from "./built-server.ts";
+import { reportBoot, serveResidents } from "./mesh-boot.ts";
+import { reportCrowd } from "./mesh-crowd.ts";
+import { serveDirectly, serveThroughSocket } from "./mesh-processes.ts";
+import { reportRelay, serveRelay } from "./mesh-relay.ts";
+import type { BenchOptions } from "./options.ts";
+
+export async function run({ isSmall }: BenchOptions): Promise<void> {
+  buildIfNeeded();
+  await reportRelay(isSmall);
+  await reportBoot(isSmall);
+  await reportCrowd(isSmall);
+}
+
+/** Runs in a process that `startProcess` has started (mesh-processes.ts). */
+export function serve(role: string, { isSmall }: BenchOptions): Promise<void> {
+  if (role === "relay") return serveRelay(isSmall);
+  if (role === "residents") return serveResidents(isSmall);
+  if (role === "direct") return serveDirectly();
+  if (role === "socket") return serveThroughSocket();
+  throw new Error(`there is no role "${role}"`);
+}

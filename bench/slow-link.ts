@@ -1,0 +1,106 @@
+/**
+ * A TCP proxy that acts like one slow link. The throttling of DevTools cannot replace it, because it
+ * does not see what a SharedWorker or a service worker loads.
+ *
+ * All connections share the link, and take turns packet by packet. A new connection first waits one
+ * round trip for its handshake. The link has no TLS, no slow start and no lost packets.
+ */
+import { once } from "node:events";
+import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+
+export interface LinkSpeed {
+  /** In each direction. */
+  readonly bitsPerS: number;
+  readonly roundTripMs: number;
+}
+
+export interface Link {
+  readonly url: string;
+  /** Bytes that have reached the browser, compressed and with headers. WebSockets do not count. */
+  httpBytes(): number;
+  close(): void;
+}
+
+const packetBytes = 1460;
+
+export async function openLink(serverPort: number, speed: LinkSpeed): Promise<Link> {
+  const [up, down] = [createDirection(speed), createDirection(speed)];
+  let httpBytes = 0;
+  const sockets = new Set<Socket>();
+  const proxy = createServer({ noDelay: true, allowHalfOpen: true }, (browser) => {
+    const server = connect({ port: serverPort, host: "127.0.0.1", noDelay: true });
+    let isWebSocket = false;
+    for (const socket of [browser, server]) sockets.add(socket.on("error", () => {}));
+    down.carry(server, browser, (packet) => {
+      if (!isWebSocket) httpBytes += packet.length;
+    });
+    setTimeout(() => {
+      up.carry(browser, server, () => {});
+      browser.on("data", (data: Buffer) => {
+        isWebSocket ||= /^upgrade: websocket/im.test(data.toString("latin1"));
+      });
+    }, speed.roundTripMs);
+  });
+  await once(proxy.listen(0, "127.0.0.1"), "listening");
+  return {
+    url: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`,
+    httpBytes: () => httpBytes,
+    close() {
+      proxy.close();
+      for (const socket of sockets) socket.destroy();
+    },
+  };
+}
+
+interface Packet {
+  readonly bytes: number;
+  arrive(): void;
+}
+
+function createDirection({ bitsPerS, roundTripMs }: LinkSpeed) {
+  /** The packets that wait, by sender. The first sender is next. */
+  const queues = new Map<Socket, Packet[]>();
+  /** When the link has sent the last packet that it took. */
+  let freeAtMs = 0;
+
+  /** A timer can be late, so one call sends all packets that are due. */
+  const sendDue = (): void => {
+    for (const [sender, queue] of queues) {
+      const nowMs = performance.now();
+      if (freeAtMs > nowMs) return void setTimeout(sendDue, freeAtMs - nowMs);
+      const packet = queue.shift();
+      queues.delete(sender);
+      if (queue.length > 0) queues.set(sender, queue);
+      if (packet === undefined) continue;
+      freeAtMs += (8000 * packet.bytes) / bitsPerS;
+      // All timers have the same delay, so packets arrive in order.
+      setTimeout(packet.arrive, roundTripMs / 2);
+    }
+  };
+
+  const send = (sender: Socket, packet: Packet): void => {
+    const wasIdle = queues.size === 0;
+    queues.set(sender, [...(queues.get(sender) ?? []), packet]);
+    if (!wasIdle) return;
+    freeAtMs = Math.max(freeAtMs, performance.now());
+    sendDue();
+  };
+
+  return {
+    carry(from: Socket, to: Socket, onArrival: (packet: Buffer) => void): void {
+      from.on("data", (data: Buffer) => {
+        for (let start = 0; start < data.length; start += packetBytes) {
+          const packet = data.subarray(start, start + packetBytes);
+          const arrive = (): void => {
+            onArrival(packet);
+            to.write(packet);
+          };
+          send(from, { bytes: packet.length, arrive });
+        }
+      });
+      for (const event of ["end", "error"]) {
+        from.once(event, () => send(from, { bytes: 0, arrive: () => to.end() }));
+      }
+    },
+  };
+}

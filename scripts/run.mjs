@@ -1,0 +1,34 @@
+/**
+ * Bundles a TypeScript program and runs it in Node. Options of Node are passed on to it.
+ *
+ *     node --expose-gc scripts/run.mjs sim/main.ts --naras 50
+ */
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { build } from "vite";
+
+const root = fileURLToPath(new URL("..", import.meta.url));
+const [entry, ...options] = process.argv.slice(2);
+if (entry === undefined) throw new Error("Usage: node scripts/run.mjs FILE.ts [OPTIONS]");
+
+// Dependencies are not bundled, so the bundle must be in a folder from which Node finds them.
+const cache = join(root, "node_modules", ".cache");
+mkdirSync(cache, { recursive: true });
+const outDir = mkdtempSync(join(cache, "run-"));
+try {
+  const output = { entryFileNames: "main.mjs", chunkFileNames: "[name]-[hash].mjs" };
+  await build({
+    root,
+    configFile: false,
+    publicDir: false,
+    logLevel: "warn",
+    build: { ssr: entry, outDir, target: "node20", rolldownOptions: { output } },
+  });
+  const program = [...process.execArgv, join(outDir, "main.mjs"), ...options];
+  const { status } = spawnSync(process.execPath, program, { cwd: root, stdio: "inherit" });
+  process.exitCode = status ?? 1;
+} finally {
+  rmSync(outDir, { recursive: true, force: true });
+}
