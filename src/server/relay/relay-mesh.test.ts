@@ -21,7 +21,7 @@ const openSocket = (url: string, protocol: string): WebSocket =>
 
 async function startRelay(ports: string) {
   const page = createTestPage();
-  const line = `--port 0 --plaza-tcp off --residents 0 --public-url http://a --mesh-ports ${ports}`;
+  const line = `--port 0 --metrics --plaza-tcp off --residents 0 --public-url http://a --mesh-ports ${ports}`;
   const parsed = parseOptions(line.split(" "), {});
   if (!parsed.ok || parsed.value.type !== "run") throw new Error("options");
   const started = await startServer({

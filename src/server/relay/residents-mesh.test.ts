@@ -14,7 +14,7 @@ afterEach(async () => {
 async function start(residents: number) {
   const page = createTestPage();
   const { first, last } = await freeRange();
-  const line = `--port 0 --plaza-tcp off --residents ${residents} --mesh-ports ${first}-${last}`;
+  const line = `--port 0 --plaza-tcp off --metrics --residents ${residents} --mesh-ports ${first}-${last}`;
   const parsed = parseOptions(line.split(" "), {});
   if (!parsed.ok || parsed.value.type !== "run") throw new Error(line);
   const started = await startServer({

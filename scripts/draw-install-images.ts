@@ -4,13 +4,12 @@
  *
  *     npm start
  *     # on a machine with a font for emojis:
- *     node scripts/draw-install-images.mjs http://127.0.0.1:8080
+ *     node scripts/run.mjs scripts/draw-install-images.ts http://127.0.0.1:8080
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { chromium } from "@playwright/test";
-import { root } from "./bundle.mjs";
-import { ensureChromium } from "./find-chromium.mjs";
+import { ensureChromium } from "../tests/e2e/support/chromium.ts";
 
 /** Like `background_color` in the manifest. */
 const maskableBackground = "#e8d7ff";
@@ -20,10 +19,7 @@ const [address] = process.argv.slice(2);
 if (address === undefined) {
   throw new Error("Start the server with `npm start`, and give the address of its page.");
 }
-const browser = await chromium.launch({
-  executablePath: ensureChromium(),
-  args: process.getuid?.() === 0 ? ["--no-sandbox"] : [],
-});
+const browser = await chromium.launch({ executablePath: ensureChromium() });
 await drawIcon("icon-192.png", 192, "transparent");
 await drawIcon("icon-512.png", 512, "transparent");
 // The launcher may cut off everything outside a circle of 80 % of the width. The creature is inside.
@@ -33,25 +29,15 @@ await takeScreenshot("wide.webp", 1280, 800);
 await takeScreenshot("link-preview.jpg", 1200, 630);
 await browser.close();
 
-/**
- * @param {string} name
- * @param {number} size px
- * @param {string} background
- */
-async function drawIcon(name, size, background) {
+async function drawIcon(name: string, size: number, background: string) {
   const page = await browser.newPage({ viewport: { width: size, height: size } });
-  const svg = readFileSync(join(root, "public", "nara.svg"), "utf8");
+  const svg = readFileSync(join("public", "nara.svg"), "utf8");
   await page.setContent(`<body style="margin: 0; background: ${background}">${svg}`);
   await page.screenshot({ path: pathOf(name), omitBackground: true });
   await page.close();
 }
 
-/**
- * @param {string} name
- * @param {number} width px
- * @param {number} height px
- */
-async function takeScreenshot(name, width, height) {
+async function takeScreenshot(name: string, width: number, height: number) {
   const context = await browser.newContext({
     viewport: { width, height },
     reducedMotion: "reduce",
@@ -70,7 +56,6 @@ async function takeScreenshot(name, width, height) {
   await context.close();
 }
 
-/** @param {string} name */
-function pathOf(name) {
-  return join(root, "public", "install", name);
+function pathOf(name: string) {
+  return join("public", "install", name);
 }
