@@ -1,14 +1,17 @@
 import { defineConfig } from "@playwright/test";
 import { ensureChromium } from "./tests/e2e/support/chromium.ts";
 
+/** Files that take minutes, or need other browsers. Their tests with the tag `@core` run with `npm test`. */
+const slowFiles = "*.slow.spec.ts";
+
 export default defineConfig({
   testDir: "tests/e2e",
   outputDir: "test-results/e2e",
   globalSetup: "./tests/e2e/support/build-if-needed.ts",
   projects: [
     { name: "core", grep: /@core/ },
-    { name: "pages", grepInvert: /@core|@slow/ },
-    { name: "slow", grep: /@slow/ },
+    { name: "pages", testIgnore: slowFiles, grepInvert: /@core/ },
+    { name: "slow", testMatch: slowFiles, grepInvert: /@core/ },
   ],
   // On two slow cores, a test takes up to three times as long as it does alone.
   timeout: 180_000,

@@ -39,6 +39,8 @@ const projects = {
     include: ["tests/{networks,sim}/*.test.ts", ...serverTests],
     exclude: [slowTests],
     isolate: false,
+    // Most objects of a simulated network are short-lived. A larger young generation saves a tenth of the time.
+    execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64"],
   },
   attacks: { include: ["tests/attacks/**/*.test.ts", ...memoryTests], exclude: [slowTests] },
   slow: { include: [`{src,tests}/${slowTests}`] },

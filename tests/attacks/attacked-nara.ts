@@ -1,6 +1,6 @@
 /** A ledger with its intake and keyring, and naras that sign events for it, one of them hostile. */
-import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
-import { createWebCrypto } from "../../src/adapters/crypto/web-crypto.ts";
+import { createSystemClock } from "../../src/adapters/clock.ts";
+import { createNodeCrypto } from "../../src/adapters/crypto/server-crypto.ts";
 import type { DropReason } from "../../src/nara/base/drops.ts";
 import type { KeyPair } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
@@ -17,8 +17,7 @@ import { createKeyring, type Keyring } from "../../src/nara/trust/keyring.ts";
 import { createStanding, type Standing } from "../../src/nara/trust/standing.ts";
 import type { Personality } from "../../src/nara/view/view.ts";
 
-const noble = createNobleCrypto();
-const crypto = createWebCrypto(globalThis.crypto.subtle, noble);
+const crypto = createNodeCrypto(createSystemClock());
 
 export interface SigningNara {
   readonly name: string;
@@ -44,7 +43,7 @@ export const repeat = <Made>(count: number, make: (index: number) => Made): Made
   Array.from({ length: count }, (_, index) => make(index));
 
 export function signingNara(name: string): SigningNara {
-  const keyPair = noble.keyPair(utf8(name.padEnd(32, "·")).slice(0, 32));
+  const keyPair = crypto.keyPair(utf8(name.padEnd(32, "·")).slice(0, 32));
   return {
     name,
     id: `${name}-id-0000`,

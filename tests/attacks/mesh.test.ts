@@ -1,6 +1,6 @@
 /**
  * Hostile answers of a known neighbour. Attacks on the relay are in relay/, hostile requests in
- * ../hostile-mesh.test.ts.
+ * ../hostile-mesh.slow.test.ts.
  */
 import { expect, test } from "vitest";
 import { maxBatchBytes } from "../../src/nara/base/limits.ts";

@@ -42,7 +42,9 @@ async function replaceNews(page: Page, changes: Partial<EmbeddedNara>): Promise<
   );
 }
 
-test("one line shows a nara on another website, and a click opens its page", async ({ page }) => {
+test("one line shows a nara on another website, and a click opens its page", {
+  tag: "@core",
+}, async ({ page }) => {
   await page.goto(website.url);
   await expect(frameOn(page).getByText(name)).toBeVisible();
   await expect(page.getByRole("img", { name })).toBeHidden();

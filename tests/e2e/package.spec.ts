@@ -4,8 +4,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "@playwright/test";
+import { addressIsAnnounced } from "./support/announced-address.ts";
 import { freePort } from "./support/free-port.ts";
 import { navigateTo, neighbours, visitAfterBirth } from "./support/nara-page.ts";
+import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startProgram } from "./support/program.ts";
 import { startServer } from "./support/server.ts";
 
@@ -36,8 +38,9 @@ test("with only PORT set, the installed server brings a postcard home, and stops
   const url = `http://127.0.0.1:${PORT}`;
   const place = { cwd: folder, env: { ...process.env, PORT } };
   const server = await startProgram("npx", ["--no", "nara-tab"], /Ctrl\+C/, place);
+  const plaza = await listenToPlaza(`ws://127.0.0.1:${PORT}/mqtt`);
   try {
-    await visitAfterBirth(page, url);
+    await addressIsAnnounced(plaza.messages, await visitAfterBirth(page, url));
     await expect(neighbours(page)).toHaveCount(7, { timeout: 60_000 });
     await navigateTo(page, "Post");
     await page.getByLabel("Message").fill("greetings from one port");
@@ -46,6 +49,7 @@ test("with only PORT set, the installed server brings a postcard home, and stops
     await expect(returned).toContainText("greetings from one port");
     expect((await request.get(`${url}/metrics`)).status()).toBe(404);
   } finally {
+    await plaza.close();
     await server.stop();
   }
   await expect(request.get(`${url}/healthz`)).rejects.toThrow();

@@ -1,5 +1,6 @@
 /** Several naras on one plaza and one mesh, under virtual time. */
-import { chooseCrypto } from "../../src/adapters/crypto/choose-crypto.ts";
+import { createSystemClock } from "../../src/adapters/clock.ts";
+import { createNodeCrypto, createServerCrypto } from "../../src/adapters/crypto/server-crypto.ts";
 import { noMesh } from "../../src/adapters/no-mesh.ts";
 import type { Guide, MeshTransport } from "../../src/nara/base/mesh-transport.ts";
 import type { Crypto, Plaza } from "../../src/nara/base/ports.ts";
@@ -25,7 +26,8 @@ import { createVirtualClock, type VirtualClock } from "../../src/nara/testing/vi
 import type { CurrentTexts } from "../../src/nara/texts/texts.ts";
 import type { TransportChoice } from "../../src/nara/view/view.ts";
 
-export const realCrypto = await chooseCrypto(globalThis.crypto.subtle);
+/** As on a server: Node signs, and each signature is verified once for all naras. */
+export const realCrypto = createServerCrypto(createNodeCrypto(createSystemClock()));
 
 export interface Network {
   readonly clock: VirtualClock;

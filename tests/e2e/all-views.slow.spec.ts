@@ -48,7 +48,7 @@ async function openWithNeighbour(page: Page): Promise<string> {
   return firstNeighbourName(page);
 }
 
-test("axe finds no violation in any page", async ({ page }) => {
+test("axe finds no violation in any page", { tag: "@core" }, async ({ page }) => {
   await openWithNeighbour(page);
   for (const name of ["Home", "Post", "Me", "Neighbours"]) {
     await navigateTo(page, name);

@@ -32,35 +32,37 @@ test.afterEach(async () => {
   rmSync(profile, { recursive: true, force: true });
 });
 
-test("the app can be installed, and opens when the server is stopped", async ({
-  launchOptions,
-}, testInfo) => {
-  const server = await startServer("--residents", "1");
-  const page = await browser.newPage();
-  const name = await visitAfterBirth(page, server.url);
-  const devTools = await browser.newCDPSession(page);
-  const { installabilityErrors } = await devTools.send("Page.getInstallabilityErrors");
-  expect(installabilityErrors).toEqual([]);
+test(
+  "the app can be installed, and opens when the server is stopped",
+  { tag: "@core" },
+  async ({ launchOptions }, testInfo) => {
+    const server = await startServer("--residents", "1");
+    const page = await browser.newPage();
+    const name = await visitAfterBirth(page, server.url);
+    const devTools = await browser.newCDPSession(page);
+    const { installabilityErrors } = await devTools.send("Page.getInstallabilityErrors");
+    expect(installabilityErrors).toEqual([]);
 
-  const neighbour = (await neighbours(page).getByRole("link").textContent()) ?? "";
-  await page.evaluate(() => navigator.serviceWorker.ready);
-  await visitIsStored(page);
-  await server.stop();
-  await browser.close();
+    const neighbour = (await neighbours(page).getByRole("link").textContent()) ?? "";
+    await page.evaluate(() => navigator.serviceWorker.ready);
+    await visitIsStored(page);
+    await server.stop();
+    await browser.close();
 
-  browser = await openBrowser(launchOptions);
-  const app = await browser.newPage();
-  await app.goto(`${server.url}/?from=launcher`);
-  expect(await naraNameOn(app)).toBe(name);
-  await expect(app.getByText("No connection.", { exact: true })).toBeVisible();
-  await expect(app.getByRole("region", { name: /^Your last visit/ })).toContainText(neighbour);
-  for (const width of [390, 1280]) {
-    await app.setViewportSize({ width, height: 844 });
-    await app.screenshot({ path: testInfo.outputPath(`offline-${width}.png`), fullPage: true });
-  }
-  await app.getByRole("link", { name: neighbour }).click();
-  await expect(app.getByRole("dialog")).toContainText("It was online at your last visit");
-});
+    browser = await openBrowser(launchOptions);
+    const app = await browser.newPage();
+    await app.goto(`${server.url}/?from=launcher`);
+    expect(await naraNameOn(app)).toBe(name);
+    await expect(app.getByText("No connection.", { exact: true })).toBeVisible();
+    await expect(app.getByRole("region", { name: /^Your last visit/ })).toContainText(neighbour);
+    for (const width of [390, 1280]) {
+      await app.setViewportSize({ width, height: 844 });
+      await app.screenshot({ path: testInfo.outputPath(`offline-${width}.png`), fullPage: true });
+    }
+    await app.getByRole("link", { name: neighbour }).click();
+    await expect(app.getByRole("dialog")).toContainText("It was online at your last visit");
+  },
+);
 
 test("shared text becomes a draft without a connection, and is not sent", async () => {
   const server = await startServer("--residents", "0");
@@ -100,7 +102,7 @@ test("a later visit reminds once to save the soul", async ({ launchOptions }) =>
   await server.stop();
 });
 
-test("an update reloads all tabs, and the nara keeps its memories", async () => {
+test("an update reloads all tabs, and the nara keeps its memories", { tag: "@core" }, async () => {
   const update = await openBeforeUpdate();
   const { page, name } = update;
   const other = await browser.newPage();

@@ -20,7 +20,7 @@ test.describe.configure({ mode: "default" });
 test.use({ reducedMotion: "no-preference" });
 
 for (const [engineName, startEngine] of Object.entries(engines)) {
-  test(`a nara lives in ${engineName}`, { tag: "@slow" }, async ({ launchOptions }) => {
+  test(`a nara lives in ${engineName}`, async ({ launchOptions }) => {
     const server = await startServer("--residents", "1");
     const plaza = await listenToPlaza(server.plazaUrl);
     const engine = await startEngine(launchOptions);
@@ -69,9 +69,7 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
 }
 
 for (const [engineName, startEngine] of Object.entries(engines)) {
-  test(`the reader of a website is a nara in ${engineName}`, { tag: "@slow" }, async ({
-    launchOptions,
-  }) => {
+  test(`the reader of a website is a nara in ${engineName}`, async ({ launchOptions }) => {
     const server = await startServer("--residents", "0");
     const website = await startWebsite();
     website.html = `<script src="${server.url}/embed.js" async></script>`;
