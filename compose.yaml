@@ -9,8 +9,8 @@ services:
     restart: unless-stopped
     environment:
       NARA_TAB_PUBLIC_URL: https://${DOMAIN:?set DOMAIN to the domain name of this machine}
-      # Docker chooses Caddy's address from these networks. Nobody else can reach the port.
-      NARA_TAB_TRUST_PROXY: 10.0.0.0/8,172.16.0.0/12,192.168.0.0/16
+      # Docker chooses Caddy's address from a private network. Nobody else can reach the port.
+      NARA_TAB_TRUST_PROXY: private
     volumes:
       - souls:/var/lib/nara-tab
 

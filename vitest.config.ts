@@ -47,7 +47,7 @@ const projects = {
 };
 
 /** Many tests run networks for hours of virtual time, and slow machines need real seconds for it. */
-const timeouts = { testTimeout: 120_000, hookTimeout: 120_000 };
+const timeouts = { testTimeout: 180_000, hookTimeout: 180_000 };
 
 export default defineConfig({
   test: {

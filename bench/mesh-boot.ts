@@ -61,8 +61,11 @@ export async function serveResidents(isSmall: boolean): Promise<void> {
   const { events } = await mixWithRealSignatures(mix);
   await waitUntil("all residents have started", () => naras.length === residents);
   const introduced = new Set<string>();
-  const isFirstHeyThere = ({ kind, emitter }: SyncEvent): boolean =>
-    kind === "hey-there" && introduced.size < introduced.add(emitter).size;
+  const isFirstHeyThere = ({ kind, emitter }: SyncEvent): boolean => {
+    if (kind !== "hey-there" || introduced.has(emitter)) return false;
+    introduced.add(emitter);
+    return true;
+  };
   // All residents get the keys of the authors. Each other event is known to one of them.
   const keys = new Set(events.filter(isFirstHeyThere));
   const others = events.filter((event) => !keys.has(event));

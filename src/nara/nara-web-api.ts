@@ -1,4 +1,4 @@
-/** Connects the web API to the services of a running nara. A page loads this file on first use. */
+/** Connects the web API to the services of a running nara. */
 import type { WebApiFactory } from "./nara-requests.ts";
 import { createWebApi, type WebApiParts } from "./web-api/web-api.ts";
 

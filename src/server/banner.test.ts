@@ -17,8 +17,13 @@ function scan(text: string): string {
 }
 
 test("with --lan, the banner has the address for phones, its QR code, and what needs HTTPS", () => {
-  const text = banner(server, { publicUrls: [], lanAddresses: ["192.168.1.20", "10.0.0.7"] });
+  const text = banner(server, {
+    host: "0.0.0.0",
+    publicUrls: [],
+    lanAddresses: ["192.168.1.20", "10.0.0.7"],
+  });
   expect(text).toMatch(/open http:\/\/192\.168\.1\.20:8080\/\n.*try http:\/\/10\.0\.0\.7:8080\//);
+  expect(text).toContain("on all networks");
   expect(scan(text)).toBe("http://192.168.1.20:8080/");
   expect(text).toMatch(/Installing the app.* need HTTPS/);
 });

@@ -7,12 +7,17 @@ type BannerParts = Pick<RunningServer, "url" | "plazaAddresses" | "residents" | 
 
 export function banner(
   { url, plazaAddresses, residents, webApis }: BannerParts,
-  { publicUrls: [publicUrl], lanAddresses }: Pick<Options, "publicUrls" | "lanAddresses">,
+  {
+    host,
+    publicUrls: [publicUrl],
+    lanAddresses,
+  }: Pick<Options, "host" | "publicUrls" | "lanAddresses">,
 ): string {
   const names = residents.length === 0 ? "nobody yet: you will be the first" : residents.join(", ");
+  const where = ["0.0.0.0", "::"].includes(host) ? " on all networks" : "";
   const lines = [
     "",
-    publicUrl === undefined ? "The server is running." : `The server is running at ${url}`,
+    `The server is running${where}${publicUrl === undefined ? "." : ` at ${url}`}`,
     "",
     `Open ${publicUrl ?? url} and you are a nara.`,
     "",

@@ -3,7 +3,7 @@ import type { NetworkInterfaceInfo } from "node:os";
 
 export type MachineAddress = Pick<NetworkInterfaceInfo, "address" | "family" | "internal">;
 
-/** Routers at home use the first two. The third is mostly a bridge of Docker or a virtual machine. */
+/** Routers at home use 192.168 or 10. An address in 172 is mostly a bridge of Docker or a virtual machine. */
 const likeliestFirst = [/^192\.168\./, /^10\./, /^172\./, /./];
 
 /** The IPv4 addresses that other machines can call, the likeliest first. */

@@ -20,7 +20,7 @@ const host = createNodeHost();
  * then ends alone, and the server gets another parent.
  */
 function onNpmEnded(listener: () => void): void {
-  if (process.env.npm_lifecycle_event === undefined) return;
+  if (!["start", "npx"].includes(process.env.npm_lifecycle_event ?? "")) return;
   const parent = process.ppid;
   setInterval(() => process.ppid !== parent && listener(), 250).unref();
 }

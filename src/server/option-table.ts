@@ -198,7 +198,7 @@ export const optionTable = {
     value: "LIST",
     preset: "",
     isList: true,
-    help: "proxies whose X-Forwarded-For is believed: addresses, CIDRs or loopback, with commas",
+    help: "proxies whose X-Forwarded-For is believed: addresses, CIDRs, loopback or private, with commas",
     schema: readBy(readProxyList),
   },
   plaza: {

@@ -256,6 +256,7 @@ test("with PORT, the server opens only this port, on all networks", () => {
     plazaTcp: undefined,
     mesh: { mode: "inside" },
     isAddressUnknown: true,
+    trustedProxies: expect.arrayContaining([{ address: "10.0.0.0", bits: 8 }]),
   });
   expect(refusalOf("--verbose", { PORT: "http" })).toMatch(/^PORT must be/);
 });

@@ -119,8 +119,13 @@ export function parseOptions(
   return accept({ type: "run", options });
 }
 
-/** A container or a platform sets `PORT`, and forwards only this port, from another address. */
-const platformPresets: Presets = { host: "0.0.0.0", "plaza-tcp": "off", "mesh-ports": "off" };
+/** A container or a platform sets `PORT`, and forwards only this port, through a proxy in its own network. */
+const platformPresets: Presets = {
+  host: "0.0.0.0",
+  "plaza-tcp": "off",
+  "mesh-ports": "off",
+  "trust-proxy": "loopback,private",
+};
 
 /** The text of `--help`. */
 function helpText(): string {
@@ -148,7 +153,7 @@ type Values = {
     | ((typeof optionTable)[Name] extends { readonly preset: string } ? never : undefined);
 };
 
-/** They replace presets of the table. */
+/** Defaults that replace those in `optionTable`. */
 type Presets = { readonly [Name in OptionName]?: string };
 
 function readValues(given: GivenOptions, presets: Presets): Outcome<Values> {

@@ -16,7 +16,7 @@ export interface ProcessPorts {
   exit(code: number): void;
   /** SIGINT and SIGTERM. */
   onSignal(listener: () => void): void;
-  /** npm has started this program, and was ended. */
+  /** Called when the npm process that started the server has ended. */
   onNpmEnded(listener: () => void): void;
   /** SIGUSR2. */
   onDumpSignal(listener: () => void): void;
@@ -58,7 +58,9 @@ export async function run(ports: ProcessPorts, start: StartServer): Promise<void
   };
   ports.onSignal(receiveSignal);
   ports.onNpmEnded(() => {
-    if (signals === 0) receiveSignal();
+    if (signals > 0) return;
+    ports.printError("nara-tab: stopping, because npm has ended");
+    receiveSignal();
   });
   ports.onUncaughtError((error) => {
     if (server?.recover(error) === true) return;

@@ -1,5 +1,5 @@
 /**
- * The jokes are texts of the page, which keeps them out of the worker. The nara gives only a key as the detail
+ * The jokes are texts of the page. The nara gives only a key as the detail
  * of a tease: the topic of a resident, or the number of a plain joke, such as `joke-17`.
  */
 import { jokeKeyOfIndex } from "../worker/protocol.ts";

@@ -22,6 +22,7 @@ import { meshHeaders } from "../../src/nara/testing/mesh-nara.ts";
 import { documentedSignatureOf } from "../support/documented.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 import type { HttpExchange } from "./exchanges.ts";
+import { ownVectorsFolder, vectorsFolder } from "./folder.ts";
 import {
   accepted,
   checkpointTopics,
@@ -93,6 +94,8 @@ coverSections("plaza-mesh-recording.jsonl", {
 
     test("a proposal is voted on as those who were there did, over what the pages say", () => {
       expectVotes(lived);
+      // Another recording may have no proposal that the listener must answer.
+      if (vectorsFolder() === ownVectorsFolder) expect(lived.answered).not.toEqual([]);
       for (const text of lived.said(checkpointTopics.vote, "the-listener")) {
         const { publicKey } = lived.listener.runtime.me;
         const word = documentedSignatureOf(

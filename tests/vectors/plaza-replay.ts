@@ -1,7 +1,7 @@
 /**
  * Replays recorded messages of the reference to our nara, under virtual time. The expected result
  * of each message is computed here from the protocol and docs/reference/differences.md, without the code of
- * the nara.
+ * the nara. Only its votes also depend on what the nara has learned about the proposer.
  */
 
 import type { DropReason } from "../../src/nara/base/drops.ts";

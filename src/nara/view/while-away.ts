@@ -7,7 +7,6 @@ import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import { newestFirst } from "../events/time-order.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import type { Projections } from "../projections/projections.ts";
-import { awayTexts } from "../texts/en/away.ts";
 import type { CurrentTexts, Texts } from "../texts/texts.ts";
 import type { IgnoredTeases } from "../trust/ignored-teases.ts";
 import { descriptionOf } from "./event-entries.ts";
@@ -63,7 +62,7 @@ export function whileAway(
   { myName, events: all, before, seenIds, isOnline }: AwayFacts,
   texts: Texts,
 ): readonly AwayLine[] {
-  const { away = awayTexts } = texts;
+  const { away } = texts;
   const events = all.filter(({ id }) => !seenIds?.includes(id));
   const lineAbout = (event: SyncEvent, icon: string, text: string): Line => ({
     eventId: event.id,

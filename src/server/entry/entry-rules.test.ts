@@ -59,7 +59,8 @@ test("a server that does not know its address accepts any IP address, and names 
     { host: "192.168.1.20:8080", origin: "http://192.168.1.20:8080" },
     { host: "app.example", origin: "https://app.example", "x-forwarded-proto": "https" },
   ]) {
-    expect(rules.refusalOf(headers)).toBeUndefined();
+    expect(rules.refusalOfPageRequest(headers)).toBeUndefined();
+    expect(rules.refusalOf({ ...headers, "sec-websocket-key": "a" })).toBeUndefined();
     expect(rules.calledHost(headers)).toEqual({ ok: true, value: headers.host });
   }
 });
@@ -67,10 +68,11 @@ test("a server that does not know its address accepts any IP address, and names 
 test("a server that does not know its address refuses DNS rebinding too", () => {
   const rules = createEntryRules({ isAddressUnknown: true });
   const headers = { host: "evil.example:8080", origin: "http://evil.example:8080" };
-  expect(rules.refusalOf(headers)?.status).toBe(421);
-  expect(rules.refusalOf({ ...headers, "x-forwarded-proto": "https" })?.status).toBe(421);
-  const throughProxy = { host: "evil.example", "x-forwarded-proto": "https" };
-  expect(createEntryRules().refusalOf(throughProxy)?.status).toBe(421);
+  expect(rules.refusalOf({ ...headers, "sec-websocket-key": "a" })?.status).toBe(421);
+  const forged = { host: headers.host, "x-forwarded-proto": "https" };
+  expect(rules.refusalOf(forged)?.status).toBe(421);
+  expect(rules.refusalOfPageRequest({ ...headers, ...forged })?.status).toBe(421);
+  expect(createEntryRules().refusalOfPageRequest(forged)?.status).toBe(421);
 });
 
 test("invented host names cannot fill the log, or keep a later unknown name out of it", () => {

@@ -4,8 +4,8 @@
  *
  * - `Host` must be a name of this server, or an IP address. A website that uses DNS rebinding sends
  *   its own host name, so it is refused. It cannot do the same with an IP address.
- *   A server that does not know its address also accepts the names that come through a proxy with HTTPS,
- *   because a foreign website has no certificate at that proxy.
+ *   A server that does not know its address also accepts names that come through a proxy with HTTPS, for
+ *   the public page and for WebSockets. A foreign website has no certificate at that proxy.
  * - `Origin` must be the `host:port` in `Host` (with `--tls-cert` only over HTTPS), or be listed by
  *   `--public-url` or `--origin`. Browsers always send it with WebSockets and when a page wants to
  *   read the answer. Other programs send none and pass.
@@ -161,14 +161,19 @@ export function createEntryRules(parts: EntryRulesParts = {}): EntryRules {
     });
   };
 
-  const refusalOfHost = (headers: IncomingHttpHeaders): EntryRefusal | undefined => {
+  /** @param isAnswerPublic every website may read the answer anyway */
+  const refusalOfHost = (
+    headers: IncomingHttpHeaders,
+    isAnswerPublic = false,
+  ): EntryRefusal | undefined => {
     const { host = "" } = headers;
     const called = readRecentHost(host);
     if (called === undefined) {
       return { status: 400, reason: "not a host", sentence: "The Host header is no host name." };
     }
     if (isIP(called.host) !== 0 || ownHosts.has(called.host)) return undefined;
-    if (parts.isAddressUnknown && isThroughHttpsProxy(headers)) return undefined;
+    const mayTrustProxy = parts.isAddressUnknown && (isAnswerPublic || isWebSocket(headers));
+    if (mayTrustProxy && isThroughHttpsProxy(headers)) return undefined;
     return unknownHost(host.toLowerCase());
   };
   const refusalOfOrigin = ({
@@ -224,7 +229,7 @@ export function createEntryRules(parts: EntryRulesParts = {}): EntryRules {
   return {
     refusalOf: (headers) => countRefusal(refusalOfHost(headers) ?? refusalOfWebsite(headers)),
     refusalOfPageRequest: (headers) =>
-      countRefusal(refusalOfHost(headers) ?? refusalOfOrigin(headers)),
+      countRefusal(refusalOfHost(headers, true) ?? refusalOfOrigin(headers)),
     refusalOfWebsite: (headers) => countRefusal(refusalOfWebsite(headers)),
     calledHost: ({ host = "", origin = "" }) => {
       // A proxy may have replaced `Host`. A page opens its tunnel at the server that it came from.
@@ -294,13 +299,13 @@ export function sendRefusal(response: ServerResponse, { status, sentence }: Entr
 const isEmbedded = (headers: IncomingHttpHeaders): boolean =>
   headers["sec-fetch-site"] === "cross-site" && headers["sec-fetch-dest"] !== "document";
 
-/**
- * A page can forge the first header, but not its `Origin`. So DNS rebinding lets it only read the files and
- * pictures that every website may embed.
- */
+/** A page can forge the first header in `fetch`, but not in a WebSocket, and never its `Origin`. */
 const isThroughHttpsProxy = (headers: IncomingHttpHeaders): boolean =>
   /^(https|wss)\b/.test(String(headers["x-forwarded-proto"])) &&
   !headers.origin?.startsWith("http:");
+
+/** A page cannot set this header in other requests. */
+const isWebSocket = (headers: IncomingHttpHeaders): boolean => "sec-websocket-key" in headers;
 
 /** Whether the origin has this `host:port`. The scheme may differ, because of proxies. */
 function isOfHost(origin: string, host: string): boolean {

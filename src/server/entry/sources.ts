@@ -105,17 +105,35 @@ export function createSourceCodes(): (source: NetworkSource) => string {
   return (source) => codeOf(widestNetworkOf(source));
 }
 
-/** Reads `--trust-proxy`: addresses, networks and the word `loopback`, separated by commas. */
+const namedNetworks: ReadonlyMap<string, readonly string[]> = new Map([
+  ["loopback", ["127.0.0.0/8", "::1/128"]],
+  // RFC 1918, RFC 6598, RFC 3927 and RFC 4193. The proxies of platforms have such addresses.
+  [
+    "private",
+    [
+      "10.0.0.0/8",
+      "172.16.0.0/12",
+      "192.168.0.0/16",
+      "100.64.0.0/10",
+      "169.254.0.0/16",
+      "fc00::/7",
+    ],
+  ],
+]);
+
+/** Reads `--trust-proxy`: addresses, networks and the words `loopback` and `private`, separated by commas. */
 export function readProxyList(text: string): Outcome<readonly IpRange[]> {
   const ranges: IpRange[] = [];
   for (const entry of text.split(",").map((part) => part.trim())) {
     if (entry === "") continue;
-    const networks = entry === "loopback" ? ["127.0.0.0/8", "::1/128"] : [entry];
+    const networks = namedNetworks.get(entry) ?? [entry];
     for (const network of networks) {
       const bits = isIPv4(network) ? 32 : 128;
       const read = readIpRange(isIP(network) === 0 ? network : `${network}/${bits}`);
       if (!read.ok) {
-        return refuse(`${JSON.stringify(entry.slice(0, 80))} is no address, no CIDR, not loopback`);
+        return refuse(
+          `${JSON.stringify(entry.slice(0, 80))} is no address, no CIDR, not loopback or private`,
+        );
       }
       ranges.push(read.value);
     }

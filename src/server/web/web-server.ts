@@ -76,9 +76,9 @@ export function createWebServer(parts: WebServerParts): Server {
       if (pathOf(incoming) === "/healthz") return new Response("ok\n");
       // Frames on other websites have no origin, and may load everything that is for embeds.
       const { origin, ...headers } = incoming.headers;
-      const refusal = entries.refusalOfPageRequest(
-        isForEmbeds(pathOf(incoming)) ? headers : incoming.headers,
-      );
+      const refusalOf =
+        pathOf(incoming) === "/metrics" ? entries.refusalOf : entries.refusalOfPageRequest;
+      const refusal = refusalOf(isForEmbeds(pathOf(incoming)) ? headers : incoming.headers);
       if (refusal !== undefined) return refuseRequest(refusal.status, refusal.sentence);
       const source = entries.sourceOf(incoming);
       const newsOf = request.method === "GET" ? nameInNewsPath(pathOf(incoming)) : undefined;

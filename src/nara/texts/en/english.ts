@@ -1,4 +1,4 @@
-import type { awayTexts } from "./away.ts";
+import { awayTexts } from "./away.ts";
 import { connectionTexts } from "./connection.ts";
 import { eventTexts } from "./events.ts";
 import { hostTexts } from "./host.ts";
@@ -13,9 +13,7 @@ export const english = {
   refusals: refusalTexts,
   host: hostTexts,
   connection: connectionTexts,
+  away: awayTexts,
 };
 
-export type Texts = typeof english & {
-  /** The English ones are loaded with the code that uses them (view/while-away.ts). */
-  readonly away?: typeof awayTexts;
-};
+export type Texts = typeof english;

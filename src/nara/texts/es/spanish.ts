@@ -7,7 +7,7 @@ import { quips } from "./quips.ts";
 import { refusals } from "./refusals.ts";
 import { timeline } from "./timeline.ts";
 
-export const spanish: Required<Texts> = {
+export const spanish: Texts = {
   events,
   quips,
   timeline,
