@@ -1,6 +1,7 @@
 # nara-tab with HTTPS (docs/how-to/hosting.md):
 #
-#     DOMAIN=nara.example docker compose up --detach --build
+#     echo DOMAIN=nara.example > .env
+#     docker compose up --detach --build
 name: nara-tab
 
 services:

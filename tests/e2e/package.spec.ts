@@ -38,6 +38,7 @@ test("with only PORT set, the installed server brings a postcard home, and stops
   const url = `http://127.0.0.1:${PORT}`;
   const place = { cwd: folder, env: { ...process.env, PORT } };
   const server = await startProgram("npx", ["--no", "nara-tab"], /Ctrl\+C/, place);
+  expect(server.output()).toContain(`Open ${url}/`);
   const plaza = await listenToPlaza(`ws://127.0.0.1:${PORT}/mqtt`);
   try {
     await addressIsAnnounced(plaza.messages, await visitAfterBirth(page, url));
@@ -48,6 +49,9 @@ test("with only PORT set, the installed server brings a postcard home, and stops
     const returned = page.getByRole("list", { name: "Returned postcards" });
     await expect(returned).toContainText("greetings from one port");
     expect((await request.get(`${url}/metrics`)).status()).toBe(404);
+    const headers = { Host: "app.example", "X-Forwarded-Proto": "https" };
+    const behindProxy = await request.get(url, { headers });
+    expect(await behindProxy.text()).toContain('content="https://app.example/');
   } finally {
     await plaza.close();
     await server.stop();

@@ -33,10 +33,13 @@ export function stopListening(server: Server): Promise<void> {
   });
 }
 
-/** `host:port` for a URL. It is `localhost` when the server listens on all addresses. */
+/**
+ * `host:port` for a URL. A server that listens on all addresses has the same URL as the default one, because
+ * a browser keeps another nara for each host name.
+ */
 export function hostAndPort(host: string, port: number): string {
   const isAnyAddress = host === "0.0.0.0" || host === "::";
-  const name = isAnyAddress ? "localhost" : host;
+  const name = isAnyAddress ? "127.0.0.1" : host;
   return `${name.includes(":") ? `[${name}]` : name}:${port}`;
 }
 

@@ -7,7 +7,7 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { extname, join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { Hono } from "hono";
+import { Hono, type HonoRequest } from "hono";
 import { type View, viewAt } from "../../addresses.ts";
 import { rememberResults } from "../../nara/base/bounded-map.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
@@ -151,14 +151,13 @@ export function createStaticPages(
 
   const app = new Hono();
   app.get("/oembed", ({ req }) => {
-    const url = new URL(req.url);
-    return answerOembed(url.searchParams, publicUrl ?? url.origin);
+    return answerOembed(new URL(req.url).searchParams, publicUrl ?? originOf(req));
   });
   app.on(["GET", "HEAD"], "*", ({ req }) => {
-    const { pathname, origin } = new URL(req.url);
+    const { pathname } = new URL(req.url);
     const view = viewAt(pathname);
     const page = view
-      ? pageOfView(viewInPreview(view), publicUrl ?? origin)
+      ? pageOfView(viewInPreview(view), publicUrl ?? originOf(req))
       : pages.get(fileAt(pathname));
     if (page === undefined) return missingPage();
     const common = {
@@ -178,6 +177,13 @@ export function createStaticPages(
   app.all("*", () => errorPage(405, "Pages can only be read.\n", { allow: "GET, HEAD" }));
   app.onError(() => errorPage(500, "The server has an internal error.\n"));
   return accept(app);
+}
+
+/** The origin that the browser has called, also if a proxy has ended its HTTPS. */
+function originOf(request: HonoRequest): string {
+  const url = new URL(request.url);
+  if (request.header("x-forwarded-proto") === "https") url.protocol = "https:";
+  return url.origin;
 }
 
 const fileAt = (path: string): string => {

@@ -47,7 +47,7 @@ export const MoveAway = () => {
         when={canPhoneOpenLink}
         fallback={
           <Notice icon="⚠">
-            {texts.away.onlyThisComputer(location.host, <code>npm start -- --host 0.0.0.0</code>)}
+            {texts.away.onlyThisComputer(location.host, <code>npm start -- --lan</code>)}
           </Notice>
         }
       >

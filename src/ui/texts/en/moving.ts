@@ -18,9 +18,9 @@ export const movingTexts = {
   },
   away: {
     onlyThisComputer: <Part>(host: string, command: Part) => [
-      `A phone cannot open this page at ${host}, because this address works on this computer only. Start the server with `,
+      `A phone cannot open this page at ${host}, because this address works on this computer only. The server must run with `,
       command,
-      ". Then use the address of this computer on the phone.",
+      ". On the phone, open the address that it prints.",
     ],
     scanThere: "Scan this code with the camera of the other device.",
     packing: "Packing…",

@@ -18,9 +18,9 @@ export const moving: typeof movingTexts = {
   },
   away: {
     onlyThisComputer: (host, command) => [
-      `Un teléfono no puede abrir esta página en ${host}, porque esa dirección solo funciona en este equipo. Inicia el servidor con `,
+      `Un teléfono no puede abrir esta página en ${host}, porque esa dirección solo funciona en este equipo. El servidor debe ejecutarse con `,
       command,
-      ". Luego usa la dirección de este equipo en el teléfono.",
+      ". En el teléfono, abre la dirección que muestra.",
     ],
     scanThere: "Escanea este código con la cámara del otro dispositivo.",
     packing: "Haciendo las maletas…",
