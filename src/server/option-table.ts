@@ -278,7 +278,7 @@ export const optionTable = {
   "mesh-ports": {
     value: "FIRST-LAST|off",
     preset: "7500-7999",
-    help: "ports at which others call this server's naras, one for each; off: they only call each other",
+    help: "ports at which others call this server's naras, one for each; off: none",
     schema: v.union([off, portRange], "must be like 7500-7999 or off"),
   },
   "mesh-host": {

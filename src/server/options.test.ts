@@ -120,7 +120,6 @@ test("residents have the same settings as a nara in a page", () => {
 });
 
 test("naras with a tunnel can have a port, a host or an IP address of their own", () => {
-  expect(optionsOf("--mesh-ports off").mesh).toEqual({ mode: "inside" });
   expect(optionsOf("--mesh-domain relay.example").mesh).toEqual({
     mode: "hosts",
     domain: "relay.example",
@@ -219,6 +218,8 @@ test("a wrong option is refused in one line that names it", () => {
     ],
     ["--tls-cert cert.pem", /^--tls-cert needs --tls-key too/],
     ["--tls-key key.pem", /^--tls-key needs --tls-cert too/],
+    ["--transport gossip --mesh-ports off", /^--transport gossip needs a mesh/],
+    ["--bus nats://a --mesh-ports off", /^--bus needs a mesh/],
     ["--lan --host 10.0.0.1", /^--lan listens on all networks/],
     ["--allow-egress localhost", /^--allow-egress: "localhost" is neither HOST:PORT nor a CIDR/],
     ["--verbose=yes", /^--verbose takes no value/],
@@ -259,6 +260,12 @@ test("with PORT, the server opens only this port, on all networks", () => {
     trustedProxies: expect.arrayContaining([{ address: "10.0.0.0", bits: 8 }]),
   });
   expect(refusalOf("--verbose", { PORT: "http" })).toMatch(/^PORT must be/);
+});
+
+test("where Go naras may listen, naras get no addresses that only this server can call", () => {
+  expect(optionsOf("--plaza mqtt://a.example", { PORT: "3000" }).mesh).toBeUndefined();
+  expect(optionsOf("--mesh-ports off").mesh).toBeUndefined();
+  expect(optionsOf("--mesh-ports off --plaza-tcp off").mesh).toEqual({ mode: "inside" });
 });
 
 test("options replace what PORT implies", () => {

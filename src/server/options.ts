@@ -66,8 +66,8 @@ export interface Options {
   readonly memories: string | undefined;
   /** The file into which the residents' memories are written. */
   readonly dump: string | undefined;
-  /** How naras with a tunnel get addresses. */
-  readonly mesh: Addressing;
+  /** How naras with a tunnel get addresses. Undefined: there are no tunnels. */
+  readonly mesh: Addressing | undefined;
   /**
    * The host by which others reach this machine. Undefined: the one on which the server listens.
    */
@@ -191,6 +191,11 @@ function conflictIn(given: GivenOptions, values: Values): string | undefined {
   const [certFile, keyFile] = (["tls-cert", "tls-key"] as const).map(labelOf);
   if (certFile === undefined && keyFile !== undefined) return `${keyFile} needs --tls-cert too`;
   if (keyFile === undefined && certFile !== undefined) return `${certFile} needs --tls-key too`;
+  const needsMesh =
+    values.transport === "gossip" ? `${labelOf("transport")} gossip` : labelOf("bus");
+  if (needsMesh !== undefined && addressingFrom(values) === undefined) {
+    return `${needsMesh} needs a mesh. With --plaza or --plaza-tcp, give ports for it with --mesh-ports`;
+  }
   if (values.api !== undefined && values.residents === 0) {
     return `${labelOf("api")} opens a web API for each resident. It cannot be used with --residents 0`;
   }
@@ -258,14 +263,17 @@ function certificateFilesFrom(values: Values): CertificateFiles | undefined {
   return certFile === undefined || keyFile === undefined ? undefined : { certFile, keyFile };
 }
 
-function addressingFrom(values: Values): Addressing {
+function addressingFrom(values: Values): Addressing | undefined {
   const port = values["mesh-port"];
   const domain = values["mesh-domain"];
   if (domain !== undefined) return { mode: "hosts", domain, port };
   const prefix = values["mesh-cidr"];
   if (prefix !== undefined) return { mode: "prefix", prefix, port };
   const range = values["mesh-ports"];
-  return range === undefined ? { mode: "inside" } : { mode: "ports", range };
+  if (range !== undefined) return { mode: "ports", range };
+  // A Go nara gives up its postcard at the first announced address that it cannot call.
+  const mayMeetGoNaras = values.plaza !== undefined || values["plaza-tcp"] !== undefined;
+  return mayMeetGoNaras ? undefined : { mode: "inside" };
 }
 
 /**

@@ -4,6 +4,7 @@ import { createServer, type Server, type Socket } from "node:net";
 import type { Hono } from "hono";
 import { createSystemClock } from "../adapters/clock.ts";
 import { createNodeCrypto, createServerCrypto } from "../adapters/crypto/server-crypto.ts";
+import { noMesh } from "../adapters/no-mesh.ts";
 import { createStreamPlaza } from "../adapters/plaza/mqtt-node.ts";
 import type { PlazaUrl } from "../adapters/plaza/plaza-url.ts";
 import { createSystemRandom } from "../adapters/random.ts";
@@ -163,7 +164,7 @@ async function startWith(
     ownHosts: [
       options.host,
       ...(options.meshHost === undefined ? [] : [options.meshHost]),
-      ...(options.mesh.mode === "hosts" ? [options.mesh.domain] : []),
+      ...(options.mesh?.mode === "hosts" ? [options.mesh.domain] : []),
     ],
     isAddressUnknown: options.isAddressUnknown,
     usesTls: certificate.value !== undefined,
@@ -210,31 +211,37 @@ async function startWith(
     name,
     publicKey: encodeBase64(crypto.keyPair(soul.seed).publicKey),
   }));
-  const announcements = createAnnouncements({ plaza: plaza.plaza, clock, crypto, random });
-  const mesh = createRelayMesh({
-    announcements,
-    bus: bus.value,
-    allowEgress: options.allowEgress,
-    clock,
-    random,
-    crypto,
-    log: parts.log,
-    metrics,
-    entries,
-    host: options.host,
-    meshHost: options.meshHost,
-    publicUrls: options.publicUrls,
-    addressing: options.mesh,
-    guides,
-    limits: { ...(parts.meshLimits ?? meshLimits), maxCallersOfAll: connections.mesh },
-    egressLimits: { ...egressLimits, maxOpenOfAll: connections.egress },
-  });
+  const announcements =
+    options.mesh === undefined
+      ? undefined
+      : createAnnouncements({ plaza: plaza.plaza, clock, crypto, random });
+  const mesh =
+    options.mesh === undefined
+      ? undefined
+      : createRelayMesh({
+          announcements,
+          bus: bus.value,
+          allowEgress: options.allowEgress,
+          clock,
+          random,
+          crypto,
+          log: parts.log,
+          metrics,
+          entries,
+          host: options.host,
+          meshHost: options.meshHost,
+          publicUrls: options.publicUrls,
+          addressing: options.mesh,
+          guides,
+          limits: { ...(parts.meshLimits ?? meshLimits), maxCallersOfAll: connections.mesh },
+          egressLimits: { ...egressLimits, maxOpenOfAll: connections.egress },
+        });
   const embeddedNaras = createEmbeddedNaras(
     soulsFile === undefined ? undefined : createLineFile(`${soulsFile}.embedded`, parts.log),
   );
   const web = createWebServer({
-    admitTunnel: mesh.admit,
-    metrics: options.metrics ? mesh.metrics : undefined,
+    admitTunnel: mesh?.admit,
+    metrics: options.metrics ? mesh?.metrics : undefined,
     pages,
     findNara: embeddedNaras.find,
     entries,
@@ -252,8 +259,8 @@ async function startWith(
     optionToChange: "--port",
   });
   const closeAll = async (): Promise<void> => {
-    await mesh.stop();
-    await announcements.stop();
+    await mesh?.stop();
+    await announcements?.stop();
     await bus.value?.stop();
     await plaza.stop();
   };
@@ -287,7 +294,7 @@ async function startWith(
     // proves the name.
     dependentNames: () => {
       const onPlaza = new Set(plaza.senderNames?.());
-      return mesh.visitorNames().filter((name) => onPlaza.has(name));
+      return (mesh?.visitorNames() ?? []).filter((name) => onPlaza.has(name));
     },
     file: soulsFile === undefined ? undefined : `${soulsFile}.uptimes`,
   });
@@ -312,7 +319,7 @@ async function startWith(
     guides: hasOwnPlaza ? guides : [],
     create: parts.createResident,
     meshOf: ({ name, soul }) =>
-      mesh.connectResident({ name, publicKey: crypto.keyPair(soul.seed).publicKey }),
+      mesh?.connectResident({ name, publicKey: crypto.keyPair(soul.seed).publicKey }) ?? noMesh,
     prepare: async (resident) => {
       for (const file of historyFiles) await file.introduceTo(resident);
     },
@@ -384,14 +391,14 @@ async function startWith(
       stopHeapGuard();
       welcome.stop();
       stopDailyLife?.();
-      await mesh.publishWaitingChaus();
+      await mesh?.publishWaitingChaus();
       await residents.stop();
       await writeStateFiles();
       await webApis.value?.stop();
       const webStopped = stopListening(web);
-      await mesh.stop();
+      await mesh?.stop();
       await bus.value?.stop();
-      await announcements.stop();
+      await announcements?.stop();
       await villages.stop();
       await plaza.stop();
       web.closeAllConnections();

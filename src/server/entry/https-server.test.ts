@@ -41,7 +41,6 @@ beforeEach(async () => {
   const pages = createStaticPages(page.folder);
   if (!pages.ok) throw new Error(pages.refusal);
   server = createWebServer({
-    admitTunnel: () => {},
     pages: new Hono().get("/never", () => new Promise<Response>(() => {})).route("/", pages.value),
     entries: createEntryRules({ count: (reason) => void counted.push(reason) }),
     certificate: certificate.value,

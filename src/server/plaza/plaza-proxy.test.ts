@@ -76,7 +76,6 @@ async function openPipe(
   const pages = createStaticPages(page.folder);
   if (!pages.ok) throw new Error(pages.refusal);
   const web = createWebServer({
-    admitTunnel: () => {},
     pages: pages.value,
     entries: createEntryRules(),
     admit: pipe.admit,

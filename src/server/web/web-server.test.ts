@@ -21,12 +21,7 @@ let server: Server;
 let port: number;
 beforeEach(async () => {
   const pages = new Hono().get("/never", () => new Promise<Response>(() => {}));
-  server = createWebServer({
-    admitTunnel: () => {},
-    pages,
-    entries: createEntryRules(),
-    admit: () => {},
-  });
+  server = createWebServer({ pages, entries: createEntryRules(), admit: () => {} });
   port = await listen(server);
 });
 afterEach(() => {
@@ -52,12 +47,7 @@ test("a refused upgrade is closed, although the other end never closes", async (
 
 test("a source with too many requests is disconnected, also when it only asks for /healthz", async () => {
   const entries = { ...createEntryRules(), limitRequests: () => () => false };
-  const busy = createWebServer({
-    admitTunnel: () => {},
-    pages: new Hono(),
-    entries,
-    admit: () => {},
-  });
+  const busy = createWebServer({ pages: new Hono(), entries, admit: () => {} });
   const address = `127.0.0.1:${await listen(busy)}`;
   for (const path of ["/", "/healthz"]) {
     const answer = await sendRaw(address, `GET ${path} HTTP/1.1\r\nHost: a\r\n\r\n`);
@@ -120,12 +110,7 @@ test("many requests of one source at the same moment are answered in several tur
     setImmediate(() => turn++);
     return text("");
   });
-  const busy = createWebServer({
-    admitTunnel: () => {},
-    pages,
-    entries: createEntryRules(),
-    admit: () => {},
-  });
+  const busy = createWebServer({ pages, entries: createEntryRules(), admit: () => {} });
   onTestFinished(() => {
     busy.close();
     busy.closeAllConnections();
@@ -198,7 +183,6 @@ test("WebSockets of one source whose messages take long are read in different tu
   let turn = 0;
   const readInTurns: number[] = [];
   const slow = createWebServer({
-    admitTunnel: () => {},
     pages: new Hono(),
     entries: createEntryRules(),
     admit: ({ stream }) =>
@@ -264,7 +248,6 @@ test("a path that only begins like one for embeds is closed to other websites", 
 test("the name of a village does not keep the whole address of its request in memory", async () => {
   const names: string[] = [];
   const villages = createWebServer({
-    admitTunnel: () => {},
     pages: new Hono(),
     entries: createEntryRules(),
     admit: (_, village) => void names.push(village),

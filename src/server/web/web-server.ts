@@ -57,14 +57,15 @@ export interface WebServerParts {
   admit(client: ClientConnection, village: string): void;
   /** What the residents know about a nara, for other websites. */
   findNara?(name: string): EmbeddedNara | undefined;
-  admitTunnel: RelayMesh["admit"];
+  /** Undefined: this server has no tunnels. */
+  readonly admitTunnel?: RelayMesh["admit"] | undefined;
   /** The text of `/metrics`. Undefined: the path does not exist. */
   readonly metrics?: (() => string) | undefined;
 }
 
 /** The server does not listen yet. */
 export function createWebServer(parts: WebServerParts): Server {
-  const { entries, certificate, findNara = () => undefined } = parts;
+  const { admitTunnel, entries, certificate, findNara = () => undefined } = parts;
   const clock = createSystemClock();
   const meetingPlaces = createMeetingPlaces(clock);
   const cards = createCards({ clock, findNara });
@@ -131,7 +132,7 @@ export function createWebServer(parts: WebServerParts): Server {
   server.on("upgrade", (request, connection, head) => {
     ignoreErrors(connection);
     const cancelDeadline = limitHandshakeTime(connection);
-    const isTunnel = pathOf(request) === tunnelPath;
+    const isTunnel = pathOf(request) === tunnelPath && admitTunnel !== undefined;
     const [isPlaza, village = ""] = plazaPath.exec(pathOf(request)) ?? [];
     if (!isTunnel && isPlaza === undefined) return endWithStatus(connection, 404);
     if (!mayRequest(request)) return endWithStatus(connection, 429);
@@ -143,7 +144,7 @@ export function createWebServer(parts: WebServerParts): Server {
       if (refusal !== undefined) {
         return closeWebSocket(socket, closeCode.policy, reasonFor(refusal));
       }
-      if (isTunnel) return parts.admitTunnel(socket, request);
+      if (isTunnel) return admitTunnel(socket, request);
       const client = webSocketClient(socket, connection, entries.sourceOf(request));
       parts.admit(client, copyText(village));
     });
