@@ -58,6 +58,8 @@ export default defineConfig({
     // same SharedWorker. There they notice that their builds differ.
     rolldownOptions: { output: { entryFileNames: "[name].js" } },
   },
+  // The development server does not look into workers for their packages.
+  optimizeDeps: { entries: ["index.html", "src/worker/nara-worker.ts"] },
   server: {
     fs: {
       // Vite's own list, and the souls of the residents.

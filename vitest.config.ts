@@ -1,6 +1,6 @@
 import { defineConfig } from "vitest/config";
 
-/** These lie beside their code, but measure the memory of their process. They run with the attacks. */
+/** These lie beside their code, but measure the memory of their process. */
 const memoryTests = [
   "src/nara/ledger/shared-texts.test.ts",
   "src/server/entry/sources.test.ts",
@@ -25,8 +25,8 @@ const serverTests = [
 const slowTests = "**/*.slow.test.ts";
 
 /**
- * No module of ours keeps state, so test files share a process and load each module once. Attacks measure
- * their process, so each of their files gets a new one.
+ * No module of ours keeps state, so test files share a process and load each module once. Only those that
+ * attack a server or measure their process get a new one for each file.
  */
 const projects = {
   unit: {
@@ -36,13 +36,13 @@ const projects = {
   },
   vectors: { include: ["tests/vectors/*.test.ts"], isolate: false },
   networks: {
-    include: ["tests/{networks,sim}/*.test.ts", ...serverTests],
+    include: ["tests/{networks,attacks,sim}/*.test.ts", ...serverTests],
     exclude: [slowTests],
     isolate: false,
     // Most objects of a simulated network are short-lived. A larger young generation saves a tenth of the time.
     execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64"],
   },
-  attacks: { include: ["tests/attacks/**/*.test.ts", ...memoryTests], exclude: [slowTests] },
+  isolated: { include: ["tests/attacks/server/*.test.ts", ...memoryTests], exclude: [slowTests] },
   slow: { include: [`{src,tests}/${slowTests}`] },
 };
 
