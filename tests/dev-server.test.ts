@@ -5,6 +5,6 @@ import { defaultSoulsFile } from "../src/server/option-table.ts";
 
 test("the development server serves sources, but not the souls of the residents", async () => {
   const config = await resolveConfig({ logLevel: "silent" }, "serve");
-  expect(isFileServingAllowed(config, resolve("src/ui/main.tsx"))).toBe(true);
+  expect(isFileServingAllowed(config, resolve("src/ui/app/main.tsx"))).toBe(true);
   expect(isFileServingAllowed(config, resolve(defaultSoulsFile))).toBe(false);
 });

@@ -40,28 +40,22 @@ const workerFilesForPages = [
   "src/worker/worker-names.ts",
 ];
 
-/** Rules that the nara and the page must apply in the same way. They import nothing but types. */
-const naraFilesForPages = ["src/nara/base/has-words.ts", "src/nara/view/personal-entries.ts"];
+/** Rules that the nara and the page must apply in the same way. They import nothing but types and texts. */
+const naraFilesForPages = [
+  "src/nara/base/has-words.ts",
+  "src/nara/base/trend-founder.ts",
+  "src/nara/events/quips.ts",
+  "src/nara/view/personal-entries.ts",
+];
+
+const isNaraForPages = (target: string, typeOnly: boolean): boolean =>
+  naraFilesForPages.includes(target) || (typeOnly && target.startsWith("src/nara/"));
 
 const mayPageImport = (target: string, typeOnly: boolean): boolean =>
-  startsWithAny(target, "src/ui/") ||
+  startsWithAny(target, "src/ui/", "src/shared/", "src/locales/") ||
   workerFilesForPages.includes(target) ||
-  naraFilesForPages.includes(target) ||
-  (typeOnly && target.startsWith("src/nara/")) ||
-  isOneOf(target, "solid-js", "@solidjs/router", "qr", "valibot", "src/addresses.ts");
-
-/** With these, the server draws pictures of naras, and describes them as the page does. */
-const pageFilesForServer = [
-  "src/ui/avatar/paint.ts",
-  "src/ui/avatar/portrait.ts",
-  "src/ui/texts/en/drops.ts",
-  "src/ui/escape-html.ts",
-  "src/ui/texts/amounts.ts",
-  "src/ui/texts/en/common.ts",
-  "src/ui/texts/en/embed.ts",
-  "src/ui/texts/en/titles.ts",
-  "src/ui/theme/tokens.ts",
-];
+  isNaraForPages(target, typeOnly) ||
+  isOneOf(target, "solid-js", "@solidjs/router", "qr", "valibot");
 
 /**
  * The folders of the nara, from the ground up. A file imports its own folder and those before it.
@@ -70,7 +64,6 @@ const pageFilesForServer = [
 const naraFolders: readonly string[] = [
   "base",
   "codec",
-  "texts",
   "identity",
   "events",
   "ledger",
@@ -89,35 +82,34 @@ const naraFolders: readonly string[] = [
 
 const layers: readonly Layer[] = [
   {
-    folder: "src/addresses.ts",
-    rule: "the addresses of the page import nothing: page, service worker and server use them",
-    mayImport: () => false,
+    folder: "src/shared/",
+    rule: "what page and server share imports itself and the nara's types",
+    mayImport: (target, typeOnly) =>
+      target.startsWith("src/shared/") || (typeOnly && target.startsWith("src/nara/")),
+  },
+  {
+    folder: "src/locales/",
+    rule: "texts import other texts, what is shared, and of the nara what a page may import",
+    mayImport: (target, typeOnly) =>
+      startsWithAny(target, "src/locales/", "src/shared/") || isNaraForPages(target, typeOnly),
   },
   {
     folder: "src/nara/",
-    rule: "the nara imports itself, #sha256, noble and valibot: no DOM, no Node, no adapter",
+    rule: "the nara imports itself, its English texts, #sha256, noble and valibot: no DOM, no Node, no adapter",
     mayImport: (target) =>
       startsWithAny(target, "src/nara/") ||
-      isOneOf(target, "#sha256", "@noble/hashes", "@noble/ciphers", "valibot"),
-  },
-  {
-    folder: "src/ui/embed/action-words.ts",
-    rule: "the words of an embedded nara import only the nara's quips, its texts for events, and its types",
-    mayImport: (target, typeOnly) =>
-      /^src\/nara\/texts\/\w+\/(events|quips)\.ts$/.test(target) ||
-      target === "src/nara/events/quips.ts" ||
-      (typeOnly && target.startsWith("src/nara/")),
-  },
-  {
-    folder: "src/ui/texts/",
-    rule: "the texts of the page may also import the nara's texts for events and for the timeline",
-    mayImport: (target, typeOnly) =>
-      /^src\/nara\/texts\/\w+\/(events|timeline)\.ts$/.test(target) ||
-      mayPageImport(target, typeOnly),
+      isOneOf(
+        target,
+        "src/locales/en/nara.ts",
+        "#sha256",
+        "@noble/hashes",
+        "@noble/ciphers",
+        "valibot",
+      ),
   },
   {
     folder: "src/ui/",
-    rule: "the page imports itself, Solid, qr, valibot, the addresses, the page protocol and a few other files for pages, and the nara's types only",
+    rule: "the page imports itself, Solid, qr, valibot, texts, what is shared, the page protocol and a few other files for pages, and the nara's types only",
     mayImport: mayPageImport,
   },
   {
@@ -151,21 +143,28 @@ const layers: readonly Layer[] = [
     rule: "a browser host imports neither server nor page, nor Node",
     mayImport: (target) =>
       (isPackage(target) && !target.startsWith("node:")) ||
-      startsWithAny(target, "src/nara/", "src/adapters/", "src/worker/", "src/addresses.ts"),
+      startsWithAny(
+        target,
+        "src/nara/",
+        "src/adapters/",
+        "src/worker/",
+        "src/shared/",
+        "src/locales/",
+      ),
   },
   {
     folder: "src/server/",
-    rule: "the server imports no browser host, and only a few files of the page",
+    rule: "the server imports neither a browser host nor the page",
     mayImport: (target) =>
       isPackage(target) ||
-      pageFilesForServer.includes(target) ||
       startsWithAny(
         target,
         "src/nara/",
         "src/adapters/",
         "src/tunnel/",
         "src/server/",
-        "src/addresses.ts",
+        "src/shared/",
+        "src/locales/",
       ),
   },
 ];

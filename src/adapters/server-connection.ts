@@ -1,8 +1,8 @@
 /** Connects a nara to a server: to its relay, and to its plaza or another one. */
 import type { Cancel, Clock, KeyPair, Plaza, Ports } from "../nara/base/ports.ts";
+import type { CurrentTexts } from "../nara/base/texts.ts";
 import { waitAtMost } from "../nara/base/wait-at-most.ts";
 import type { Identity } from "../nara/identity/identity.ts";
-import type { CurrentTexts } from "../nara/texts/texts.ts";
 import { createTunnelClient, type TunnelClient } from "./mesh/tunnel-client.ts";
 import { noMesh } from "./no-mesh.ts";
 import { withNewClientIds } from "./plaza/client-ids.ts";

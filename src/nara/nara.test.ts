@@ -1,14 +1,14 @@
 import { expect, onTestFinished, test } from "vitest";
 import { createNetwork, type Network, onlineStates } from "../../tests/support/network.ts";
+import * as spanish from "../locales/es/nara.ts";
 import { msOf, secondsOf } from "./base/nanoseconds.ts";
+import { english } from "./base/texts.ts";
 import { fromUtf8 } from "./codec/utf8.ts";
 import { newSyncEvent } from "./events/sync-event.ts";
 import { memoryProfile } from "./identity/memory-mode.ts";
 import type { Nara } from "./nara.ts";
 import { addEvent } from "./testing/add-event.ts";
 import { createSimulatedCrypto } from "./testing/simulated-crypto.ts";
-import { spanish } from "./texts/es/spanish.ts";
-import { english } from "./texts/texts.ts";
 import { withDelta } from "./view/view-parts.ts";
 
 const crypto = createSimulatedCrypto();

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { accept, refuse } from "../nara/base/outcome.ts";
-import { english } from "../nara/texts/en/english.ts";
+import { english } from "../nara/base/texts.ts";
 import { accepted, ask, createTestHost, visit } from "./testing/test-host.ts";
 
 test("the answer to a tease has its words, or says why it failed", async () => {

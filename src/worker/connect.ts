@@ -1,6 +1,6 @@
 /** Connects a page to the host of its nara. */
 import { after } from "../adapters/clock.ts";
-import type { Language } from "../nara/texts/languages.ts";
+import type { Language } from "../locales/languages.ts";
 import { createHostLink, type HostLink } from "./host-link.ts";
 import { choosePageLocks, openWorker } from "./open-worker.ts";
 import { protocolVersion } from "./protocol.ts";

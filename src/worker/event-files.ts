@@ -5,8 +5,8 @@ import { type MemoryOwner, type RestoreReport, restoreMemories } from "../nara/b
 import { errorMessage } from "../nara/base/error-message.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Clock } from "../nara/base/ports.ts";
+import type { Texts } from "../nara/base/texts.ts";
 import type { SyncEvent } from "../nara/events/sync-event.ts";
-import type { Texts } from "../nara/texts/texts.ts";
 import { chunksOf } from "./stream-chunks.ts";
 
 /** JSON lines, one event each (docs/reference/protocol/ui-and-api.md §c, Backup tool). */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Language } from "../nara/texts/languages.ts";
+import type { Language } from "../locales/languages.ts";
 import {
   ask,
   createTestHost,

@@ -1,6 +1,6 @@
 /** The language of a host and its nara (docs/explanation/texts.md). */
-import { type Language, textsByLanguage } from "../nara/texts/languages.ts";
-import type { CurrentTexts } from "../nara/texts/texts.ts";
+import { type Language, textsByLanguage } from "../locales/languages.ts";
+import type { CurrentTexts } from "../nara/base/texts.ts";
 
 export interface HostLanguage {
   readonly texts: CurrentTexts;

@@ -2,8 +2,9 @@
  * Keeps a page connected to its host: opens the worker, says hello, and opens another worker when
  * the host does not answer. The page holds a lock while it is open, so the host notices its end.
  */
+
+import type { Language } from "../locales/languages.ts";
 import type { Cancel, Clock } from "../nara/base/ports.ts";
-import type { Language } from "../nara/texts/languages.ts";
 import type { Locks } from "./locks.ts";
 import {
   type NaraCopy,

@@ -2,9 +2,9 @@
 
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Random } from "../nara/base/ports.ts";
+import type { Texts } from "../nara/base/texts.ts";
 import { identityOf } from "../nara/identity/given-identity.ts";
 import { type Identity, mintIdentity } from "../nara/identity/identity.ts";
-import type { Texts } from "../nara/texts/texts.ts";
 import type { NamedSoul, ReplacedSoul, SoulStore } from "./soul-store.ts";
 
 /** The refusal holds what is stored, as far as it can be shown, and a sentence that says what is wrong. */

@@ -7,11 +7,11 @@
 import { msOf } from "../nara/base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Cancel, Clock, Log, Random } from "../nara/base/ports.ts";
+import type { CurrentTexts, Texts } from "../nara/base/texts.ts";
 import { waitAtMost } from "../nara/base/wait-at-most.ts";
 import { identityOf } from "../nara/identity/given-identity.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import { isGeneratedName } from "../nara/identity/names.ts";
-import type { CurrentTexts, Texts } from "../nara/texts/texts.ts";
 import type { NaraViewDelta } from "../nara/view/view-parts.ts";
 import { exportEvents, importEvents } from "./event-files.ts";
 import { type HostedNara, howToApply, type NaraMaker, startSettings } from "./hosted-nara.ts";

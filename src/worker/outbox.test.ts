@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
+import { alwaysEnglish } from "../nara/base/texts.ts";
 import { createVirtualClock } from "../nara/testing/virtual-clock.ts";
-import { alwaysEnglish } from "../nara/texts/texts.ts";
 import { sampleView } from "../ui/testing/sample-view.ts";
 import { createOutbox } from "./outbox.ts";
 import { createMemoryValues } from "./testing/memory-values.ts";

@@ -5,10 +5,10 @@
 import * as v from "valibot";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Cancel, Clock } from "../nara/base/ports.ts";
+import type { CurrentTexts } from "../nara/base/texts.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { Nara } from "../nara/nara.ts";
 import { whyInvalidMessage } from "../nara/services/postcards/postcard-text.ts";
-import type { CurrentTexts } from "../nara/texts/texts.ts";
 import { isConnected } from "./is-connected.ts";
 import type { KeyValues } from "./key-values.ts";
 

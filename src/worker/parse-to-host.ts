@@ -1,8 +1,8 @@
 /** Parses the messages of pages. */
 import * as v from "valibot";
+import { type Language, textsByLanguage } from "../locales/languages.ts";
 import { maxStringBytes } from "../nara/base/limits.ts";
-import { type Language, textsByLanguage } from "../nara/texts/languages.ts";
-import type { Texts } from "../nara/texts/texts.ts";
+import type { Texts } from "../nara/base/texts.ts";
 import { type CommandName, commands, memoryDump } from "./commands.ts";
 import { earlierLife } from "./moving/earlier-life.ts";
 import type { CommandCall, ToHost } from "./protocol.ts";

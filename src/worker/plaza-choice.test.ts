@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { english } from "../nara/texts/texts.ts";
+import { english } from "../nara/base/texts.ts";
 import { checkPlazaUrl, plazaAddresses, villageAddresses } from "./plaza-choice.ts";
 
 const secure = "https://nara.example";

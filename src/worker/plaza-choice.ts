@@ -2,7 +2,7 @@
 import { parsePlazaUrl } from "../adapters/plaza/plaza-url.ts";
 import { socketUrl } from "../adapters/server-connection.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
-import type { Texts } from "../nara/texts/texts.ts";
+import type { Texts } from "../nara/base/texts.ts";
 import { hasServer } from "./static-host.ts";
 
 /** A nara server has a plaza and a relay at these paths. */

@@ -17,8 +17,9 @@
  * `protocol` is the version of this protocol. Each build has its own, so pages and hosts of different
  * builds never talk to each other: after an update, old pages reload, and an old host ends.
  */
+
+import type { Language } from "../locales/languages.ts";
 import type { Outcome } from "../nara/base/outcome.ts";
-import type { Language } from "../nara/texts/languages.ts";
 import type { NaraView, NaraViewDelta } from "../nara/view/view-parts.ts";
 import type { CommandInputs, CommandName } from "./commands.ts";
 import type { MovingNara } from "./moving/parcel.ts";

@@ -3,7 +3,7 @@
  * always have the same version (docs/explanation/phone-app.md).
  */
 import { cleanupOutdatedCaches, type PrecacheEntry, precacheAndRoute } from "workbox-precaching";
-import { viewAt } from "../addresses.ts";
+import { viewAt } from "../shared/addresses.ts";
 import type { ToServiceWorker } from "./app-updates.ts";
 
 declare const self: ServiceWorkerGlobalScope & {

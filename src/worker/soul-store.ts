@@ -6,7 +6,7 @@
 import * as v from "valibot";
 import { errorMessage } from "../nara/base/error-message.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
-import type { CurrentTexts, Texts } from "../nara/texts/texts.ts";
+import type { CurrentTexts, Texts } from "../nara/base/texts.ts";
 import { createValuesInMemory, type KeyValues } from "./key-values.ts";
 import { parseSettings, type Settings } from "./settings.ts";
 

@@ -1,6 +1,6 @@
 /** Checks every view with axe, on a laptop and on a phone, in light and dark. */
 import { expect, type Locator, type Page, test } from "@playwright/test";
-import { addressOf, type ViewName } from "../../src/addresses.ts";
+import { addressOf, type ViewName } from "../../src/shared/addresses.ts";
 import { complaintsOf } from "./support/axe.ts";
 import { createMemoryDump } from "./support/memory-dump.ts";
 import {

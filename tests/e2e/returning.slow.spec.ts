@@ -1,8 +1,8 @@
 /** What a person sees after a time away, and on the way from a neighbour to a postcard. */
 
 import { expect, type Page, test } from "@playwright/test";
-import type { Souvenir } from "../../src/ui/souvenirs/souvenir.ts";
-import { sceneTexts } from "../../src/ui/texts/en/scene.ts";
+import { scene as sceneTexts } from "../../src/locales/en/scene.ts";
+import type { Souvenir } from "../../src/ui/features/post/album/souvenir.ts";
 import { complaintsOf } from "./support/axe.ts";
 import { firstNeighbourName, neighbourLink, visit } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";

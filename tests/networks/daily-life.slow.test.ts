@@ -1,5 +1,8 @@
 /** What residents do while visitors are online (docs/explanation/living-scene.md). */
+
 import { expect, test } from "vitest";
+import { jokes as jokeTexts } from "../../src/locales/en/scene.ts";
+import { jokes as spanishJokes } from "../../src/locales/es/scene.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { accept, refuse } from "../../src/nara/base/outcome.ts";
 import { socialAction, type Wave } from "../../src/nara/events/social.ts";
@@ -13,12 +16,10 @@ import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.t
 import type { VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { startDailyLife } from "../../src/server/residents/daily-life.ts";
 import { createWelcome, welcomeMs } from "../../src/server/residents/welcome.ts";
-import { askWithJokes } from "../../src/ui/memory-browser/ask-with-jokes.ts";
-import { createNewsReader } from "../../src/ui/scene/read-news.ts";
-import { createSceneQueue } from "../../src/ui/scene/scene-queue.ts";
-import { type News, sceneOf } from "../../src/ui/scene/scenes.ts";
-import { jokeTexts } from "../../src/ui/texts/en/jokes.ts";
-import { jokes as spanishJokes } from "../../src/ui/texts/es/jokes.ts";
+import { createNewsReader } from "../../src/ui/features/scene/read-news.ts";
+import { createSceneQueue } from "../../src/ui/features/scene/scene-queue.ts";
+import { type News, sceneOf } from "../../src/ui/features/scene/scenes.ts";
+import { askWithJokes } from "../../src/ui/features/under-the-hood/events/ask-with-jokes.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 
 function openServer(names = ["ana", "bob", "cleo"], isQuiet = () => false) {

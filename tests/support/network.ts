@@ -4,6 +4,7 @@ import { createNodeCrypto, createServerCrypto } from "../../src/adapters/crypto/
 import { noMesh } from "../../src/adapters/no-mesh.ts";
 import type { Guide, MeshTransport } from "../../src/nara/base/mesh-transport.ts";
 import type { Crypto, Plaza } from "../../src/nara/base/ports.ts";
+import type { CurrentTexts } from "../../src/nara/base/texts.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import type { HostInfo } from "../../src/nara/identity/host.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
@@ -23,7 +24,6 @@ import {
 } from "../../src/nara/testing/in-memory-plaza.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createVirtualClock, type VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
-import type { CurrentTexts } from "../../src/nara/texts/texts.ts";
 import type { TransportChoice } from "../../src/nara/view/view.ts";
 
 /** As on a server: Node signs, and each signature is verified once for all naras. */

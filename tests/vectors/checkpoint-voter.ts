@@ -5,6 +5,7 @@ import { noMesh } from "../../src/adapters/no-mesh.ts";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { accept } from "../../src/nara/base/outcome.ts";
 import type { KeyPair } from "../../src/nara/base/ports.ts";
+import { english } from "../../src/nara/base/texts.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createVault } from "../../src/nara/identity/seal.ts";
@@ -24,7 +25,6 @@ import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
 import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createVirtualClock, type VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
-import { english } from "../../src/nara/texts/texts.ts";
 import type { Signer } from "./signers.ts";
 
 /** Age of the earlier checkpoint in the ledger: 25 h. */

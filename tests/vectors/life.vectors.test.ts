@@ -31,7 +31,7 @@ import {
   startingBuzz,
 } from "../../src/nara/neighbours/buzz.ts";
 import type { OnlineState } from "../../src/nara/view/view.ts";
-import { avatarSeed, createAvatarRandom, latticeNoise } from "../../src/ui/avatar/seeds.ts";
+import { avatarSeed, createAvatarRandom, latticeNoise } from "../../src/shared/creature/seeds.ts";
 import { coverSections, goFloat, testCases } from "./support.ts";
 
 interface AuraVector {

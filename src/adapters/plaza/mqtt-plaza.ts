@@ -6,7 +6,7 @@
 import type { Duplex } from "node:stream";
 import type { IClientOptions, MqttClient } from "mqtt";
 import type { Plaza, PlazaAttempt, PlazaLink } from "../../nara/base/ports.ts";
-import { type CurrentTexts, english } from "../../nara/texts/texts.ts";
+import { type CurrentTexts, english } from "../../nara/base/texts.ts";
 import { leftReason, reasonOf } from "./reasons.ts";
 
 /** docs/reference/protocol/presence-and-life.md §1: the reference's library defaults. */
@@ -81,7 +81,7 @@ function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink
     clearTimeout(connectDeadline);
     const explanation = weLeft ? leftReason : await connection?.explain();
     const texts = settings.texts?.() ?? english;
-    const { silentPlaza, timeout } = texts.connection;
+    const { silentPlaza, timeout } = texts.unreachable;
     const silence = wasOpen ? silentPlaza : timeout(settings.address);
     const faultReason = hasTimedOut ? silence : reasonOf(fault, texts);
     markEnded();

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { WebSocket as NodeWebSocket, WebSocketServer } from "ws";
-import { spanish } from "../../nara/texts/es/spanish.ts";
+import * as spanish from "../../locales/es/nara.ts";
 import { createWebSocketPlaza } from "./mqtt-web-socket.ts";
 import { plazaAcceptance } from "./plaza-acceptance.ts";
 import { reasonOfWebSocket } from "./reasons.ts";
@@ -47,7 +47,7 @@ test("control characters in a server's reason do not reach a person", () => {
 });
 
 test.each([
-  [1001, spanish.connection.goingAway],
+  [1001, spanish.unreachable.goingAway],
   [1012, "el servidor de la plaza se está reiniciando"],
 ])("the close code %i is translated, also if the server adds a reason", (code, expected) => {
   expect(reasonOfWebSocket({ code, reason: "in English" }, true, "ws://x/", spanish)).toBe(

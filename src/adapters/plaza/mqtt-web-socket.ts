@@ -1,6 +1,6 @@
 /** The plaza over a WebSocket, for browsers (docs/explanation/mqtt-in-the-worker.md). */
 import type { Plaza } from "../../nara/base/ports.ts";
-import type { CurrentTexts } from "../../nara/texts/texts.ts";
+import type { CurrentTexts } from "../../nara/base/texts.ts";
 import { type BrokerConnection, createMqttPlaza, type MqttPlazaSettings } from "./mqtt-plaza.ts";
 import { parsePlazaUrl } from "./plaza-url.ts";
 import { reasonOf, reasonOfWebSocket } from "./reasons.ts";

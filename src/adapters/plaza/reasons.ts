@@ -1,5 +1,5 @@
 /** Turns what libraries and sockets report into one short sentence for a person. */
-import { english, type Texts } from "../../nara/texts/texts.ts";
+import { english, type Texts } from "../../nara/base/texts.ts";
 
 /** Only Node has these codes, so no page shows them. */
 const networkReasons: Readonly<Record<string, string>> = {
@@ -20,9 +20,9 @@ export const leftReason = "left the plaza";
  */
 export const noBrokerCode = 4502;
 
-export function reasonOf(fault: unknown, { connection }: Texts = english): string {
+export function reasonOf(fault: unknown, { unreachable }: Texts = english): string {
   const { code, message = "" } = faultParts(fault);
-  return typeof code === "number" ? connection.refused(code) : connection.lost(message);
+  return typeof code === "number" ? unreachable.refused(code) : unreachable.lost(message);
 }
 
 /**
@@ -56,14 +56,14 @@ export function reasonOfWebSocket(
   closed: { readonly code: number; readonly reason: string },
   opened: boolean,
   address: string,
-  { connection }: Texts = english,
+  { unreachable }: Texts = english,
 ): string | undefined {
   const reason = closed.reason.replace(/[\p{C}\s]+/gu, " ").trim();
-  if (closed.code === noBrokerCode) return connection.noBroker(reason);
-  if (closed.code === 1001) return connection.goingAway;
-  if (closed.code === 1012) return connection.restarting(reason);
-  if (reason !== "") return connection.closedByPlaza(reason);
-  return opened ? undefined : connection.nobodyAnswers(address);
+  if (closed.code === noBrokerCode) return unreachable.noBroker(reason);
+  if (closed.code === 1001) return unreachable.goingAway;
+  if (closed.code === 1012) return unreachable.restarting(reason);
+  if (reason !== "") return unreachable.closedByPlaza(reason);
+  return opened ? undefined : unreachable.nobodyAnswers(address);
 }
 
 function faultParts(fault: unknown): {

@@ -58,7 +58,7 @@ type NormalDrop =
   | "needless"
   | "no_handler";
 
-/** What each one means is in src/ui/texts/en/drops.ts. */
+/** What each one means is in src/locales/en/under-the-hood.ts. */
 export type DropReason = (typeof suspiciousDrops)[number] | NormalDrop;
 
 /** Why an event or a message of another nara is refused. */

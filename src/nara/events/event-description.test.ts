@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { english } from "../texts/en/english.ts";
+import { english } from "../base/texts.ts";
 import type { EventKindName, Payloads } from "./event-kinds.ts";
 import { quip } from "./quips.ts";
 import { describeEvent, newSyncEvent, type SyncEvent } from "./sync-event.ts";

@@ -1,8 +1,8 @@
 /** The properties of a kind of event. Each kind has its own file. */
 import type { DropReason } from "../base/drops.ts";
 import type { PlazaQos } from "../base/ports.ts";
+import type { Texts, Words } from "../base/texts.ts";
 import type { GoType } from "../codec/go-types.ts";
-import type { Texts, Words } from "../texts/texts.ts";
 
 /**
  * An event in words, for one line of the timeline (docs/reference/protocol/ui-and-api.md §b, event table).

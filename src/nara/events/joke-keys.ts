@@ -1,11 +1,11 @@
 /**
- * A plain tease has the reason `random`. Its jokes are texts of the page (src/ui/with-joke.ts), so the nara
+ * A plain tease has the reason `random`. Its jokes are texts of the page (src/ui/components/with-joke.ts), so the nara
  * only names the key of one.
  */
 
 /**
  * Each language has this many jokes for plain teases. The nara cannot count them, because only the page
- * has them. src/ui/with-joke.test.ts fails if the numbers differ.
+ * has them. src/ui/components/with-joke.test.ts fails if the numbers differ.
  */
 const plainJokeCount = 40;
 

@@ -5,8 +5,8 @@
 
 import { maxFutureNs, maxRestarts } from "../base/limits.ts";
 import { nsPerS } from "../base/nanoseconds.ts";
+import type { Texts } from "../base/texts.ts";
 import { bool, int64, omitEmpty, struct, text, uint64, type ValueOf } from "../codec/go-types.ts";
-import type { Texts } from "../texts/texts.ts";
 import { type EventDescription, type Priority, storedEvent } from "./event-kind.ts";
 
 const payload = struct({

@@ -2,8 +2,8 @@
  * Quips: the jokes that a page shows for teases. Only the reason of a tease is sent, and each nara
  * has its own texts (docs/reference/protocol/ui-and-api.md §b, Quips).
  */
-import { quips as englishQuips } from "../texts/en/quips.ts";
-import type { Texts } from "../texts/texts.ts";
+import { quips as englishQuips } from "../../locales/en/nara.ts";
+import type { Texts } from "../base/texts.ts";
 
 export const quipsPerReason = 4;
 

@@ -2,8 +2,9 @@
  * Social events: teases, and what naras saw or heard of each other.
  * (docs/reference/protocol/events-and-ledger.md §1, §2)
  */
+
+import type { Texts } from "../base/texts.ts";
 import { omitEmpty, struct, text, type ValueOf } from "../codec/go-types.ts";
-import type { Texts } from "../texts/texts.ts";
 import { distinctNames, storedEvent } from "./event-kind.ts";
 import { quip } from "./quips.ts";
 import { type Stamp, stamps } from "./stamps.ts";

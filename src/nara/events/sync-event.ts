@@ -11,6 +11,7 @@ import { sha256 } from "#sha256";
 import type { DropReason } from "../base/drops.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { KeyPair } from "../base/ports.ts";
+import { english, type Texts } from "../base/texts.ts";
 import { encodeBase64 } from "../codec/base64.ts";
 import {
   decodeGo,
@@ -27,7 +28,6 @@ import {
 import { hashId } from "../codec/hash-id.ts";
 import { type JsonLimits, type JsonReader, plazaLimits } from "../codec/json-reader.ts";
 import { type PlainReader, plainReader, plainStruct, plainWord } from "../codec/plain-form.ts";
-import { english, type Texts } from "../texts/texts.ts";
 import type { EventDescription, EventKind, Priority } from "./event-kind.ts";
 import {
   type EventKindName,

@@ -1,6 +1,6 @@
 /**
  * What residents tease about (docs/explanation/living-scene.md). A topic is sent as the reason of the
- * tease. Other programs show this word, and the page shows a joke for it (src/ui/texts/en/jokes.ts).
+ * tease. Other programs show this word, and the page shows a joke for it (src/locales/en/scene.ts).
  */
 export const teaseTopics = [
   ...["snoring", "soup", "shadow", "dancing", "roundness", "singing"],

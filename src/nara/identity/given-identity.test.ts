@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { english } from "../texts/texts.ts";
+import { english } from "../base/texts.ts";
 import { renamedIdentity } from "./given-identity.ts";
 import { createIdentity, type Identity } from "./identity.ts";
 import { bindSoul } from "./soul.ts";

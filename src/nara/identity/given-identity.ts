@@ -1,7 +1,7 @@
 /** Creates identities from souls and names that people give, or says what is wrong with them. */
 import { sha256 } from "#sha256";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
-import { english, type Texts } from "../texts/texts.ts";
+import { english, type Texts } from "../base/texts.ts";
 import { createIdentity, type Identity, identityNamed } from "./identity.ts";
 import { isGenericName, isValidOwnName } from "./names.ts";
 import { bindSoul, parseSoul } from "./soul.ts";

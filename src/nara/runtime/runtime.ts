@@ -10,6 +10,7 @@ import { maxFrameBytes } from "../base/limits.ts";
 import { accept, type Outcome } from "../base/outcome.ts";
 import type { KeyPair, PlazaFrame, Ports } from "../base/ports.ts";
 import { createRateLimit } from "../base/rate-limit.ts";
+import { alwaysEnglish, type CurrentTexts } from "../base/texts.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
 import { type EventKindName, eventKinds } from "../events/event-kinds.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
@@ -18,7 +19,6 @@ import { createLedger, type Ledger } from "../ledger/ledger.ts";
 import { createMesh, type Mesh } from "../mesh/mesh.ts";
 import { createProjections, type Projections } from "../projections/projections.ts";
 import type { CloutGiver } from "../projections/social-weight.ts";
-import { alwaysEnglish, type CurrentTexts } from "../texts/texts.ts";
 import { createEventGate } from "../trust/gate.ts";
 import { createIgnoredTeases, type IgnoredTeases } from "../trust/ignored-teases.ts";
 import { createIntake, type Intake } from "../trust/intake.ts";
@@ -386,7 +386,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     plaza: () => connection.state(),
     setPlazaEnabled(isWanted) {
       isPlazaEnabled = isWanted;
-      if (!isWanted) connection.leave(() => texts().connection.offPlaza);
+      if (!isWanted) connection.leave(() => texts().unreachable.offPlaza);
       else if (hasStarted && !hasStopped) connection.start();
     },
     clockSkewMs: clockSkew.medianMs,

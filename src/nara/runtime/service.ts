@@ -6,13 +6,13 @@
 import type { DropReason } from "../base/drops.ts";
 import type { Outcome } from "../base/outcome.ts";
 import type { Cancel, Clock, Random } from "../base/ports.ts";
+import type { CurrentTexts } from "../base/texts.ts";
 import type { EventKindName, Payloads } from "../events/event-kinds.ts";
 import type { SyncEventOf } from "../events/sync-event.ts";
 import type { Vault } from "../identity/seal.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import type { Mesh } from "../mesh/mesh.ts";
 import type { Projections } from "../projections/projections.ts";
-import type { CurrentTexts } from "../texts/texts.ts";
 import type { Intake } from "../trust/intake.ts";
 import type { IntakeSource } from "../trust/judgement.ts";
 import type { Keyring } from "../trust/keyring.ts";

@@ -1,4 +1,4 @@
-import type { Wording, Words } from "../texts/texts.ts";
+import type { Wording, Words } from "../base/texts.ts";
 
 /** A line of the timeline that does not come from an event in the ledger. */
 export interface TimelineNote {

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { english } from "../base/texts.ts";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { createLedger } from "../ledger/ledger.ts";
 import { noLife } from "../neighbours/life-record.ts";
@@ -7,7 +8,6 @@ import { zeroStatus } from "../neighbours/status.ts";
 import { createProjections } from "../projections/projections.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
-import { english } from "../texts/texts.ts";
 import { cloutLadder } from "./clout-ladder.ts";
 import type { ScoresByGuide } from "./clout-of-others.ts";
 

@@ -1,13 +1,13 @@
 /** The clout of all naras, in order, with what changed it (`CloutView`). */
 import { msOf, secondsOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
+import type { Texts } from "../base/texts.ts";
 import { describeEvent, type SyncEvent } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { type FactReader, provenOnly } from "../ledger/queries.ts";
 import { isOnline, type Neighbour } from "../neighbours/neighbourhood.ts";
 import type { Projections } from "../projections/projections.ts";
 import { type CloutGiver, dependsOnResonance } from "../projections/social-weight.ts";
-import type { Texts } from "../texts/texts.ts";
 import { canGuessOpinions, cloutAccordingTo, type ScoresByGuide } from "./clout-of-others.ts";
 import { isReport } from "./event-entries.ts";
 import type { CloutChange, CloutOpinion, CloutView } from "./view.ts";

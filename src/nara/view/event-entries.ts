@@ -1,11 +1,11 @@
 /** How an event appears in the timeline and in other lists of a page. */
 import { msOf } from "../base/nanoseconds.ts";
+import type { CurrentTexts, Texts } from "../base/texts.ts";
 import type { EventDescription } from "../events/event-kind.ts";
 import { jokeKeyOfReason } from "../events/joke-keys.ts";
 import { isEvidence, isNotice, socialAction } from "../events/social.ts";
 import { actorOf, describeEvent, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
-import type { CurrentTexts, Texts } from "../texts/texts.ts";
 import type { TimelineEntry } from "./view.ts";
 
 export interface EntryParts {

@@ -1,8 +1,8 @@
 /** All events that a nara remembers, page by page, with filters and a search. */
 import { hasWords } from "../base/has-words.ts";
+import type { Texts } from "../base/texts.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
-import type { Texts } from "../texts/texts.ts";
 import { descriptionOf, type EntryParts, entryOf, jokeKeyOfEvent } from "./event-entries.ts";
 import type { MemoryPage, MemoryQuery } from "./view.ts";
 

@@ -1,7 +1,8 @@
 /** Creates the part of the view about the mesh. */
+
+import type { Texts } from "../base/texts.ts";
 import type { Mesh } from "../mesh/mesh.ts";
 import type { Transport } from "../mesh/transport-mode.ts";
-import type { Texts } from "../texts/texts.ts";
 import type { MeshAbility, MeshView } from "./view.ts";
 
 export interface MeshViewParts
@@ -23,7 +24,7 @@ export function meshView({ mesh, transport, ...services }: MeshViewParts, texts:
   if (mode === "gossip") missing.push("plaza");
   return {
     address,
-    trouble: mesh.trouble() && texts.connection.noMesh(mesh.trouble()),
+    trouble: mesh.trouble() && texts.unreachable.noMesh(mesh.trouble()),
     chosen: transport.chosen(),
     mode,
     missing,

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { accept } from "../base/outcome.ts";
+import { alwaysEnglish } from "../base/texts.ts";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { createLedger } from "../ledger/ledger.ts";
 import { createProjections } from "../projections/projections.ts";
 import { allReportersCount } from "../projections/reports.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
-import { alwaysEnglish } from "../texts/texts.ts";
 import { createIgnoredTeases } from "../trust/ignored-teases.ts";
 import { createDetails } from "./details.ts";
 import { createRecall, type RecallParts } from "./recall.ts";

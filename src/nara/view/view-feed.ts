@@ -6,6 +6,7 @@
 import { type DropReason, isSuspicious } from "../base/drops.ts";
 import { msOf } from "../base/nanoseconds.ts";
 import type { Cancel, Clock } from "../base/ports.ts";
+import type { CurrentTexts, Texts, Wording, Words } from "../base/texts.ts";
 import { isEvidence } from "../events/social.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Identity } from "../identity/identity.ts";
@@ -13,7 +14,6 @@ import type { Neighbour } from "../neighbours/neighbourhood.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { TimelineNote } from "../runtime/timeline-note.ts";
 import type { Presence } from "../services/presence/presence.ts";
-import type { CurrentTexts, Texts, Wording, Words } from "../texts/texts.ts";
 import type { KeyConflict } from "../trust/keyring.ts";
 import { descriptionOf, isReport, lineOf } from "./event-entries.ts";
 import type { MeView, NeighbourView, PlazaView, TimelineEntry } from "./view.ts";

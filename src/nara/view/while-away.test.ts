@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { english } from "../base/texts.ts";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
-import { english } from "../texts/texts.ts";
 import { whileAway } from "./while-away.ts";
 
 const at = (minute: number): bigint => BigInt(minute) * 60_000_000_000n;

@@ -2,12 +2,12 @@
 
 import { nsOfMs } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
+import type { CurrentTexts, Texts } from "../base/texts.ts";
 import { socialAction } from "../events/social.ts";
 import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import { newestFirst } from "../events/time-order.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import type { Projections } from "../projections/projections.ts";
-import type { CurrentTexts, Texts } from "../texts/texts.ts";
 import type { IgnoredTeases } from "../trust/ignored-teases.ts";
 import { descriptionOf } from "./event-entries.ts";
 import type { AwayLine, AwayQuery } from "./view.ts";

@@ -8,14 +8,14 @@
  *
  * If too many pictures must be drawn, the answer is the last picture, or 429 if there is none.
  */
-import { decodeSubject } from "../../addresses.ts";
+import { common as commonTexts } from "../../locales/en/common.ts";
+import { embed as embedTexts } from "../../locales/en/embed.ts";
+import { buzzLevel } from "../../locales/formats.ts";
 import { setNewest } from "../../nara/base/bounded-map.ts";
 import type { Clock } from "../../nara/base/ports.ts";
-import { escapeHtml } from "../../ui/escape-html.ts";
-import { buzzLevel } from "../../ui/texts/amounts.ts";
-import { commonTexts } from "../../ui/texts/en/common.ts";
-import { embedTexts } from "../../ui/texts/en/embed.ts";
-import { defaultAura } from "../../ui/theme/tokens.ts";
+import { decodeSubject } from "../../shared/addresses.ts";
+import { escapeHtml } from "../../shared/escape-html.ts";
+import { defaultAura } from "../../shared/tokens.ts";
 import type { NetworkSource } from "../entry/sources.ts";
 import { cardLimits } from "../limits.ts";
 import { createSharedBudgets } from "../relay/budgets.ts";

@@ -4,9 +4,9 @@
  */
 import { createRequire } from "node:module";
 import type { Canvas, SKRSContext2D } from "@napi-rs/canvas";
-import { type Context, paintBody, paintGrain, paintHalo } from "../../ui/avatar/paint.ts";
-import { type AvatarLooks, portraitOf } from "../../ui/avatar/portrait.ts";
-import { type Tokens, tokensFromAura } from "../../ui/theme/tokens.ts";
+import { type Context, paintBody, paintGrain, paintHalo } from "../../shared/creature/paint.ts";
+import { type AvatarLooks, portraitOf } from "../../shared/creature/portrait.ts";
+import { type Tokens, tokensFromAura } from "../../shared/tokens.ts";
 
 export interface Card {
   readonly looks: AvatarLooks;

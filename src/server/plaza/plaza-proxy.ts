@@ -9,7 +9,7 @@ import type { PlazaUrl } from "../../adapters/plaza/plaza-url.ts";
 import { noBrokerCode, reasonOf } from "../../adapters/plaza/reasons.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Plaza } from "../../nara/base/ports.ts";
-import { english } from "../../nara/texts/texts.ts";
+import { english } from "../../nara/base/texts.ts";
 import type { ClientCountLimits, PlazaClientLimits } from "../limits.ts";
 import { closeCode } from "./client-connection.ts";
 import type { UpstreamConnection } from "./client-session.ts";
@@ -67,7 +67,7 @@ export function createPlazaProxy(parts: PlazaProxyParts): Outcome<PlazaProxy> {
           log({ level: "warn", service: "plaza", text: `${clientId} was refused: ${why}` });
           return { closeReason: { code: closeCode.policy, reason: why } };
         }
-        const why = reason() ?? english.connection.lost("");
+        const why = reason() ?? english.unreachable.lost("");
         const level = answered ? "info" : "warn";
         log({
           level,

@@ -1,8 +1,10 @@
 /** Reads the residents' memories from a file at the start, and writes them to a file. */
+
 import { createReadStream, existsSync } from "node:fs";
 import { access, constants } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { text as readText } from "node:stream/consumers";
+import { drops as dropTexts } from "../../locales/en/under-the-hood.ts";
 import { dumpLines } from "../../nara/backup/dump.ts";
 import {
   type MemoryOwner,
@@ -14,7 +16,6 @@ import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { decodeSyncEvent, isSigned, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { countUnprovedCheckpoints } from "../../nara/trust/unproved-checkpoints.ts";
-import { dropTexts } from "../../ui/texts/en/drops.ts";
 import { errorReason } from "../error-code.ts";
 import type { Options } from "../options.ts";
 import { replaceFile } from "./replace-file.ts";

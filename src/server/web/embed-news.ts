@@ -4,10 +4,10 @@
  */
 import type { ServerResponse } from "node:http";
 import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";
-import { decodeSubject } from "../../addresses.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
+import { decodeSubject } from "../../shared/addresses.ts";
 import { createClientCounter } from "../entry/client-counter.ts";
 import { closeConnectionOf } from "../entry/end-connection.ts";
 import type { NetworkSource } from "../entry/sources.ts";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { viewAt } from "../../addresses.ts";
+import { viewAt } from "../../shared/addresses.ts";
 import { withLinkPreview } from "./link-preview.ts";
 
 const index = readFileSync("index.html", "utf8");

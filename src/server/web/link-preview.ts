@@ -1,8 +1,8 @@
 /** What messengers, search engines and editors show instead of a link: title, description and picture. */
-import { addressOf, type View, viewAt } from "../../addresses.ts";
+import { titles as titlesTexts } from "../../locales/en/common.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
-import { escapeHtml } from "../../ui/escape-html.ts";
-import { titlesTexts } from "../../ui/texts/en/titles.ts";
+import { addressOf, type View, viewAt } from "../../shared/addresses.ts";
+import { escapeHtml } from "../../shared/escape-html.ts";
 import { cardPixels } from "../cards/draw-card.ts";
 
 interface PreviewPicture {

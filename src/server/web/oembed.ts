@@ -2,9 +2,10 @@
  * Tells editors such as WordPress how to embed the nara behind a pasted link (https://oembed.com). They
  * find this address in the page of the nara (link-preview.ts).
  */
-import { viewAt } from "../../addresses.ts";
+
 import { isValidPeerName } from "../../nara/identity/names.ts";
-import { escapeHtml } from "../../ui/escape-html.ts";
+import { viewAt } from "../../shared/addresses.ts";
+import { escapeHtml } from "../../shared/escape-html.ts";
 import { cardPixels } from "../cards/draw-card.ts";
 
 const frame = { width: 320, height: 240 };

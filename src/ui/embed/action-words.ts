@@ -2,17 +2,16 @@
  * What an embedded nara says, in the words of the nara's own texts. It is a file of its own, because only the frame
  * of one nara may load them in all languages.
  */
+
+import { events, quips } from "../../locales/en/nara.ts";
+import { events as spanishEvents, quips as spanishQuips } from "../../locales/es/nara.ts";
+import type { Language } from "../../locales/languages.ts";
+import type { Texts } from "../../nara/base/texts.ts";
 import { withTarget } from "../../nara/events/quips.ts";
-import { eventTexts } from "../../nara/texts/en/events.ts";
-import { quips } from "../../nara/texts/en/quips.ts";
-import { events as spanishEvents } from "../../nara/texts/es/events.ts";
-import { quips as spanishQuips } from "../../nara/texts/es/quips.ts";
-import type { Language } from "../../nara/texts/languages.ts";
-import type { Texts } from "../../nara/texts/texts.ts";
 import type { LastAction } from "../../nara/view/view.ts";
 
 const textsIn: Readonly<Record<Language, Pick<Texts, "events" | "quips">>> = {
-  en: { events: eventTexts, quips },
+  en: { events, quips },
   es: { events: spanishEvents, quips: spanishQuips },
 };
 

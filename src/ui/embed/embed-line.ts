@@ -1,6 +1,6 @@
 /** The lines of HTML that show naras on any website (docs/how-to/embedding.md). */
-import { addressOf } from "../../addresses.ts";
-import { escapeHtml } from "../escape-html.ts";
+import { addressOf } from "../../shared/addresses.ts";
+import { escapeHtml } from "../../shared/escape-html.ts";
 
 /** The page that shows the nara in a frame. */
 export const addressOfFrame = (name: string): string => `/embed/${encodeURIComponent(name)}`;

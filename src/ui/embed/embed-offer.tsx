@@ -4,15 +4,14 @@
  */
 import { Show } from "solid-js";
 import { hasServer } from "../../worker/static-host.ts";
-import { CopyButton } from "../copy-button.tsx";
-import { usePage, useTexts } from "../page-context.ts";
-import { sharingTexts } from "../texts/en/sharing.ts";
+import { usePage, useTexts } from "../app/page-context.ts";
+import { CopyButton } from "../components/copy-button.tsx";
 import { addressOfFrame, embedLine, villageLine } from "./embed-line.ts";
 import { withLanguage } from "./frame-language.ts";
 
 export const EmbedOffer = (props: { readonly name: string }) => {
-  const { language } = usePage().translation;
-  const texts = useTexts(sharingTexts);
+  const { language } = usePage().catalogue;
+  const texts = useTexts("sharing");
   const lineOfVillage = villageLine(location.origin, texts.villageLink);
   return (
     <Show when={hasServer}>

@@ -3,13 +3,14 @@
  * share one answer of the server, and one entry in caches.
  */
 
-import type { Language } from "../../nara/texts/languages.ts";
-import { embedTexts } from "../texts/en/embed.ts";
-import { embed } from "../texts/es/embed.ts";
-import { firstLanguageIn } from "../texts/language-tags.ts";
+import type { Catalogue } from "../../locales/catalogue.ts";
+import { embed as embedTexts } from "../../locales/en/embed.ts";
+import { embed } from "../../locales/es/embed.ts";
+import { firstLanguageIn } from "../../locales/language-tags.ts";
+import type { Language } from "../../locales/languages.ts";
 
 /** Scripts for other websites are one file each, so they cannot load a language later. */
-export const embedTextsIn: Readonly<Record<Language, typeof embedTexts>> = {
+export const embedTextsIn: Readonly<Record<Language, Catalogue["embed"]>> = {
   en: embedTexts,
   es: embed,
 };

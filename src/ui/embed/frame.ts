@@ -2,19 +2,20 @@
  * Shows one nara inside a frame on any website. It has no worker, no storage and no origin. It follows
  * the news of the server, and tells the host page only its height (docs/explanation/embedding.md).
  */
-import { addressOf, decodeSubject } from "../../addresses.ts";
+import type { Catalogue } from "../../locales/catalogue.ts";
+import { common as commonTexts } from "../../locales/en/common.ts";
+import { common } from "../../locales/es/common.ts";
+import { buzzLevel } from "../../locales/formats.ts";
+import type { Language } from "../../locales/languages.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
-import type { Language } from "../../nara/texts/languages.ts";
 import type { EmbeddedNara, LastAction } from "../../nara/view/view.ts";
-import { createAvatarRenderer } from "../avatar/avatar-renderer.ts";
-import { outdatedAfterMs } from "../scene/scene-queue.ts";
-import { temperOf } from "../scene/scenes.ts";
-import { createStage } from "../scene/stage.ts";
-import thingStyles from "../scene/things.css?inline";
-import { buzzLevel } from "../texts/amounts.ts";
-import { commonTexts } from "../texts/en/common.ts";
-import { common } from "../texts/es/common.ts";
-import { applyAura } from "../theme/apply-aura.ts";
+import { addressOf, decodeSubject } from "../../shared/addresses.ts";
+import { applyAura } from "../app/apply-aura.ts";
+import { createAvatarRenderer } from "../components/creature/avatar-renderer.ts";
+import { outdatedAfterMs } from "../features/scene/scene-queue.ts";
+import { temperOf } from "../features/scene/scenes.ts";
+import { createStage } from "../features/scene/stage.ts";
+import thingStyles from "../features/scene/things.css?inline";
 import { wordsOf } from "./action-words.ts";
 import { followNews } from "./follow-news.ts";
 import { embedTextsIn, languageOfFrame } from "./frame-language.ts";
@@ -22,7 +23,7 @@ import { followHostPage, tellHostPage } from "./host-page.ts";
 import { observeLeastHeight } from "./least-height.ts";
 import { ownPartLastsMs, playOwnPart } from "./own-part.ts";
 
-const commonTextsIn: Readonly<Record<Language, typeof commonTexts>> = {
+const commonTextsIn: Readonly<Record<Language, Catalogue["common"]>> = {
   en: commonTexts,
   es: common,
 };

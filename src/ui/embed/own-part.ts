@@ -1,8 +1,8 @@
 /** How a single nara acts out its own part of a scene. The others are outside of its frame. */
 import type { LastAction } from "../../nara/view/view.ts";
-import { arc, bows, moveTo, wave, windUp } from "../scene/movements.ts";
-import type { Temper } from "../scene/scenes.ts";
-import type { Stage } from "../scene/stage.ts";
+import { arc, bows, moveTo, wave, windUp } from "../features/scene/movements.ts";
+import type { Temper } from "../features/scene/scenes.ts";
+import type { Stage } from "../features/scene/stage.ts";
 
 export const ownPartLastsMs = 4000;
 

@@ -5,8 +5,8 @@
  */
 import { render } from "solid-js/web";
 import type { HostState } from "../../worker/protocol.ts";
-import { App } from "../app.tsx";
-import { preferredLanguage, translateDocument } from "../texts/page-language.ts";
+import { App } from "../app/app.tsx";
+import { preferredLanguage, translateDocument } from "../app/page-language.ts";
 import { createFakeHost, greeting, newbornState, offlinePlaza, runningState } from "./fake-host.ts";
 import { sampleEntry, sampleNeighbour } from "./sample-view.ts";
 
@@ -47,8 +47,8 @@ if (landscape !== null) document.querySelector("#landscape")?.replaceWith(landsc
 
 const host = createFakeHost(first());
 const root = document.querySelector("#page");
-const translation = await translateDocument(window, preferredLanguage(window));
-if (root !== null) render(() => <App host={host} translation={translation} />, root);
+const catalogue = await translateDocument(window, preferredLanguage(window));
+if (root !== null) render(() => <App host={host} catalogue={catalogue} />, root);
 
 if (scene === "offline") host.sendDelta({ plaza: offlinePlaza(now), clockSkewMs: 130_000 });
 if (scene === "games") {

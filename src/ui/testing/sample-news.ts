@@ -2,7 +2,7 @@
 
 import { quip } from "../../nara/events/quips.ts";
 import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
-import type { SceneName } from "../scene/scenes.ts";
+import type { SceneName } from "../features/scene/scenes.ts";
 import { sampleNeighbour } from "./sample-view.ts";
 
 const stamps = ["🌟", "🎉", "🚀", "💫", "🌈", "🌸"];

@@ -14,9 +14,9 @@ import type {
   TimelineEntry,
 } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
+import { createAvatarRandom } from "../../shared/creature/seeds.ts";
+import { oklchToHex } from "../../shared/oklch.ts";
 import type { Settings } from "../../worker/protocol.ts";
-import { createAvatarRandom } from "../avatar/seeds.ts";
-import { oklchToHex } from "../theme/oklch.ts";
 
 const first = [
   "mystic",

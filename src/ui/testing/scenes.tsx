@@ -5,9 +5,9 @@
 import { render } from "solid-js/web";
 import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
 import { withDelta } from "../../worker/protocol.ts";
-import { App } from "../app.tsx";
-import { sceneNameOf, scenes } from "../scene/scenes.ts";
-import { preferredLanguage, translateDocument } from "../texts/page-language.ts";
+import { App } from "../app/app.tsx";
+import { preferredLanguage, translateDocument } from "../app/page-language.ts";
+import { sceneNameOf, scenes } from "../features/scene/scenes.ts";
 import { createFakeHost, runningState } from "./fake-host.ts";
 import { sampleFarNews, sampleNews } from "./sample-news.ts";
 
@@ -25,8 +25,8 @@ let state = runningState(
 );
 const host = createFakeHost(state);
 const root = document.querySelector("#page");
-const translation = await translateDocument(window, preferredLanguage(window));
-if (root !== null) render(() => <App host={host} translation={translation} />, root);
+const catalogue = await translateDocument(window, preferredLanguage(window));
+if (root !== null) render(() => <App host={host} catalogue={catalogue} />, root);
 
 let isMine = true;
 

@@ -20,7 +20,7 @@ export async function visitAfterBirth(page: Page, url: string): Promise<string> 
 }
 
 /**
- * Opens a view by its address (src/addresses.ts) without loading the page again, as the browser's
+ * Opens a view by its address (src/shared/addresses.ts) without loading the page again, as the browser's
  * "Forward" does.
  */
 export async function openView(page: Page, address: string): Promise<void> {

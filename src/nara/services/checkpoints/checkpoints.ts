@@ -24,6 +24,7 @@ import { nsPerS } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
+import type { Texts } from "../../base/texts.ts";
 import {
   checkpoint as finalCheckpoint,
   type SignedFigures,
@@ -34,7 +35,6 @@ import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import type { LifeFacts } from "../../projections/opinion.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
 import type { TimelineNote } from "../../runtime/timeline-note.ts";
-import type { Texts } from "../../texts/texts.ts";
 import type { IntakeSource } from "../../trust/judgement.ts";
 import { standingGroupCount, standingGroupOf } from "../../trust/standing.ts";
 import { findAgreement, trimmedMeans, votesNeeded } from "./agreement.ts";

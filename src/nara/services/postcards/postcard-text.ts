@@ -1,5 +1,5 @@
 /** Limits the text of a postcard. */
-import type { Texts } from "../../texts/texts.ts";
+import type { Texts } from "../../base/texts.ts";
 
 /**
  * Largest number of characters (code points). The reference has no limit. With this one, the text

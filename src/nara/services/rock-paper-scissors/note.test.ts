@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { english } from "../../texts/texts.ts";
+import { english } from "../../base/texts.ts";
 import { gameNote } from "./note.ts";
 
 test("the diary says who showed which hand", () => {

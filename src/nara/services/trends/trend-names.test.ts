@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import * as spanish from "../../../locales/es/nara.ts";
+import { english } from "../../base/texts.ts";
 import { trendNameOf } from "../../base/trend-founder.ts";
 import { zeroStatus } from "../../neighbours/status.ts";
-import { english } from "../../texts/en/english.ts";
-import { spanish } from "../../texts/es/spanish.ts";
 import {
   isValidTrend,
   trendEmojis,

@@ -1,0 +1,25 @@
+/** The catalogue of all texts in one language, and how a page loads it (docs/explanation/texts.md). */
+import * as english from "./en/index.ts";
+import type { Language } from "./languages.ts";
+
+/** All texts, by topic. */
+export type Catalogue = typeof english & { readonly language: Language };
+
+interface LanguageEntry {
+  /** In the language itself. */
+  readonly name: string;
+  readonly direction: "ltr" | "rtl";
+  load(): Promise<typeof english>;
+}
+
+export const languages = {
+  en: { name: "English", direction: "ltr", load: async () => english },
+  es: { name: "Español", direction: "ltr", load: () => import("./es/index.ts") },
+} satisfies Readonly<Record<Language, LanguageEntry>>;
+
+/** English if the texts of the language cannot be loaded. */
+export const loadCatalogue = (language: Language): Promise<Catalogue> =>
+  languages[language].load().then(
+    (texts) => ({ ...texts, language }),
+    () => ({ ...english, language: "en" }),
+  );

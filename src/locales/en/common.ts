@@ -1,0 +1,143 @@
+/** Words that many views use, and the frame of the page. */
+
+import { founderOf, trendNameOf } from "../../nara/base/trend-founder.ts";
+import type { Personality } from "../../nara/view/view.ts";
+import type { ViewName } from "../../shared/addresses.ts";
+import { dateFormats, fifthOf, largestUnit, roundedAgeMs, withThinSpaces } from "../formats.ts";
+
+const smallNumbers = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
+
+/** The largest whole unit: "40 s", "3 min", "2 h", "5 days", "2 years". */
+const duration = (ms: number): string => largestUnit(ms).join(" ");
+
+/** Numbers, times and words that many views use. */
+export const common = {
+  save: "Save",
+  close: "Close",
+  cancel: "Cancel",
+  unknownTime: "unknown time",
+  duration,
+  /** Like `duration`, but without seconds. */
+  age: (ms: number): string => (ms < 60_000 ? "under 1 min" : duration(ms)),
+  /** "just now", "3 min ago", "2 h ago", "5 days ago"; "in a moment" for a time in the future. */
+  timeAgo: (nowMs: number, atMs: number): string => {
+    const ageMs = roundedAgeMs(nowMs, atMs);
+    if (ageMs < 0) return "in a moment";
+    return ageMs === 0 ? "just now" : `${duration(ageMs)} ago`;
+  },
+  /** "no", "one", "two" and so on; digits from 10. */
+  countInWords: (count: number): string => smallNumbers[count] ?? String(count),
+  /** "20 000". */
+  count: withThinSpaces,
+  /** "1st", "2nd", "3rd", "11th". */
+  ordinal: (place: number): string => {
+    const isTeen = Math.floor(place / 10) % 10 === 1;
+    return `${place}${isTeen ? "th" : (["th", "st", "nd", "rd"][place % 10] ?? "th")}`;
+  },
+  /** "alice", "alice and bob", "alice, bob and 3 more". */
+  listNames: (names: readonly string[]): string =>
+    names.length <= 2
+      ? names.join(" and ")
+      : `${names[0]}, ${names[1]} and ${names.length - 2} more`,
+  /** One word for each of the three traits. */
+  character: ({ agreeableness, sociability, chill }: Personality): readonly string[] => [
+    fifthOf(agreeableness, ["contrary", "stubborn", "fair-minded", "easy-going", "sweet-tempered"]),
+    fifthOf(sociability, ["solitary", "shy", "sociable", "outgoing", "very outgoing"]),
+    fifthOf(chill, ["excitable", "restless", "steady", "calm", "unbothered"]),
+  ],
+  buzz: { quiet: "quiet", humming: "humming", buzzing: "buzzing", allAbuzz: "all abuzz" },
+  /** "copies bob's style" for the trend `bob-style`, unless bob wears it. */
+  trend: (trend: string, wearer: string): string =>
+    trend === trendNameOf(wearer) ? "has started a trend" : `copies ${founderOf(trend)}'s style`,
+  online: {
+    ONLINE: "online",
+    OFFLINE: "offline",
+    MISSING: "missing",
+    UNKNOWN: "was online",
+    "": "not seen yet",
+  },
+  onlineMeaning: {
+    ONLINE: "It is online.",
+    OFFLINE: "It said chau and left.",
+    MISSING: "It is silent, but did not say chau.",
+    UNKNOWN: "It was online when your nara lost its connection.",
+    "": "Other naras mentioned it.",
+  },
+  plaza: {
+    connected: "Connected",
+    switchedOff: "Off the plaza",
+    connecting: "Connecting…",
+    reconnecting: "Reconnecting…",
+  },
+};
+
+/** Dates and times of day. */
+export const dates = dateFormats("en-GB", "en");
+
+/** The title of each view, for the tab of the browser and for link previews. */
+export const titles = {
+  views: {
+    home: () => "nara",
+    neighbours: () => "Neighbours",
+    nara: (name) => name,
+    checkpoints: (name) => `Checkpoints of ${name}`,
+    game: (name) => `Game with ${name}`,
+    memoriesOf: (name) => `Memories of ${name}`,
+    memories: () => "All memories",
+    event: () => "Event",
+    clout: () => "Clout",
+    post: () => "Postcards",
+    postcard: () => "Postcard",
+    album: () => "Album",
+    me: () => "Me",
+    notebook: () => "Notebook",
+    bring: () => "Bring your nara here",
+    keep: () => "Keep this creature",
+    readers: (website) => `Readers of ${website}`,
+    settings: () => "Settings",
+    about: () => "What is this?",
+  } satisfies Readonly<Record<ViewName, (subject: string) => string>>,
+};
+
+/** What the first paint shows: the start, the navigation, and my nara. */
+export const firstScreen = {
+  starting: "Your nara is starting…",
+  /** Below the name of the nara. */
+  isStarting: "is starting…",
+  skipToContent: "Skip to the content",
+  navigation: "Main",
+  pages: { home: "Home", neighbours: "Neighbours", post: "Post", me: "Me" },
+  yourNara: "Your nara",
+  pat: (name: string) => `Pat ${name}`,
+  traits: "About your nara",
+  badges: "Badges",
+  barrio: (name: string) => `${name} neighbourhood`,
+  invalidBond: "its soul was made for another name",
+};
+
+/** Why the page gets no answer from its nara. */
+export const client = {
+  restarted: "Your nara restarted in the meantime. Please try again.",
+  noAnswer: "Your nara did not answer. Please try again.",
+  outdated:
+    "This page is outdated, and loading it again did not help. Close all its tabs and open it again.",
+  trouble: {
+    unreachable: "The program of your nara could not be loaded. Check your connection.",
+    outdated: "Your nara is being updated.",
+    silent: "Your nara does not answer. Trying again…",
+  },
+};
+
+/** Buttons that copy a text, share a nara, or embed it in a website. */
+export const sharing = {
+  copy: "Copy",
+  copied: "Copied",
+  share: "Share",
+  linkCopied: "The link was copied.",
+  embed: "Embed",
+  preview: (name: string) => `Preview of ${name}`,
+  copyLine: "Copy this line into any website:",
+  sleepsWhileClosed: "While the page of a nara is closed, readers see it asleep.",
+  villageLink: "Meet the naras",
+  villageLine: <Part>(line: Part) => ["Or show the readers of your website as naras: ", line],
+};

@@ -1,0 +1,295 @@
+/** The neighbours, the page of one nara, games, and clout. */
+
+import type { Hand } from "../../nara/base/hands.ts";
+import type { Personality, Score } from "../../nara/view/view.ts";
+import { common } from "./common.ts";
+
+const { ordinal } = common;
+
+/** The page with all neighbours. */
+export const neighbours = {
+  title: "Neighbours",
+  none: "None yet",
+  areOnline: (online: number, all: number) => `${online} of ${all} online`,
+  wereOnline: (online: number, all: number) => `${online} of ${all} were online`,
+  clout: "Clout",
+  layout: "Show as",
+  layouts: { windows: "Windows", table: "Table", map: "Map" },
+  searchAndSort: "Search and sort",
+  search: "Search by name",
+  barrio: "Neighbourhood",
+  allBarrios: "All neighbourhoods",
+  order: "Order",
+  orders: {
+    online: "Online first",
+    name: "By name",
+    oldest: "Oldest first",
+    newest: "Newest first",
+    buzz: "Most excited first",
+  },
+  found: (count: number) => `${count} found`,
+  noneFound: "Nobody here has this name or neighbourhood.",
+  table: "Table of neighbours",
+  columns: {
+    name: "Name",
+    status: "Status",
+    lastSeen: "Last seen",
+    mood: "Mood",
+    age: "Age",
+    restarts: "Restarts",
+  },
+  unknown: "unknown",
+  measuring: "Your nara is still measuring how far away its neighbours are.",
+  you: "your nara",
+  mapList: "Neighbours, the nearest first",
+  estimated: (roundTrip: string) => `about ${roundTrip}`,
+  mapHelp: "The nearer a neighbour is, the faster a message reaches it.",
+  mapLine: "The arrows show the way of your last postcard.",
+};
+
+/** Neighbours as windows. */
+export const roster = {
+  list: "Neighbours",
+  cutOff: "No connection. Your neighbours appear here when it is back.",
+  empty: "No neighbours yet. They appear here when they say howdy.",
+  barrioTooltip: (name: string) => `Neighbourhood: ${name}`,
+  barrio: (name: string) => `neighbourhood: ${name}`,
+  badges: "Badges",
+  lastSeen: <Part>(ago: string, hidden: (words: string) => Part) => [
+    hidden("last "),
+    `seen ${ago}`,
+  ],
+  greetedMe: "said howdy",
+  keyConflict: "somebody else tried this name",
+  keyConflictMeaning: "Another nara used this name with a different key, and was rejected.",
+};
+
+const times = (count: number): string =>
+  count === 1 ? "once" : count === 2 ? "twice" : `${count} times`;
+
+const oneOrNumber = (count: number): string => (count === 1 ? "one" : String(count));
+
+/** The sheet about one neighbour. */
+export const profile = {
+  whatIsThis: <Part>(homeLink: (words: string) => Part) => [
+    "A nara is a small creature that lives in a web page and makes friends. You have one now, too. ",
+    homeLink("Meet your nara"),
+  ],
+  /** "It is stubborn, shy and calm." */
+  character: (personality: Personality) => {
+    const [first, second, third] = common.character(personality);
+    return `It is ${first}, ${second} and ${third}.`;
+  },
+  unknownCharacter: "Your nara does not know its character yet.",
+  greyUntilNewspaper:
+    "Your nara has not seen its colours yet, so it is grey on the hill. This takes up to five minutes.",
+  badges: "Badges",
+  keyConflicts: (count: number) =>
+    `Another nara used this name with a different key ${count === 1 ? "once" : `${count} times`}. It was rejected.`,
+  album: "Album",
+  checkpoints: "Checkpoints",
+  memories: "Memories",
+  wave: <Part>(name: string, hidden: (words: string) => Part) => ["Wave", hidden(` at ${name}`)],
+  tease: <Part>(name: string, hidden: (words: string) => Part) => ["Tease", hidden(` ${name}`)],
+  teaseAgainIn: (minutes: number) => `again in ${minutes} min`,
+  play: "Play a game",
+  writePostcard: "Write a postcard",
+  youTwo: "You two",
+  nothingShared: "Your nara remembers no tease, game or postcard with it.",
+  knownFor: (ms: number) => `Your nara has known it for at least ${common.age(ms)}.`,
+  mayHaveForgotten:
+    "There may have been more. Your nara forgets some games and postcards when its page closes or reloads.",
+  teasedMe: (count: number) => `It has teased your nara ${times(count)}.`,
+  teasedByMe: (count: number) => `Your nara has teased it ${times(count)}.`,
+  teasedEachOther: (byMe: number, ofMe: number) =>
+    `Your nara has teased it ${times(byMe)}, and it has teased your nara ${times(ofMe)}.`,
+  games: ({ won, lost, drawn }: Score) =>
+    `Games: your nara won ${won}, it won ${lost}, ${drawn} drawn.`,
+  postcardsPassedOn: (count: number) => `It has passed on ${oneOrNumber(count)} of your postcards.`,
+  postcardsCarried: (count: number, answered: number) => {
+    const stamps = answered === 0 ? "" : `, and you answered ${oneOrNumber(answered)} with a stamp`;
+    return `Your nara has passed on ${oneOrNumber(count)} of its postcards${stamps}.`;
+  },
+  answersToMe: (count: number): string =>
+    count === 1
+      ? "It has sent you one stamp as an answer to a postcard."
+      : `It has sent you ${count} stamps as answers to postcards.`,
+  dislikesMe: "It probably does not like your nara much yet.",
+  likesMe: "It probably likes your nara.",
+  likesMeMuch: "It probably likes your nara a lot.",
+  details: "Details",
+  traits: {
+    agreeableness: "Agreeableness",
+    sociability: "Sociability",
+    chill: "Chill",
+    chattiness: "Chattiness",
+  },
+  lastSeen: "Last seen",
+  memory: "Memory",
+  version: "Version",
+  publicKey: "Public key",
+  id: "Id",
+  unknown: "unknown",
+  ownNara: "This is your own nara.",
+  searching: "Looking for this nara…",
+  notMet:
+    "Your nara has not met a neighbour with this name yet. If it says howdy, you will see it here.",
+  heardOfIt: "What your nara has heard of it",
+  wasOnline: (ago: string) => `It was online at your last visit, ${ago}.`,
+  wasAsleep: (ago: string) => `It was asleep at your last visit, ${ago}.`,
+  onlineButNotMet:
+    "It is online, but your nara has not met it yet. If it says howdy, you will see it here.",
+  asleep: (name: string) => `${name} is asleep now. When it wakes up, your nara can meet it.`,
+  believes: "What your nara believes",
+  believed: "Your nara looks back",
+  moment: "Slide to look back in time",
+  moments: {
+    now: "now",
+    hour: "an hour ago",
+    sixHours: "6 hours ago",
+    day: "a day ago",
+    week: "a week ago",
+  },
+  why: "Why?",
+  noReasons:
+    "No remembered event says this. It may come from a newspaper, a howdy or a forgotten event.",
+  noCloutReasons: "Your nara remembers nothing that changes this.",
+  nothingFromThen: "Your nara remembers no event about this nara from that time.",
+  noReasonsThen: "Your nara remembers no event from that time that proves this.",
+  whyUnknown:
+    "Your nara has no report about this that it can trust. It learns this from neighbours that it has known for a while.",
+  replacedReasons: (count: number) =>
+    `Newer or better proven events replaced ${count === 1 ? "1 event" : `${count} events`}.`,
+  eventsAloneSay: <Part>(value: Part) => [
+    "These events alone say ",
+    value,
+    ". Newspapers and howdys count too, but are not in this list.",
+  ],
+  reasons: "Reasons",
+  olderReasons: (count: number) => `There are ${count} older events.`,
+  reasonWhen: (ago: string, isSigned: boolean) => (isSigned ? ago : `${ago}, not signed`),
+};
+
+/** How a nara lives. */
+export const life = {
+  title: "Its life",
+  awake: "When it was awake, as far as your nara knows",
+  teasesMost: <Part>(friend: Part) => ["Its favourite target is ", friend, "."],
+  teasedMostBy: <Part>(friend: Part) => ["It is teased most by ", friend, "."],
+  /** Instead of the name of the friend. */
+  yourNara: "your nara",
+  /** Instead of the name, on the page of my nara. */
+  itself: "itself",
+  place: <Part>(name: Part, place: number, cloutLink: (words: string) => Part) => [
+    "Your nara puts ",
+    name,
+    " ",
+    cloutLink(`${ordinal(place)} in the village`),
+    ".",
+  ],
+  barrio: (name: string) =>
+    `At the moment it lives in the ${name} neighbourhood. Naras move when their distances change.`,
+};
+
+/** How a tease or a wave reached the neighbour. */
+export const deedResults = {
+  whispered: (words: string, name: string) => `“${words}”, you whisper to ${name}.`,
+  notRemembered: (words: string, name: string) =>
+    `“${words}”, you whisper to ${name}. It has heard you, but it forgets such jokes quickly.`,
+  called: (words: string, name: string) => `“${words}”, you call to ${name}.`,
+  passedOn: (words: string, name: string) =>
+    `“${words}”: ${name} will hear it from your neighbours.`,
+  waved: (name: string) => `You wave at ${name}.`,
+  waveOnItsWay: (name: string) => `You wave. ${name} will see it soon.`,
+};
+
+/** What a hand does to the hand that it beats. */
+const beats = { rock: "blunts", paper: "wraps", scissors: "cut" };
+
+/** Rock-paper-scissors. */
+export const games = {
+  title: <Part>(name: Part) => ["Game with ", name],
+  rules:
+    "Rock beats scissors, scissors beat paper, paper beats rock. Both players choose before either sees the other's choice.",
+  you: "you",
+  choose: "Your choice",
+  waitingFor: (name: string) => `Waiting for ${name}…`,
+  hands: { rock: "Rock", paper: "Paper", scissors: "Scissors" },
+  forfeited: (name: string) => `${name} did not open the hand it had sealed. the game is yours.`,
+  drawn: (both: Hand) => `${both} and ${both}: you two think alike.`,
+  won: (name: string, mine: Hand, theirs: Hand) =>
+    `your ${mine} ${beats[mine]} the ${theirs} of ${name}. well played; it wants to try again.`,
+  lost: (name: string, mine: Hand, theirs: Hand) =>
+    `the ${theirs} of ${name} ${beats[theirs]} your ${mine}. it is so proud, let it have this one.`,
+  score: ({ won, lost, drawn }: Score) =>
+    won + lost + drawn === 0
+      ? "No games since your nara started."
+      : `Against all neighbours, since your nara started: ${won} won, ${lost} lost, ${drawn} drawn.`,
+};
+
+/** The ladder of clout. */
+export const clout = {
+  title: "Clout",
+  introduction:
+    "Good teases and postcards that return bring clout. Leaving costs a little. Every nara has its own taste.",
+  ignoresPostcards:
+    "Your nara is too reserved to give clout for postcards, so they do not count here. More sociable naras count them, yours too.",
+  ignoresMostTeases:
+    "Your nara is too calm to care about most teases. Only those about a comeback or many restarts count here. Less calm naras count more of them.",
+  ignoresUsualTeases:
+    "Your nara only counts teases that have an occasion, such as a comeback. Those that people send with the button do not count here, not even yours. Other naras do count them.",
+  ignoresSomeTeases:
+    "Because of its character, your nara does not care about some kinds of teases, so they do not count here.",
+  whoseOpinion: "Whose opinion",
+  judges: { mine: "Your nara", neighbours: "Its neighbours" },
+  nobodyToAsk: "No neighbour is online to ask.",
+  roughGuess:
+    "The neighbours count your teases and postcards, but your nara does not remember enough of them to guess its own place. For the others, this is a rough guess.",
+  catchingUp: "Your nara has just started, and is still catching up.",
+  nobodyHasClout: "Nobody has clout yet.",
+  noOpinion: {
+    mine: "Your nara has no opinion of itself yet.",
+    neighbours: "Its neighbours give it no clout yet.",
+    guessed: "Its neighbours probably have no opinion of it yet.",
+  },
+  ownPlace: {
+    mine: (place: number, all: number) => `Your nara puts itself ${ordinal(place)} of ${all}.`,
+    neighbours: (place: number, all: number) =>
+      `Its neighbours put it ${ordinal(place)} of ${all}.`,
+    guessed: (place: number, all: number) =>
+      `Its neighbours probably put it ${ordinal(place)} of ${all}.`,
+  },
+  sharesPlace: "It shares this place.",
+  you: "(your nara)",
+  /** @param places negative if the nara went down */
+  moved: (places: number) => {
+    const count = Math.abs(places) === 1 ? "1 place" : `${Math.abs(places)} places`;
+    return `${places > 0 ? "up" : "down"} ${count} in the last hour`;
+  },
+  noChanges: "Nothing has changed its clout yet.",
+  changes: "Why your nara thinks so, mainly:",
+  reportsAddUp:
+    "Each report that your nara hears counts. So something weighs more once neighbours have told of it.",
+  estimated: "Your nara guesses this from its own memories and the characters of its neighbours.",
+  asked: (answered: number, guessed: number) =>
+    `${answered === 1 ? "One neighbour has" : `${answered} neighbours have`} told your nara what they think.${guessed > 0 ? ` It guesses what ${guessed} more would say.` : ""}`,
+  average:
+    "This is an average, in which neighbours without an opinion count as 0. These neighbours have an opinion:",
+  noOpinions: "No neighbour has an opinion of it yet.",
+  guess: "(a guess)",
+  changedWhen: (times: number, ago: string) =>
+    times > 1 ? `${times} times, last ${ago}.` : `${ago}.`,
+  reportedWhen: (reports: number, ago: string) =>
+    `– ${reports} reports like this, the latest ${ago}.`,
+  taste: {
+    proud: "Your nara is proud of it.",
+    sorry: "Your nara is sorry for it.",
+    liked: "Your nara liked it.",
+    disliked: "Your nara did not like it.",
+  },
+  visit: (name: string) => `Visit ${name}`,
+  fans: "What they think of your nara",
+  guessedFans: "What they probably think of your nara",
+  likesMost: "likes your nara most",
+  likesLeast: "likes your nara least",
+};

@@ -1,0 +1,113 @@
+/** Postcards and the album. */
+import { common } from "./common.ts";
+
+/** Postcards of my nara and of others. */
+export const postcards = {
+  title: "Postcards",
+  introduction:
+    "A postcard travels from nara to nara. Each one signs and stamps it, and the last one brings it back to you.",
+  passedOn: (count: number) =>
+    `In this visit, your nara has passed on ${common.count(count)} ${count === 1 ? "postcard" : "postcards"} of others.`,
+  message: "Message",
+  messagePlaceholder: "Greetings from…",
+  /** Two lines. The name of my nara is the third one. */
+  address: ["Once round the village", "and back to"],
+  dear: (name: string) => `Dear ${name}, `,
+  notOnlyFor: (name: string) => `Every nara on the way can read it, not only ${name}.`,
+  readerIsAway: (name: string) =>
+    `${name} is away, and postcards only visit naras that are online.`,
+  everybodyReads: "Every nara on the way can read it.",
+  cannotReturn:
+    "Other naras cannot call yours at the moment, so a postcard could not return. Try again later.",
+  emptyMessage: "Write a message first.",
+  tooLong: (over: number) =>
+    `The message is ${over === 1 ? "1 character" : `${over} characters`} too long.`,
+  /** Screen readers say it instead of the slash in "12/280". */
+  lengthSlash: " of ",
+  send: "Send",
+  sending: "Sending…",
+  sent: "Sent.",
+  sentLater: "There is no connection. Your nara sends it later.",
+  underWayTitle: "On the way",
+  waitsForConnection: "It waits for a connection. Then your nara sends it.",
+  lostStop: "lost?",
+  homeStop: "you",
+  perhapsLost: (since: string) =>
+    `It has been away for ${since}. Perhaps it is lost, but it may still return.`,
+  seenBy: (since: string, names: readonly string[]) =>
+    `On the way for ${since}, seen by ${common.listNames(names)}.`,
+  takenBy: (since: string, name: string) => `On the way for ${since}, taken by ${name}.`,
+  underWay: (since: string) => `On the way for ${since}.`,
+  returnedTitle: "Returned",
+  keptInAlbum: <Part>(albumLink: (words: string) => Part) => [
+    "Your nara remembers these until it stops. Your ",
+    albumLink("album"),
+    " keeps all postcards that returned.",
+  ],
+  bringClout: <Part>(cloutLink: (words: string) => Part) => [
+    "Each one brings your nara ",
+    cloutLink("clout"),
+    " with sociable naras.",
+  ],
+  noneReturned: "No postcard of yours has returned yet.",
+  onlyInAlbum: <Part>(albumLink: (words: string) => Part) => [
+    "Your earlier postcards are in your ",
+    albumLink("album"),
+    ".",
+  ],
+  watchJourney: "Watch the journey of your latest postcard",
+  returnedList: "Returned postcards, latest first",
+  /** "4 stops in 12 s". @param tookMs undefined if it is unknown */
+  journey: (hops: number, tookMs: number | undefined) => {
+    const count = hops === 1 ? "1 stop" : `${hops} stops`;
+    if (tookMs === undefined) return count;
+    return `${count} in ${tookMs < 1000 ? "less than 1 s" : common.duration(tookMs)}`;
+  },
+  returned: (journey: string, ago: string) => `${journey}, returned ${ago}`,
+  answersAfter: "Answers after this postcard:",
+  stamp: "Stamp",
+  signed: "signed",
+  signaturesChecked: (count: number) =>
+    `Each nara signed the message and all stops before its own. Your nara has checked ${count === 1 ? "the signature" : `all ${count} signatures`}.`,
+  carriedTitle: "Postcards of others",
+  carriedHelp: "Your nara has read them, and passed them on.",
+  from: <Part>(sender: Part, ago: string) => ["From ", sender, `, ${ago}`],
+  answeredWith: <Part>(stamp: Part) => ["You answered with ", stamp],
+  answerWithStamp: "Answer with a stamp",
+  sheetTitle: "Postcard",
+  notFound:
+    "Your nara does not remember this postcard, and it is not in your album. Only the browser that sent it can show it.",
+};
+
+/** The album and its souvenirs. */
+export const album = {
+  title: "Album",
+  introduction:
+    "Postcards that returned, answers with a stamp, games that you played, and checkpoints. Your nara may forget them, but this browser keeps them.",
+  notStored: "This browser does not store souvenirs. They vanish when your nara stops.",
+  empty: <Part>(postLink: (words: string) => Part) => [
+    "The album is empty. ",
+    postLink("Send a postcard"),
+    ", or play with a neighbour.",
+  ],
+  list: "Souvenirs, latest first",
+  showMore: "Show more",
+  room: (count: number) =>
+    `The album has room for ${count} souvenirs of each kind. Then a new one replaces the oldest.`,
+  share: <Part>(
+    kind: "postcard" | "stamp" | "game" | "checkpoint",
+    hidden: (words: string) => Part,
+  ) => ["Share", hidden(` this ${kind} as a picture`)],
+  postcardTitle: (journey: string) => `Postcard, ${journey}`,
+  stampFor: (name: string) => `Stamp for ${name}`,
+  stampFrom: (name: string) => `Stamp from ${name}`,
+  stampGiven: (writer: string, message: string, stamp: string) =>
+    `${writer} wrote: “${message}”\nYou answered with ${stamp}`,
+  stampReceived: (name: string, stamp: string) => `${name} answered your postcard with ${stamp}`,
+  gameTitle: (name: string) => `Game with ${name}`,
+  checkpointTitle: (signers: number) => `Checkpoint, signed by ${common.count(signers)} naras`,
+  checkpointText: (figures: string) => `The neighbours agree: ${figures}.`,
+  /** For people who cannot see the picture. */
+  description: (text: string, names: readonly string[]) =>
+    `${text} With marks of ${common.listNames(names)}.`,
+};

@@ -1,0 +1,11 @@
+/** All Spanish texts. */
+export * from "./common.ts";
+export * from "./embed.ts";
+export * from "./home.ts";
+export * from "./me.ts";
+export * from "./nara.ts";
+export * from "./neighbours.ts";
+export * from "./post.ts";
+export * from "./scene.ts";
+export * from "./settings.ts";
+export * from "./under-the-hood.ts";

@@ -1,0 +1,289 @@
+import type * as english from "../en/nara.ts";
+
+export const kindNames: typeof english.kindNames = {
+  chau: "Despedidas",
+  checkpoint: "Actas",
+  "hey-there": "Llegadas",
+  observation: "Quién está despierto",
+  ping: "Distancias",
+  seen: "Encuentros",
+  social: "Bromas, saludos y correo",
+};
+
+export const events: typeof english.events = {
+  said: { "hey-there": "buenas", chau: "chau" },
+  heyThere: (name) => ({ text: `${name} anuncia su llegada`, detail: "una silla más" }),
+  chau: (name) => ({ text: `${name} dice chau`, detail: "hasta luego" }),
+  checkpoint: (name, voters, restarts, hours) => ({
+    text: `${voters} naras acordaron cuánto ha estado despierto ${name}`,
+    detail: `acta: ${restarts} ${restarts === 1n ? "reinicio" : "reinicios"}, ${hours || "menos de 1"} h despierto`,
+  }),
+  restart: (name, count) => ({
+    text: `${name} despertó de nuevo`,
+    detail: count > 1n ? `por ${count}.ª vez` : "siempre hay una primera vez",
+  }),
+  backfill: (name) => ({ text: `alguien recuerda a ${name}`, detail: "de antes" }),
+  firstSeen: (name) => ({
+    text: `${name} es nuevo por aquí`,
+    detail: "nadie lo había visto antes",
+  }),
+  state: {
+    ONLINE: (name) => ({
+      text: `${name} está aquí`,
+      detail: "la lámpara vuelve a estar encendida",
+    }),
+    OFFLINE: (name) => ({ text: `${name} no está`, detail: "las persianas están bajadas" }),
+    MISSING: (name) => ({ text: `${name} ha desaparecido`, detail: "nadie ha oído ni un paso" }),
+  },
+  stillHere: (name) => ({ text: `${name} sigue aquí`, detail: "una luz en la ventana" }),
+  ping: (actor, target, ms, distance) => ({
+    text: `${actor} midió la distancia hasta ${target}`,
+    detail: `${ms} ms, ${distances[distance]}`,
+  }),
+  seen: (actor, target, via) => ({
+    text: `${actor} se cruzó con ${target}`,
+    detail: channels.get(via) ?? `por medio de ${via}`,
+  }),
+  social: {
+    tease: (actor, target) => `${actor} le hace una broma a ${target}`,
+    wave: (actor, target) => `${actor} saluda a ${target}`,
+    stamp: (actor, target) => `${actor} responde a la postal de ${target}`,
+    online: (_, target) => `${target} está aquí`,
+    offline: (_, target) => `${target} se fue`,
+    "journey-pass": (actor, target) => `${actor} pasó una postal de ${target}`,
+    "journey-complete": (_, target) => `volvió una postal de ${target}`,
+    "journey-timeout": (_, target) => `no se volvió a ver una postal de ${target}`,
+    "stash-stored": (actor, target) => `${actor} guarda una nota de ${target}`,
+    other: (actor, target) => `${actor} habla de ${target}`,
+  },
+  noticed: (actor) => `lo notó ${actor}`,
+};
+
+const distances = [
+  "tan cerca como para compartir abrigo",
+  "a tiro de piedra",
+  "en la aldea de al lado",
+  "más allá de las colinas",
+  "al otro lado del mar",
+];
+
+const channels: ReadonlyMap<string, string> = new Map([
+  ["zine", "entre las líneas de un fanzine"],
+  ["mesh", "por la malla"],
+  ["ping", "por su eco"],
+  ["sync", "en los recuerdos de alguien"],
+]);
+
+export const quips: typeof english.quips = {
+  "high-restarts": [
+    "{} se apaga y se enciende como un faro",
+    "{} se ha despertado más veces que el gallo del barrio",
+    "¿otra siesta, {}? tu almohada ya te llama por tu nombre",
+    "dicen que {} lleva un calendario de sus reinicios",
+  ],
+  "nice-number": [
+    "ese número merece que le enciendan una vela",
+    "{} contó hasta ahí sin perder un dedo",
+    "que alguien haga un pastel, {} llegó a un número redondo",
+    "hasta la luna miró dos veces ese número tuyo, {}",
+  ],
+  comeback: [
+    "miren quién encontró el camino a casa: {}",
+    "{} vuelve con polvo en las botas y sin explicaciones",
+    "casi regalamos tu silla, {}",
+    "a calentar el agua, que {} volvió de la niebla",
+  ],
+  "trend-abandon": [
+    "{} dejó el desfile justo cuando mejor sonaban los tambores",
+    "así que {} ya está por encima de esas cosas",
+    "{} cambió de abrigo antes que la estación",
+    "la moda te va a extrañar, {}, un minuto o dos",
+  ],
+  newcomer: [
+    "¡bienvenido, {}! estás pisando mis flores",
+    "{} es tan nuevo que aún lleva la etiqueta",
+    "cuidado, {} acaba de salir del horno",
+    "¿quién pidió un {}?",
+  ],
+  random: [
+    "encontré tu tornillo. me lo quedo",
+    "aún te sonrojas",
+    "una piedrita, lanzada con cariño",
+    "el caracol te ganó. iba dormido",
+  ],
+};
+
+const styleOf = (founder: string): string =>
+  founder ? `el estilo de ${founder}` : "tu propio estilo";
+
+export const timeline: typeof english.timeline = {
+  plazaOpen: { text: "llegas a la plaza", detail: "" },
+  plazaLost: { text: "no se puede llegar a la plaza", detail: "" },
+  met: (name) => ({ text: `ves a ${name}`, detail: "" }),
+  howdySent: (name) => ({ text: `dices hola a ${name}`, detail: "" }),
+  howdy: (name, friends) => ({
+    text: `${name} dice hola`,
+    detail: ["y saluda", "y habla de un amigo"][friends] ?? `y habla de ${friends} amigos`,
+  }),
+  keyConflict: (name) => ({
+    text: `alguien más se hace llamar ${name}`,
+    detail: "tiene otra clave, así que tu nara lo ignora",
+  }),
+  falseCheckpoint: {
+    text: "otros firmaron un acta falsa sobre ti",
+    detail: "no la pediste, así que no te la crees",
+  },
+  trend: {
+    join: (founder) => ({
+      text: `copias ${styleOf(founder)}`,
+      detail: "otros lo llevan",
+    }),
+    start: () => ({ text: "estrenas un estilo propio", detail: "alguien tiene que empezar" }),
+    leave: (founder) => ({
+      text: `dejas ${styleOf(founder)}`,
+      detail: "fue divertido",
+    }),
+  },
+  game: (name, mine, theirs, outcome) => ({
+    text: `jugaste a piedra, papel o tijera con ${name}`,
+    detail: `tú ${handNames[mine]}, él ${theirs ? handNames[theirs] : "nada"}: ${ends[outcome]}`,
+  }),
+};
+
+const handNames = { rock: "piedra", paper: "papel", scissors: "tijera" };
+const ends = { won: "ganaste", lost: "ganó él", drawn: "empate", forfeited: "se rindió" };
+
+export const refusals: typeof english.refusals = {
+  readOnly: "Tu nara solo escucha. Puedes cambiarlo en los ajustes, en Conducta.",
+  notConnected: "Tu nara no está conectado. Inténtalo de nuevo en un minuto.",
+  saidSame: "Tu nara acaba de decir lo mismo. Inténtalo más tarde.",
+  notSent: "Tu nara no pudo enviarlo. Inténtalo más tarde.",
+  cannotReach: (name) => `Tu nara no puede llegar a ${name}. Inténtalo de nuevo en un minuto.`,
+  notMet: (name) => `Tu nara aún no conoce a ${name}. Inténtalo cuando esté en línea.`,
+  teasesItself: "Tu nara no puede hacerse una broma a sí mismo. Elige a un vecino.",
+  justTeased: (name, minutes) =>
+    `Tu nara ya le hizo una broma a ${name}. Inténtalo de nuevo en ${minutes} min.`,
+  tooManyTeases: "Tu nara ha hecho demasiadas bromas. Inténtalo de nuevo en un minuto.",
+  tooManyWaves: "Tu nara ha enviado demasiados saludos. Inténtalo de nuevo en un minuto.",
+  nobodyKeepsNote:
+    "Tu nota aún no está a salvo. Deja esta página abierta hasta que tus amigos la guarden.",
+
+  emptyPostcard: "La postal está vacía. Escribe primero un mensaje.",
+  longPostcard: (most, over) =>
+    `En una postal caben ${most} caracteres. Quita ${over} de tu mensaje.`,
+  noWayHome: () => "Nadie podría traerla de vuelta: los otros naras no pueden llamar al tuyo.",
+  noCarrier: "Ahora ningún vecino puede llevar una postal. Inténtalo de nuevo en un minuto.",
+  notTaken: (name) => `${name} no aceptó la postal. Inténtalo de nuevo en un minuto.`,
+  forgottenPostcard: "Tu nara ha olvidado esta postal. Elige otra.",
+
+  unknownPlayer: (name) => `Espera a que tu nara conozca a ${name}.`,
+  stillPlaying: (name) => `Termina primero tu partida con ${name}.`,
+  tooManyGames: "Demasiadas partidas. Espera un minuto.",
+  silentPlayer: (name) => `${name} no responde. Juega con otro vecino.`,
+  unreachablePlayer: (name) => `No se puede llegar a ${name}. Inténtalo de nuevo en un minuto.`,
+  unwillingPlayer: (name) => `${name} no quiere jugar ahora. Inténtalo más tarde.`,
+  stopped: "Tu nara se ha detenido. Recarga la página.",
+
+  stillVoting: "Ya hay una votación sobre tu nara. Espera el resultado.",
+  justStarted: "Tu nara acaba de empezar. Inténtalo de nuevo en unos minutos.",
+  notReportedYet:
+    "Tu nara aún no sabe cuándo lo vieron sus vecinos por primera vez. Inténtalo de nuevo en unos minutos.",
+  wasDisconnected: "Tu nara estuvo desconectado. Inténtalo de nuevo en unos minutos.",
+  hasCheckpoint: "Tu nara ya tiene un acta nueva. Inténtalo de nuevo en diez minutos.",
+  tooFewOnline: (needed, online) =>
+    `Una votación necesita ${needed} vecinos, pero hay ${online} en línea. Inténtalo más tarde.`,
+  voteCutOff: "se perdió la conexión con la plaza durante la votación",
+  notProposedAgain: "no se envió la segunda propuesta",
+  noVotes: "ningún vecino de confianza votó. Quizá los vecinos aún no conocen a tu nara",
+  tooFewVotes: (votes, needed) => `solo hubo ${votes} de los ${needed} votos necesarios`,
+  noAgreement: (votes, needed) =>
+    `dos veces, menos de ${needed} de ${votes} votos fueron válidos e iguales`,
+  votersRememberOtherwise:
+    "los vecinos no coinciden con tu nara en su edad, sus reinicios o su tiempo en línea",
+  invalidResult: "el resultado acordado no es válido",
+};
+
+export const host: typeof english.host = {
+  error: "Hubo un error. Los detalles están en la consola del navegador. Inténtalo de nuevo.",
+  invalidInput: () =>
+    "No es posible: lo que indicaste no es válido o es demasiado grande. Cámbialo e inténtalo de nuevo.",
+  starting: "Tu nara está arrancando. Espera un momento.",
+  noNara: "Aún no hay ningún nara. Importa un alma o crea un nara nuevo.",
+  useOtherTab: (name) => `${name} está en otra pestaña. Usa esa pestaña o ciérrala.`,
+  closeOtherTab: (name) => `${name} está en otra pestaña. Ciérrala primero.`,
+  onOtherDevice: (name) => `${name} está ahora en otro dispositivo. Tráelo de vuelta primero.`,
+  storedMeanwhile: "Otra pestaña guardó un alma mientras tanto, así que aquí no cambió nada.",
+
+  emptySoul: "Esto no es un alma, porque está vacío.",
+  soulLength: (length) =>
+    `Esto no es un alma. Un alma tiene unos 55 caracteres, y esto tiene ${length}.`,
+  soulCharacter: (character) =>
+    `Esto no es un alma. Un alma no puede contener «${character}» (base58).`,
+  badName: (name) =>
+    `«${name}» no puede ser un nombre. Usa de 1 a 63 minúsculas (a–z), cifras y guiones, y no empieces con un guion.`,
+  genericName: (name) => `Muchas máquinas se llaman «${name}». Elige otro nombre.`,
+  takenName: (name) => `Uno de tus vecinos se llama ${name}. Elige otro nombre.`,
+  hiddenName: (name) =>
+    `Los lectores de los sitios web solo ven nombres generados, así que nadie vería a ${name}.`,
+  tooLate: "Es demasiado tarde. El nara anterior ya se borró. Importa su alma si la guardaste.",
+  tooManyReplaced: (most) =>
+    `Este navegador ya guarda ${most} naras reemplazados, cada uno por un día. Recupera uno o inténtalo más tarde.`,
+  badParcel:
+    "Lo que llegó no es un nara, o esta versión de la página es más antigua que la otra. Recarga ambas páginas e inténtalo con un código nuevo.",
+
+  cannotRead: () => "No se puede leer el almacenamiento de este navegador.",
+  cannotWrite: () =>
+    "No se puede escribir en el almacenamiento de este navegador. Libera espacio e inténtalo de nuevo.",
+  lostSoul:
+    "El almacenamiento de este navegador perdió un alma recién guardada. Recarga la página.",
+  notASoul: "Lo que está guardado no es un alma con nombre.",
+  importStopped: () => "La importación se detuvo antes del final del archivo. Inténtalo de nuevo.",
+  outboxFull: (most) =>
+    `No hay conexión, y ya hay ${most} postales esperando. Inténtalo más tarde.`,
+  noOutbox: "No hay conexión, y este navegador no puede guardar la postal. Inténtalo más tarde.",
+
+  badAddress: () =>
+    "Esta no es la dirección de una plaza. Revisa también el usuario y la contraseña.",
+  hashInAddress: (address) => `La dirección «${address}» no puede contener «#». Quita esa parte.`,
+  insecureAddress: (address) =>
+    `Esta página usa https, así que la dirección «${address}» debe empezar con wss://.`,
+};
+
+export const unreachable: typeof english.unreachable = {
+  offPlaza: "elegiste no usar la plaza",
+  refused: (code) => connackReasons[code] ?? `la plaza rechazó la conexión (código ${code})`,
+  noBroker: () => connackReasons[3],
+  nobodyAnswers: (address) => `nadie responde en ${address}`,
+  timeout: (address) => `${address} no respondió a tiempo`,
+  silentPlaza: "la plaza dejó de responder",
+  goingAway: "el servidor de la plaza se está apagando",
+  restarting: () => "el servidor de la plaza se está reiniciando",
+  closedByPlaza: () => "la plaza cerró la conexión",
+  lost: () => "se perdió la conexión con la plaza",
+  noMesh: () => "este nara no está conectado a la malla",
+};
+
+const connackReasons = [
+  undefined,
+  "la plaza no habla MQTT 3.1.1",
+  "la plaza no acepta este nombre",
+  "el servidor no puede llegar a su bróker",
+  "usuario o contraseña incorrectos",
+  "la plaza no nos deja entrar: el usuario o la contraseña faltan o son incorrectos",
+] as const;
+
+export const away: typeof english.away = {
+  list: (names, others) =>
+    new Intl.ListFormat("es").format(others > 0 ? [...names, `${others} más`] : names),
+  teasedYou: (name, times) => `${name} te hizo ${times === 1 ? "una broma" : `${times} bromas`}`,
+  teased: (actor, target) => `${actor} le hizo una broma a ${target}`,
+  agreed: "tus vecinos acordaron cuánto ha estado despierto tu nara",
+  waved: (names, isOne) => `${names} te ${isOne ? "saludó" : "saludaron"}`,
+  stamped: (names, isOne) => `${names} ${isOne ? "respondió" : "respondieron"} a tu postal`,
+  noticed: (names, isOne) => `${names} ${isOne ? "notó" : "notaron"} tu ausencia`,
+  areNew: (names, isOne) => `${names} ${isOne ? "es nuevo" : "son nuevos"} aquí`,
+  areBack: (names, isOne) => `${names} ${isOne ? "volvió" : "volvieron"}`,
+  left: (names, isOne) => `${names} se ${isOne ? "fue" : "fueron"}`,
+  visited: (names, isOne) => `${names} ${isOne ? "vino y se fue" : "vinieron y se fueron"}`,
+  wokeUp: (names, isOne) => `${names} ${isOne ? "despertó" : "despertaron"} de nuevo`,
+};

@@ -1,0 +1,269 @@
+import type * as english from "../en/neighbours.ts";
+import { common } from "./common.ts";
+
+export const neighbours: typeof english.neighbours = {
+  title: "Vecinos",
+  none: "Ninguno todavía",
+  areOnline: (online, all) => `${online} de ${all} en línea`,
+  wereOnline: (online, all) =>
+    `${online} de ${all} ${online === 1 ? "estaba" : "estaban"} en línea`,
+  clout: "Fama",
+  layout: "Mostrar como",
+  layouts: { windows: "Ventanas", table: "Tabla", map: "Mapa" },
+  searchAndSort: "Buscar y ordenar",
+  search: "Buscar por nombre",
+  barrio: "Barrio",
+  allBarrios: "Todos los barrios",
+  order: "Orden",
+  orders: {
+    online: "En línea primero",
+    name: "Por nombre",
+    oldest: "Más viejos primero",
+    newest: "Más nuevos primero",
+    buzz: "Más animados primero",
+  },
+  found: (count) => (count === 1 ? "1 encontrado" : `${count} encontrados`),
+  noneFound: "Nadie tiene aquí este nombre o este barrio.",
+  table: "Tabla de vecinos",
+  columns: {
+    name: "Nombre",
+    status: "Estado",
+    lastSeen: "Visto",
+    mood: "Ánimo",
+    age: "Edad",
+    restarts: "Reinicios",
+  },
+  unknown: "no se sabe",
+  measuring: "Tu nara aún está midiendo a qué distancia están sus vecinos.",
+  you: "tu nara",
+  mapList: "Vecinos, el más cercano primero",
+  estimated: (roundTrip) => `aprox. ${roundTrip}`,
+  mapHelp: "Cuanto más cerca está un vecino, antes le llega un mensaje.",
+  mapLine: "Las flechas muestran el camino de tu última postal.",
+};
+
+export const roster: typeof english.roster = {
+  list: "Vecinos",
+  cutOff: "Sin conexión. Tus vecinos aparecerán aquí cuando vuelva.",
+  empty: "Todavía no hay vecinos. Aparecerán aquí cuando digan hola.",
+  barrioTooltip: (name) => `Barrio: ${name}`,
+  barrio: (name) => `barrio: ${name}`,
+  badges: "Insignias",
+  lastSeen: (ago, hidden) => ["visto ", hidden("por última vez "), ago],
+  greetedMe: "dijo hola",
+  keyConflict: "alguien más intentó usar este nombre",
+  keyConflictMeaning: "Otro nara usó este nombre con otra clave y fue rechazado.",
+};
+
+const teases = (count: number): string => (count === 1 ? "una broma" : `${count} bromas`);
+
+const oneOrNumber = (count: number): string => (count === 1 ? "una" : String(count));
+
+export const profile: typeof english.profile = {
+  whatIsThis: (homeLink) => [
+    "Un nara es una pequeña criatura que vive en una página web y hace amigos. Ahora tú también tienes uno. ",
+    homeLink("Conoce a tu nara"),
+  ],
+  character: (personality) =>
+    `Es ${new Intl.ListFormat("es").format(common.character(personality))}.`,
+  unknownCharacter: "Tu nara aún no conoce su carácter.",
+  greyUntilNewspaper:
+    "Tu nara aún no ha visto sus colores, así que se ve gris en la colina. Eso tarda hasta cinco minutos.",
+  badges: "Insignias",
+  keyConflicts: (count) =>
+    `Otro nara usó este nombre con otra clave ${count === 1 ? "una vez" : `${count} veces`}. Fue rechazado.`,
+  album: "Álbum",
+  checkpoints: "Actas",
+  memories: "Recuerdos",
+  wave: (name, hidden) => ["Saludar", hidden(` a ${name}`)],
+  tease: (name, hidden) => ["Hacer una broma", hidden(` a ${name}`)],
+  teaseAgainIn: (minutes) => `otra en ${minutes} min`,
+  play: "Jugar",
+  writePostcard: "Escribir una postal",
+  youTwo: "Entre los dos",
+  nothingShared: "Tu nara no recuerda bromas, partidas ni postales entre los dos.",
+  knownFor: (ms) => `Tu nara lo conoce desde hace al menos ${common.age(ms)}.`,
+  mayHaveForgotten:
+    "Puede que haya habido más. Tu nara olvida algunas partidas y postales cuando su página se cierra o se recarga.",
+  teasedMe: (count) => `Le ha hecho ${teases(count)} a tu nara.`,
+  teasedByMe: (count) => `Tu nara le ha hecho ${teases(count)}.`,
+  teasedEachOther: (byMe, ofMe) =>
+    `Tu nara le ha hecho ${teases(byMe)}, y él le ha hecho ${teases(ofMe)} a tu nara.`,
+  games: ({ won, lost, drawn }) =>
+    `Partidas: tu nara ganó ${won}, él ganó ${lost}, ${drawn} en empate.`,
+  postcardsPassedOn: (count) => `Ha pasado ${oneOrNumber(count)} de tus postales.`,
+  postcardsCarried: (count, answered) => {
+    const stamps =
+      answered === 0 ? "" : `, y tú has respondido a ${oneOrNumber(answered)} con un sello`;
+    return `Tu nara ha pasado ${oneOrNumber(count)} de sus postales${stamps}.`;
+  },
+  answersToMe: (count) =>
+    count === 1
+      ? "Te ha enviado un sello como respuesta a una postal."
+      : `Te ha enviado ${count} sellos como respuesta a postales.`,
+  dislikesMe: "Probablemente tu nara aún no le cae muy bien.",
+  likesMe: "Probablemente tu nara le cae bien.",
+  likesMeMuch: "Probablemente tu nara le cae muy bien.",
+  details: "Detalles",
+  traits: {
+    agreeableness: "Amabilidad",
+    sociability: "Sociabilidad",
+    chill: "Calma",
+    chattiness: "Locuacidad",
+  },
+  lastSeen: "Visto por última vez",
+  memory: "Memoria",
+  version: "Versión",
+  publicKey: "Clave pública",
+  id: "Id",
+  unknown: "no se sabe",
+  ownNara: "Este es tu propio nara.",
+  searching: "Buscando a este nara…",
+  notMet: "Tu nara todavía no conoce a ningún vecino con este nombre. Si dice hola, lo verás aquí.",
+  heardOfIt: "Lo que tu nara ha oído de él",
+  wasOnline: (ago) => `Estaba en línea en tu última visita, ${ago}.`,
+  wasAsleep: (ago) => `Estaba dormido en tu última visita, ${ago}.`,
+  onlineButNotMet: "Está en línea, pero tu nara todavía no lo conoce. Si dice hola, lo verás aquí.",
+  asleep: (name) => `${name} está dormido. Cuando despierte, tu nara podrá conocerlo.`,
+  believes: "Lo que cree tu nara",
+  believed: "Tu nara mira atrás",
+  moment: "Desliza para ver el pasado",
+  moments: {
+    now: "ahora",
+    hour: "hace una hora",
+    sixHours: "hace 6 horas",
+    day: "hace un día",
+    week: "hace una semana",
+  },
+  why: "¿Por qué?",
+  noReasons:
+    "Ningún evento recordado lo dice. Puede venir de un periódico, de un hola o de un evento olvidado.",
+  noCloutReasons: "Tu nara no recuerda nada que lo cambie.",
+  nothingFromThen: "Tu nara no recuerda ningún evento sobre este nara de ese momento.",
+  noReasonsThen: "Tu nara no recuerda ningún evento de ese momento que lo pruebe.",
+  whyUnknown:
+    "Tu nara no tiene ningún informe confiable sobre esto. Lo aprende de los vecinos que conoce desde hace un tiempo.",
+  replacedReasons: (count) =>
+    `Eventos más recientes o mejor probados reemplazaron ${count === 1 ? "1 evento" : `${count} eventos`}.`,
+  eventsAloneSay: (value) => [
+    "Estos eventos por sí solos dicen ",
+    value,
+    ". Los periódicos y los holas también cuentan, pero no están en esta lista.",
+  ],
+  reasons: "Razones",
+  olderReasons: (count) =>
+    count === 1 ? "Hay 1 evento más antiguo." : `Hay ${count} eventos más antiguos.`,
+  reasonWhen: (ago, isSigned) => (isSigned ? ago : `${ago}, sin firma`),
+};
+
+export const life: typeof english.life = {
+  title: "Su vida",
+  awake: "Cuándo estuvo despierto, por lo que sabe tu nara",
+  teasesMost: (friend) => ["Le hace bromas sobre todo a ", friend, "."],
+  teasedMostBy: (friend) => ["Quien más bromas le hace es ", friend, "."],
+  yourNara: "tu nara",
+  itself: "él mismo",
+  place: (name, place, cloutLink) => [
+    "Tu nara cree que ",
+    name,
+    " ocupa ",
+    cloutLink(`el puesto ${place} de la aldea`),
+    ".",
+  ],
+  barrio: (name) =>
+    `Ahora vive en el barrio ${name}. Los naras se mudan cuando cambian sus distancias.`,
+};
+
+export const deedResults: typeof english.deedResults = {
+  whispered: (words, name) => `«${words}», le susurras a ${name}.`,
+  notRemembered: (words, name) =>
+    `«${words}», le susurras a ${name}. Te ha oído, pero olvida pronto estas bromas.`,
+  called: (words, name) => `«${words}», le gritas a ${name}.`,
+  passedOn: (words, name) => `«${words}»: ${name} se enterará por tus vecinos.`,
+  waved: (name) => `Saludas a ${name}.`,
+  waveOnItsWay: (name) => `Saludas. ${name} lo verá pronto.`,
+};
+
+const hand = { rock: "piedra", paper: "papel", scissors: "tijera" };
+const theHand = { rock: "la piedra", paper: "el papel", scissors: "la tijera" };
+const beats = { rock: "aplasta", paper: "envuelve", scissors: "corta" };
+
+export const games: typeof english.games = {
+  title: (name) => ["Partida con ", name],
+  rules:
+    "La piedra gana a la tijera, la tijera al papel y el papel a la piedra. Los dos eligen antes de ver la elección del otro.",
+  you: "tú",
+  choose: "Tu elección",
+  waitingFor: (name) => `Esperando a ${name}…`,
+  hands: { rock: "Piedra", paper: "Papel", scissors: "Tijera" },
+  forfeited: (name) => `${name} no abrió la mano que había sellado. la partida es tuya.`,
+  drawn: (both) => `${hand[both]} y ${hand[both]}: piensa igual que tú.`,
+  won: (name, mine, theirs) =>
+    `tu ${hand[mine]} ${beats[mine]} ${theHand[theirs]} de ${name}. bien jugado; quiere la revancha.`,
+  lost: (name, mine, theirs) =>
+    `${theHand[theirs]} de ${name} ${beats[theirs]} tu ${hand[mine]}. está tan orgulloso, déjale esta.`,
+  score: ({ won, lost, drawn }) =>
+    won + lost + drawn === 0
+      ? "No hay partidas desde que tu nara despertó."
+      : `Contra todos los vecinos, desde que tu nara despertó: ganó ${won}, perdió ${lost}, empató ${drawn}.`,
+};
+
+export const clout: typeof english.clout = {
+  title: "Fama",
+  introduction:
+    "Las buenas bromas y las postales que vuelven dan fama. Irse cuesta un poco. Cada nara tiene su propio gusto.",
+  ignoresPostcards:
+    "Tu nara es demasiado reservado para dar fama por postales, así que aquí no cuentan. Los naras más sociables sí las cuentan, también las tuyas.",
+  ignoresMostTeases:
+    "Tu nara es tan tranquilo que casi ninguna broma le importa. Aquí solo cuentan las bromas sobre un regreso o sobre muchos reinicios. Los naras menos tranquilos cuentan más.",
+  ignoresUsualTeases:
+    "Tu nara solo cuenta las bromas con un motivo, como un regreso. Las que la gente envía con el botón no cuentan aquí, ni siquiera las tuyas. Otros naras sí las cuentan.",
+  ignoresSomeTeases:
+    "Por su carácter, a tu nara no le importan algunos tipos de bromas, así que aquí no cuentan.",
+  whoseOpinion: "Según quién",
+  judges: { mine: "Tu nara", neighbours: "Sus vecinos" },
+  nobodyToAsk: "No hay ningún vecino en línea a quien preguntar.",
+  roughGuess:
+    "Los vecinos cuentan tus bromas y postales, pero tu nara no recuerda suficientes para estimar su propio puesto. Para los demás, es una estimación aproximada.",
+  catchingUp: "Tu nara acaba de empezar y aún se está poniendo al día.",
+  nobodyHasClout: "Nadie tiene fama todavía.",
+  noOpinion: {
+    mine: "Tu nara aún no tiene una opinión de sí mismo.",
+    neighbours: "Sus vecinos aún no le dan fama.",
+    guessed: "Sus vecinos probablemente aún no tienen una opinión de él.",
+  },
+  ownPlace: {
+    mine: (place, all) => `Tu nara se pone en el puesto ${place} de ${all}.`,
+    neighbours: (place, all) => `Sus vecinos lo ponen en el puesto ${place} de ${all}.`,
+    guessed: (place, all) => `Sus vecinos probablemente lo ponen en el puesto ${place} de ${all}.`,
+  },
+  sharesPlace: "Comparte este puesto.",
+  you: "(tu nara)",
+  moved: (places) => {
+    const count = Math.abs(places) === 1 ? "1 puesto" : `${Math.abs(places)} puestos`;
+    return `${places > 0 ? "subió" : "bajó"} ${count} en la última hora`;
+  },
+  noChanges: "Nada ha cambiado su fama todavía.",
+  changes: "Los principales motivos de tu nara:",
+  reportsAddUp:
+    "Cuenta cada testimonio que tu nara oye. Por eso algo pesa más cuando los vecinos hablan de ello.",
+  estimated: "Tu nara lo calcula con sus propios recuerdos y el carácter de sus vecinos.",
+  asked: (answered, guessed) =>
+    `${answered === 1 ? "Un vecino le dijo" : `${answered} vecinos le dijeron`} su opinión a tu nara.${guessed > 0 ? ` Tu nara estima la de ${guessed} más.` : ""}`,
+  average: "Es un promedio en el que los vecinos sin opinión cuentan como 0. Estos tienen una:",
+  noOpinions: "Ningún vecino tiene una opinión de él todavía.",
+  guess: "(estimado)",
+  changedWhen: (times, ago) => (times > 1 ? `${times} veces, la última ${ago}.` : `${ago}.`),
+  reportedWhen: (reports, ago) => `– ${reports} testimonios como este, el último ${ago}.`,
+  taste: {
+    proud: "Tu nara está orgulloso.",
+    sorry: "Tu nara lo siente.",
+    liked: "A tu nara le gustó.",
+    disliked: "A tu nara no le gustó.",
+  },
+  visit: (name) => `Visitar a ${name}`,
+  fans: "Lo que piensan de tu nara",
+  guessedFans: "Lo que probablemente piensan de tu nara",
+  likesMost: "es quien más quiere a tu nara",
+  likesLeast: "es quien menos quiere a tu nara",
+};

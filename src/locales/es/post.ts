@@ -1,0 +1,104 @@
+import type * as english from "../en/post.ts";
+import { common } from "./common.ts";
+
+export const postcards: typeof english.postcards = {
+  title: "Postales",
+  introduction:
+    "Una postal viaja de nara en nara. Cada uno la firma y la sella, y el último te la trae de vuelta.",
+  passedOn: (count) =>
+    `En esta visita, tu nara ha pasado ${common.count(count)} ${count === 1 ? "postal" : "postales"} de otros.`,
+  message: "Mensaje",
+  messagePlaceholder: "Saludos desde…",
+  address: ["Una vuelta por la aldea", "y de regreso a"],
+  dear: (name) => `Hola, ${name}: `,
+  notOnlyFor: (name) => `Todos los naras del camino pueden leerla, no solo ${name}.`,
+  readerIsAway: (name) => `${name} no está, y las postales solo visitan a los naras en línea.`,
+  everybodyReads: "Todos los naras del camino pueden leerla.",
+  cannotReturn:
+    "Ahora otros naras no pueden llamar al tuyo, así que una postal no podría volver. Inténtalo más tarde.",
+  emptyMessage: "Escribe primero un mensaje.",
+  tooLong: (over) =>
+    `Al mensaje le ${over === 1 ? "sobra 1 carácter" : `sobran ${over} caracteres`}.`,
+  lengthSlash: " de ",
+  send: "Enviar",
+  sending: "Enviando…",
+  sent: "Enviada.",
+  sentLater: "No hay conexión. Tu nara la enviará más tarde.",
+  underWayTitle: "En camino",
+  waitsForConnection: "Espera una conexión. Entonces tu nara la enviará.",
+  lostStop: "¿perdida?",
+  homeStop: "tú",
+  perhapsLost: (since) => `Lleva ${since} fuera. Quizá se perdió, pero aún puede volver.`,
+  seenBy: (since, names) => `Lleva ${since} en camino, vista por ${common.listNames(names)}.`,
+  takenBy: (since, name) => `Lleva ${since} en camino, recogida por ${name}.`,
+  underWay: (since) => `Lleva ${since} en camino.`,
+  returnedTitle: "De vuelta",
+  keptInAlbum: (albumLink) => [
+    "Tu nara las recuerda hasta que se detiene. Tu ",
+    albumLink("álbum"),
+    " guarda todas las postales que volvieron.",
+  ],
+  bringClout: (cloutLink) => [
+    "Cada una le da ",
+    cloutLink("fama"),
+    " a tu nara entre los naras sociables.",
+  ],
+  noneReturned: "Todavía no ha vuelto ninguna postal tuya.",
+  onlyInAlbum: (albumLink) => ["Tus postales anteriores están en tu ", albumLink("álbum"), "."],
+  watchJourney: "Mira el viaje de tu última postal",
+  returnedList: "Postales que volvieron, la más reciente primero",
+  journey: (hops, tookMs) => {
+    const count = hops === 1 ? "1 parada" : `${hops} paradas`;
+    if (tookMs === undefined) return count;
+    return `${count} en ${tookMs < 1000 ? "menos de 1 s" : common.duration(tookMs)}`;
+  },
+  returned: (journey, ago) => `${journey}, volvió ${ago}`,
+  answersAfter: "Respuestas después de esta postal:",
+  stamp: "Sello",
+  signed: "firmada",
+  signaturesChecked: (count) =>
+    `Cada nara firmó el mensaje y todas las paradas anteriores a la suya. Tu nara comprobó ${count === 1 ? "la firma" : `las ${count} firmas`}.`,
+  carriedTitle: "Postales de otros",
+  carriedHelp: "Tu nara las leyó y las pasó.",
+  from: (sender, ago) => ["De ", sender, `, ${ago}`],
+  answeredWith: (stamp) => ["Respondiste con ", stamp],
+  answerWithStamp: "Responder con un sello",
+  sheetTitle: "Postal",
+  notFound:
+    "Tu nara no recuerda esta postal, y no está en tu álbum. Solo el navegador que la envió puede mostrarla.",
+};
+
+const thisOne = {
+  postcard: "esta postal",
+  stamp: "este sello",
+  game: "esta partida",
+  checkpoint: "esta acta",
+};
+
+export const album: typeof english.album = {
+  title: "Álbum",
+  introduction:
+    "Postales que volvieron, respuestas con un sello, partidas que jugaste y actas. Tu nara puede olvidarlas, pero este navegador las guarda.",
+  notStored: "Este navegador no guarda souvenirs. Desaparecen cuando tu nara se detiene.",
+  empty: (postLink) => [
+    "El álbum está vacío. ",
+    postLink("Envía una postal"),
+    " o juega con un vecino.",
+  ],
+  list: "Souvenirs, el más reciente primero",
+  showMore: "Mostrar más",
+  room: (count) =>
+    `En el álbum caben ${count} souvenirs de cada tipo. Después, uno nuevo reemplaza al más antiguo.`,
+  share: (kind, hidden) => ["Compartir", hidden(` ${thisOne[kind]} como imagen`)],
+  postcardTitle: (journey) => `Postal, ${journey}`,
+  stampFor: (name) => `Sello para ${name}`,
+  stampFrom: (name) => `Sello de ${name}`,
+  stampGiven: (writer, message, stamp) =>
+    `${writer} escribió: «${message}»\nRespondiste con ${stamp}`,
+  stampReceived: (name, stamp) => `${name} respondió a tu postal con ${stamp}`,
+  gameTitle: (name) => `Partida con ${name}`,
+  checkpointTitle: (signers) =>
+    `Acta, firmada por ${signers === 1 ? "1 nara" : `${signers} naras`}`,
+  checkpointText: (figures) => `Los vecinos confirman: ${figures}.`,
+  description: (text, names) => `${text} Con matasellos de ${common.listNames(names)}.`,
+};

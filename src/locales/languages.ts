@@ -1,0 +1,9 @@
+/** The languages, each with the texts of the nara and its host. The worker contains all of them. */
+import * as english from "./en/nara.ts";
+import * as spanish from "./es/nara.ts";
+
+export const textsByLanguage = { en: english, es: spanish } satisfies Readonly<
+  Record<string, typeof english>
+>;
+
+export type Language = keyof typeof textsByLanguage;

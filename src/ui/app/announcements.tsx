@@ -1,0 +1,39 @@
+/**
+ * Short notices beside the navigation bar.
+ * This component also starts to notice absences and to store souvenirs.
+ */
+import { createSignal, onMount, Show } from "solid-js";
+import { watchHiddenTime } from "../features/home/last-visit/absence.ts";
+import { waveOnReturn } from "../features/home/last-visit/wave-on-return.ts";
+import { UpdateNotice } from "../features/home/update-notice.tsx";
+import { openAlbum } from "../features/post/album/album.ts";
+import { keepSouvenirs } from "../features/post/album/keep-souvenirs.ts";
+import { isSoulAtRisk } from "../features/settings/soul-at-risk.ts";
+import { SoulReminder } from "../features/settings/soul-reminder.tsx";
+import { usePage } from "./page-context.ts";
+
+export const Announcements = () => {
+  const { client, flags, ...page } = usePage();
+  const [absence, setAbsence] = page.absence;
+  watchHiddenTime(document, client, setAbsence);
+  waveOnReturn(client, absence);
+  keepSouvenirs(client, openAlbum());
+  const [isReminding, setReminding] = createSignal(false);
+  onMount(async () => {
+    const { storage } = navigator;
+    setReminding(await isSoulAtRisk({ client, flags, storage, nowMs: Date.now() }));
+  });
+  const closeReminder = (): void => {
+    flags.set("soul-reminder-closed", true);
+    setReminding(false);
+  };
+  return (
+    <>
+      <UpdateNotice />
+      {/* On a phone, it would cover what happened while the person was away. */}
+      <Show when={isReminding() && absence() === undefined}>
+        <SoulReminder onClose={closeReminder} />
+      </Show>
+    </>
+  );
+};

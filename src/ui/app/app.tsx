@@ -1,0 +1,90 @@
+/** The whole page: shows home or why there is none, and creates what all components share. */
+
+import { createEffect, Match, Switch } from "solid-js";
+import type { Catalogue } from "../../locales/catalogue.ts";
+import { guardNote } from "../features/me/notebook/guard-note.ts";
+import { applyAura, tintBrowserFrame } from "./apply-aura.ts";
+import { InTurn } from "./in-turn.tsx";
+import { writeLastLooks } from "./last-looks.ts";
+import { loadLater } from "./load-later.ts";
+import type { Connection, createNaraClient } from "./nara-client.ts";
+import { createPageContext, PageContextProvider, usePage, useTexts } from "./page-context.ts";
+import { Views } from "./views.tsx";
+
+const Elsewhere = loadLater((views) => views.Elsewhere);
+const NoNara = loadLater((views) => views.NoNara);
+const SoulUnreadable = loadLater((views) => views.SoulUnreadable);
+const OnOtherDevice = loadLater((views) => views.OnOtherDevice);
+const AmongReaders = loadLater((views) => views.AmongReaders);
+
+export const App = (props: { readonly host: Connection; readonly catalogue: Catalogue }) => {
+  const context = createPageContext(props.host, props.catalogue);
+  guardNote(context);
+  return (
+    <PageContextProvider.Provider value={context}>
+      <Screen />
+    </PageContextProvider.Provider>
+  );
+};
+
+const Screen = () => {
+  const { client, lastLooks, startQueue } = usePage();
+  createEffect(() => {
+    const isRunning = client.host().status === "running";
+    const { name, aura } = isRunning ? client.view.me : (lastLooks ?? {});
+    if (!name || !aura?.primary) return;
+    const { primary, secondary } = aura;
+    startQueue.add("first", () =>
+      tintBrowserFrame(document, applyAura(document.documentElement.style, { primary, secondary })),
+    );
+    if (isRunning) writeLastLooks(window, { name, aura: { primary, secondary } });
+  });
+  const waking = <Waking name={lastLooks?.name} trouble={client.trouble()} />;
+  return (
+    <Switch
+      fallback={
+        <InTurn isFirst fallback={waking}>
+          <Views fallback={waking} />
+        </InTurn>
+      }
+    >
+      <Match when={client.host().status === "starting"}>{waking}</Match>
+      <Match when={client.host().status === "no-nara"}>
+        <NoNara />
+      </Match>
+      <Match when={unreadable(client.host())}>
+        {(found) => <SoulUnreadable stored={found().stored} why={found().why} />}
+      </Match>
+      <Match when={elsewhere(client.host())}>{(found) => <Elsewhere name={found().name} />}</Match>
+      <Match when={onOtherDevice(client.host())}>
+        {(found) => <OnOtherDevice name={found().name} />}
+      </Match>
+      <Match when={websiteOf(client.host())}>
+        {(website) => <AmongReaders website={website()} />}
+      </Match>
+    </Switch>
+  );
+};
+
+interface WakingProps {
+  /** Undefined at the first start. */
+  readonly name: string | undefined;
+  readonly trouble: string | undefined;
+}
+
+const Waking = (props: WakingProps) => {
+  const texts = useTexts("firstScreen");
+  return (
+    <main class="waking">
+      <h1>{props.name ?? texts.starting}</h1>
+      <p role="status">{props.trouble ?? (props.name && texts.isStarting)}</p>
+    </main>
+  );
+};
+
+type HostStatus = ReturnType<ReturnType<typeof createNaraClient>["host"]>;
+
+const websiteOf = (host: HostStatus) => (host.status === "running" ? host.village : "");
+const unreadable = (host: HostStatus) => (host.status === "soul-unreadable" ? host : undefined);
+const elsewhere = (host: HostStatus) => (host.status === "elsewhere" ? host : undefined);
+const onOtherDevice = (host: HostStatus) => (host.status === "on-other-device" ? host : undefined);

@@ -1,0 +1,74 @@
+import { expect, test } from "vitest";
+import type { NeighbourView } from "../../nara/view/view.ts";
+import { sampleView } from "../testing/sample-view.ts";
+import { createKnownLooks, maxKnownLooks } from "./known-looks.ts";
+
+const fox: NeighbourView = { ...sampleView(1, 1e12).neighbours[0]!, online: "ONLINE" };
+const beforeNewspaper = (one: NeighbourView): NeighbourView => ({
+  ...one,
+  id: "",
+  aura: { primary: "", secondary: "" },
+  personality: { agreeableness: 0, sociability: 0, chill: 0 },
+});
+
+function openBrowser() {
+  const values = new Map<string, string>();
+  return {
+    localStorage: {
+      getItem: (key: string) => values.get(key) ?? null,
+      setItem: (key: string, value: string) => void values.set(key, value),
+    },
+  };
+}
+
+test("at the next visit, a neighbour has its looks before its newspaper arrives", () => {
+  const browser = openBrowser();
+  createKnownLooks(browser)([fox]);
+  expect(createKnownLooks(browser)([beforeNewspaper(fox)])).toEqual([fox]);
+});
+
+test("a nara with the same name and another key does not get these looks", () => {
+  const withKnownLooks = createKnownLooks(openBrowser());
+  withKnownLooks([fox]);
+  const other = beforeNewspaper({ ...fox, publicKey: "other" });
+  expect(withKnownLooks([other])).toEqual([other]);
+});
+
+test("the oldest looks are forgotten when there are too many", () => {
+  const withKnownLooks = createKnownLooks(openBrowser());
+  withKnownLooks([fox]);
+  withKnownLooks(Array.from({ length: maxKnownLooks }, (_, at) => ({ ...fox, name: `n${at}` })));
+  expect(withKnownLooks([beforeNewspaper(fox)])).toEqual([beforeNewspaper(fox)]);
+});
+
+test("a browser that forbids storage shows the neighbours as they are", () => {
+  const withKnownLooks = createKnownLooks({
+    get localStorage(): Storage {
+      throw new Error("forbidden");
+    },
+  });
+  expect(withKnownLooks([fox])).toEqual([fox]);
+});
+
+test.each([
+  null,
+  { id: 7, aura: fox.aura, personality: fox.personality },
+  { id: fox.id, aura: null, personality: fox.personality },
+  { id: fox.id, aura: fox.aura, personality: { ...fox.personality, chill: "9" } },
+])("stored looks with a wrong form are ignored: %j", (looks) => {
+  expect(createKnownLooks(browserWith(looks))([beforeNewspaper(fox)])).toEqual([
+    beforeNewspaper(fox),
+  ]);
+});
+
+test("stored looks change nothing but the looks", () => {
+  const browser = browserWith({ ...fox, name: "wolf", online: "MISSING" });
+  expect(createKnownLooks(browser)([beforeNewspaper(fox)])).toEqual([fox]);
+});
+
+function browserWith(looksOfFox: unknown) {
+  const browser = openBrowser();
+  const stored = [[`${fox.publicKey} ${fox.name}`, JSON.stringify(looksOfFox)]];
+  browser.localStorage.setItem("nara-tab:known-looks", JSON.stringify(stored));
+  return browser;
+}

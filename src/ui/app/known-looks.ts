@@ -1,0 +1,71 @@
+/**
+ * A nara forgets how its neighbours look when it stops, and their next newspapers may take minutes.
+ * The looks follow from the soul and the name, so this browser remembers them by public key and name.
+ */
+import * as v from "valibot";
+import type { NeighbourView } from "../../nara/view/view.ts";
+import { isCharacterKnown } from "../features/neighbours/profile/known-character.ts";
+
+/** Remembers the looks that are known, and fills in those that are missing. */
+export type WithKnownLooks = (neighbours: readonly NeighbourView[]) => readonly NeighbourView[];
+
+type Looks = Pick<NeighbourView, "id" | "aura" | "personality">;
+
+const storageKey = "nara-tab:known-looks";
+export const maxKnownLooks = 100;
+
+export const createKnownLooks = (page: {
+  readonly localStorage: Pick<Storage, "getItem" | "setItem">;
+}): WithKnownLooks => {
+  /** The looks as JSON, because the page's store changes the objects that it gets. The newest are last. */
+  let known = new Map<string, string>();
+  try {
+    known = parseKnownLooks(page.localStorage.getItem(storageKey) ?? "[]");
+  } catch {
+    // Storage is blocked or damaged. The looks then come with the newspapers.
+  }
+
+  const remember = (neighbours: readonly NeighbourView[]): void => {
+    const added = neighbours
+      .filter((one) => one.online === "ONLINE" && one.publicKey !== "" && isCharacterKnown(one))
+      .slice(0, maxKnownLooks)
+      .filter((one) => !known.has(keyOf(one)))
+      .map((one) => [keyOf(one), looksOf(one)] as const);
+    if (added.length === 0) return;
+    known = new Map([...known, ...added].slice(-maxKnownLooks));
+    try {
+      page.localStorage.setItem(storageKey, JSON.stringify([...known]));
+    } catch {
+      // Storage is blocked or full. The looks are then remembered until the page closes.
+    }
+  };
+
+  return (neighbours) => {
+    remember(neighbours);
+    return neighbours.map((one) => {
+      const looks = isCharacterKnown(one) ? undefined : known.get(keyOf(one));
+      return looks === undefined ? one : { ...one, ...JSON.parse(looks) };
+    });
+  };
+};
+
+const keyOf = ({ publicKey, name }: NeighbourView): string => `${publicKey} ${name}`;
+const looksOf = ({ id, aura, personality }: Looks): string =>
+  JSON.stringify({ id, aura, personality });
+
+const finite = v.pipe(v.number(), v.finite());
+const storedLooks = v.object({
+  id: v.string(),
+  aura: v.object({ primary: v.string(), secondary: v.string() }),
+  personality: v.object({ agreeableness: finite, sociability: finite, chill: finite }),
+});
+
+/** Leaves out looks with a wrong form, and throws if the text is no list of pairs with JSON. */
+const parseKnownLooks = (text: string): Map<string, string> => {
+  const known = new Map<string, string>();
+  for (const [key, json] of JSON.parse(text)) {
+    const looks: unknown = JSON.parse(json);
+    if (v.is(storedLooks, looks)) known.set(String(key), looksOf(looks));
+  }
+  return known;
+};

@@ -1,0 +1,153 @@
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { client as clientTexts } from "../../locales/en/common.ts";
+import type { NeighbourView } from "../../nara/view/view.ts";
+import { protocolVersion, type ToHost, type ToPage } from "../../worker/protocol.ts";
+import { runningState } from "../testing/fake-host.ts";
+import { sampleNeighbour } from "../testing/sample-view.ts";
+import { createNaraClient } from "./nara-client.ts";
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+const now = 1e12;
+
+/** A host that sends only the messages of the test. */
+const createQuietHost = () => {
+  let listener: (message: ToPage) => void = () => undefined;
+  const posted: ToHost[] = [];
+  const heard = { hellos: 0, reloads: 0 };
+  return {
+    posted,
+    heard,
+    say: (message: ToPage) => listener(message),
+    post: (message: ToHost) => void posted.push(message),
+    onMessage: (heardBy: typeof listener) => {
+      listener = heardBy;
+    },
+    onTrouble: () => undefined,
+    hello: () => {
+      heard.hellos += 1;
+    },
+    reload: () => {
+      heard.reloads += 1;
+      return true;
+    },
+  };
+};
+
+const byName = (...neighbours: readonly NeighbourView[]) =>
+  new Map(neighbours.map((neighbour) => [neighbour.name, neighbour]));
+
+const alive = (epoch: string, seq = 0): ToPage => ({
+  type: "state",
+  epoch,
+  seq,
+  state: runningState(3, now),
+});
+
+test("a page says hello once, and shows what the host sends", () => {
+  const host = createQuietHost();
+  const client = createNaraClient(host, clientTexts);
+  expect(host.heard.hellos).toBe(1);
+  expect(client.host().status).toBe("starting");
+  host.say({ type: "welcome", protocol: protocolVersion, epoch: "a" });
+  host.say(alive("a"));
+  expect(client.host().status).toBe("running");
+  expect(client.view.neighbours).toHaveLength(3);
+  host.say({ type: "delta", epoch: "a", seq: 1, delta: { clockSkewMs: 7 } });
+  expect(client.view.clockSkewMs).toBe(7);
+});
+
+test("changed neighbours keep their places, new ones come last, and removed ones disappear", () => {
+  const host = createQuietHost();
+  const client = createNaraClient(host, clientTexts);
+  host.say(alive("a"));
+  const [one, two, three] = client.view.neighbours.map(({ name }) => name);
+  const changed = { ...sampleNeighbour(1, now), restarts: 77 };
+  const newcomer = sampleNeighbour(8, now);
+  host.say({ type: "delta", epoch: "a", seq: 1, delta: { neighbours: byName(changed, newcomer) } });
+  const known = () => client.view.neighbours.map(({ name }) => name);
+  expect(known()).toEqual([one, two, three, newcomer.name]);
+  expect(client.view.neighbours[1]?.restarts).toBe(77);
+  host.say({ type: "delta", epoch: "a", seq: 2, delta: { neighbours: new Map([[one!, null]]) } });
+  expect(known()).toEqual([two, three, newcomer.name]);
+});
+
+test("old neighbours are removed when the nara comes back from another host", () => {
+  const host = createQuietHost();
+  const client = createNaraClient(host, clientTexts);
+  host.say(alive("a"));
+  host.say({ type: "state", epoch: "a", seq: 1, state: { status: "elsewhere", name: "zorro" } });
+  host.say({ type: "state", epoch: "a", seq: 2, state: runningState(1, now) });
+  expect(client.view.neighbours).toHaveLength(1);
+});
+
+test("the page stays as it is while another host starts the nara again", () => {
+  const host = createQuietHost();
+  const client = createNaraClient(host, clientTexts);
+  host.say(alive("a"));
+  host.say({ type: "welcome", protocol: protocolVersion, epoch: "b" });
+  host.say({ type: "state", epoch: "b", seq: 0, state: { status: "starting" } });
+  expect(client.host().status).toBe("running");
+  host.say({ type: "state", epoch: "b", seq: 1, state: runningState(1, now) });
+  expect(client.view.neighbours).toHaveLength(1);
+});
+
+test("after a gap the page says hello again, once until the answer", () => {
+  const host = createQuietHost();
+  createNaraClient(host, clientTexts);
+  host.say(alive("a"));
+  host.say({ type: "delta", epoch: "a", seq: 5, delta: {} });
+  host.say({ type: "delta", epoch: "a", seq: 6, delta: {} });
+  expect(host.heard.hellos).toBe(2);
+  host.say(alive("a", 6));
+  host.say({ type: "delta", epoch: "a", seq: 9, delta: {} });
+  expect(host.heard.hellos).toBe(3);
+});
+
+test("a command gets its own answer", async () => {
+  const host = createQuietHost();
+  const client = createNaraClient(host, clientTexts);
+  const one = client.ask("export-soul", {});
+  const other = client.ask("read-note", {});
+  host.say({ type: "result", id: 2, result: { ok: true, value: 7 } });
+  host.say({ type: "result", id: 1, result: { ok: false, refusal: "no" } });
+  expect(await one).toEqual({ ok: false, refusal: "no" });
+  expect((await other).ok).toBe(true);
+});
+
+test("a command is refused when the host restarts or does not answer", async () => {
+  const host = createQuietHost();
+  const client = createNaraClient(host, clientTexts);
+  host.say(alive("a"));
+  const asked = client.ask("export-soul", {});
+  host.say(alive("b"));
+  expect((await asked).ok).toBe(false);
+  const unheard = client.ask("export-soul", {});
+  vi.advanceTimersByTime(20_000);
+  expect((await unheard).ok).toBe(false);
+});
+
+test("the page is loaded again when the host speaks another protocol version", () => {
+  const host = createQuietHost();
+  createNaraClient(host, clientTexts);
+  host.say({ type: "welcome", protocol: protocolVersion + 1, epoch: "a" });
+  expect(host.heard.reloads).toBe(1);
+});
+
+test("the page learns that the stored soul cannot be read", () => {
+  const host = createQuietHost();
+  const client = createNaraClient(host, clientTexts);
+  const state = { status: "soul-unreadable", stored: "x", why: "too short" } as const;
+  host.say({ type: "state", epoch: "a", seq: 0, state });
+  expect(client.host()).toEqual(state);
+});
+
+test("neighbours are shown with the looks that this browser knows", () => {
+  const host = createQuietHost();
+  const client = createNaraClient(host, clientTexts, (neighbours) =>
+    neighbours.map((one) => ({ ...one, id: "known" })),
+  );
+  host.say(alive("first"));
+  expect(client.view.neighbours.map(({ id }) => id)).toEqual(["known", "known", "known"]);
+});

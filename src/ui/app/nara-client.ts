@@ -1,0 +1,177 @@
+/**
+ * The page's end of the page protocol: keeps the host's state in a Solid store and sends commands.
+ * When a message is missing, it says hello again and gets a new snapshot.
+ */
+
+import { batch, createSignal, untrack } from "solid-js";
+import { createStore, reconcile } from "solid-js/store";
+import type { Catalogue } from "../../locales/catalogue.ts";
+import type { Outcome } from "../../nara/base/outcome.ts";
+import type { NaraView, ViewPartName } from "../../nara/view/view-parts.ts";
+import type { HostTrouble } from "../../worker/connect.ts";
+import {
+  type CommandCall,
+  type CommandInputs,
+  type CommandName,
+  type CommandResults,
+  commandTimeoutMs,
+  type HostState,
+  type Settings,
+  type ToHost,
+  type ToPage,
+  viewParts,
+} from "../../worker/protocol.ts";
+import { applyMessage, emptyCopy, type HostCopy } from "./host-copy.ts";
+import type { WithKnownLooks } from "./known-looks.ts";
+
+/** The connection to the host (src/worker/connect.ts). */
+export interface Connection {
+  post(message: ToHost): void;
+  onMessage(listener: (message: ToPage) => void): void;
+  /** Says why the nara does not answer; undefined when it answers again. */
+  onTrouble(listener: (trouble: HostTrouble | undefined) => void): void;
+  /** Asks the host for a welcome and a snapshot. */
+  hello(): void;
+  /** Loads the page again. Returns false if that was done before and did not help. */
+  reload(): boolean;
+}
+
+export interface NaraClient {
+  /** The state of the host, without the view. */
+  readonly host: () =>
+    | Exclude<HostState, { status: "running" }>
+    | Omit<Extract<HostState, { status: "running" }>, "view" | "settings">;
+  /** Why the nara does not answer, in a sentence; undefined while it answers. */
+  readonly trouble: () => string | undefined;
+  /**
+   * A Solid store: components read fields, and only what changed is rendered again. Throws before
+   * `host().status` was "running" for the first time; so does `settings`.
+   */
+  readonly view: NaraView;
+  /** What the person chose. The view shows what is in effect. */
+  readonly settings: () => Settings;
+  /** Resolves with the host's answer. A refusal is a sentence for a person. Never rejects. */
+  ask<Name extends CommandName>(
+    name: Name,
+    input: CommandInputs[Name],
+  ): Promise<Outcome<CommandResults[Name]>>;
+}
+
+export const createNaraClient = (
+  connection: Connection,
+  texts: Catalogue["client"],
+  withKnownLooks: WithKnownLooks = (neighbours) => neighbours,
+): NaraClient => {
+  const [host, setHost] = createSignal<ReturnType<NaraClient["host"]>>({ status: "starting" });
+  const [view, setView] = createStore<Partial<NaraView>>({});
+  const [settings, setSettings] = createSignal<Settings>();
+  const notRunningYet = (): Error => new Error("no nara has run here yet");
+  const [trouble, setTrouble] = createSignal<string | undefined>();
+  const openCommands = new Map<number, (result: Outcome<unknown>) => void>();
+  let copy: HostCopy = emptyCopy;
+  let lastId = 0;
+  let isHelloSent = false;
+
+  // Solid's types do not accept a path that is found in a loop.
+  const writeView = setView as (...pathAndValue: readonly unknown[]) => void;
+
+  /** If all items keep their places, only the changed ones are written, because a delta changes few. */
+  const showList = (name: ViewPartName, key: string, next: Items, before: Items): void => {
+    if (before.some((item, at) => next[at]?.[key] !== item[key])) {
+      writeView(name, reconcile(next, { key }));
+      return;
+    }
+    next.forEach((item, at) => {
+      if (item !== before[at]) writeView(name, at, reconcile(item));
+    });
+  };
+
+  const showView = (next: NaraView, before: NaraView | undefined): void => {
+    for (const name of Object.keys(viewParts) as ViewPartName[]) {
+      const partBefore = before?.[name];
+      if (next[name] === partBefore) continue;
+      const part = name === "neighbours" ? withKnownLooks(next.neighbours) : next[name];
+      const { key } = viewParts[name];
+      if (isList(part) && isList(partBefore)) showList(name, key, part, partBefore);
+      else writeView(name, reconcile(part, { key }));
+    }
+  };
+
+  const show = (state: HostState, before: HostState): void => {
+    if (state.status !== "running") {
+      // Another host continues the nara in a moment. Open dialogs stay open.
+      if (state.status !== "starting") setHost(state);
+      return;
+    }
+    batch(() => {
+      showView(state.view, before.status === "running" ? before.view : undefined);
+      setSettings(state.settings);
+      const { status, village } = state;
+      const shown = host();
+      if (shown.status !== status || shown.village !== village) setHost({ status, village });
+    });
+  };
+
+  /** A host that restarted does not answer earlier commands. */
+  const refuseOpenCommands = (): void => {
+    for (const answer of openCommands.values()) {
+      answer({ ok: false, refusal: texts.restarted });
+    }
+    openCommands.clear();
+  };
+
+  connection.onMessage((message) => {
+    if (message.type === "result") {
+      openCommands.get(message.id)?.(message.result);
+      openCommands.delete(message.id);
+      return;
+    }
+    const step = applyMessage(copy, message);
+    if (step.kind === "outdated") {
+      if (!connection.reload()) setTrouble(texts.outdated);
+    } else if (step.kind === "gap") {
+      if (!isHelloSent) connection.hello();
+      isHelloSent = true;
+    } else if (step.kind === "changed") {
+      if (copy.epoch !== "" && step.copy.epoch !== copy.epoch) refuseOpenCommands();
+      const before = copy.host;
+      copy = step.copy;
+      if (message.type !== "welcome") show(copy.host, before);
+      isHelloSent = false;
+    }
+  });
+  connection.onTrouble((found) => setTrouble(found && texts.trouble[found.type]));
+  connection.hello();
+
+  return {
+    host,
+    trouble,
+    get view() {
+      if (untrack(settings) === undefined) throw notRunningYet();
+      return view as NaraView;
+    },
+    settings: () => {
+      const chosen = settings();
+      if (chosen === undefined) throw notRunningYet();
+      return chosen;
+    },
+    ask<Name extends CommandName>(name: Name, input: CommandInputs[Name]) {
+      lastId += 1;
+      const id = lastId;
+      return new Promise<Outcome<CommandResults[Name]>>((answer) => {
+        const timer = setTimeout(() => {
+          openCommands.delete(id);
+          answer({ ok: false, refusal: texts.noAnswer });
+        }, commandTimeoutMs(name));
+        openCommands.set(id, (result) => {
+          clearTimeout(timer);
+          answer(result as Outcome<CommandResults[Name]>);
+        });
+        connection.post({ type: "command", id, ...({ name, input } as CommandCall) });
+      });
+    },
+  };
+};
+
+type Items = readonly Readonly<Record<string, unknown>>[];
+const isList = (part: unknown): part is Items => Array.isArray(part);

@@ -1,0 +1,100 @@
+/**
+ * Links between views, and how a sheet is closed. A sheet is a view that lies over a page, as a
+ * dialog. The history counts the sheets above a page, so that closing one goes back to the page.
+ */
+import { useHref, useLocation, useNavigate } from "@solidjs/router";
+import type { Accessor, JSX } from "solid-js";
+import { addressOf, isPage, type View, type ViewName, viewAt } from "../../shared/addresses.ts";
+
+/** Builds for static hosts have a relative base. There, addresses stand behind `#`. */
+export const isBehindHash = import.meta.env.BASE_URL.startsWith(".");
+export const basePath = isBehindHash ? "" : import.meta.env.BASE_URL.slice(0, -1);
+/** The link to the home page. */
+export const homeHref = isBehindHash ? "#/" : `${basePath}/`;
+
+interface LinkProps {
+  readonly view: ViewName;
+  /** What the view is about: a name, an id or a tab. */
+  readonly subject?: string | undefined;
+  /** The query of the address, with its "?". */
+  readonly search?: string;
+  readonly class?: string;
+  /** The name for screen readers, if it differs from the text. */
+  readonly label?: string;
+  /** It leads to the present page. */
+  readonly isCurrent?: boolean;
+  readonly children: JSX.Element;
+}
+
+export const Link = (props: LinkProps) => {
+  const { open } = useViews();
+  const href = useHref(
+    () => basePath + addressOf(props.view, props.subject) + (props.search ?? ""),
+  );
+  const onClick = (event: MouseEvent): void => {
+    // Browsers open a new tab if one of these keys is pressed.
+    if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+    event.preventDefault();
+    open(props.view, props.subject, props.search);
+  };
+  return (
+    <a
+      href={href()}
+      class={props.class}
+      aria-label={props.label}
+      aria-current={props.isCurrent ? "page" : undefined}
+      onClick={onClick}
+    >
+      {props.children}
+    </a>
+  );
+};
+
+/** The view at the present address. An unknown address leads home. */
+export const useView = (): Accessor<View> => {
+  const location = useLocation();
+  return () => viewAt(location.pathname.slice(basePath.length)) ?? { name: "home", subject: "" };
+};
+
+export interface Views {
+  open(view: ViewName, subject?: string, search?: string): void;
+  /** Shows another tab of the present sheet. */
+  replace(view: ViewName, subject?: string): void;
+  /** Closes all sheets. */
+  closeSheets(): void;
+  isSheetOpen(): boolean;
+}
+
+export const useViews = (): Views => {
+  const navigate = useNavigate();
+  const view = useView();
+  return {
+    open: (view, subject, search = "") =>
+      navigate(addressOf(view, subject) + search, {
+        scroll: isPage(view),
+        state: { sheets: isPage(view) ? 0 : sheetsOpen() + 1 },
+      }),
+    replace: (view, subject) =>
+      navigate(addressOf(view, subject), {
+        replace: true,
+        scroll: false,
+        state: { sheets: sheetsOpen() },
+      }),
+    closeSheets: () => window.history.go(-sheetsOpen()),
+    isSheetOpen: () => !isPage(view().name),
+  };
+};
+
+/** Adds the home page to the history, below a sheet with which the app was opened. */
+export const putPageBelowSheet = (): void => {
+  const { history, location } = window;
+  const address = isBehindHash ? location.hash.slice(1) : location.pathname.slice(basePath.length);
+  const view = viewAt(address)?.name ?? "home";
+  if (isPage(view) || sheetsOpen() > 0) return;
+  const sheet = location.href;
+  history.replaceState({ sheets: 0 }, "", homeHref);
+  history.pushState({ sheets: 1 }, "", sheet);
+};
+
+const sheetsOpen = (): number =>
+  (window.history.state as { readonly sheets?: number } | null)?.sheets ?? 0;

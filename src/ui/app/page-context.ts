@@ -1,0 +1,141 @@
+/** What all components of the page share: the client, the language, the renderer of avatars, and the clock. */
+
+import {
+  type Accessor,
+  createContext,
+  createSignal,
+  onCleanup,
+  type Signal,
+  useContext,
+} from "solid-js";
+import type { Catalogue } from "../../locales/catalogue.ts";
+import {
+  type AvatarRenderer,
+  createAvatarRenderer,
+} from "../components/creature/avatar-renderer.ts";
+import { createInstaller, type Installer } from "../features/home/install/installer.ts";
+import type { Absence } from "../features/home/last-visit/absence.ts";
+import type { NoteDraft } from "../features/me/notebook/note-draft.ts";
+import { createLandscapeMotion } from "../features/scene/landscape-motion.ts";
+import { createKnownLooks } from "./known-looks.ts";
+import { type LastLooks, readLastLooks } from "./last-looks.ts";
+import { type Connection, createNaraClient, type NaraClient } from "./nara-client.ts";
+import { betweenFrames, createStartQueue, type StartQueue } from "./start-queue.ts";
+
+export interface PageContext {
+  readonly client: NaraClient;
+  readonly catalogue: Catalogue;
+  readonly avatars: AvatarRenderer;
+  readonly startQueue: StartQueue;
+  /** How my nara looked before this page was loaded. Undefined at the first visit. */
+  readonly lastLooks: LastLooks | undefined;
+  /** Wall clock in ms, updated each second while the page is visible. */
+  readonly now: Accessor<number>;
+  /** The person wants no animations. */
+  readonly reducedMotion: boolean;
+  /** What the page remembers between visits. */
+  readonly flags: PageFlags;
+  readonly installer: Installer;
+  /** The latest absence of the person. Undefined if they know what happened, or were not away. */
+  readonly absence: Signal<Absence | undefined>;
+  /** The draft stays when the notebook closes. */
+  readonly noteDraft: Signal<NoteDraft | undefined>;
+}
+
+/** Yes-or-no values that are stored in this browser. */
+export interface PageFlags {
+  has(flag: PageFlag): boolean;
+  set(flag: PageFlag, yes: boolean): void;
+}
+
+/** What this browser has seen already, and what the person has chosen in it. */
+export type PageFlag =
+  | "birth-shown"
+  | "introduced"
+  | "trend-explained"
+  | "install-offer-closed"
+  | "soul-reminder-closed"
+  /** With the time at which the nara was replaced, so that the next replacement has its notice. */
+  | `undo-notice-closed-${number}`
+  /** The reader of a website wanted to keep the guest, which may live on the reader's own page by now. */
+  | "guest-kept"
+  /** In the village of a website, only the own nara is drawn. */
+  | "others-hidden"
+  /** The reader of a website has chosen a nara, and needs no hint any more. */
+  | "nara-chosen"
+  /** The person wants to hear or feel their nara. */
+  | "sound"
+  | "vibration"
+  /** Creatures are drawn as in the reference. */
+  | "without-eyes";
+
+export const PageContextProvider = createContext<PageContext>();
+
+export const createPageContext = (host: Connection, catalogue: Catalogue): PageContext => {
+  const lastLooks = readLastLooks(window);
+  return {
+    client: createNaraClient(host, catalogue.client, createKnownLooks(window)),
+    catalogue,
+    avatars: createAvatarRenderer(window, createLandscapeMotion(document)),
+    // Only the first visit may wait. Later visits show the stored colours immediately.
+    startQueue: createStartQueue(betweenFrames(window, lastLooks === undefined)),
+    lastLooks,
+    now: createClock(window),
+    reducedMotion: window.matchMedia("(prefers-reduced-motion: reduce)").matches,
+    flags: createPageFlags(window),
+    installer: createInstaller(window),
+    absence: createSignal<Absence | undefined>({ hidden: null, returnedAtMs: Date.now() }),
+    noteDraft: createSignal(),
+  };
+};
+
+export const usePage = (): PageContext => {
+  const page = useContext(PageContextProvider);
+  if (page === undefined) throw new Error("This component is not inside PageContextProvider.");
+  return page;
+};
+
+/** The texts of one topic, in the language of the page. */
+export const useTexts = <Topic extends keyof Catalogue>(topic: Topic): Catalogue[Topic] =>
+  usePage().catalogue[topic];
+
+const createClock = (page: Window): Accessor<number> => {
+  const [now, setNow] = createSignal(Date.now());
+  let timer: number | undefined;
+  const tick = (): void => {
+    page.clearTimeout(timer);
+    if (page.document.visibilityState !== "visible") return;
+    timer = page.setTimeout(tick, 1000);
+    setNow(Date.now());
+  };
+  tick();
+  page.document.addEventListener("visibilitychange", tick);
+  onCleanup(() => {
+    page.clearTimeout(timer);
+    page.document.removeEventListener("visibilitychange", tick);
+  });
+  return now;
+};
+
+/** Stored in local storage. If the browser forbids that, flags last until the page closes. */
+function createPageFlags(page: Window): PageFlags {
+  const unstored = new Set<string>();
+  return {
+    has(flag) {
+      try {
+        return unstored.has(flag) || page.localStorage.getItem(`nara-tab:${flag}`) !== null;
+      } catch {
+        return false;
+      }
+    },
+    set(flag, yes) {
+      unstored.delete(flag);
+      try {
+        if (yes) page.localStorage.setItem(`nara-tab:${flag}`, "yes");
+        else page.localStorage.removeItem(`nara-tab:${flag}`);
+      } catch {
+        if (yes) unstored.add(flag);
+      }
+    },
+  };
+}

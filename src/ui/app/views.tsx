@@ -1,0 +1,149 @@
+/** Shows the view at the present address: a page, and perhaps a sheet over it. */
+import { HashRouter, type RouteDefinition, Router, type RouteSectionProps } from "@solidjs/router";
+import { type Component, createEffect, createMemo, type JSX, onMount, Show } from "solid-js";
+import { Dynamic } from "solid-js/web";
+import {
+  addresses,
+  decodeSubject,
+  isPage,
+  type PageName,
+  type ViewName,
+} from "../../shared/addresses.ts";
+import { Home } from "../features/home/home.tsx";
+import { Announcements } from "./announcements.tsx";
+import { InTurn } from "./in-turn.tsx";
+import { loadLater, preloadViews } from "./load-later.ts";
+import { basePath, isBehindHash, Link, putPageBelowSheet, useView } from "./navigation.tsx";
+import { NavigationBar } from "./navigation-bar.tsx";
+import { usePage, useTexts } from "./page-context.ts";
+
+const About = loadLater((views) => views.About);
+const Checkpoints = loadLater((views) => views.Checkpoints);
+const Clout = loadLater((views) => views.Clout);
+const Event = loadLater((views) => views.Event);
+const Game = loadLater((views) => views.Game);
+const Me = loadLater((views) => views.Me);
+const MemoryBrowser = loadLater((views) => views.MemoryBrowser);
+const Neighbours = loadLater((views) => views.Neighbours);
+const Notebook = loadLater((views) => views.Notebook);
+const Postcard = loadLater((views) => views.Postcard);
+const Postcards = loadLater((views) => views.Postcards);
+const Profile = loadLater((views) => views.Profile);
+const Settings = loadLater((views) => views.Settings);
+const AlbumSheet = loadLater((views) => views.AlbumSheet);
+const BringHere = loadLater((views) => views.BringHereSheet);
+const MeetReaders = loadLater((views) => views.MeetReaders);
+
+/** The later views are loaded this long after the first paint, so that they open without a delay. */
+const preloadDelayMs = 2500;
+
+type Sheet = Component<{ readonly subject: string }>;
+
+const pages: Readonly<Record<PageName, Component>> = {
+  home: Home,
+  neighbours: Neighbours,
+  post: Postcards,
+  me: Me,
+};
+
+const sheets: Readonly<Record<Exclude<ViewName, PageName>, Sheet>> = {
+  nara: (props) => <Profile name={props.subject} />,
+  checkpoints: (props) => <Checkpoints name={props.subject} />,
+  game: (props) => <Game name={props.subject} />,
+  memoriesOf: (props) => <MemoryBrowser name={props.subject} />,
+  memories: () => <MemoryBrowser name="" />,
+  clout: () => <Clout />,
+  event: (props) => <Event id={props.subject} />,
+  postcard: (props) => <Postcard id={props.subject} />,
+  album: () => <AlbumSheet />,
+  notebook: () => <Notebook />,
+  bring: () => <BringHere />,
+  keep: () => <BringHere isKeptGuest />,
+  readers: (props) => <MeetReaders website={props.subject} />,
+  settings: (props) => <Settings tab={props.subject} />,
+  about: () => <About />,
+};
+
+const routes: RouteDefinition[] = Object.entries(sheets).map(([name, Sheet]) => ({
+  path: addresses[name as ViewName],
+  component: ({ params }: RouteSectionProps) => (
+    <Sheet subject={decodeSubject(params.subject ?? "")} />
+  ),
+}));
+
+/** The page stays as it is while a sheet lies over it. */
+const PageWithSheet = (props: RouteSectionProps) => {
+  const { client, startQueue } = usePage();
+  const texts = useTexts("firstScreen");
+  const titles = useTexts("titles");
+  const view = useView();
+  const page = createMemo<PageName>((before) => {
+    const { name } = view();
+    return isPage(name) ? name : before;
+  }, "home");
+  createEffect(() => {
+    document.documentElement.dataset.page = page();
+    const { name, subject } = view();
+    document.title = `${name === "home" ? client.view.me.name : titles.views[name](subject)} · nara`;
+  });
+  onMount(() => window.setTimeout(() => startQueue.add("rest", preloadViews), preloadDelayMs));
+  let content!: HTMLElement;
+  return (
+    <>
+      <InTurn>
+        <button type="button" class="skip-link" onClick={() => content.focus()}>
+          {texts.skipToContent}
+        </button>
+        <header class="bar">
+          <Brand />
+          <Link view="about" class="button quiet round" label={titles.views.about()}>
+            ?
+          </Link>
+        </header>
+      </InTurn>
+      <div class="dock">
+        <div class="announcements">
+          <InTurn>
+            <Announcements />
+          </InTurn>
+        </div>
+        <InTurn>
+          <NavigationBar page={page()} />
+        </InTurn>
+      </div>
+      <main tabindex="-1" ref={content}>
+        {/* A nara that replaces another one gets a new page. */}
+        <Show when={client.view.me.id} keyed>
+          <Dynamic component={pages[page()]} />
+        </Show>
+      </main>
+      {props.children}
+    </>
+  );
+};
+
+const Brand = () => (
+  <p class="brand">
+    <svg viewBox="0 0 32 32" aria-hidden="true">
+      <path d="M16 4c8 0 11 6 10.500 12.500S22 28 15.500 28 5 23 5.500 15.500 9 4 16 4Z" />
+      <circle cx="12" cy="12" r="3.500" />
+    </svg>
+    nara
+  </p>
+);
+
+/** @param props.fallback is shown until the page is built. */
+export const Views = (props: { readonly fallback: JSX.Element }) => {
+  const AnyRouter = isBehindHash ? HashRouter : Router;
+  putPageBelowSheet();
+  const Root = (section: RouteSectionProps) => (
+    <InTurn isFirst fallback={props.fallback}>
+      <PageWithSheet {...section} />
+    </InTurn>
+  );
+  return (
+    <AnyRouter base={basePath} root={Root} explicitLinks>
+      {routes}
+    </AnyRouter>
+  );
+};

@@ -1,0 +1,80 @@
+/** Shows the answer to a command beside the button that sent it. */
+import { createEffect, createSignal } from "solid-js";
+import type { Outcome } from "../../nara/base/outcome.ts";
+import { useTexts } from "../app/page-context.ts";
+
+export interface CommandAnswer {
+  readonly busy: () => boolean;
+  readonly text: () => string;
+  readonly refused: () => boolean;
+  /** Is busy and shows `busyText` until the answer arrives. Shows the answer if it is a refusal. */
+  waitFor<Result>(answer: Promise<Outcome<Result>>, busyText?: string): Promise<Outcome<Result>>;
+  /**
+   * Sends the command of a button, and shows what `textOf` says about the result. Does nothing while the
+   * answer to an earlier command is missing: the button is not disabled meanwhile, because a disabled
+   * button loses the focus.
+   *
+   * @returns undefined without a result
+   */
+  send<Result>(
+    ask: () => Promise<Outcome<Result>>,
+    textOf: (result: Result) => string,
+  ): Promise<Result | undefined>;
+  show(text: string): void;
+}
+
+export const createAnswer = (): CommandAnswer => {
+  const [busy, setBusy] = createSignal(false);
+  const [text, setText] = createSignal("");
+  const [refused, setRefused] = createSignal(false);
+  const waitFor: CommandAnswer["waitFor"] = async (answer, busyText = "") => {
+    setBusy(true);
+    setText(busyText);
+    setRefused(false);
+    const result = await answer;
+    setBusy(false);
+    setText(result.ok ? "" : result.refusal);
+    setRefused(!result.ok);
+    return result;
+  };
+  const show = (shown: string): void => {
+    setRefused(false);
+    setText(shown);
+  };
+  return {
+    busy,
+    text,
+    refused,
+    waitFor,
+    async send(ask, textOf) {
+      if (busy()) return undefined;
+      const result = await waitFor(ask());
+      if (!result.ok) return undefined;
+      show(textOf(result.value));
+      return result.value;
+    },
+    show,
+  };
+};
+
+/** The button that saves a form, and the answer beside it. */
+export const SaveButton = (props: { readonly answer: CommandAnswer }) => (
+  <>
+    <button type="submit" class="primary" disabled={props.answer.busy()}>
+      {useTexts("common").save}
+    </button>
+    <Answer answer={props.answer} />
+  </>
+);
+
+export const Answer = (props: { readonly answer: CommandAnswer }) => {
+  let line!: HTMLParagraphElement;
+  createEffect(() => {
+    if (props.answer.text() !== "") line.scrollIntoView({ block: "nearest" });
+  });
+  return (
+    <p class="answer" classList={{ trouble: props.answer.refused() }} role="status" ref={line}>
+      {props.answer.text()}
+    </p>
+  );
+};

@@ -1,0 +1,62 @@
+/**
+ * A sheet: a native modal dialog with a heading. Escape, the close button, a click outside, a swipe
+ * down and the browser's own "Back" close it.
+ */
+import { type JSX, onCleanup, onMount } from "solid-js";
+import { useViews } from "../app/navigation.tsx";
+import { useTexts } from "../app/page-context.ts";
+import { closeWhenSwipedDown } from "./swipe-down.ts";
+
+interface DialogProps {
+  readonly title: JSX.Element;
+  readonly id: string;
+  readonly class?: string;
+  readonly children: JSX.Element;
+}
+
+export const Dialog = (props: DialogProps) => {
+  const { closeSheets } = useViews();
+  const common = useTexts("common");
+  let dialog!: HTMLDialogElement;
+  let isMounted = true;
+  let head!: HTMLDivElement;
+  onMount(() => {
+    dialog.showModal();
+    closeWhenSwipedDown(dialog, head);
+  });
+  onCleanup(() => {
+    isMounted = false;
+    // Closing it returns the focus to the link that opened it.
+    dialog.close();
+  });
+  const onBackdrop = (event: MouseEvent): void => {
+    if (event.target === dialog) dialog.close();
+  };
+  return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents: Esc closes a dialog natively
+    <dialog
+      ref={dialog}
+      class={props.class}
+      aria-labelledby={`${props.id}-title`}
+      onClose={() => isMounted && closeSheets()}
+      onClick={onBackdrop}
+    >
+      <div class="dialog-body">
+        <div class="dialog-head" ref={head}>
+          <h2 id={`${props.id}-title`}>{props.title}</h2>
+          <button
+            type="button"
+            class="quiet round"
+            aria-label={common.close}
+            onClick={() => dialog.close()}
+          >
+            <svg viewBox="0 0 16 16" aria-hidden="true">
+              <path d="M4 4l8 8M12 4l-8 8" />
+            </svg>
+          </button>
+        </div>
+        {props.children}
+      </div>
+    </dialog>
+  );
+};

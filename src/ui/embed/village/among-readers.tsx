@@ -1,0 +1,35 @@
+/** Shown instead of the page while the nara of this browser is among the readers of a website. */
+import { onMount } from "solid-js";
+import { homeHref } from "../../app/navigation.tsx";
+import { usePage, useTexts } from "../../app/page-context.ts";
+import { createAnswer } from "../../components/answer.tsx";
+import { UnsavedText } from "../../features/me/notebook/unsaved-text.tsx";
+import { openAlbum } from "../../features/post/album/album.ts";
+import { keepSouvenirs } from "../../features/post/album/keep-souvenirs.ts";
+import { Readers } from "./readers.tsx";
+
+export const AmongReaders = (props: { readonly website: string }) => {
+  const { client } = usePage();
+  const texts = useTexts("village");
+  const answer = createAnswer();
+  keepSouvenirs(client, openAlbum());
+  // A sheet that was open must not open again when the nara is back from the website.
+  onMount(() => history.replaceState({ sheets: 0 }, "", homeHref));
+  return (
+    <main class="among-readers">
+      <h1>{texts.amongReaders(<bdi>{client.view.me.name}</bdi>, <bdi>{props.website}</bdi>)}</h1>
+      <p>{texts.keepPageOpen}</p>
+      <Readers answer={answer}>
+        <button
+          type="button"
+          class="primary"
+          disabled={answer.busy()}
+          onClick={() => void answer.waitFor(client.ask("go-to-village", { village: "" }))}
+        >
+          {texts.goHome}
+        </button>
+      </Readers>
+      <UnsavedText />
+    </main>
+  );
+};

@@ -1,0 +1,68 @@
+/**
+ * A reader can keep the guest. It then moves to the reader's own page, as to another device. That page opens
+ * in a window of its own, so the website cannot cover it, and asks before it accepts the nara.
+ *
+ * The guest stays here until then, because the reader may close that window. The residents of the server
+ * meet it as soon as it lives there. Then this website gets a new guest. Otherwise everybody could see when
+ * the nara of that page reads the website.
+ */
+import { onCleanup, onMount } from "solid-js";
+import type { Cancel } from "../../../nara/base/ports.ts";
+import { newMovingCode } from "../../../worker/moving/moving-code.ts";
+import type { PageContext } from "../../app/page-context.ts";
+import type { CommandAnswer } from "../../components/answer.tsx";
+import { linkWithCode } from "../../features/me/moving/moving-link.ts";
+import { sendNara } from "../../features/me/moving/send-nara.ts";
+import { addressOfFrame } from "../embed-line.ts";
+import { followNews } from "../follow-news.ts";
+
+export interface KeptGuest {
+  /** Opens the reader's own page. Call it during a click, because browsers allow it only then. */
+  keep(): Promise<void>;
+}
+
+/**
+ * Call it in a component. If the reader wanted to keep the guest, it waits until the guest has moved, and then
+ * replaces it. It does not wait while nobody sees the frame.
+ */
+export function createKeptGuest(
+  { client, flags, catalogue }: Pick<PageContext, "client" | "flags" | "catalogue">,
+  answer: CommandAnswer,
+): KeptGuest {
+  const texts = catalogue.village;
+  let stopNews: Cancel | undefined;
+
+  const replaceGuest = async (name: string): Promise<void> => {
+    stopFollowing();
+    if (!(await answer.waitFor(client.ask("start-anew", {}))).ok) return;
+    flags.set("guest-kept", false);
+    answer.show(texts.guestMoved(name));
+  };
+  const stopFollowing = (): void => stopNews?.();
+  const follow = (): void => {
+    stopFollowing();
+    if (!flags.has("guest-kept") || document.visibilityState === "hidden") return;
+    const { name, publicKey } = client.view.me;
+    stopNews = followNews(addressOfFrame(name), (atHome) => {
+      if (atHome?.publicKey === publicKey) void replaceGuest(name);
+    });
+  };
+  onMount(follow);
+  document.addEventListener("visibilitychange", follow);
+  onCleanup(() => {
+    document.removeEventListener("visibilitychange", follow);
+    stopFollowing();
+  });
+
+  return {
+    async keep() {
+      const code = newMovingCode();
+      window.open(linkWithCode("keep", code), "_blank", "noopener");
+      flags.set("guest-kept", true);
+      const sending = sendNara(catalogue.meetingPlace, client, code);
+      if (!(await answer.waitFor(sending)).ok) return;
+      answer.show(texts.continueInWindow(client.view.me.name));
+      follow();
+    },
+  };
+}

@@ -1,0 +1,26 @@
+/**
+ * The frame in which the readers of a website are naras (docs/explanation/embedding.md). Its address is
+ * `/village/VILLAGE`, or `/village/VILLAGE?count` to show only how many they are.
+ */
+import { render } from "solid-js/web";
+import { decodeSubject } from "../../../shared/addresses.ts";
+import { connectToHost } from "../../../worker/connect.ts";
+import { guestWorker } from "../../../worker/worker-names.ts";
+import { createPageContext, PageContextProvider } from "../../app/page-context.ts";
+import { translateDocument } from "../../app/page-language.ts";
+import { languageOfFrame } from "../frame-language.ts";
+import { Village } from "./village.tsx";
+
+const village = decodeSubject(location.pathname.split("/").at(-1) ?? "");
+void translateDocument(window, languageOfFrame(window)).then((catalogue) => {
+  const host = connectToHost(guestWorker(village), false, catalogue.language);
+  document.title = catalogue.embed.villageTitle;
+  render(
+    () => (
+      <PageContextProvider.Provider value={createPageContext(host, catalogue)}>
+        <Village name={village} isCount={location.search === "?count"} />
+      </PageContextProvider.Provider>
+    ),
+    document.body,
+  );
+});

@@ -1,0 +1,43 @@
+/**
+ * Asks the person whether the nara of this browser shall meet the readers of a website. Its soul stays here
+ * (docs/explanation/embedding.md).
+ */
+
+import { usePage, useTexts } from "../../app/page-context.ts";
+import { Answer, createAnswer } from "../../components/answer.tsx";
+import { Avatar } from "../../components/creature/Avatar.tsx";
+import { Dialog } from "../../components/dialog.tsx";
+import { GuardedButton } from "../../features/me/moving/guarded-button.tsx";
+import { NoteLossWarning } from "../../features/me/notebook/note-loss-warning.tsx";
+
+/** @param props.website any text, because it comes from the address. */
+export const MeetReaders = (props: { readonly website: string }) => {
+  const { client } = usePage();
+  const texts = useTexts("village");
+  const firstScreen = useTexts("firstScreen");
+  const { me } = client.view;
+  const answer = createAnswer();
+  const go = () => answer.waitFor(client.ask("go-to-village", { village: props.website }));
+  return (
+    <Dialog id="readers" title={texts.meetReaders(<bdi>{props.website}</bdi>)}>
+      <section class="found" aria-label={firstScreen.yourNara}>
+        <Avatar looks={me} size={112} />
+        <p>
+          {texts.meetExplanation(
+            <strong>
+              <bdi>{me.name}</bdi>
+            </strong>,
+          )}
+        </p>
+        <p>{texts.meetWarning}</p>
+        <NoteLossWarning />
+        <p class="buttons">
+          <GuardedButton isBusy={answer.busy()} onClick={() => void go()}>
+            {texts.goThere}
+          </GuardedButton>
+        </p>
+        <Answer answer={answer} />
+      </section>
+    </Dialog>
+  );
+};

@@ -1,0 +1,88 @@
+/** What a reader of a website sees of the naras of the others. Nothing of it is text that somebody wrote. */
+
+import type { Catalogue } from "../../../locales/catalogue.ts";
+import type { GameResult } from "../../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
+import type { NeighbourView } from "../../../nara/view/view.ts";
+import type { NaraView } from "../../../nara/view/view-parts.ts";
+import { isGeneratedName, isVillageResidentName } from "../../../worker/generated-names.ts";
+import { gameOf } from "../../features/neighbours/game/game-result.ts";
+import { outdatedAfterMs } from "../../features/scene/scene-queue.ts";
+import {
+  isUrgent,
+  type News,
+  narasIn,
+  type PlayName,
+  sceneOf,
+  sentenceOf,
+} from "../../features/scene/scenes.ts";
+
+type VillageTexts = Catalogue["village"];
+
+const isShownName = (name: string): boolean => isGeneratedName(name) || isVillageResidentName(name);
+
+/** Leaves out names that somebody has chosen. */
+export const neighboursIn = ({
+  neighbours,
+}: Pick<NaraView, "neighbours">): readonly NeighbourView[] =>
+  neighbours.filter(({ name, online }) => online === "ONLINE" && isShownName(name));
+
+/** Says how many readers are here, my own nara included. */
+export const hereText = (texts: VillageTexts, neighbours: readonly NeighbourView[]): string =>
+  texts.readersHere(neighbours.filter(({ name }) => !isVillageResidentName(name)).length + 1);
+
+export const offerTo = (texts: VillageTexts, name: string): string =>
+  isVillageResidentName(name) ? texts.residentChosen(name) : texts.readerChosen(name);
+
+/** All other plays show what somebody wrote, such as a trend or a postcard, or need a landscape. */
+const shownPlays: readonly PlayName[] = ["greet", "arrive", "leave", "tease", "wave", "game"];
+
+/** What a village plays of a piece of news; undefined for nothing. The words of a tease can be any text. */
+export const shownPartOf = (news: News): News | undefined =>
+  shownPlays.includes(sceneOf(news).play) && narasIn(news).every(isShownName)
+    ? { ...news, words: "" }
+    : undefined;
+
+/** Undefined if the news is not about a game. */
+export const gameIn = ({ name, actor, icon }: News): GameResult | undefined => {
+  const [kind, action = ""] = name.split(" ");
+  return kind === "game" ? gameOf({ about: actor, icon, action }) : undefined;
+};
+
+/** The sentence of a scene. Unlike the first screen, a village does not speak of neighbours. */
+export const sentenceIn = (
+  texts: VillageTexts,
+  scene: Catalogue["scene"],
+  played: readonly News[],
+  myName: string,
+): string => {
+  const crowds = { ...scene.crowds, ...texts.crowds };
+  return sentenceOf({ ...scene, crowds }, played, myName);
+};
+
+interface Happenings {
+  /** The last scene. */
+  readonly played: readonly News[];
+  /** What follows from a click of the reader; "" for nothing. */
+  readonly told: string;
+  /** The reader has chosen a nara before. */
+  readonly knowsHowToChoose: boolean;
+}
+
+/**
+ * The sentence of the last scene, for a minute. Then a hint about what the reader can do. Until the
+ * reader has chosen a nara once, only a tease or a wave at this reader replaces the hint.
+ */
+export const newsIn = (
+  texts: VillageTexts,
+  scene: Catalogue["scene"],
+  { me, neighbours, plaza }: Pick<NaraView, "me" | "neighbours" | "plaza">,
+  { played, told, knowsHowToChoose }: Happenings,
+  nowMs: number,
+): string => {
+  if (plaza.state === "offline") return texts.offline;
+  if (told !== "") return told;
+  const isTold = (news: News): boolean =>
+    nowMs - news.atMs < outdatedAfterMs && (knowsHowToChoose || isUrgent(news, me.name));
+  if (played.some(isTold)) return sentenceIn(texts, scene, played, me.name);
+  return neighboursIn({ neighbours }).length === 0 ? texts.nobodyMet : texts.chooseNara;
+};

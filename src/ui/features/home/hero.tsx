@@ -1,0 +1,60 @@
+/** The large picture of my nara in its landscape, with its name. Around it, events are played. */
+import { createSignal, For, Show } from "solid-js";
+import { InTurn } from "../../app/in-turn.tsx";
+import { usePage, useTexts } from "../../app/page-context.ts";
+import { Avatar } from "../../components/creature/Avatar.tsx";
+import type { AvatarHandle } from "../../components/creature/avatar-renderer.ts";
+import { ShownNickname } from "../../components/shown-nickname.tsx";
+import { Traits } from "../me/traits.tsx";
+import { Scene } from "../scene/scene.tsx";
+import { Birth } from "./birth/birth.tsx";
+import type { BirthSteps } from "./birth/birth-steps.ts";
+
+export const Hero = (props: { readonly birth: BirthSteps }) => {
+  const { client } = usePage();
+  const texts = useTexts("firstScreen");
+  const common = useTexts("common");
+  const me = client.view.me;
+  let hero!: HTMLElement;
+  const [avatar, setAvatar] = createSignal<AvatarHandle>();
+  const isBeingBorn = (): boolean => props.birth.step() !== "home";
+
+  return (
+    <section class="hero" aria-label={texts.yourNara} ref={hero}>
+      <button type="button" class="pat" aria-label={texts.pat(me.name)}>
+        <span class="figure">
+          <InTurn isFirst>
+            <Avatar looks={me} size={340} live pointerArea={() => hero} onHandle={setAvatar} />
+          </InTurn>
+          <span class="worn" aria-hidden="true">
+            {me.trendEmoji}
+          </span>
+        </span>
+      </button>
+      <div class="plate">
+        <h1 class="my-name" data-me aria-label={isBeingBorn() ? me.name : undefined}>
+          <Show when={isBeingBorn()} fallback={me.name}>
+            <For each={me.name.split(/(?<=-)/)}>
+              {(word, at) => (
+                <span ref={(span) => span.style.setProperty("--at", String(at()))}>{word}</span>
+              )}
+            </For>
+          </Show>
+        </h1>
+        <ShownNickname nickname={client.settings().manners.nickname} />
+        {/* After the avatar, which the scene needs. */}
+        <InTurn isFirst>
+          <Show when={isBeingBorn()} fallback={<Scene area={hero} avatar={avatar()} />}>
+            <p class="character">{common.character(me.personality).join(", ")}</p>
+            <Traits />
+          </Show>
+        </InTurn>
+      </div>
+      <Show when={isBeingBorn()}>
+        <InTurn isFirst>
+          <Birth birth={props.birth} />
+        </InTurn>
+      </Show>
+    </section>
+  );
+};

@@ -1,0 +1,51 @@
+/** Warns about a lost connection, a note that nobody keeps, and a wrong clock. */
+import { createMemo, Show } from "solid-js";
+import { Link } from "../../app/navigation.tsx";
+import { usePage, useTexts } from "../../app/page-context.ts";
+import { isLeftOnPurpose } from "../../components/left-on-purpose.ts";
+import { Notice } from "../../components/notice.tsx";
+import { NoteNotice } from "./note-notice.tsx";
+import { clockSkewText, offlineText } from "./plaza-warnings.ts";
+
+export const PlazaNotice = () => {
+  const { client, now } = usePage();
+  const texts = useTexts("notices");
+  const offline = createMemo(() => {
+    const { plaza } = client.view;
+    return plaza.state === "offline" ? plaza : undefined;
+  });
+  /** Tells the reason only for a plaza that the person chose, whose address or password may be wrong. */
+  const noConnection = (): string =>
+    client.settings().plazaUrl === ""
+      ? texts.noConnection
+      : texts.noConnectionBecause(offline()?.reason ?? "");
+  const skew = (): string | undefined => clockSkewText(texts, client.view.clockSkewMs);
+  return (
+    <>
+      <div role="status">
+        <NoteNotice />
+        <Show when={client.trouble()}>
+          {(why) => <Notice icon="💤">{texts.notUpToDate(why())}</Notice>}
+        </Show>
+        <Show when={offline()}>
+          <Notice icon="🌫️">
+            {isLeftOnPurpose(offline()) ? texts.offThePlaza : noConnection()}
+          </Notice>
+        </Show>
+        <Show when={skew()}>{(line) => <Notice icon="🕰️">{line()}</Notice>}</Show>
+      </div>
+      <Show when={offline()}>
+        {(plaza) => (
+          <p class="notice-more">
+            {offlineText(texts, now(), plaza())}{" "}
+            <Show when={isLeftOnPurpose(offline()) || client.settings().plazaUrl !== ""}>
+              <Link view="settings" subject="connection" class="link">
+                {isLeftOnPurpose(offline()) ? texts.changePlazaChoice : texts.chooseAnotherPlaza}
+              </Link>
+            </Show>
+          </p>
+        )}
+      </Show>
+    </>
+  );
+};

@@ -1,0 +1,40 @@
+/** For some minutes after a nara was replaced, shows the way back to it. */
+import { createSignal, Show } from "solid-js";
+import { Link } from "../../app/navigation.tsx";
+import { usePage, useTexts } from "../../app/page-context.ts";
+import { Notice } from "../../components/notice.tsx";
+import { fetchReplacedNaras } from "../settings/fetch-replaced-naras.ts";
+
+/** After this time, the way back is only in the settings. */
+const shownForMs = 600_000;
+
+export const UndoNotice = () => {
+  const { client, flags, now } = usePage();
+  const texts = useTexts("notices");
+  const replaced = fetchReplacedNaras(client);
+  const [isClosed, setClosed] = createSignal(false);
+  const recent = () => {
+    const nara = replaced()?.[0];
+    if (nara === undefined || now() - nara.replacedAtMs >= shownForMs) return undefined;
+    return isClosed() || flags.has(`undo-notice-closed-${nara.replacedAtMs}`) ? undefined : nara;
+  };
+  const close = (replacedAtMs: number): void => {
+    flags.set(`undo-notice-closed-${replacedAtMs}`, true);
+    setClosed(true);
+  };
+  return (
+    <Show when={recent()}>
+      {(nara) => (
+        <Notice icon="↩️">
+          {texts.replaced(<bdi>{client.view.me.name}</bdi>, <bdi>{nara().name}</bdi>)}{" "}
+          <Link view="settings" subject="name" class="link">
+            {texts.bringBack(<bdi>{nara().name}</bdi>)}
+          </Link>{" "}
+          <button type="button" onClick={() => close(nara().replacedAtMs)}>
+            {texts.dismiss}
+          </button>
+        </Notice>
+      )}
+    </Show>
+  );
+};

@@ -1,0 +1,112 @@
+/** Shows the nara that arrived from another device or a website, and asks before it replaces the present one. */
+import { createResource, createSignal, Show } from "solid-js";
+import { usePage, useTexts } from "../../../app/page-context.ts";
+import { Answer, createAnswer } from "../../../components/answer.tsx";
+import { Avatar } from "../../../components/creature/Avatar.tsx";
+import { italic } from "../../../components/emphasis.tsx";
+import { addressOfFrame } from "../../../embed/embed-line.ts";
+import { followNews } from "../../../embed/follow-news.ts";
+import { openAlbum } from "../../post/album/album.ts";
+import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
+import { GuardedButton } from "./guarded-button.tsx";
+
+export interface ArrivedParcel {
+  readonly code: string;
+  readonly parcel: Blob;
+}
+
+interface ArrivedNaraProps extends ArrivedParcel {
+  /** It comes from a website. */
+  readonly isKeptGuest: boolean;
+  readonly onDone?: (() => void) | undefined;
+}
+
+/**
+ * The server remembers a nara across restarts only if somebody has asked about it. The website needs this:
+ * it may ask weeks later whether its guest has moved (village/kept-guest.ts).
+ */
+function letServerRemember(name: string): void {
+  const stop = followNews(addressOfFrame(name), (nara) => {
+    if (nara !== null && nara.aura.primary !== "") stop();
+  });
+}
+
+export const ArrivedNara = (props: ArrivedNaraProps) => {
+  const { client, flags } = usePage();
+  const texts = useTexts("moving");
+  const question = props.isKeptGuest ? texts.kept : texts.arrived;
+  const answer = createAnswer();
+  const [isDone, setDone] = createSignal(false);
+  const input = { code: props.code, parcel: props.parcel };
+  const [arrived] = createResource(async () => {
+    const inspected = await answer.waitFor(client.ask("inspect-parcel", input));
+    return inspected.ok ? inspected.value : undefined;
+  });
+  /** "" if no other nara would be replaced, or one that the person has not met yet. */
+  const hasSeenPresent = flags.has("birth-shown");
+  const replacedName = (): string =>
+    hasSeenPresent && client.host().status === "running" && arrived()?.same === false
+      ? client.view.me.name
+      : "";
+
+  const accept = async (): Promise<void> => {
+    flags.set("birth-shown", true);
+    const unpacked = await answer.waitFor(client.ask("unpack-nara", input));
+    if (!unpacked.ok) return;
+    setDone(true);
+    const name = arrived()?.name;
+    if (props.isKeptGuest && name !== undefined) letServerRemember(name);
+    const stored = openAlbum().unpack(unpacked.value);
+    stored.catch(() => answer.show(texts.arrived.souvenirsNotStored));
+  };
+
+  return (
+    <>
+      <Show when={arrived()}>
+        {(nara) => (
+          <section class="found" aria-label={texts.arrived.title}>
+            <Avatar looks={{ ...nara(), buzz: 0 }} size={112} />
+            <Show
+              when={!isDone()}
+              fallback={
+                <>
+                  <p role="status">{texts.arrived.done(<bdi>{nara().name}</bdi>)}</p>
+                  <Show when={props.onDone}>
+                    {(onDone) => (
+                      <p class="buttons">
+                        <button type="button" class="primary" onClick={() => onDone()()}>
+                          {texts.arrived.close}
+                        </button>
+                      </p>
+                    )}
+                  </Show>
+                </>
+              }
+            >
+              <p>
+                {question.ready(
+                  <strong>
+                    <bdi>{nara().name}</bdi>
+                  </strong>,
+                )}
+              </p>
+              <Show when={nara().plazaUrl}>
+                {(url) => <p>{texts.arrived.plaza(<code>{url()}</code>)}</p>}
+              </Show>
+              <Show when={replacedName()}>
+                <p>{texts.arrived.replaces(italic, <bdi>{replacedName()}</bdi>)}</p>
+                <NoteLossWarning />
+              </Show>
+              <p class="buttons">
+                <GuardedButton isBusy={answer.busy()} onClick={() => void accept()}>
+                  {question.accept(<bdi>{nara().name}</bdi>)}
+                </GuardedButton>
+              </p>
+            </Show>
+          </section>
+        )}
+      </Show>
+      <Answer answer={answer} />
+    </>
+  );
+};

@@ -1,0 +1,83 @@
+/** What my nara can do with a neighbour: wave, tease, play, and write a postcard. */
+
+import { type JSX, Show } from "solid-js";
+import { Link } from "../../../app/navigation.tsx";
+import { usePage, useTexts } from "../../../app/page-context.ts";
+import { Answer, createAnswer } from "../../../components/answer.tsx";
+import { hiddenWords } from "../../../components/hidden-words.tsx";
+import { minutesUntil } from "../../../components/minutes-until.ts";
+import { teaseResult, waveResult } from "./deed-results.ts";
+
+interface DeedsProps {
+  readonly name: string;
+  /** While the neighbour is away, only a postcard can be written. */
+  readonly isOnline: boolean;
+  /** When the person may tease the neighbour again. */
+  readonly mayTeaseAtMs: number;
+  /** The neighbour has received a wave or a tease, and cares about it. */
+  readonly onReceived: () => void;
+}
+
+export const Deeds = (props: DeedsProps) => {
+  const { client, now } = usePage();
+  const results = useTexts("deedResults");
+  const jokes = useTexts("jokes");
+  const texts = useTexts("profile");
+  const answer = createAnswer();
+  const wave = async (): Promise<void> => {
+    const { name } = props;
+    const sent = await answer.send(
+      () => client.ask("wave", { name }),
+      (result) => waveResult(results, result, name),
+    );
+    if (sent?.isKept) props.onReceived();
+  };
+  const minutesToWait = (): number => minutesUntil(props.mayTeaseAtMs, now());
+  const mustWait = (): boolean => minutesToWait() > 0;
+  const tease = async (): Promise<void> => {
+    if (mustWait()) return;
+    const { name } = props;
+    const sent = await answer.send(
+      () => client.ask("tease", { name }),
+      (result) => teaseResult(results, jokes, result, name),
+    );
+    if (sent?.isKept) props.onReceived();
+  };
+  return (
+    <div class="deeds">
+      <Show when={props.isOnline}>
+        <button type="button" aria-disabled={answer.busy()} onClick={wave}>
+          <Icon>👋</Icon>
+          <span>{texts.wave(props.name, hiddenWords)}</span>
+        </button>
+        <button
+          type="button"
+          classList={{ waits: mustWait() }}
+          aria-disabled={answer.busy() || mustWait()}
+          onClick={tease}
+        >
+          <Icon>😈</Icon>
+          <span>{texts.tease(props.name, hiddenWords)}</span>
+          <Show when={mustWait()}>
+            <small>{texts.teaseAgainIn(minutesToWait())}</small>
+          </Show>
+        </button>
+        <Link view="game" subject={props.name} class="button">
+          <Icon>✂️</Icon>
+          <span>{texts.play}</span>
+        </Link>
+      </Show>
+      <Link view="post" search={`?to=${encodeURIComponent(props.name)}`} class="button">
+        <Icon>✉️</Icon>
+        <span>{texts.writePostcard}</span>
+      </Link>
+      <Answer answer={answer} />
+    </div>
+  );
+};
+
+const Icon = (props: { readonly children: JSX.Element }) => (
+  <span class="deed-icon" aria-hidden="true">
+    {props.children}
+  </span>
+);

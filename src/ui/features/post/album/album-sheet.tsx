@@ -1,0 +1,109 @@
+/** A sheet with the souvenirs that this browser keeps. Each one can be shared as a picture. */
+
+import { createEffect, createSignal, For, onMount, Show } from "solid-js";
+import { createStore, reconcile } from "solid-js/store";
+import { Link } from "../../../app/navigation.tsx";
+import { usePage, useTexts } from "../../../app/page-context.ts";
+import { Dialog } from "../../../components/dialog.tsx";
+import { hiddenWords } from "../../../components/hidden-words.tsx";
+import { maxOfKind, openAlbum } from "./album.ts";
+import { type DrawingStyle, drawSouvenir } from "./draw-souvenir.ts";
+import { keepSouvenirs } from "./keep-souvenirs.ts";
+import { shareSouvenir } from "./share-souvenir.ts";
+import { postcardOf, type Souvenir } from "./souvenir.ts";
+import { titleOf, wordsOf } from "./souvenir-words.ts";
+import "./album.css";
+
+const perPage = 12;
+
+export const AlbumSheet = () => {
+  const { client } = usePage();
+  const texts = useTexts("album");
+  const album = openAlbum();
+  const [kept, setKept] = createStore<{ souvenirs: readonly Souvenir[] }>({ souvenirs: [] });
+  /** Undefined until the present souvenirs of the nara were added. */
+  const [isStored, setStored] = createSignal<boolean>();
+  const [shown, setShown] = createSignal(perPage);
+  const showKept = async (): Promise<void> => {
+    setKept("souvenirs", reconcile(await album.read()));
+  };
+  // The nara may not answer, but its souvenirs are here.
+  onMount(showKept);
+  keepSouvenirs(client, album, async (isStoredNow) => {
+    await showKept();
+    setStored(isStoredNow);
+  });
+  const count = (): number => kept.souvenirs.length;
+
+  return (
+    <Dialog id="album" class="album" title={texts.title}>
+      <p class="story-line">{texts.introduction}</p>
+      <Show when={isStored() === false}>
+        <p class="help trouble">{texts.notStored}</p>
+      </Show>
+      <Show when={isStored() && count() === 0}>
+        <div class="empty">
+          <span aria-hidden="true">📔</span>
+          <div>
+            {texts.empty((words) => (
+              <Link view="post">{words}</Link>
+            ))}
+          </div>
+        </div>
+      </Show>
+      <ul class="souvenirs" aria-label={texts.list}>
+        <For each={kept.souvenirs.slice(0, shown())}>{(one) => <Card souvenir={one} />}</For>
+      </ul>
+      <Show when={count() > shown()}>
+        <button type="button" class="more" onClick={() => setShown(shown() + perPage)}>
+          {texts.showMore}
+        </button>
+      </Show>
+      <Show when={count() >= maxOfKind}>
+        <p class="help">{texts.room(maxOfKind)}</p>
+      </Show>
+    </Dialog>
+  );
+};
+
+const Card = (props: { readonly souvenir: Souvenir }) => {
+  const { catalogue } = usePage();
+  const texts = useTexts("album");
+  const title = () => titleOf(catalogue, props.souvenir);
+  const words = () => wordsOf(catalogue, props.souvenir);
+  const names = () => props.souvenir.marks.map(({ nara }) => nara);
+  let canvas!: HTMLCanvasElement;
+  createEffect(() => drawSouvenir(canvas, props.souvenir, words(), presentStyle(), 1.5));
+  const postcard = () => postcardOf(props.souvenir);
+  return (
+    <li>
+      <canvas ref={canvas} role="img" aria-label={texts.description(words().text, names())} />
+      <div class="caption">
+        <p>
+          <Show when={postcard()} fallback={title()}>
+            {(card) => (
+              <Link view="postcard" subject={card().id}>
+                {title()}
+              </Link>
+            )}
+          </Show>
+        </p>
+        <button
+          type="button"
+          onClick={() => void shareSouvenir(props.souvenir, words(), presentStyle())}
+        >
+          {texts.share(props.souvenir.kind, hiddenWords)}
+        </button>
+      </div>
+    </li>
+  );
+};
+
+/** The card looks like the page. */
+const presentStyle = (): DrawingStyle => {
+  const page = getComputedStyle(document.documentElement);
+  return {
+    isDark: matchMedia("(prefers-color-scheme: dark)").matches,
+    font: page.getPropertyValue("--story"),
+  };
+};

@@ -1,0 +1,66 @@
+/**
+ * The album: the souvenirs that this browser keeps, of all naras that have lived in it. The nara has
+ * its own memory, and forgets.
+ */
+import * as v from "valibot";
+import { createIndexedDbValues, type KeyValues } from "../../../../worker/key-values.ts";
+import { ownWorker } from "../../../../worker/worker-names.ts";
+import { type Souvenir, souvenir } from "./souvenir.ts";
+
+/** If the browser refuses to store anything, all promises reject, except that of `read`. */
+export interface Album {
+  /** The latest souvenir first. Empty if the album cannot be read. */
+  read(): Promise<readonly Souvenir[]>;
+  /**
+   * Adds those that are new. Several open pages can do this at the same time: the first one stores a
+   * souvenir, and the others leave it as it is.
+   */
+  add(found: readonly Souvenir[]): Promise<void>;
+  /** The souvenirs as text, for another device. If they are too many, the oldest ones are missing. */
+  pack(): Promise<string>;
+  /** Adds the souvenirs of another device. */
+  unpack(packed: string): Promise<void>;
+}
+
+/** Of each kind, so that many games never displace a postcard. The oldest ones are deleted. */
+export const maxOfKind = 500;
+/** A parcel must hold them besides the nara (`maxParcelBytes`). */
+const maxPackedCharacters = 600_000;
+
+const albumKey = "souvenirs";
+
+export const createAlbum = (values: KeyValues): Album => {
+  const read = async (): Promise<readonly Souvenir[]> => parseAlbum(await values.get(albumKey));
+  const add = async (found: readonly Souvenir[]): Promise<void> => {
+    const kept = new Set((await read()).map(({ id }) => id));
+    if (found.every(({ id }) => kept.has(id))) return;
+    await values.update(albumKey, (stored) => withAdded(parseAlbum(stored), found));
+  };
+  return {
+    read: () => read().catch(() => []),
+    add,
+    async pack() {
+      for (let packed = await read(); ; packed = packed.slice(0, packed.length * 0.9)) {
+        const text = JSON.stringify(packed);
+        if (text.length <= maxPackedCharacters) return text;
+      }
+    },
+    async unpack(packed) {
+      if (packed !== "") await add(parseAlbum(JSON.parse(packed)));
+    },
+  };
+};
+
+export const openAlbum = (): Album => createAlbum(createIndexedDbValues(ownWorker));
+
+const withAdded = (kept: readonly Souvenir[], found: readonly Souvenir[]): readonly Souvenir[] => {
+  const byId = new Map([...found, ...kept].map((one) => [one.id, one]));
+  const counts = { postcard: 0, stamp: 0, game: 0, checkpoint: 0 };
+  return [...byId.values()]
+    .sort((one, other) => other.atMs - one.atMs)
+    .filter(({ kind }) => ++counts[kind] <= maxOfKind);
+};
+
+/** Without those that cannot be read. */
+const parseAlbum = (stored: unknown): readonly Souvenir[] =>
+  (Array.isArray(stored) ? stored : []).filter((one) => v.is(souvenir, one));

@@ -1,0 +1,24 @@
+/** Shares a souvenir as a picture, or saves the picture where the browser cannot share files. */
+
+import { downloadFile } from "../../settings/download-file.ts";
+import { type DrawingStyle, drawSouvenir } from "./draw-souvenir.ts";
+import type { Souvenir } from "./souvenir.ts";
+import type { CardWords } from "./souvenir-words.ts";
+
+export const shareSouvenir = async (
+  souvenir: Souvenir,
+  words: CardWords,
+  style: DrawingStyle,
+): Promise<void> => {
+  const canvas = document.createElement("canvas");
+  drawSouvenir(canvas, souvenir, words, style, 2);
+  const content = await new Promise<Blob | null>((take) => canvas.toBlob(take));
+  if (content === null) return;
+  const file = new File([content], `${souvenir.nara.name}-${souvenir.kind}.png`, {
+    type: content.type,
+  });
+  if (navigator.canShare?.({ files: [file] })) {
+    // It rejects if the person changes their mind.
+    await navigator.share({ files: [file] }).catch(() => {});
+  } else downloadFile(file.name, file);
+};

@@ -1,0 +1,61 @@
+/** A postcard of another nara that my nara has passed on. The person can answer it with a stamp. */
+
+import { createMemo, For, Show } from "solid-js";
+import type { CarriedPostcard as Card } from "../../../nara/view/view.ts";
+import { stamps } from "../../../worker/protocol.ts";
+import { Link } from "../../app/navigation.tsx";
+import { usePage, useTexts } from "../../app/page-context.ts";
+import { Answer, createAnswer } from "../../components/answer.tsx";
+import { Face } from "../../components/creature/face.tsx";
+
+/** @param props.isOpen the stamps are visible at once */
+export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: boolean }) => {
+  const { client, now } = usePage();
+  const texts = useTexts("postcards");
+  const { timeAgo } = useTexts("common");
+  const answer = createAnswer();
+  const stampIt = async (stamp: (typeof stamps)[number]): Promise<void> => {
+    if (answer.busy()) return;
+    const { id } = props.card;
+    await answer.waitFor(client.ask("answer-postcard", { id, stamp }));
+  };
+  // Made once, so that the link keeps the focus when the time changes.
+  const sender = (
+    <Link view="nara" subject={props.card.from}>
+      <bdi>{props.card.from}</bdi>
+    </Link>
+  );
+  const ago = createMemo(() => timeAgo(now(), props.card.atMs));
+  return (
+    <li class="carried">
+      <Face name={props.card.from} size={56} />
+      <div>
+        <p class="travelling-message">{props.card.message}</p>
+        <p class="help">{texts.from(sender, ago())}</p>
+        <Show
+          when={props.card.answer === ""}
+          fallback={
+            <p role="status">
+              {texts.answeredWith(<span class="given-stamp">{props.card.answer}</span>)}
+            </p>
+          }
+        >
+          <details class="stamps" open={props.isOpen}>
+            <summary>{texts.answerWithStamp}</summary>
+            <fieldset aria-busy={answer.busy()}>
+              <legend class="hidden">{texts.stamp}</legend>
+              <For each={stamps}>
+                {(stamp) => (
+                  <button type="button" class="round" onClick={() => stampIt(stamp)}>
+                    {stamp}
+                  </button>
+                )}
+              </For>
+            </fieldset>
+          </details>
+          <Answer answer={answer} />
+        </Show>
+      </div>
+    </li>
+  );
+};

@@ -1,0 +1,59 @@
+import { expect, test } from "vitest";
+import { common, common as commonTexts } from "../../../locales/en/common.ts";
+import { postcards as postcardTexts } from "../../../locales/en/post.ts";
+import { journeySummary, sinceLastHop, travelStatus } from "./journey.ts";
+
+const underWay = {
+  id: "1",
+  message: "hello",
+  sentAtMs: 10_000,
+  takenBy: "",
+  seenBy: [],
+  isLost: false,
+};
+
+test("the text says only what is known about a postcard on its way", () => {
+  expect(travelStatus(postcardTexts, underWay, "42 s")).toBe("On the way for 42 s.");
+  expect(travelStatus(postcardTexts, { ...underWay, takenBy: "bob" }, "42 s")).toBe(
+    "On the way for 42 s, taken by bob.",
+  );
+  expect(
+    travelStatus(postcardTexts, { ...underWay, takenBy: "bob", seenBy: ["bob", "carol"] }, "42 s"),
+  ).toBe("On the way for 42 s, seen by bob and carol.");
+  expect(travelStatus(postcardTexts, { ...underWay, isLost: true }, "10 min")).toBe(
+    "It has been away for 10 min. Perhaps it is lost, but it may still return.",
+  );
+});
+
+test("the summary of a journey has its hops, and its duration if it is known", () => {
+  const hop = { signature: "", nara: "bob", stamp: "🌟", atMs: 0 };
+  const card = { id: "1", message: "", sentAtMs: 1000, homeAtMs: 13_000, hops: [hop, hop] };
+  expect(journeySummary(postcardTexts, card)).toBe("2 stops in 12 s");
+  expect(journeySummary(postcardTexts, { ...card, homeAtMs: 1400 })).toBe(
+    "2 stops in less than 1 s",
+  );
+  expect(journeySummary(postcardTexts, { ...card, hops: [hop], sentAtMs: 0 })).toBe("1 stop");
+});
+
+test("the receipt says how long each hop took, unless it took no second, or the clocks contradict each other", () => {
+  const hops = [
+    { atMs: 5000 },
+    { atMs: 8000 },
+    { atMs: 8100 },
+    { atMs: 7000 },
+    { atMs: Number.NaN },
+  ];
+  expect(hops.map((_, at) => sinceLastHop(commonTexts, hops, at))).toEqual([
+    "",
+    "+3 s",
+    "",
+    "",
+    "",
+  ]);
+});
+
+test("a long list of names is shortened", () => {
+  expect(common.listNames(["a"])).toBe("a");
+  expect(common.listNames(["a", "b"])).toBe("a and b");
+  expect(common.listNames(["a", "b", "c", "d"])).toBe("a, b and 2 more");
+});

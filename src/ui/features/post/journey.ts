@@ -1,0 +1,36 @@
+/** What is known about the journey of a postcard. */
+
+import type { Catalogue } from "../../../locales/catalogue.ts";
+import type { PostcardHome, PostcardHop, PostcardUnderWay } from "../../../nara/view/view.ts";
+
+/**
+ * What its sender knows about a postcard that has not returned yet.
+ *
+ * @param since how long it has been away
+ */
+export const travelStatus = (
+  texts: Catalogue["postcards"],
+  { takenBy, seenBy, isLost }: PostcardUnderWay,
+  since: string,
+): string => {
+  if (isLost) return texts.perhapsLost(since);
+  if (seenBy.length > 0) return texts.seenBy(since, seenBy);
+  return takenBy === "" ? texts.underWay(since) : texts.takenBy(since, takenBy);
+};
+
+/** "4 stops in 12 s". */
+export const journeySummary = (
+  texts: Catalogue["postcards"],
+  { hops, sentAtMs, homeAtMs }: PostcardHome,
+): string => texts.journey(hops.length, sentAtMs === 0 ? undefined : homeAtMs - sentAtMs);
+
+/** "+3 s": the time since the hop before. "" if there is none, if it is below a second, or if the clocks differ too much. */
+export const sinceLastHop = (
+  { duration }: Catalogue["common"],
+  hops: readonly Pick<PostcardHop, "atMs">[],
+  at: number,
+): string => {
+  const [before, hop] = [hops[at - 1], hops[at]];
+  if (before === undefined || hop === undefined || !(hop.atMs >= before.atMs + 1000)) return "";
+  return `+${duration(hop.atMs - before.atMs)}`;
+};

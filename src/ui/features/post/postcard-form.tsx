@@ -1,0 +1,116 @@
+/** The form to write a postcard. It looks like the front of a postcard. */
+
+import { useLocation } from "@solidjs/router";
+import { createEffect, createMemo, createSignal, For, on, Show } from "solid-js";
+import { longestPostcard } from "../../../worker/protocol.ts";
+import { useViews } from "../../app/navigation.tsx";
+import { usePage, useTexts } from "../../app/page-context.ts";
+import { Answer, createAnswer } from "../../components/answer.tsx";
+import { Avatar } from "../../components/creature/Avatar.tsx";
+import { shownOnline } from "../../components/shown-online.ts";
+import { lengthOf, messageError } from "./check-message.ts";
+import { createJustFocused } from "./just-focused.ts";
+import { sharedText } from "./shared-text.ts";
+
+export const PostcardForm = (props: { readonly onSent: () => void }) => {
+  const { client } = usePage();
+  const texts = useTexts("postcards");
+  const { replace } = useViews();
+  const address = useLocation();
+  const shared = sharedText(address.search);
+  const [message, setMessage] = createSignal(shared);
+  // Any website can fill in the form, so a person must have seen it before it is sent.
+  const isTooEarly = shared === "" ? () => false : createJustFocused(window);
+  /** The neighbour from whose page the person came. A postcard has no addressee, so it only greets it. */
+  const reader = () =>
+    client.view.neighbours.find(
+      ({ name }) => name === new URLSearchParams(address.search).get("to"),
+    );
+  const greeting = createMemo(() => {
+    const name = reader()?.name;
+    return name === undefined ? "" : texts.dear(name);
+  });
+  createEffect(
+    on(greeting, (latest, before = "") => {
+      if (["", before].includes(message())) setMessage(latest);
+    }),
+  );
+  const [hasTriedToSend, setHasTriedToSend] = createSignal(false);
+  const answer = createAnswer();
+  const isTooLong = (): boolean => lengthOf(message()) > longestPostcard;
+  const trouble = (): string | undefined =>
+    hasTriedToSend() || isTooLong() ? messageError(texts, message()) : undefined;
+
+  const hint = (): string => {
+    const { view } = client;
+    if (view.mesh.address === "" && view.plaza.state === "open") return texts.cannotReturn;
+    const neighbour = reader();
+    if (neighbour === undefined) return texts.everybodyReads;
+    return shownOnline(neighbour, view) === "ONLINE"
+      ? texts.notOnlyFor(neighbour.name)
+      : texts.readerIsAway(neighbour.name);
+  };
+
+  const submit = async (event: SubmitEvent): Promise<void> => {
+    event.preventDefault();
+    setHasTriedToSend(true);
+    if (messageError(texts, message()) !== undefined || answer.busy()) return;
+    const written = message();
+    const result = await answer.waitFor(client.ask("send-postcard", { message: written }));
+    if (!result.ok) return;
+    if (message() === written) setMessage("");
+    setHasTriedToSend(false);
+    props.onSent();
+    // Else the shared text would be there again when the page is loaded again.
+    if (address.search !== "") replace("post");
+    answer.show(result.value.isWaiting ? texts.sentLater : texts.sent);
+  };
+
+  return (
+    <form class="postcard-form" onSubmit={submit} novalidate>
+      <div class="postcard">
+        <div class="postcard-field">
+          <label for="postcard-message">{texts.message}</label>
+          <textarea
+            id="postcard-message"
+            rows="4"
+            value={message()}
+            placeholder={texts.messagePlaceholder}
+            aria-invalid={trouble() !== undefined}
+            aria-describedby="postcard-help"
+            onInput={({ currentTarget }) => setMessage(currentTarget.value)}
+          />
+        </div>
+        <span class="card-stamp">
+          <Avatar looks={client.view.me} size={88} />
+        </span>
+        <p class="postcard-address">
+          <For each={texts.address}>{(line) => <span>{line}</span>}</For>
+          <bdi>{client.view.me.name}</bdi>
+        </p>
+      </div>
+      <div class="postcard-actions">
+        <p
+          id="postcard-help"
+          class="help"
+          classList={{ trouble: trouble() !== undefined }}
+          aria-live="polite"
+        >
+          <Show when={trouble()} fallback={hint()}>
+            {trouble()}
+          </Show>
+        </p>
+        <span class="postcard-length" classList={{ over: isTooLong() }}>
+          {lengthOf(message())}
+          <span class="hidden">{texts.lengthSlash}</span>
+          <span aria-hidden="true">/</span>
+          {longestPostcard}
+        </span>
+        <button type="submit" class="primary" disabled={answer.busy() || isTooEarly()}>
+          {answer.busy() ? texts.sending : texts.send}
+        </button>
+      </div>
+      <Answer answer={answer} />
+    </form>
+  );
+};

@@ -1,0 +1,70 @@
+/** Chooses the one action that the page offers after a scene. */
+
+import type { Catalogue } from "../../../locales/catalogue.ts";
+import type { NaraView } from "../../../nara/view/view-parts.ts";
+import { shownOnline } from "../../components/shown-online.ts";
+import type { News, SceneName } from "./scenes.ts";
+
+export interface Reply {
+  readonly kind: keyof Catalogue["scene"]["replies"];
+  /** The neighbour that gets the reply. */
+  readonly name: string;
+  /** Only if a wave is offered because the person may not tease yet. */
+  readonly nextTeaseAtMs?: number;
+}
+
+const kinds: Readonly<Partial<Record<SceneName, Reply["kind"]>>> = {
+  "social tease": "tease",
+  "social wave": "wave",
+  "game lost": "game",
+  "game drawn": "game",
+  "postcard-passes": "post",
+};
+
+/**
+ * Only for what a neighbour did to my nara, and while that neighbour is online.
+ *
+ * @param nextTeaseAtMs when the person may tease the actor again
+ */
+export const replyTo = (
+  news: News,
+  view: NaraView,
+  nowMs: number,
+  nextTeaseAtMs = 0,
+): Reply | undefined => {
+  const { name, actor, isMine } = news;
+  const mustWait = name === "social tease" && nowMs < nextTeaseAtMs;
+  const kind = mustWait ? "wave" : kinds[name];
+  const neighbour = view.neighbours.find((one) => one.name === actor);
+  if (kind === undefined || !isMine || neighbour === undefined) return undefined;
+  const isAnswered =
+    kind === "post" &&
+    view.postcards.carriedCards.find(({ from }) => from === actor)?.answer !== "";
+  return shownOnline(neighbour, view) === "ONLINE" && !isAnswered
+    ? { kind, name: actor, ...(mustWait && { nextTeaseAtMs }) }
+    : undefined;
+};
+
+/** Keeps a reply that was sent, so that its button says "Sent" until other news is shown. */
+export interface ReplyOffer {
+  /** @param possible what the person could reply now */
+  replyFor(news: News | undefined, possible: Reply | undefined): Reply | undefined;
+  markSent(): void;
+}
+
+export const createReplyOffer = (): ReplyOffer => {
+  let shownNews: News | undefined;
+  let offered: Reply | undefined;
+  let isSent = false;
+  return {
+    replyFor(news, possible) {
+      if (news !== shownNews) isSent = false;
+      shownNews = news;
+      if (!isSent) offered = possible;
+      return offered;
+    },
+    markSent() {
+      isSent = true;
+    },
+  };
+};

@@ -1,0 +1,184 @@
+/**
+ * Plays the news of my nara, one scene after the other, and keeps the list of those who stand on the stage.
+ * The first screen and villages use it (docs/explanation/living-scene.md).
+ */
+import { type Accessor, createEffect, createMemo, createSignal, onCleanup } from "solid-js";
+import type { NeighbourView } from "../../../nara/view/view.ts";
+import { usePage, useTexts } from "../../app/page-context.ts";
+import { shownOnline } from "../../components/shown-online.ts";
+import {
+  isFarAway,
+  isGoodbyeOfStranger,
+  type PlacedNara,
+  withNaras,
+  withNarasFirst,
+} from "./cast.ts";
+import { createLinePicker, type LinePicker } from "./line-picker.ts";
+import { play, playFarAway } from "./plays.ts";
+import { createNewsReader } from "./read-news.ts";
+import { createSceneQueue } from "./scene-queue.ts";
+import { type News, narasIn, sceneOf } from "./scenes.ts";
+import { createStage, type Stage, type StageParts } from "./stage.ts";
+import "./things.css";
+
+export interface ScenePlayerParts {
+  /** Called before each scene. */
+  stage(): Omit<StageParts, "isReducedMotion">;
+  /** How many neighbours fit on the stage. */
+  places(): number;
+  /** Number of places, from place 0, to which acting naras move. Default 0. */
+  actingPlaces?(): number;
+  /** These neighbours stand there also without a scene, if there is room. */
+  regulars(): readonly NeighbourView[];
+  /** A regular whose scene waits in the queue only appears with this scene. */
+  readonly waitsForOwnScene: boolean;
+  /** This neighbour never makes room for others; "" for none. */
+  keptName?(): string;
+  /** The part of the news that may be shown; undefined for nothing. By default, all of it. */
+  shownPartOf?(news: News): News | undefined;
+  /** Whether the person waits for this news. Then it is played at once. */
+  isAwaited?(news: News): boolean;
+  /** See `createSceneQueue`. */
+  mayBePerson?(name: string): boolean;
+  onScene(news: readonly News[]): void;
+  /** Played while nothing happens. News ends it, unless it `goesFirst`. */
+  readonly idleAnimation?: {
+    atMs(): number;
+    /** News waits while this is true. */
+    goesFirst(): boolean;
+    readonly lastsMs: number;
+    play(stage: Stage, nextOf: LinePicker): void;
+  };
+}
+
+export interface ScenePlayer {
+  /** Sorted by place, because browsers restart the animations of an element that moves in the DOM. */
+  readonly cast: Accessor<readonly PlacedNara[]>;
+  neighbour(name: string): NeighbourView | undefined;
+  /** Whether this neighbour takes part in the scene that is being played. */
+  isActing(name: string): boolean;
+}
+
+/** It stops when its owner is removed. */
+export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
+  const { client, reducedMotion } = usePage();
+  const { spoken } = useTexts("scene");
+  const jokes = useTexts("jokes");
+  const nextOf = createLinePicker(Date.now());
+  const { view } = client;
+  const { places, idleAnimation, shownPartOf = (news) => news } = parts;
+  const me = view.me.name;
+  const queue = createSceneQueue(me, places, parts.mayBePerson);
+  const readNews = createNewsReader(jokes);
+  const regulars = createMemo(parts.regulars);
+  const [cast, setCast] = createSignal<readonly PlacedNara[]>([]);
+  const [acting, setActing] = createSignal<readonly string[]>([]);
+  /** Undefined between scenes. */
+  let stage: Stage | undefined;
+  let timer: number | undefined;
+  /** The cast before the last nara disappeared. */
+  let castBefore: readonly PlacedNara[] = [];
+
+  const neighbour = (name: string): NeighbourView | undefined =>
+    view.neighbours.find((one) => one.name === name);
+  const isOnline = (one: NeighbourView | undefined): boolean =>
+    one !== undefined && shownOnline(one, view) === "ONLINE";
+
+  /** Removes offline neighbours after their last scene, and gives the free places to regulars. */
+  const updateCast = (): void => {
+    const here = cast().filter(({ name }) => isOnline(neighbour(name)) || queue.hasNewsOf(name));
+    const names = new Set(here.map(({ name }) => name));
+    const more = regulars()
+      .filter((one) => !names.has(one.name) && isOnline(one))
+      .map(({ name }) => name)
+      .filter((name) => !(parts.waitsForOwnScene && queue.hasNewsOf(name)))
+      .slice(0, Math.max(0, places() - here.length));
+    if (here.length < cast().length) castBefore = cast();
+    if (more.length > 0 || here.length < cast().length) setCast(withNaras(here, more, places()));
+  };
+
+  const end = (): void => {
+    window.clearTimeout(timer);
+    stage?.end();
+    stage = undefined;
+    setActing([]);
+  };
+  const openStage = (lastsMs: number): Stage => {
+    end();
+    timer = window.setTimeout(() => {
+      end();
+      continueQueue();
+    }, lastsMs);
+    stage = createStage({ ...parts.stage(), isReducedMotion: reducedMotion });
+    return stage;
+  };
+
+  const start = (crowd: readonly News[], lastsMs: number): void => {
+    const hasGreeted = (name: string): boolean => neighbour(name)?.greetedMe === true;
+    const near = crowd.filter((news) => !isFarAway(news, cast(), places(), hasGreeted));
+    const kept = cast().flatMap(({ name }) => (name === parts.keptName?.() ? name : []));
+    const naras = near.flatMap(narasIn).filter((name) => name !== me && neighbour(name));
+    const all = withNaras(cast(), [...kept, ...naras], places());
+    setCast(withNarasFirst(all, naras, parts.actingPlaces?.() ?? 0));
+    // This comes first, because the new sentence may change the size of the stage.
+    parts.onScene(crowd);
+    const personalityOf = (name: string) => (name === me ? view.me : neighbour(name))?.personality;
+    const opened = openStage(lastsMs);
+    setActing(naras);
+    play(opened, near, { me, spoken, nextOf, personalityOf });
+    playFarAway(opened, crowd.length - near.length);
+  };
+
+  /** Plays what comes next, or waits for it. */
+  const continueQueue = (): void => {
+    if (document.visibilityState === "hidden") {
+      // A phone freezes a hidden page, and would go on with this scene much later.
+      if (stage !== undefined) end();
+      return;
+    }
+    const crowd = idleAnimation?.goesFirst() ? undefined : queue.next(Date.now());
+    if (crowd?.[0] !== undefined) {
+      start(crowd, sceneOf(crowd[0]).lastsMs);
+      return;
+    }
+    if (stage !== undefined) return;
+    window.clearTimeout(timer);
+    updateCast();
+    if (idleAnimation !== undefined && Date.now() >= idleAnimation.atMs()) {
+      idleAnimation.play(openStage(idleAnimation.lastsMs), nextOf);
+      return;
+    }
+    const times = [queue.nextAtMs(), idleAnimation?.atMs()].filter((atMs) => atMs !== undefined);
+    if (times.length === 0) return;
+    timer = window.setTimeout(continueQueue, Math.max(50, Math.min(...times) - Date.now()));
+  };
+
+  /** True if the nara is on the hill, has just left it, or has a scene waiting. */
+  const isOnHill = (name: string): boolean =>
+    [...cast(), ...castBefore].some((one) => one.name === name) || queue.hasNewsOf(name);
+
+  const onStage = createMemo(() => cast().flatMap(({ name }) => neighbour(name) ?? []));
+  createEffect(() => {
+    const { me, timeline, postcards, mesh } = view;
+    const seen = { me, timeline, postcards, mesh, neighbours: onStage() };
+    const shown = readNews(seen, Date.now()).flatMap((news) => shownPartOf(news) ?? []);
+    for (const news of shown) {
+      if (!isGoodbyeOfStranger(news, isOnHill)) queue.add(news, parts.isAwaited?.(news));
+    }
+    // Regulars also come and go without news.
+    regulars();
+    // Inside an effect, neighbours that come to the stage would not be drawn before the scene begins.
+    queueMicrotask(continueQueue);
+  });
+  document.addEventListener("visibilitychange", continueQueue);
+  onCleanup(() => {
+    end();
+    document.removeEventListener("visibilitychange", continueQueue);
+  });
+
+  return {
+    cast: () => [...cast()].sort((one, other) => one.place - other.place),
+    neighbour,
+    isActing: (name) => acting().includes(name),
+  };
+};

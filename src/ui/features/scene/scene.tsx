@@ -1,0 +1,203 @@
+/**
+ * Plays on the first screen what happens among the naras (docs/explanation/living-scene.md): neighbours
+ * on the hill, the scenes, and the sentence that says what is happening.
+ */
+import { createEffect, createMemo, createSignal, For, Show } from "solid-js";
+import { Link } from "../../app/navigation.tsx";
+import { usePage, useTexts } from "../../app/page-context.ts";
+import { Avatar } from "../../components/creature/Avatar.tsx";
+import type { AvatarHandle } from "../../components/creature/avatar-renderer.ts";
+import { mayBeControlledByPerson } from "../../components/may-be-person.ts";
+import { namedOnHill, visitorsAmong } from "./cast.ts";
+import { habitAt, habitLastsMs, habitPauseMs, playHabit } from "./habits.ts";
+import { Hint } from "./hint.tsx";
+import type { LinePicker } from "./line-picker.ts";
+import { createMood, type MoodName, moodChangeOf, moodName } from "./mood.ts";
+import { latestNews } from "./read-news.ts";
+import { createScenePlayer } from "./scene-player.ts";
+import { isResultOfMyAction, type News, temperOf } from "./scenes.ts";
+import { Sentence } from "./sentence.tsx";
+import type { Stage } from "./stage.ts";
+import { Touch } from "./touch.tsx";
+import { type Cue, cueOf } from "./tunes.ts";
+import { createVoice } from "./voice.ts";
+import "./hill.css";
+
+const isPhone = (): boolean => window.innerWidth < 768;
+/** Number of places on the hill (hill.css). */
+const places = (): number => (isPhone() ? 4 : 6);
+
+/** A person that returned longer ago is not greeted. */
+const justReturnedMs = 20_000;
+
+interface SceneProps {
+  /** The element that fills the scene, with the picture of my nara in it. */
+  readonly area: HTMLElement;
+  readonly avatar: AvatarHandle | undefined;
+}
+
+export const Scene = (props: SceneProps) => {
+  const { absence, client, flags } = usePage();
+  const texts = useTexts("scene");
+  const { spoken } = texts;
+  const { view } = client;
+  const [isNew, setNew] = createSignal(!flags.has("introduced"));
+  const me = view.me.name;
+  const [lastScene, setLastScene] = createSignal<readonly News[]>(
+    latestNews(view, useTexts("jokes")),
+  );
+  const [lastSceneAboutMe, setLastSceneAboutMe] = createSignal(lastScene());
+  const [newsInSentence, setNewsInSentence] = createSignal(lastScene());
+  let hill!: HTMLUListElement;
+  let things!: HTMLDivElement;
+  const mood = createMood();
+  const voice = createVoice(window, flags);
+  const [moodShown, setMoodShown] = createSignal<MoodName>("even");
+  /** The neighbour to which the person replies, until the scene of that reply begins. */
+  let repliedTo = "";
+  let habitCount = 0;
+  let hasPersonReturned = false;
+  let newsWaitsUntilMs = 0;
+  let habitAtMs = Date.now() + habitPauseMs;
+
+  const showMood = (): void => {
+    setMoodShown(moodName(mood.at(Date.now())));
+  };
+
+  const changeMood = (change: number): void => {
+    mood.change(change, Date.now());
+    showMood();
+  };
+
+  const bodyOf = (name: string): HTMLElement | undefined =>
+    (name === me
+      ? props.area.querySelector<HTMLElement>(".pat .figure")
+      : hill.querySelector<HTMLElement>(`[data-nara="${CSS.escape(name)}"] .figure`)) ?? undefined;
+
+  const onTouch = (cue: Cue): void => {
+    voice(cue, temperOf(view.me.personality));
+    changeMood(0.2);
+    setNew(false);
+  };
+
+  const isAwaited = (news: News): boolean => isResultOfMyAction(news, me, repliedTo);
+
+  const onScene = (news: readonly News[]): void => {
+    habitAtMs = Date.now() + habitPauseMs;
+    if (news.some(isAwaited)) repliedTo = "";
+    setLastScene(news);
+    if (news.some(({ isMine }) => isMine)) setLastSceneAboutMe(news);
+    const [cue] = news.flatMap((one) => cueOf(one, me) ?? []);
+    if (cue !== undefined) voice(cue, temperOf(view.me.personality));
+    for (const one of news) {
+      if (one.isMine) changeMood(moodChangeOf(one, me, temperOf(view.me.personality)));
+    }
+  };
+
+  const startHabit = (stage: Stage, nextOf: LinePicker): void => {
+    habitAtMs = Date.now() + habitPauseMs;
+    const body = bodyOf(me);
+    // The mood fades with time.
+    showMood();
+    const habit = hasPersonReturned
+      ? "notice-person"
+      : habitAt(moodShown(), new Date().getHours(), habitCount);
+    hasPersonReturned = false;
+    habitCount += 1;
+    if (body !== undefined)
+      playHabit(stage, body, habit, temperOf(view.me.personality), spoken, nextOf);
+  };
+  /** My nara greets a person who returns, but not on the first visit. */
+  createEffect(() => {
+    const { returnedAtMs = 0, hidden } = absence[0]() ?? {};
+    if (Date.now() - returnedAtMs > justReturnedMs || (!hidden && isNew())) return;
+    hasPersonReturned = true;
+    habitAtMs = Date.now();
+    // The news that has piled up in a hidden page must wait until the greeting is over.
+    if (hidden) newsWaitsUntilMs = habitAtMs + habitLastsMs;
+  });
+
+  const { cast, neighbour } = createScenePlayer({
+    stage: () => ({
+      area: props.area,
+      things,
+      body: bodyOf,
+      labelOf: (body) => body.closest("li")?.querySelector(".name-tag") ?? null,
+      neverCovered: bodyOf(me),
+    }),
+    places,
+    actingPlaces: () => (isPhone() ? 2 : 0),
+    regulars: () => view.neighbours.filter(({ greetedMe }) => greetedMe),
+    waitsForOwnScene: true,
+    // One visitor stays on the hill when it is full, because it may be a friend of the person.
+    keptName: (): string => visitors()[0] ?? "",
+    isAwaited,
+    // Unlike `visitors`, this is also true if residents cannot be recognised.
+    mayBePerson: (name) => mayBeControlledByPerson(view.neighbours, name),
+    onScene,
+    idleAnimation: {
+      atMs: () => habitAtMs,
+      goesFirst: () => Date.now() < newsWaitsUntilMs,
+      lastsMs: habitLastsMs,
+      play: startHabit,
+    },
+  });
+  createEffect(() => {
+    const button = props.area.querySelector<HTMLElement>(".pat");
+    if (button !== null) button.dataset.mood = moodShown();
+  });
+  const onHill = createMemo(() => cast().map(({ name }) => name));
+  const visitors = createMemo(() => visitorsAmong(onHill(), view.neighbours, view.me.guideCount));
+  const named = createMemo(() => namedOnHill(onHill(), newsInSentence()));
+  const trendEmoji = (): string =>
+    [view.me, ...onHill().map(neighbour)].find((one) => one?.trendEmoji)?.trendEmoji ?? "";
+
+  return (
+    <>
+      <Sentence
+        played={lastScene()}
+        lastAboutMe={lastSceneAboutMe()}
+        onReply={(name) => (repliedTo = name)}
+        onNewsChange={setNewsInSentence}
+      />
+      <Hint isNew={isNew()} trendEmoji={trendEmoji()} />
+      <Show when={props.area.querySelector<HTMLElement>(".pat")}>
+        {(button) => (
+          <Touch area={props.area} button={button()} avatar={props.avatar} onTouch={onTouch} />
+        )}
+      </Show>
+      <ul class="hill" aria-label={texts.hill} ref={hill}>
+        <For each={cast()}>
+          {({ name, place }) => (
+            <Show when={neighbour(name)}>
+              {(looks) => (
+                <li
+                  data-nara={name}
+                  data-place={place}
+                  classList={{ named: named().includes(name) }}
+                >
+                  <Link view="nara" subject={name} label={texts.onHill(name)}>
+                    <span class="figure">
+                      <Avatar looks={looks()} size={110} />
+                      <span class="worn">{looks().trendEmoji}</span>
+                    </span>
+                    <span class="name-tag" aria-hidden="true">
+                      {name}
+                      <Show when={visitors().includes(name)}>
+                        <small>{texts.visitor}</small>
+                      </Show>
+                    </span>
+                  </Link>
+                </li>
+              )}
+            </Show>
+          )}
+        </For>
+      </ul>
+      <Show when={view.plaza.state === "offline"}>
+        <div class="fog" />
+      </Show>
+      <div class="things" aria-hidden="true" ref={things} />
+    </>
+  );
+};

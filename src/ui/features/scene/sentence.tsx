@@ -1,0 +1,121 @@
+/** The sentence under the name of my nara: what is happening, or what happened to my nara last. */
+
+import { createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
+import { Link } from "../../app/navigation.tsx";
+import { usePage, useTexts } from "../../app/page-context.ts";
+import { WholeNames } from "../../components/whole-names.tsx";
+import { createReplyOffer, replyTo } from "./reply.ts";
+import { ReplyButton } from "./reply-button.tsx";
+import { type News, quoteOf, sceneOf, sentenceOf } from "./scenes.ts";
+
+/** After this time, the sentence shows how old its news is. */
+const freshMs = 60_000;
+/** After this time, a sentence about others is replaced by the last one about my nara. */
+const aboutOthersMs = 14_000;
+
+interface SentenceProps {
+  /** The news of the last scene. */
+  readonly played: readonly News[];
+  /** The news of the last scene in which my nara took part. */
+  readonly lastAboutMe: readonly News[];
+  /** The person teases this neighbour back, or waves back at it. */
+  readonly onReply: (name: string) => void;
+  /** Called with the news that the sentence tells now. */
+  readonly onNewsChange: (news: readonly News[]) => void;
+}
+
+/** A click opens the event, or the nara that the sentence is about. */
+export const Sentence = (props: SentenceProps) => {
+  const { client, now, reducedMotion } = usePage();
+  const texts = useTexts("scene");
+  const common = useTexts("common");
+  const [isLongOver, setLongOver] = createSignal(false);
+  /** The scene that has shown its ending. */
+  const [ended, setEnded] = createSignal<readonly News[]>();
+  const after = (ms: number, task: () => void): void => {
+    const timer = window.setTimeout(task, ms);
+    onCleanup(() => window.clearTimeout(timer));
+  };
+  createEffect(
+    on(
+      () => props.played,
+      (played) => {
+        setLongOver(false);
+        after(aboutOthersMs, () => setLongOver(true));
+        const opening = played[0] && sceneOf(played[0]).opening;
+        if (opening !== undefined) after(opening.lastsMs, () => setEnded(played));
+      },
+    ),
+  );
+  /** Screen readers have said this sentence before. */
+  const isRepeated = (): boolean =>
+    isLongOver() && props.lastAboutMe.length > 0 && props.lastAboutMe !== props.played;
+  const shown = (): readonly News[] => (isRepeated() ? props.lastAboutMe : props.played);
+  createEffect(() => props.onNewsChange(shown()));
+  const news = () => shown().at(-1);
+  const isOffline = (): boolean => client.view.plaza.state === "offline";
+  /** A still picture shows the ending at once. */
+  const isOpening = (): boolean => !reducedMotion && !isRepeated() && ended() !== props.played;
+  const text = (): string =>
+    isOffline()
+      ? texts.offline
+      : sentenceOf(texts, shown(), client.view.me.name, isOpening()) || texts.noNews;
+  const isOld = (): boolean => !isOffline() && now() - (news()?.atMs ?? now()) > freshMs;
+  /** A joke is always shown. Other words only if there is no room for them in the scene (hill.css). */
+  const quote = (): string => (isOffline() ? "" : quoteOf(shown()));
+  const link = () => {
+    const one = news();
+    if (one === undefined || isOffline()) return undefined;
+    if (shown().length > 1) return { view: "neighbours" } as const;
+    if (one.eventId !== "") return { view: "event", subject: one.eventId } as const;
+    const other = one.actor === client.view.me.name ? one.target : one.actor;
+    return other === "" ? undefined : ({ view: "nara", subject: other } as const);
+  };
+  const nextTeaseAtMs = (name: string) =>
+    client.view.neighbours.find((one) => one.name === name)?.ownerMayTeaseAtMs;
+  const possibleReply = () => {
+    const one = news();
+    if (one === undefined || isOffline()) return undefined;
+    // The button would show the result before the scene does.
+    return isOpening() && sceneOf(one).opening
+      ? undefined
+      : replyTo(one, client.view, Date.now(), nextTeaseAtMs(one.actor));
+  };
+  const offer = createReplyOffer();
+  const onSend = (name: string): void => {
+    offer.markSent();
+    props.onReply(name);
+  };
+  const reply = createMemo(
+    () => offer.replyFor(news(), possibleReply()),
+    undefined,
+    // The button keeps the focus while it offers the same reply.
+    { equals: (one, other) => one?.kind === other?.kind && one?.name === other?.name },
+  );
+  return (
+    <div class="latest">
+      <span role="status" aria-live={isRepeated() && !isOffline() ? "off" : "polite"}>
+        <Show when={link()} fallback={<WholeNames text={text()} />}>
+          {(to) => (
+            <Link {...to()} class="link">
+              <WholeNames text={text()} />
+            </Link>
+          )}
+        </Show>
+      </span>
+      <Show when={isOld() || (isRepeated() && !isOffline())}>
+        <span class="soft">
+          {isOld() ? common.timeAgo(now(), news()?.atMs ?? 0) : texts.earlier}
+        </span>
+      </Show>
+      <div class="quote-and-reply" classList={{ joke: news()?.name === "social tease" }}>
+        <Show when={quote()}>
+          <q dir="auto">{quote()}</q>
+        </Show>
+        <Show when={reply()} keyed>
+          {(offered) => <ReplyButton reply={offered} onSend={onSend} />}
+        </Show>
+      </div>
+    </div>
+  );
+};

@@ -1,0 +1,89 @@
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import type { PageFlag } from "../../app/page-context.ts";
+import { cueOf, tonesOf } from "./tunes.ts";
+import { createVoice } from "./voice.ts";
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+const setUp = (...turnedOn: PageFlag[]) => {
+  const heard = { opened: 0, running: 0, pitchesHz: [] as number[] };
+  const ramps = { linearRampToValueAtTime() {}, exponentialRampToValueAtTime() {} };
+  const node = { connect: (next: unknown) => next, start() {}, stop() {} };
+  class FakeAudio {
+    currentTime = 0;
+    constructor() {
+      heard.opened += 1;
+      heard.running += 1;
+    }
+    createOscillator = () => ({
+      ...node,
+      frequency: { ...ramps, setValueAtTime: (hz: number) => heard.pitchesHz.push(hz) },
+    });
+    createGain = () => ({ ...node, gain: { ...ramps, setValueAtTime() {} } });
+    close() {
+      heard.running -= 1;
+    }
+  }
+  const device = {
+    document: { visibilityState: "visible" as DocumentVisibilityState },
+    navigator: { userActivation: { hasBeenActive: true }, vibrate: vi.fn(() => true) },
+    AudioContext: FakeAudio as unknown as typeof AudioContext,
+    setTimeout,
+  };
+  const flags = new Set(turnedOn);
+  return { heard, device, flags, voice: createVoice(device, flags) };
+};
+
+test("sound and vibration are off at first, and each can be turned on by itself", () => {
+  const { heard, device, flags, voice } = setUp();
+  voice("pat", "calm");
+  expect([heard.opened, device.navigator.vibrate.mock.calls.length]).toEqual([0, 0]);
+  flags.add("vibration");
+  voice("pat", "calm");
+  expect([heard.opened, device.navigator.vibrate.mock.calls.length]).toEqual([0, 1]);
+  flags.delete("vibration");
+  flags.add("sound");
+  voice("pat", "calm");
+  expect([heard.opened, device.navigator.vibrate.mock.calls.length]).toEqual([1, 1]);
+});
+
+test("tunes that overlap share an audio context, which is closed after the last one", () => {
+  const { heard, voice } = setUp("sound");
+  voice("pat", "calm");
+  vi.advanceTimersByTime(800);
+  voice("throw", "calm");
+  vi.advanceTimersByTime(tonesOf("throw", "calm")[0]!.lastsMs);
+  expect(heard).toMatchObject({ opened: 1, running: 1 });
+  vi.advanceTimersByTime(1000);
+  expect(heard.running).toBe(0);
+  voice("pat", "calm");
+  expect(heard).toMatchObject({ opened: 2, running: 1 });
+});
+
+test("a page that is hidden, or that nobody has touched, is silent and still", () => {
+  const { heard, device, voice } = setUp("sound", "vibration");
+  device.document.visibilityState = "hidden";
+  voice("teased", "shy");
+  device.document.visibilityState = "visible";
+  device.navigator.userActivation.hasBeenActive = false;
+  voice("teased", "shy");
+  expect(heard.opened).toBe(0);
+  expect(device.navigator.vibrate).not.toHaveBeenCalled();
+});
+
+test("a browser without vibration still plays tones, and each temper has its own pitch", () => {
+  const { heard, device, flags } = setUp("sound", "vibration");
+  const voice = createVoice({ ...device, navigator: {} }, flags);
+  for (const temper of ["calm", "shy", "proud", "lively"] as const) voice("pat", temper);
+  expect(new Set(heard.pitchesHz).size).toBe(4);
+});
+
+test("only teases and greetings for my nara are heard", () => {
+  const mine = { isMine: true, target: "me" };
+  expect(cueOf({ ...mine, name: "social tease" }, "me")).toBe("teased");
+  expect(cueOf({ ...mine, name: "social wave" }, "me")).toBe("greeted");
+  expect(cueOf({ ...mine, name: "howdy", target: "" }, "me")).toBe("greeted");
+  expect(cueOf({ ...mine, name: "social tease", target: "other" }, "me")).toBeUndefined();
+  expect(cueOf({ ...mine, name: "social stamp" }, "me")).toBeUndefined();
+});

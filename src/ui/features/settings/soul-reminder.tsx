@@ -1,0 +1,25 @@
+/** Reminds once to save the soul. */
+
+import { useViews } from "../../app/navigation.tsx";
+import { useTexts } from "../../app/page-context.ts";
+import { Notice } from "../../components/notice.tsx";
+
+export const SoulReminder = (props: { readonly onClose: () => void }) => {
+  const { open } = useViews();
+  const texts = useTexts("soulReminder");
+  const save = (): void => {
+    open("settings", "soul");
+    props.onClose();
+  };
+  return (
+    <Notice icon="🗝️">
+      {texts.warning}{" "}
+      <button type="button" class="link" onClick={save}>
+        {texts.save}
+      </button>{" "}
+      <button type="button" class="link" onClick={props.onClose}>
+        {texts.notNow}
+      </button>
+    </Notice>
+  );
+};

@@ -1,0 +1,42 @@
+import { expect, test } from "vitest";
+import { common as commonTexts } from "../../../../locales/en/common.ts";
+import { flair as flairTexts } from "../../../../locales/en/under-the-hood.ts";
+import { legendOf } from "./flair-meanings.ts";
+
+const meaningsIn = (flair: string, trend = "", trendEmoji = "") =>
+  legendOf(flairTexts, commonTexts, { name: "ann", flair, trend, trendEmoji }).map(
+    ({ mark, meaning }) => `${mark} ${meaning}`,
+  );
+
+test("each emoji of a flair is explained once, in order", () => {
+  expect(meaningsIn("🐚🪟🎷🍕🍕🍔🐦🆒📡", "bob-style", "🎷")).toEqual([
+    "🐚 its soul was made for its name",
+    "🪟 lives in a browser",
+    "🎷 copies bob's style",
+    "🍕🍔 what it likes",
+    "🐦 thinks that it is the youngest of its neighbourhood",
+    "🆒 its machine is idle",
+    "📡 woke up less than two minutes ago",
+  ]);
+});
+
+test("emojis made of several characters stay whole, and a name that does not fit the soul is explained", () => {
+  expect(meaningsIn("👤🧑‍🚀❄️")).toEqual([
+    "👤 its soul was made for another name",
+    "🧑‍🚀 has the name of its machine",
+    "❄️ lives on NixOS",
+  ]);
+});
+
+test("an empty flair has no explanations, and a very long one has a limited number", () => {
+  expect(meaningsIn("")).toEqual([]);
+  expect(meaningsIn("<b>x</b>")[0]).toMatch(/^</);
+  expect(
+    legendOf(flairTexts, commonTexts, {
+      name: "ann",
+      flair: "🍕🍔🍦".repeat(500),
+      trend: "",
+      trendEmoji: "",
+    }).map(({ mark }) => mark),
+  ).toEqual(["🍕", "🍔🍦"]);
+});
