@@ -19,11 +19,13 @@ import type { NoteDraft } from "../features/me/notebook/note-draft.ts";
 import { createLandscapeMotion } from "../features/scene/landscape-motion.ts";
 import { createKnownLooks } from "./known-looks.ts";
 import { type LastLooks, readLastLooks } from "./last-looks.ts";
+import { createNames, type Names } from "./names.ts";
 import { type Connection, createNaraClient, type NaraClient } from "./nara-client.ts";
 import { betweenFrames, createStartQueue, type StartQueue } from "./start-queue.ts";
 
 export interface PageContext {
   readonly client: NaraClient;
+  readonly names: Names;
   readonly catalogue: Catalogue;
   readonly avatars: AvatarRenderer;
   readonly startQueue: StartQueue;
@@ -73,8 +75,10 @@ export const PageContextProvider = createContext<PageContext>();
 
 export const createPageContext = (host: Connection, catalogue: Catalogue): PageContext => {
   const lastLooks = readLastLooks(window);
+  const client = createNaraClient(host, catalogue.client, createKnownLooks(window));
   return {
-    client: createNaraClient(host, catalogue.client, createKnownLooks(window)),
+    client,
+    names: createNames(client),
     catalogue,
     avatars: createAvatarRenderer(window, createLandscapeMotion(document)),
     // Only the first visit may wait. Later visits show the stored colours immediately.

@@ -91,10 +91,12 @@ export const sampleNeighbour = (seed: number, nowMs: number): NeighbourView => {
     "ONLINE",
     "",
   ];
+  const isPerson = [2, 3, 5].includes(seed);
   const online = states[seed % states.length] ?? "ONLINE";
   return {
     ...sampleLooks(seed + 1),
-    nickname: seed === 2 ? "Pipo" : "",
+    nickname: { 2: "Ben", 3: "Ana" }[seed] ?? "",
+    ...(isPerson && { flair: "💎🪟" }),
     publicKey: "b7mpkEBtaCYqdAUUSPhFjVCiYsR6CDcfAzYBdtpV08U=",
     online,
     lastSeenAtMs: online === "" ? 0 : nowMs - seed * 47_000,
@@ -105,7 +107,7 @@ export const sampleNeighbour = (seed: number, nowMs: number): NeighbourView => {
     memoryMode: "short",
     greetedMe: seed < 4,
     ownerMayTeaseAtMs: 0,
-    isGuide: true,
+    isGuide: !isPerson,
     keyConflicts: seed === 3 ? 2 : 0,
   };
 };

@@ -4,7 +4,6 @@ import { InTurn } from "../../app/in-turn.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Avatar } from "../../components/creature/Avatar.tsx";
 import type { AvatarHandle } from "../../components/creature/avatar-renderer.ts";
-import { ShownNickname } from "../../components/shown-nickname.tsx";
 import { Traits } from "../me/traits.tsx";
 import { Scene } from "../scene/scene.tsx";
 import { Birth } from "./birth/birth.tsx";
@@ -41,7 +40,7 @@ export const Hero = (props: { readonly birth: BirthSteps }) => {
             </For>
           </Show>
         </h1>
-        <ShownNickname nickname={client.settings().manners.nickname} />
+        <bdi class="real-name">{client.settings().manners.nickname}</bdi>
         {/* After the avatar, which the scene needs. */}
         <InTurn isFirst>
           <Show when={isBeingBorn()} fallback={<Scene area={hero} avatar={avatar()} />}>

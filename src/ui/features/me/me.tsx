@@ -5,9 +5,9 @@ import { Link } from "../../app/navigation.tsx";
 import { Page } from "../../app/page.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Avatar } from "../../components/creature/Avatar.tsx";
+import { NaraName } from "../../components/nara-name.tsx";
 import { Notice } from "../../components/notice.tsx";
 import { ShareNara } from "../../components/share-nara.tsx";
-import { ShownNickname } from "../../components/shown-nickname.tsx";
 import { EmbedOffer } from "../../embed/embed-offer.tsx";
 import { HowToInstall } from "../home/install/how-to-install.tsx";
 import { ItsLife } from "../neighbours/profile/its-life.tsx";
@@ -64,15 +64,7 @@ export const Me = () => {
     { view: "settings", subject: "memory", label: texts.memory },
   ];
   return (
-    <Page
-      class="me"
-      title={
-        <>
-          <bdi data-me>{me.name}</bdi>
-          <ShownNickname nickname={client.settings().manners.nickname} />
-        </>
-      }
-    >
+    <Page class="me" title={<NaraName name={me.name} withRealName />}>
       <div class="profile-top">
         <div class="pane" data-online="ONLINE">
           <Avatar looks={me} size={168} live />

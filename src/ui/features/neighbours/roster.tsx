@@ -6,7 +6,7 @@ import { Link } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Avatar } from "../../components/creature/Avatar.tsx";
 import { hiddenWords } from "../../components/hidden-words.tsx";
-import { ShownNickname } from "../../components/shown-nickname.tsx";
+import { NaraName } from "../../components/nara-name.tsx";
 import { isCutOff, shownOnline } from "../../components/shown-online.ts";
 import { firstMarks, flairForCard } from "../under-the-hood/badges/shown-flair.ts";
 import { sortNeighbours } from "../under-the-hood/network/sort-neighbours.ts";
@@ -77,9 +77,8 @@ const NeighbourCard = (props: { readonly neighbour: NeighbourView }) => {
         </p>
         <h3>
           <Link view="nara" subject={neighbour.name} class="stretched">
-            <bdi>{neighbour.name}</bdi>
+            <NaraName name={neighbour.name} withRealName />
           </Link>
-          <ShownNickname nickname={neighbour.nickname} />
         </h3>
         <p class="state">
           <OnlineStatus online={online()} />

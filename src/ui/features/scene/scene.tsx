@@ -7,7 +7,7 @@ import { Link } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Avatar } from "../../components/creature/Avatar.tsx";
 import type { AvatarHandle } from "../../components/creature/avatar-renderer.ts";
-import { mayBeControlledByPerson } from "../../components/may-be-person.ts";
+import { useNames } from "../../components/nara-name.tsx";
 import { namedOnHill, visitorsAmong } from "./cast.ts";
 import { habitAt, habitLastsMs, habitPauseMs, playHabit } from "./habits.ts";
 import { Hint } from "./hint.tsx";
@@ -38,6 +38,7 @@ interface SceneProps {
 
 export const Scene = (props: SceneProps) => {
   const { absence, client, flags } = usePage();
+  const { isPerson } = useNames();
   const texts = useTexts("scene");
   const { spoken } = texts;
   const { view } = client;
@@ -133,7 +134,7 @@ export const Scene = (props: SceneProps) => {
     keptName: (): string => visitors()[0] ?? "",
     isAwaited,
     // Unlike `visitors`, this is also true if residents cannot be recognised.
-    mayBePerson: (name) => mayBeControlledByPerson(view.neighbours, name),
+    mayBePerson: isPerson,
     onScene,
     idleAnimation: {
       atMs: () => habitAtMs,

@@ -3,7 +3,7 @@
 import { createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
 import { Link } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
-import { WholeNames } from "../../components/whole-names.tsx";
+import { NamesIn } from "../../components/nara-name.tsx";
 import { createReplyOffer, replyTo } from "./reply.ts";
 import { ReplyButton } from "./reply-button.tsx";
 import { type News, quoteOf, sceneOf, sentenceOf } from "./scenes.ts";
@@ -95,10 +95,10 @@ export const Sentence = (props: SentenceProps) => {
   return (
     <div class="latest">
       <span role="status" aria-live={isRepeated() && !isOffline() ? "off" : "polite"}>
-        <Show when={link()} fallback={<WholeNames text={text()} />}>
+        <Show when={link()} fallback={<NamesIn text={text()} />}>
           {(to) => (
             <Link {...to()} class="link">
-              <WholeNames text={text()} />
+              <NamesIn text={text()} />
             </Link>
           )}
         </Show>

@@ -3,7 +3,7 @@
 import { createMemo, createResource, For, Show } from "solid-js";
 import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
-import { mayBeControlledByPerson } from "../../../components/may-be-person.ts";
+import { useNames } from "../../../components/nara-name.tsx";
 import { openAlbum } from "../../post/album/album.ts";
 import { souvenirsOf } from "../../post/album/souvenir.ts";
 import { forgottenGames, returnedCards } from "./album-entries.ts";
@@ -19,6 +19,7 @@ const souvenirsForMs = 7 * 86_400_000;
 
 export const DiaryDays = () => {
   const { client, now, catalogue } = usePage();
+  const { isPerson } = useNames();
   const texts = useTexts("diary");
   const minute = createMemo(() => Math.floor(now() / checkDateMs) * checkDateMs);
   const { view } = client;
@@ -36,7 +37,7 @@ export const DiaryDays = () => {
   ];
   const days = createMemo(() =>
     diaryOf(texts, withPostcards(entries(), cards()), view.me.name, minute(), {
-      mayBePerson: (name) => mayBeControlledByPerson(view.neighbours, name),
+      mayBePerson: isPerson,
     }),
   );
   const titles = createMemo(() => days().map(({ title }) => title), [], { equals: isSameList });

@@ -4,8 +4,8 @@ import { type JSX, Show } from "solid-js";
 import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { hiddenWords } from "../../../components/hidden-words.tsx";
+import { NamesIn } from "../../../components/nara-name.tsx";
 import { Time } from "../../../components/time.tsx";
-import { WholeNames } from "../../../components/whole-names.tsx";
 import { withJoke } from "../../../components/with-joke.ts";
 import type { StoryEntry } from "./stories.ts";
 
@@ -38,7 +38,7 @@ export const EntryContent = (props: EntryContentProps) => {
       </span>
       <div class="entry-words">
         <p id={props.id} class="entry-text">
-          <WholeNames text={props.entry.text} />
+          <NamesIn text={props.entry.text} />
         </p>
         <Show when={props.entry.detail !== ""}>
           <p class="entry-detail">

@@ -4,7 +4,7 @@ import { createEffect, createMemo, createResource, For, onCleanup, Show } from "
 import { trendNameOf } from "../../../../worker/protocol.ts";
 import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
-import { WholeNames } from "../../../components/whole-names.tsx";
+import { NamesIn } from "../../../components/nara-name.tsx";
 import { hasHeardAll, idsBefore } from "./has-heard-all.ts";
 import {
   myTrendLines,
@@ -127,7 +127,7 @@ export const WhileAway = () => {
                       {icon}
                     </span>
                     <span>
-                      <WholeNames text={text} />
+                      <NamesIn text={text} />
                       <Show when={quote !== ""}>
                         : <q dir="auto">{quote}</q>
                       </Show>

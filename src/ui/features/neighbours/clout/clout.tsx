@@ -9,8 +9,8 @@ import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Bar } from "../../../components/bar.tsx";
 import { Face } from "../../../components/creature/face.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
+import { NamesIn, NaraName } from "../../../components/nara-name.tsx";
 import { Segments } from "../../../components/segments.tsx";
-import { WholeNames } from "../../../components/whole-names.tsx";
 import "./clout.css";
 import {
   fansOf,
@@ -139,7 +139,7 @@ const Step = (props: StepProps) => {
             </span>
           </span>
           <span class="step-name">
-            <WholeNames text={props.step.name} />
+            <NaraName name={props.step.name} />
             <Show when={isMine()}> {texts.you}</Show>
             <Show when={props.moved !== 0}>
               <span class="step-moved" title={texts.moved(props.moved)}>
@@ -178,7 +178,7 @@ const Opinions = (props: { readonly opinions: CloutStep["opinions"] }) => {
             <li>
               <strong>{withSign(opinion.points)}</strong>
               <span>
-                <WholeNames text={opinion.name} />
+                <NaraName name={opinion.name} />
                 <Show when={opinion.isGuess}>
                   <span class="soft"> {texts.guess}</span>
                 </Show>
@@ -206,7 +206,7 @@ const Changes = (props: { readonly changes: CloutStep["changes"]; readonly isMin
               <strong>{withSign(change.points)}</strong>
               <span>
                 <Link view="event" subject={change.id}>
-                  <WholeNames text={change.text} />
+                  <NamesIn text={change.text} />
                 </Link>
                 <span class="soft">
                   {" "}
@@ -254,7 +254,7 @@ const Fan = (props: FanProps) => (
     <Face name={props.name} size={44} />
     <span>
       <Link view="nara" subject={props.name}>
-        <WholeNames text={props.name} />
+        <NaraName name={props.name} />
       </Link>{" "}
       {props.label} ({withSign(props.points)})
     </span>

@@ -4,8 +4,8 @@ import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Avatar } from "../../../components/creature/Avatar.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
+import { NaraName } from "../../../components/nara-name.tsx";
 import { ShareNara } from "../../../components/share-nara.tsx";
-import { ShownNickname } from "../../../components/shown-nickname.tsx";
 import { EmbedOffer } from "../../../embed/embed-offer.tsx";
 import { ItsLife } from "./its-life.tsx";
 
@@ -21,7 +21,7 @@ export const OwnProfile = () => {
           <Avatar looks={me} size={256} live />
         </div>
         <div>
-          <ShownNickname nickname={client.settings().manners.nickname} />
+          <NaraName name={me.name} />
           <p class="character">{texts.character(me.personality)}</p>
           <p>
             <Link view="me">{texts.ownNara}</Link>

@@ -9,9 +9,9 @@ import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Avatar } from "../../../components/creature/Avatar.tsx";
 import type { AvatarHandle } from "../../../components/creature/avatar-renderer.ts";
 import { Dialog } from "../../../components/dialog.tsx";
+import { NaraName } from "../../../components/nara-name.tsx";
 import { Notice } from "../../../components/notice.tsx";
 import { ShareNara } from "../../../components/share-nara.tsx";
-import { ShownNickname } from "../../../components/shown-nickname.tsx";
 import { shownOnline } from "../../../components/shown-online.ts";
 import { EmbedOffer } from "../../../embed/embed-offer.tsx";
 import { souvenirsOf } from "../../post/album/souvenir.ts";
@@ -113,7 +113,7 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
           />
         </div>
         <div>
-          <ShownNickname nickname={neighbour().nickname} />
+          <NaraName name={neighbour().name} />
           <p class="character">
             {isCharacterKnown(looks())
               ? texts.character(looks().personality)

@@ -4,7 +4,7 @@ import { createSignal, For, Show } from "solid-js";
 import type { BeliefView, NeighbourView, ReasonView } from "../../../../nara/view/view.ts";
 import { askNara } from "../../../app/ask-nara.ts";
 import { usePage, useTexts } from "../../../app/page-context.ts";
-import { WholeNames } from "../../../components/whole-names.tsx";
+import { NamesIn } from "../../../components/nara-name.tsx";
 import { eventsValueText, shownValueText, witnessText } from "./opinion-values.ts";
 import "./beliefs.css";
 
@@ -143,7 +143,7 @@ const Reason = (props: { readonly reason: ReasonView; readonly belief: BeliefVie
           </span>
         </p>
         <p class="soft">
-          <WholeNames text={reason.text} />,{" "}
+          <NamesIn text={reason.text} />,{" "}
           {texts.reasonWhen(timeAgo(now(), reason.atMs), reason.signed)}
         </p>
       </div>

@@ -1,0 +1,44 @@
+import { expect, test } from "vitest";
+import { kindOfNeighbour, withShownNames } from "./names.ts";
+
+/** The first nara is mine. */
+const shown = (nicknames: Record<string, string>): string[] => {
+  const naras = Object.entries(nicknames).map(
+    ([name, nickname], at) => ({ name, nickname, kind: at === 0 ? "me" : "person" }) as const,
+  );
+  return [...withShownNames(naras).values()].map((one) => one.shown);
+};
+
+test("a nara is shown by its nickname, or by its name if it has none", () => {
+  expect(shown({ alice: "Mochi", bob: "Bob", carol: "" })).toEqual(["Mochi", "Bob", "carol"]);
+});
+
+test("two naras with nearly the same nickname can be told apart", () => {
+  expect(shown({ alice: "", bob: "Ben", eve: "bén!" })).toEqual([
+    "alice",
+    "Ben (bob)",
+    "bén! (eve)",
+  ]);
+});
+
+test.each(["Mochi", "Alice", "bob", "noisy-bear-189"])(
+  "the nickname %s cannot pass for another nara",
+  (nickname) => {
+    expect(shown({ alice: "Mochi", bob: "", eve: nickname })).toEqual([
+      "Mochi",
+      "bob",
+      `${nickname} (eve)`,
+    ]);
+  },
+);
+
+test("a nickname that is written from right to left does not turn the words around it", () => {
+  expect(shown({ alice: "שלום" })).toEqual(["\u2068שלום\u2069"]);
+});
+
+test("only a nara that lives in a browser belongs to a person", () => {
+  expect(kindOfNeighbour({ isGuide: false, flair: "💎🪟📱" })).toBe("person");
+  expect(kindOfNeighbour({ isGuide: false, flair: "💎🍓" })).toBe("resident");
+  expect(kindOfNeighbour({ isGuide: true, flair: "" })).toBe("resident");
+  expect(kindOfNeighbour({ isGuide: false, flair: "" })).toBe("unknown");
+});

@@ -1,0 +1,110 @@
+/**
+ * What the page calls each nara, and whether a person is behind it.
+ *
+ * A nickname stands first, but anybody can choose any nickname. So a nickname that could be mistaken for
+ * another nara is always followed by the real name.
+ */
+import { createMemo } from "solid-js";
+import type { NeighbourView } from "../../nara/view/view.ts";
+import type { NaraClient } from "./nara-client.ts";
+
+/**
+ * | kind | how the page knows |
+ * |---|---|
+ * | me | it is the nara of this page |
+ * | person | it says in its flair that it lives in a browser, so somebody has opened a page for it |
+ * | resident | it says that it runs elsewhere (also a Go nara), or my server names it as a guide: a program |
+ * | unknown | it has not told my nara about itself yet |
+ */
+export type NaraKind = "me" | "person" | "resident" | "unknown";
+
+export interface Names {
+  /** The nickname, or the real name if there is none. "Ben (noisy-bear-189)" if "Ben" is ambiguous. */
+  shownName(name: string): string;
+  /** "" for none. Never show it without the real name beside it. */
+  nicknameOf(name: string): string;
+  kindOf(name: string): NaraKind;
+  /** Whether it is the nara of another person. */
+  isPerson(name: string): boolean;
+  /** Whether it is my nara or a neighbour. */
+  isKnown(name: string): boolean;
+  /** Sorts people before all others, and keeps the order within both groups. */
+  peopleFirst<Item extends string | { readonly name: string }>(items: readonly Item[]): Item[];
+}
+
+interface Named {
+  readonly name: string;
+  readonly nickname: string;
+  readonly kind: NaraKind;
+}
+
+/** docs/reference/differences.md, Social life */
+export const browserBadge = "🪟";
+
+export const kindOfNeighbour = (one: Pick<NeighbourView, "isGuide" | "flair">): NaraKind => {
+  if (one.isGuide) return "resident";
+  if (one.flair === "") return "unknown";
+  return one.flair.includes(browserBadge) ? "person" : "resident";
+};
+
+export const createNames = (client: Pick<NaraClient, "host" | "view" | "settings">): Names => {
+  const naras = createMemo<readonly Named[]>(
+    (before) => {
+      if (client.host().status !== "running") return before;
+      const { me, neighbours } = client.view;
+      return [
+        { name: me.name, nickname: client.settings().manners.nickname, kind: "me" },
+        ...neighbours.map((one) => ({
+          name: one.name,
+          nickname: one.nickname,
+          kind: kindOfNeighbour(one),
+        })),
+      ];
+    },
+    [],
+    // Flair changes often, and then no name has to be drawn again.
+    { equals: (one, other) => JSON.stringify(one) === JSON.stringify(other) },
+  );
+  const byName = createMemo(() => withShownNames(naras()));
+  const kindOf = (name: string): NaraKind => byName().get(name)?.kind ?? "unknown";
+  const rank = (item: string | { readonly name: string }): number =>
+    ["me", "person"].includes(kindOf(typeof item === "string" ? item : item.name)) ? 0 : 1;
+  return {
+    shownName: (name) => byName().get(name)?.shown ?? name,
+    nicknameOf: (name) => byName().get(name)?.nickname ?? "",
+    kindOf,
+    isPerson: (name) => kindOf(name) === "person",
+    isKnown: (name) => byName().has(name),
+    peopleFirst: (items) => items.toSorted((one, other) => rank(one) - rank(other)),
+  };
+};
+
+export function withShownNames(naras: readonly Named[]): Map<string, Named & { shown: string }> {
+  const users = new Map<string, number>();
+  for (const { name, nickname } of naras) {
+    for (const word of new Set([name, nickname].map(simplified))) {
+      users.set(word, (users.get(word) ?? 0) + 1);
+    }
+  }
+  const shown = ({ name, nickname, kind }: Named): string => {
+    if (nickname === "" || nickname === name) return name;
+    const isAmbiguous = users.get(simplified(nickname)) !== 1 || generatedName.test(nickname);
+    return isAmbiguous && kind !== "me" ? `${isolated(nickname)} (${name})` : isolated(nickname);
+  };
+  return new Map(naras.map((one) => [one.name, { ...one, shown: shown(one) }]));
+}
+
+/** A nickname that contains one could pass for a nara that mine has not met. */
+const generatedName = /-\S+-\d{3}/;
+
+/** The same for "Ben", "ben!" and "Bén". */
+const simplified = (text: string): string =>
+  text
+    .normalize("NFKD")
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}]/gu, "") || text;
+
+const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
+
+/** Does the work of `<bdi>` in plain text, such as a title: the words around it keep their order. */
+const isolated = (text: string): string => (rightToLeft.test(text) ? `\u2068${text}\u2069` : text);

@@ -1,0 +1,56 @@
+/** Shows the names of naras: nickname first, and people different from residents (app/names.ts). */
+import { Show } from "solid-js";
+import type { Names } from "../app/names.ts";
+import { usePage } from "../app/page-context.ts";
+
+export const useNames = (): Names => usePage().names;
+
+/** The name of one nara. That of another person's nara is a filled pill. */
+export const NaraName = (props: { readonly name: string; readonly withRealName?: boolean }) => {
+  const { shownName, nicknameOf, kindOf } = useNames();
+  const nickname = () => (props.withRealName ? nicknameOf(props.name) : "");
+  /** Tests read the real name of my nara from the element with this mark. */
+  const mark = () => (props.withRealName && kindOf(props.name) === "me" ? "" : undefined);
+  return (
+    <>
+      <bdi
+        class="nara-name"
+        classList={{ person: kindOf(props.name) === "person" }}
+        data-me={nickname() ? undefined : mark()}
+      >
+        {nickname() || shownName(props.name)}
+      </bdi>
+      <Show when={nickname()}>
+        {" "}
+        <bdi class="real-name" data-me={mark()}>
+          {props.name}
+        </bdi>
+      </Show>
+    </>
+  );
+};
+
+/** Everything that can be a name (`isValidPeerName`), without a full stop after it. */
+const word = /([\p{L}\p{Nd}._-]*[\p{L}\p{Nd}_-])/u;
+
+/**
+ * A sentence of the nara or the catalogue, with each nara in it in bold and by its nickname. Never use it for
+ * text that people wrote.
+ *
+ * @param props.among the naras that the sentence is about. Give them if you know them: a nara can be named
+ *   like an ordinary word.
+ */
+export const NamesIn = (props: {
+  readonly text: string;
+  readonly among?: readonly (string | undefined)[];
+}) => {
+  const { shownName, isKnown } = useNames();
+  const isName = (part: string) => part !== "" && (props.among?.includes(part) ?? isKnown(part));
+  return (
+    <bdi>
+      {props.text
+        .split(word)
+        .map((part) => (isName(part) ? <b class="nara-name">{shownName(part)}</b> : part))}
+    </bdi>
+  );
+};
