@@ -99,6 +99,24 @@ export const waveOrStampPayload = (
   reason: action,
 });
 
+/**
+ * A tease that the owner asked for names its actor as the witness too. The field is signed, and the
+ * reference keeps it and gives it no meaning, so the tease counts like any other.
+ */
+export const ownersTeasePayload = (
+  myName: string,
+  target: string,
+): Pick<SocialPayload, "type" | "actor" | "target" | "reason" | "witness"> => ({
+  type: "tease",
+  actor: myName,
+  target,
+  reason: "random",
+  witness: myName,
+});
+
+/** Whether a nara made this tease by itself. Go naras and residents always do. */
+export const isOwnIdea = ({ actor, witness }: SocialPayload): boolean => witness !== actor;
+
 /** Whether the actor tells what it noticed about the target, and not what it did itself. */
 export const isNotice = ({ type, reason }: Pick<SocialPayload, "type" | "reason">): boolean =>
   type === "observation" && !wavesAndStamps.has(reason) && reason !== "journey-pass";

@@ -3,7 +3,7 @@ import { msOf } from "../base/nanoseconds.ts";
 import type { CurrentTexts, Texts } from "../base/texts.ts";
 import type { EventDescription } from "../events/event-kind.ts";
 import { jokeKeyOfReason } from "../events/joke-keys.ts";
-import { isEvidence, isNotice, socialAction } from "../events/social.ts";
+import { isEvidence, isNotice, isOwnIdea, socialAction } from "../events/social.ts";
 import { actorOf, describeEvent, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import type { TimelineEntry } from "./view.ts";
@@ -52,6 +52,8 @@ export function lineOf(
     target,
     action: actionOf(event),
     ...(event.kind === "checkpoint" && { uptimeS: Number(event.payload.observation.total_uptime) }),
+    ...(event.kind === "social" &&
+      event.payload.type === "tease" && { isOwnIdea: isOwnIdea(event.payload) }),
     isEvent: true,
     // What my nara noticed about another one is not about my nara.
     isMine: about === myName || target === myName,

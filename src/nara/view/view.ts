@@ -148,6 +148,8 @@ export interface TimelineEntry {
   readonly actor?: string;
   /** The nara to which it was done. Only events have it. */
   readonly target?: string;
+  /** Only teases have it: the nara teased by itself, and its person did not ask for it. */
+  readonly isOwnIdea?: boolean;
   /** Only games have it: my nara has begun the game, so its owner has chosen the hand. */
   readonly isChallenger?: boolean;
   /** Only checkpoints have it: how long the voters say that the nara was awake in total. */

@@ -13,7 +13,12 @@ import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
 import { jokeKeyOfReason } from "../../events/joke-keys.ts";
 import { quip, type TeaseReason } from "../../events/quips.ts";
-import { type WaveOrStamp, waveOrStampPayload } from "../../events/social.ts";
+import {
+  ownersTeasePayload,
+  type SocialPayload,
+  type WaveOrStamp,
+  waveOrStampPayload,
+} from "../../events/social.ts";
 import type { TeaseTopic } from "../../events/tease-topics.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
@@ -112,15 +117,14 @@ export function createSocial(parts: SocialParts): Social {
     });
 
     const sendTease = async (
-      target: string,
-      reason: TeaseReason | TeaseTopic,
+      payload: Pick<SocialPayload, "type" | "actor" | "target" | "reason">,
     ): Promise<Outcome<TeaseDelivery>> => {
+      const { target, reason } = payload;
       if (!isWithinRate("any", teasesPerMinute)) {
         nara.countDrop("rate_limited");
         return refuse(nara.texts().refusals.tooManyTeases);
       }
       teasing.add(target);
-      const payload = { type: "tease", actor: me.name, target, reason };
       const delivery = await parts.deliver(target, payload);
       teasing.delete(target);
       if (!delivery.ok) return delivery;
@@ -133,6 +137,9 @@ export function createSocial(parts: SocialParts): Social {
           jokeKeyOfReason(reason, delivery.value.id) ?? quip(reason, target, nara.texts(), me.name),
       });
     };
+
+    const teaseByItself = (target: string, reason: TeaseReason | TeaseTopic) =>
+      sendTease({ type: "tease", actor: me.name, target, reason });
 
     const mayTease = (target: string): boolean =>
       !teasing.has(target) && cooldown.mayTease(me.name, target);
@@ -152,7 +159,7 @@ export function createSocial(parts: SocialParts): Social {
         { me: me.name, target, reason },
         clock.nowNs(),
       );
-      if (!isSaid && mayTease(target) && parts.mayTeaseNow()) void sendTease(target, reason);
+      if (!isSaid && mayTease(target) && parts.mayTeaseNow()) void teaseByItself(target, reason);
     };
 
     const sawAlive: Social["sawAlive"] = (before, after) => {
@@ -175,7 +182,7 @@ export function createSocial(parts: SocialParts): Social {
       if (minutesLeft > 0) return refuse(nara.texts().refusals.justTeased(name, minutesLeft));
       // The deadline is set first, so that a double click sends one tease.
       setNewest(ownerDeadlinesMs, name, nowMs + teaseCooldownS * 1000, maxReceivers);
-      const sent = await sendTease(name, "random");
+      const sent = await sendTease(ownersTeasePayload(me.name, name));
       if (!sent.ok) ownerDeadlinesMs.delete(name);
       parts.onOwnerTeased(name);
       return sent;
@@ -185,7 +192,7 @@ export function createSocial(parts: SocialParts): Social {
       if (name === me.name) return refuse(nara.texts().refusals.teasesItself);
       if (parts.neighbour(name)?.isMet !== true) return refuse(nara.texts().refusals.notMet(name));
       if (reason === undefined) return teaseForOwner(name);
-      if (mayTease(name)) return sendTease(name, reason);
+      if (mayTease(name)) return teaseByItself(name, reason);
       return refuse(nara.texts().refusals.justTeased(name, cooldown.minutesLeft(me.name, name)));
     };
 
