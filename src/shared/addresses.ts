@@ -22,6 +22,7 @@ export const addresses = {
   keep: "/keep",
   readers: "/readers/:subject",
   settings: "/settings/:subject",
+  hood: "/under-the-hood/:subject",
   about: "/about",
 } satisfies { readonly [name: string]: string };
 

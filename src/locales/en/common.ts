@@ -95,6 +95,7 @@ export const titles = {
     keep: () => "Keep this creature",
     readers: (website) => `Readers of ${website}`,
     settings: () => "Settings",
+    hood: () => "Under the hood",
     about: () => "What is this?",
   } satisfies Readonly<Record<ViewName, (subject: string) => string>>,
 };

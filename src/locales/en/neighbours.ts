@@ -13,8 +13,6 @@ export const neighbours = {
   areOnline: (online: number, all: number) => `${online} of ${all} online`,
   wereOnline: (online: number, all: number) => `${online} of ${all} were online`,
   clout: "Clout",
-  layout: "Show as",
-  layouts: { windows: "Windows", table: "Table", map: "Map" },
   searchAndSort: "Search and sort",
   search: "Search by name",
   barrio: "Neighbourhood",
@@ -29,22 +27,6 @@ export const neighbours = {
   },
   found: (count: number) => `${count} found`,
   noneFound: "Nobody here has this name or neighbourhood.",
-  table: "Table of neighbours",
-  columns: {
-    name: "Name",
-    status: "Status",
-    lastSeen: "Last seen",
-    mood: "Mood",
-    age: "Age",
-    restarts: "Restarts",
-  },
-  unknown: "unknown",
-  measuring: "Your nara is still measuring how far away its neighbours are.",
-  you: "your nara",
-  mapList: "Neighbours, the nearest first",
-  estimated: (roundTrip: string) => `about ${roundTrip}`,
-  mapHelp: "The nearer a neighbour is, the faster a message reaches it.",
-  mapLine: "The arrows show the way of your last postcard.",
 };
 
 /** Neighbours as windows. */
@@ -83,12 +65,9 @@ export const profile = {
   unknownCharacter: "Your nara does not know its character yet.",
   greyUntilNewspaper:
     "Your nara has not seen its colours yet, so it is grey on the hill. This takes up to five minutes.",
-  badges: "Badges",
   keyConflicts: (count: number) =>
     `Another nara used this name with a different key ${count === 1 ? "once" : `${count} times`}. It was rejected.`,
   album: "Album",
-  checkpoints: "Checkpoints",
-  memories: "Memories",
   wave: <Part>(name: string, hidden: (words: string) => Part) => ["Wave", hidden(` at ${name}`)],
   tease: <Part>(name: string, hidden: (words: string) => Part) => ["Tease", hidden(` ${name}`)],
   teaseAgainIn: (minutes: number) => `again in ${minutes} min`,
@@ -117,19 +96,6 @@ export const profile = {
   dislikesMe: "It probably does not like your nara much yet.",
   likesMe: "It probably likes your nara.",
   likesMeMuch: "It probably likes your nara a lot.",
-  details: "Details",
-  traits: {
-    agreeableness: "Agreeableness",
-    sociability: "Sociability",
-    chill: "Chill",
-    chattiness: "Chattiness",
-  },
-  lastSeen: "Last seen",
-  memory: "Memory",
-  version: "Version",
-  publicKey: "Public key",
-  id: "Id",
-  unknown: "unknown",
   ownNara: "This is your own nara.",
   searching: "Looking for this nara…",
   notMet:
@@ -140,34 +106,6 @@ export const profile = {
   onlineButNotMet:
     "It is online, but your nara has not met it yet. If it says howdy, you will see it here.",
   asleep: (name: string) => `${name} is asleep now. When it wakes up, your nara can meet it.`,
-  believes: "What your nara believes",
-  believed: "Your nara looks back",
-  moment: "Slide to look back in time",
-  moments: {
-    now: "now",
-    hour: "an hour ago",
-    sixHours: "6 hours ago",
-    day: "a day ago",
-    week: "a week ago",
-  },
-  why: "Why?",
-  noReasons:
-    "No remembered event says this. It may come from a newspaper, a howdy or a forgotten event.",
-  noCloutReasons: "Your nara remembers nothing that changes this.",
-  nothingFromThen: "Your nara remembers no event about this nara from that time.",
-  noReasonsThen: "Your nara remembers no event from that time that proves this.",
-  whyUnknown:
-    "Your nara has no report about this that it can trust. It learns this from neighbours that it has known for a while.",
-  replacedReasons: (count: number) =>
-    `Newer or better proven events replaced ${count === 1 ? "1 event" : `${count} events`}.`,
-  eventsAloneSay: <Part>(value: Part) => [
-    "These events alone say ",
-    value,
-    ". Newspapers and howdys count too, but are not in this list.",
-  ],
-  reasons: "Reasons",
-  olderReasons: (count: number) => `There are ${count} older events.`,
-  reasonWhen: (ago: string, isSigned: boolean) => (isSigned ? ago : `${ago}, not signed`),
 };
 
 /** How a nara lives. */

@@ -397,3 +397,69 @@ export const recovery = {
   fetched: (events: number, sources: number) =>
     `Your nara fetched ${withThinSpaces(events)} missed ${events === 1 ? "event" : "events"} from ${neighbours(sources)}.`,
 };
+
+export const network = {
+  table: "Table of neighbours",
+  columns: {
+    name: "Name",
+    status: "Status",
+    lastSeen: "Last seen",
+    mood: "Mood",
+    age: "Age",
+    restarts: "Restarts",
+  },
+  unknown: "unknown",
+  measuring: "Your nara is still measuring how far away its neighbours are.",
+  you: "your nara",
+  mapList: "Neighbours, the nearest first",
+  estimated: (roundTrip: string) => `about ${roundTrip}`,
+  mapHelp: "The nearer a neighbour is, the faster a message reaches it.",
+  mapLine: "The arrows show the way of your last postcard.",
+};
+
+export const facts = {
+  details: "Details",
+  traits: {
+    agreeableness: "Agreeableness",
+    sociability: "Sociability",
+    chill: "Chill",
+    chattiness: "Chattiness",
+  },
+  lastSeen: "Last seen",
+  memory: "Memory",
+  version: "Version",
+  publicKey: "Public key",
+  id: "Id",
+  unknown: "unknown",
+};
+
+export const beliefs = {
+  believes: "What your nara believes",
+  believed: "Your nara looks back",
+  moment: "Slide to look back in time",
+  moments: {
+    now: "now",
+    hour: "an hour ago",
+    sixHours: "6 hours ago",
+    day: "a day ago",
+    week: "a week ago",
+  },
+  why: "Why?",
+  noReasons:
+    "No remembered event says this. It may come from a newspaper, a howdy or a forgotten event.",
+  noCloutReasons: "Your nara remembers nothing that changes this.",
+  nothingFromThen: "Your nara remembers no event about this nara from that time.",
+  noReasonsThen: "Your nara remembers no event from that time that proves this.",
+  whyUnknown:
+    "Your nara has no report about this that it can trust. It learns this from neighbours that it has known for a while.",
+  replacedReasons: (count: number) =>
+    `Newer or better proven events replaced ${count === 1 ? "1 event" : `${count} events`}.`,
+  eventsAloneSay: <Part>(value: Part) => [
+    "These events alone say ",
+    value,
+    ". Newspapers and howdys count too, but are not in this list.",
+  ],
+  reasons: "Reasons",
+  olderReasons: (count: number) => `There are ${count} older events.`,
+  reasonWhen: (ago: string, isSigned: boolean) => (isSigned ? ago : `${ago}, not signed`),
+};

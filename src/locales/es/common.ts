@@ -100,6 +100,7 @@ export const titles: typeof english.titles = {
     keep: () => "Quédate con esta criatura",
     readers: (website) => `Lectores de ${website}`,
     settings: () => "Ajustes",
+    hood: () => "Bajo el capó",
     about: () => "¿Qué es esto?",
   },
 };

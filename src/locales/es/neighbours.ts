@@ -8,8 +8,6 @@ export const neighbours: typeof english.neighbours = {
   wereOnline: (online, all) =>
     `${online} de ${all} ${online === 1 ? "estaba" : "estaban"} en línea`,
   clout: "Fama",
-  layout: "Mostrar como",
-  layouts: { windows: "Ventanas", table: "Tabla", map: "Mapa" },
   searchAndSort: "Buscar y ordenar",
   search: "Buscar por nombre",
   barrio: "Barrio",
@@ -24,22 +22,6 @@ export const neighbours: typeof english.neighbours = {
   },
   found: (count) => (count === 1 ? "1 encontrado" : `${count} encontrados`),
   noneFound: "Nadie tiene aquí este nombre o este barrio.",
-  table: "Tabla de vecinos",
-  columns: {
-    name: "Nombre",
-    status: "Estado",
-    lastSeen: "Visto",
-    mood: "Ánimo",
-    age: "Edad",
-    restarts: "Reinicios",
-  },
-  unknown: "no se sabe",
-  measuring: "Tu nara aún está midiendo a qué distancia están sus vecinos.",
-  you: "tu nara",
-  mapList: "Vecinos, el más cercano primero",
-  estimated: (roundTrip) => `aprox. ${roundTrip}`,
-  mapHelp: "Cuanto más cerca está un vecino, antes le llega un mensaje.",
-  mapLine: "Las flechas muestran el camino de tu última postal.",
 };
 
 export const roster: typeof english.roster = {
@@ -69,12 +51,9 @@ export const profile: typeof english.profile = {
   unknownCharacter: "Tu nara aún no conoce su carácter.",
   greyUntilNewspaper:
     "Tu nara aún no ha visto sus colores, así que se ve gris en la colina. Eso tarda hasta cinco minutos.",
-  badges: "Insignias",
   keyConflicts: (count) =>
     `Otro nara usó este nombre con otra clave ${count === 1 ? "una vez" : `${count} veces`}. Fue rechazado.`,
   album: "Álbum",
-  checkpoints: "Actas",
-  memories: "Recuerdos",
   wave: (name, hidden) => ["Saludar", hidden(` a ${name}`)],
   tease: (name, hidden) => ["Hacer una broma", hidden(` a ${name}`)],
   teaseAgainIn: (minutes) => `otra en ${minutes} min`,
@@ -104,19 +83,6 @@ export const profile: typeof english.profile = {
   dislikesMe: "Probablemente tu nara aún no le cae muy bien.",
   likesMe: "Probablemente tu nara le cae bien.",
   likesMeMuch: "Probablemente tu nara le cae muy bien.",
-  details: "Detalles",
-  traits: {
-    agreeableness: "Amabilidad",
-    sociability: "Sociabilidad",
-    chill: "Calma",
-    chattiness: "Locuacidad",
-  },
-  lastSeen: "Visto por última vez",
-  memory: "Memoria",
-  version: "Versión",
-  publicKey: "Clave pública",
-  id: "Id",
-  unknown: "no se sabe",
   ownNara: "Este es tu propio nara.",
   searching: "Buscando a este nara…",
   notMet: "Tu nara todavía no conoce a ningún vecino con este nombre. Si dice hola, lo verás aquí.",
@@ -125,35 +91,6 @@ export const profile: typeof english.profile = {
   wasAsleep: (ago) => `Estaba dormido en tu última visita, ${ago}.`,
   onlineButNotMet: "Está en línea, pero tu nara todavía no lo conoce. Si dice hola, lo verás aquí.",
   asleep: (name) => `${name} está dormido. Cuando despierte, tu nara podrá conocerlo.`,
-  believes: "Lo que cree tu nara",
-  believed: "Tu nara mira atrás",
-  moment: "Desliza para ver el pasado",
-  moments: {
-    now: "ahora",
-    hour: "hace una hora",
-    sixHours: "hace 6 horas",
-    day: "hace un día",
-    week: "hace una semana",
-  },
-  why: "¿Por qué?",
-  noReasons:
-    "Ningún evento recordado lo dice. Puede venir de un periódico, de un hola o de un evento olvidado.",
-  noCloutReasons: "Tu nara no recuerda nada que lo cambie.",
-  nothingFromThen: "Tu nara no recuerda ningún evento sobre este nara de ese momento.",
-  noReasonsThen: "Tu nara no recuerda ningún evento de ese momento que lo pruebe.",
-  whyUnknown:
-    "Tu nara no tiene ningún informe confiable sobre esto. Lo aprende de los vecinos que conoce desde hace un tiempo.",
-  replacedReasons: (count) =>
-    `Eventos más recientes o mejor probados reemplazaron ${count === 1 ? "1 evento" : `${count} eventos`}.`,
-  eventsAloneSay: (value) => [
-    "Estos eventos por sí solos dicen ",
-    value,
-    ". Los periódicos y los holas también cuentan, pero no están en esta lista.",
-  ],
-  reasons: "Razones",
-  olderReasons: (count) =>
-    count === 1 ? "Hay 1 evento más antiguo." : `Hay ${count} eventos más antiguos.`,
-  reasonWhen: (ago, isSigned) => (isSigned ? ago : `${ago}, sin firma`),
 };
 
 export const life: typeof english.life = {

@@ -370,3 +370,70 @@ export const recovery: typeof english.recovery = {
   fetched: (events, sources) =>
     `Tu nara recuperó ${withThinSpaces(events)} ${events === 1 ? "evento" : "eventos"} de ${neighbours(sources)}.`,
 };
+
+export const network: typeof english.network = {
+  table: "Tabla de vecinos",
+  columns: {
+    name: "Nombre",
+    status: "Estado",
+    lastSeen: "Visto",
+    mood: "Ánimo",
+    age: "Edad",
+    restarts: "Reinicios",
+  },
+  unknown: "no se sabe",
+  measuring: "Tu nara aún está midiendo a qué distancia están sus vecinos.",
+  you: "tu nara",
+  mapList: "Vecinos, el más cercano primero",
+  estimated: (roundTrip) => `aprox. ${roundTrip}`,
+  mapHelp: "Cuanto más cerca está un vecino, antes le llega un mensaje.",
+  mapLine: "Las flechas muestran el camino de tu última postal.",
+};
+
+export const facts: typeof english.facts = {
+  details: "Detalles",
+  traits: {
+    agreeableness: "Amabilidad",
+    sociability: "Sociabilidad",
+    chill: "Calma",
+    chattiness: "Locuacidad",
+  },
+  lastSeen: "Visto por última vez",
+  memory: "Memoria",
+  version: "Versión",
+  publicKey: "Clave pública",
+  id: "Id",
+  unknown: "no se sabe",
+};
+
+export const beliefs: typeof english.beliefs = {
+  believes: "Lo que cree tu nara",
+  believed: "Tu nara mira atrás",
+  moment: "Desliza para ver el pasado",
+  moments: {
+    now: "ahora",
+    hour: "hace una hora",
+    sixHours: "hace 6 horas",
+    day: "hace un día",
+    week: "hace una semana",
+  },
+  why: "¿Por qué?",
+  noReasons:
+    "Ningún evento recordado lo dice. Puede venir de un periódico, de un hola o de un evento olvidado.",
+  noCloutReasons: "Tu nara no recuerda nada que lo cambie.",
+  nothingFromThen: "Tu nara no recuerda ningún evento sobre este nara de ese momento.",
+  noReasonsThen: "Tu nara no recuerda ningún evento de ese momento que lo pruebe.",
+  whyUnknown:
+    "Tu nara no tiene ningún informe confiable sobre esto. Lo aprende de los vecinos que conoce desde hace un tiempo.",
+  replacedReasons: (count) =>
+    `Eventos más recientes o mejor probados reemplazaron ${count === 1 ? "1 evento" : `${count} eventos`}.`,
+  eventsAloneSay: (value) => [
+    "Estos eventos por sí solos dicen ",
+    value,
+    ". Los periódicos y los holas también cuentan, pero no están en esta lista.",
+  ],
+  reasons: "Razones",
+  olderReasons: (count) =>
+    count === 1 ? "Hay 1 evento más antiguo." : `Hay ${count} eventos más antiguos.`,
+  reasonWhen: (ago, isSigned) => (isSigned ? ago : `${ago}, sin firma`),
+};

@@ -5,6 +5,7 @@
 import { useHref, useLocation, useNavigate } from "@solidjs/router";
 import type { Accessor, JSX } from "solid-js";
 import { addressOf, isPage, type View, type ViewName, viewAt } from "../../shared/addresses.ts";
+import { useTexts } from "./page-context.ts";
 
 /** Builds for static hosts have a relative base. There, addresses stand behind `#`. */
 export const isBehindHash = import.meta.env.BASE_URL.startsWith(".");
@@ -49,6 +50,30 @@ export const Link = (props: LinkProps) => {
     </a>
   );
 };
+
+export type HoodTab = "nara" | "events" | "table" | "map" | "connection" | "memory";
+
+interface HoodLinkProps {
+  /** By default the part about one nara. */
+  readonly tab?: HoodTab;
+  /** The nara to inspect, or whose events are listed. By default my own, or all events. */
+  readonly name?: string;
+  readonly class?: string;
+  /** By default "Under the hood". */
+  readonly children?: JSX.Element;
+}
+
+/** A link into the inspector. */
+export const HoodLink = (props: HoodLinkProps) => (
+  <Link
+    view="hood"
+    subject={props.tab ?? "nara"}
+    search={props.name ? `?name=${encodeURIComponent(props.name)}` : ""}
+    class={props.class ?? "hood-link"}
+  >
+    {props.children ?? useTexts("titles").views.hood()}
+  </Link>
+);
 
 /** The view at the present address. An unknown address leads home. */
 export const useView = (): Accessor<View> => {

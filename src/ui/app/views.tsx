@@ -61,6 +61,7 @@ const sheets: Readonly<Record<Exclude<ViewName, PageName>, Sheet>> = {
   keep: () => <BringHere isKeptGuest />,
   readers: (props) => <MeetReaders website={props.subject} />,
   settings: (props) => <Settings tab={props.subject} />,
+  hood: () => <MemoryBrowser name="" />,
   about: () => <About />,
 };
 

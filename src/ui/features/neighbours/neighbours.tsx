@@ -1,27 +1,18 @@
-/** The page with all neighbours: as windows, as a table, or on a map. */
+/** The page with all neighbours. */
 
-import { createMemo, createSignal, For, Match, Show, Switch } from "solid-js";
+import { createMemo, createSignal, For, Show } from "solid-js";
 import { Link } from "../../app/navigation.tsx";
 import { Page } from "../../app/page.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
-import { Segments } from "../../components/segments.tsx";
 import { LastVisit } from "../home/last-visit/last-visit.tsx";
 import { barriosOf, findNeighbours, type Order, orders } from "./find-neighbours.ts";
 import { neighbourCounts } from "./neighbour-counts.ts";
 import "./neighbours.css";
-import { NeighbourMap } from "../under-the-hood/network/neighbour-map.tsx";
-import { NeighbourTable } from "../under-the-hood/network/neighbour-table.tsx";
 import { Roster, Windows } from "./roster.tsx";
-
-const layouts = ["windows", "table", "map"] as const;
-
-type Layout = (typeof layouts)[number];
 
 export const Neighbours = () => {
   const { client } = usePage();
   const texts = useTexts("neighbours");
-  const layoutOptions = layouts.map((value) => ({ value, label: texts.layouts[value] }));
-  const [layout, setLayout] = createSignal<Layout>("windows");
   const [text, setText] = createSignal("");
   const [barrio, setBarrio] = createSignal("");
   const [order, setOrder] = createSignal<Order>("online");
@@ -44,13 +35,7 @@ export const Neighbours = () => {
         <Link view="clout" class="button">
           {texts.clout}
         </Link>
-        <Segments
-          label={texts.layout}
-          options={layoutOptions}
-          chosen={layout()}
-          onChoose={setLayout}
-        />
-        <Show when={client.view.neighbours.length > 0 && layout() !== "map"}>
+        <Show when={client.view.neighbours.length > 0}>
           <button
             type="button"
             class="round search-toggle"
@@ -63,57 +48,47 @@ export const Neighbours = () => {
         </Show>
       </div>
       <Show when={client.view.neighbours.length > 0} fallback={<Roster />}>
-        <Show when={layout() !== "map"} fallback={<NeighbourMap />}>
-          <search class="neighbour-search" classList={{ open: isSearchOpen() }}>
-            <input
-              type="search"
-              value={text()}
-              aria-label={texts.search}
-              placeholder={texts.search}
-              autocomplete="off"
-              autocapitalize="off"
-              spellcheck={false}
-              onInput={({ currentTarget }) => setText(currentTarget.value)}
-            />
-            <select
-              aria-label={texts.barrio}
-              onChange={({ currentTarget }) => setBarrio(currentTarget.value)}
-            >
-              <option value="">{texts.allBarrios}</option>
-              <For each={barrios()}>
-                {({ name, emoji }) => (
-                  <option value={name} selected={name === barrio()}>
-                    {emoji} {name}
-                  </option>
-                )}
-              </For>
-            </select>
-            <select
-              aria-label={texts.order}
-              onChange={({ currentTarget }) => setOrder(currentTarget.value as Order)}
-            >
-              <For each={orders}>
-                {(value) => <option value={value}>{texts.orders[value]}</option>}
-              </For>
-            </select>
-          </search>
-          <p class="hidden" role="status">
-            {texts.found(found().length)}
+        <search class="neighbour-search" classList={{ open: isSearchOpen() }}>
+          <input
+            type="search"
+            value={text()}
+            aria-label={texts.search}
+            placeholder={texts.search}
+            autocomplete="off"
+            autocapitalize="off"
+            spellcheck={false}
+            onInput={({ currentTarget }) => setText(currentTarget.value)}
+          />
+          <select
+            aria-label={texts.barrio}
+            onChange={({ currentTarget }) => setBarrio(currentTarget.value)}
+          >
+            <option value="">{texts.allBarrios}</option>
+            <For each={barrios()}>
+              {({ name, emoji }) => (
+                <option value={name} selected={name === barrio()}>
+                  {emoji} {name}
+                </option>
+              )}
+            </For>
+          </select>
+          <select
+            aria-label={texts.order}
+            onChange={({ currentTarget }) => setOrder(currentTarget.value as Order)}
+          >
+            <For each={orders}>
+              {(value) => <option value={value}>{texts.orders[value]}</option>}
+            </For>
+          </select>
+        </search>
+        <p class="hidden" role="status">
+          {texts.found(found().length)}
+        </p>
+        <Show when={found().length === 0} fallback={<Windows neighbours={found()} />}>
+          <p class="empty">
+            <span aria-hidden="true">🔍</span>
+            {texts.noneFound}
           </p>
-          <Switch>
-            <Match when={found().length === 0}>
-              <p class="empty">
-                <span aria-hidden="true">🔍</span>
-                {texts.noneFound}
-              </p>
-            </Match>
-            <Match when={layout() === "windows"}>
-              <Windows neighbours={found()} />
-            </Match>
-            <Match when={layout() === "table"}>
-              <NeighbourTable neighbours={found()} />
-            </Match>
-          </Switch>
         </Show>
       </Show>
     </Page>

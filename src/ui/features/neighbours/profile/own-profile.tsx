@@ -1,6 +1,6 @@
 /** The sheet at the address of my own nara. People reach it by the link that they have shared. */
 
-import { Link } from "../../../app/navigation.tsx";
+import { HoodLink, Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Avatar } from "../../../components/creature/Avatar.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
@@ -39,14 +39,9 @@ export const OwnProfile = () => {
         <Link view="album" class="button">
           {texts.album}
         </Link>
-        <Link view="checkpoints" subject={me.name} class="button">
-          {texts.checkpoints}
-        </Link>
-        <Link view="memoriesOf" subject={me.name} class="button">
-          {texts.memories}
-        </Link>
         <ShareNara name={me.name} />
       </div>
+      <HoodLink name={me.name} />
     </Dialog>
   );
 };

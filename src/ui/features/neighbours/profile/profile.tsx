@@ -4,7 +4,7 @@ import { createResource, For, Match, Show, Switch } from "solid-js";
 import { buzzLevel } from "../../../../locales/formats.ts";
 import type { AcquaintanceView, NeighbourView } from "../../../../nara/view/view.ts";
 import { askNara } from "../../../app/ask-nara.ts";
-import { Link } from "../../../app/navigation.tsx";
+import { HoodLink, Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Avatar } from "../../../components/creature/Avatar.tsx";
 import type { AvatarHandle } from "../../../components/creature/avatar-renderer.ts";
@@ -15,9 +15,6 @@ import { ShownNickname } from "../../../components/shown-nickname.tsx";
 import { shownOnline } from "../../../components/shown-online.ts";
 import { EmbedOffer } from "../../../embed/embed-offer.tsx";
 import { souvenirsOf } from "../../post/album/souvenir.ts";
-import { shownFlair } from "../../under-the-hood/badges/shown-flair.ts";
-import { Beliefs } from "../../under-the-hood/beliefs/beliefs.tsx";
-import { Details } from "../../under-the-hood/beliefs/details.tsx";
 import { OnlineStatus } from "../online-status.tsx";
 import { Deeds } from "./deeds.tsx";
 import { findElsewhere } from "./find-elsewhere.ts";
@@ -128,12 +125,6 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
               <span class="soft">{mood()}</span>
             </Show>
           </p>
-          <Show when={neighbour().flair !== ""}>
-            <p class="flair large">
-              <span class="hidden">{texts.badges} </span>
-              {shownFlair(neighbour())}
-            </p>
-          </Show>
         </div>
       </div>
       <Deeds
@@ -155,16 +146,9 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
       <div class="buttons">
         {/* The first one, because it stays in its place when it opens. */}
         <EmbedOffer name={neighbour().name} />
-        <Link view="checkpoints" subject={neighbour().name} class="button">
-          {texts.checkpoints}
-        </Link>
-        <Link view="memoriesOf" subject={neighbour().name} class="button">
-          {texts.memories}
-        </Link>
         <ShareNara name={neighbour().name} />
       </div>
-      <Beliefs neighbour={neighbour()} />
-      <Details neighbour={neighbour()} />
+      <HoodLink name={neighbour().name} />
     </Dialog>
   );
 };

@@ -4,7 +4,7 @@
  */
 
 import { createResource, Show } from "solid-js";
-import { Link } from "../../../app/navigation.tsx";
+import { HoodLink } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Avatar } from "../../../components/creature/Avatar.tsx";
 import { type FoundLooks, findElsewhere } from "./find-elsewhere.ts";
@@ -56,9 +56,9 @@ export const UnknownNara = (props: { readonly name: string }) => {
         )}
       </Show>
       <Show when={found()?.isRemembered}>
-        <Link view="memoriesOf" subject={props.name} class="button">
+        <HoodLink tab="events" name={props.name}>
           {texts.heardOfIt}
-        </Link>
+        </HoodLink>
       </Show>
     </Show>
   );

@@ -20,7 +20,7 @@ const moments = [
 ] as const;
 
 export const Beliefs = (props: { readonly neighbour: NeighbourView }) => {
-  const texts = useTexts("profile");
+  const texts = useTexts("beliefs");
   const [step, setStep] = createSignal(0);
   const moment = () => moments[step()] ?? now;
   const answer = askNara("beliefs", () => ({ name: props.neighbour.name, agoMs: moment().agoMs }), {
@@ -76,7 +76,7 @@ const Belief = (props: BeliefProps) => {
   const opinions = useTexts("opinions");
   const common = useTexts("common");
   const eventsValue = (): string => eventsValueText(opinions, common, props.belief, now());
-  const texts = useTexts("profile");
+  const texts = useTexts("beliefs");
   const shownValue = (): string =>
     (props.neighbour &&
       shownValueText(opinions, common, props.belief.belief, props.neighbour, now())) ??
@@ -127,7 +127,7 @@ const Reason = (props: { readonly reason: ReasonView; readonly belief: BeliefVie
   const { now } = usePage();
   const opinions = useTexts("opinions");
   const common = useTexts("common");
-  const texts = useTexts("profile");
+  const texts = useTexts("beliefs");
   const { timeAgo } = useTexts("common");
   const reason = props.reason;
   return (

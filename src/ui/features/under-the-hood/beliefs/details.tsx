@@ -9,7 +9,7 @@ import { isCharacterKnown } from "../../neighbours/profile/known-character.ts";
 import { FlairLegend } from "../badges/flair-legend.tsx";
 
 export const Details = (props: { readonly neighbour: NeighbourView }) => {
-  const texts = useTexts("profile");
+  const texts = useTexts("facts");
   const [isOpen, setOpen] = createSignal(false);
   return (
     <details class="more" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
@@ -28,7 +28,7 @@ export const Details = (props: { readonly neighbour: NeighbourView }) => {
 };
 
 const Character = (props: { readonly neighbour: NeighbourView }) => {
-  const texts = useTexts("profile");
+  const texts = useTexts("facts");
   const traits = () =>
     [
       [texts.traits.agreeableness, props.neighbour.personality.agreeableness],
@@ -55,7 +55,7 @@ const Character = (props: { readonly neighbour: NeighbourView }) => {
 
 const Facts = (props: { readonly neighbour: NeighbourView }) => {
   const { now } = usePage();
-  const texts = useTexts("profile");
+  const texts = useTexts("facts");
   const { timeAgo } = useTexts("common");
   const lastSeen = (): string => {
     const atMs = props.neighbour.lastSeenAtMs;

@@ -22,7 +22,7 @@ const maxNamesOnMap = 8;
 
 export const NeighbourMap = () => {
   const { client } = usePage();
-  const texts = useTexts("neighbours");
+  const texts = useTexts("network");
   const distances = askNara("distances", () => ({}), {
     everyMs: 5000,
     key: "name",

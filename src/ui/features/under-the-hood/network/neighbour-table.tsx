@@ -11,7 +11,7 @@ import { keepFocus } from "../../neighbours/keep-focus.ts";
 import { OnlineStatus } from "../../neighbours/online-status.tsx";
 
 export const NeighbourTable = (props: { readonly neighbours: readonly NeighbourView[] }) => {
-  const texts = useTexts("neighbours");
+  const texts = useTexts("network");
   return (
     <section class="neighbour-table" aria-label={texts.table} tabindex="0">
       <table>
@@ -21,7 +21,7 @@ export const NeighbourTable = (props: { readonly neighbours: readonly NeighbourV
             <th scope="col">{texts.columns.status}</th>
             <th scope="col">{texts.columns.lastSeen}</th>
             <th scope="col">{texts.columns.mood}</th>
-            <th scope="col">{texts.barrio}</th>
+            <th scope="col">{useTexts("neighbours").barrio}</th>
             <th scope="col" class="number">
               {texts.columns.age}
             </th>
@@ -40,7 +40,7 @@ export const NeighbourTable = (props: { readonly neighbours: readonly NeighbourV
 
 const Row = (props: { readonly neighbour: NeighbourView }) => {
   const { client, now } = usePage();
-  const texts = useTexts("neighbours");
+  const texts = useTexts("network");
   const { buzz, duration, timeAgo } = useTexts("common");
   const since = (atMs: number, tell: (atMs: number) => string): string =>
     atMs > 0 ? tell(atMs) : texts.unknown;
