@@ -154,10 +154,6 @@ export function createCommandHandlers(
     }),
 
     "last-visit": afterChanges(async ({ visits }) => accept(await visits.last())),
-    "while-away": afterChanges(async ({ visits }, { hidden }) =>
-      accept(await visits.whileAway(hidden)),
-    ),
-    "while-away-read": afterChanges(({ visits }) => accept(visits.markRead())),
 
     checkpoints: fromDetails((details, { name }) => details.checkpoints(name)),
     recall: fromDetails((details, query) => details.page(query)),

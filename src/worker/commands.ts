@@ -16,7 +16,6 @@ import type { Note } from "../nara/services/stash/note.ts";
 import { maxNoteBytes } from "../nara/services/stash/note-size.ts";
 import type {
   AcquaintanceView,
-  AwayLine,
   BeliefView,
   CheckpointView,
   CloutView,
@@ -30,7 +29,7 @@ import { isMovingCode } from "./moving/moving-code.ts";
 import type { SentPostcard } from "./outbox.ts";
 import { settingChange } from "./settings.ts";
 import type { NamedSoul } from "./soul-store.ts";
-import { hiddenTime, type LastVisit } from "./visits.ts";
+import { type LastVisit } from "./visits.ts";
 import { wholeNumber } from "./whole-number.ts";
 
 const text = v.pipe(
@@ -150,15 +149,6 @@ export const commands = {
   clout: takes(nothing).returns<CloutView>(),
   /** What the nara knew at the end of the last visit; null if there was none. */
   "last-visit": takes(nothing).returns<LastVisit | null>(),
-  /**
-   * What happened while the page was hidden, or since the last visit, in a few lines. Null if the
-   * person was not away, or only briefly.
-   */
-  "while-away": takes(v.object({ hidden: v.nullable(hiddenTime) })).returns<
-    readonly AwayLine[] | null
-  >(),
-  /** The person has read what happened since the last visit. It is not told again. */
-  "while-away-read": takes(nothing).returns<void>(),
   /** All remembered events, for a file. */
   "export-events": takes(nothing).returns<ExportedEvents>(),
   /** Remembers the events of such a file, or of one that the reference's backup tool wrote. */

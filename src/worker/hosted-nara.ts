@@ -19,7 +19,7 @@ type MethodsUsedByHost =
 export interface HostedNara extends Pick<Nara, MethodsUsedByHost> {
   /** Switches the public web API on or off. */
   setPublicWebApi(isPublic: boolean): void;
-  readonly visits: Pick<Visits, "last" | "whileAway" | "markRead">;
+  readonly visits: Pick<Visits, "last">;
   /** Sends a postcard, or keeps it until there is a connection. */
   sendPostcard: Outbox["send"];
   waitingPostcards: Outbox["waiting"];

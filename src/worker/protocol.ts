@@ -47,7 +47,6 @@ export { viewParts, withDelta } from "../nara/view/view-parts.ts";
 export type * from "./commands.ts";
 export type { MemoryChoice } from "./memory-choice.ts";
 export type { Settings } from "./settings.ts";
-export type { HiddenTime } from "./visits.ts";
 
 /** Unix seconds, set by vite.config.ts. There is no such constant in tests. */
 declare const buildTimeS: number;

@@ -338,13 +338,7 @@ test("a visitor that returns after an hour learns within ten seconds what happen
   await clock.pass({ seconds: 4 });
   returned.catchUp(leftAtNs);
   await clock.pass({ seconds: 2 });
-  const before = names.map((name) => ({ name, isOnline: true }));
-  const lines = returned.recall.whileAway({
-    myName: "vera",
-    fromMs: msOf(leftAtNs),
-    toMs,
-    before,
-  });
+  const lines = returned.view().timeline.filter(({ isEvent, atMs }) => isEvent && atMs < toMs);
   expect(lines.length).toBeGreaterThanOrEqual(3);
 });
 

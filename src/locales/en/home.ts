@@ -16,61 +16,53 @@ export const birth = {
 
 const neighbours = (count: number): string => `${common.countInWords(count)} neighbours`;
 
-/** The days of the diary, and entries of the diary and of the memories. */
+/** The diary. Each line fits into one row on a phone. */
 export const diary = {
   title: "Diary",
-  empty: "Nothing has happened yet.",
-  allMemories: "All memories",
+  latest: "Latest events",
   today: "Today",
   yesterday: "Yesterday",
   earlierDay: dates.dateWithWeekday,
-  /** What two or more neighbours did. */
-  together: {
-    sayHowdy: (count: number) => `${neighbours(count)} say howdy`,
-    getHowdy: (count: number) => `you say howdy to ${neighbours(count)}`,
-    met: (count: number) => `you see ${neighbours(count)}`,
-    sayHeyThere: (count: number) => `${neighbours(count)} say hey there`,
-    sayChau: (count: number) => `${neighbours(count)} say chau`,
-    wokeUp: (count: number) => `${neighbours(count)} woke up again`,
-    passedOn: (count: number, sender: string) =>
-      `${neighbours(count)} passed on a postcard of ${sender}`,
-    passedOnYours: (count: number) => `${neighbours(count)} passed on your postcard`,
+  now: "now",
+  /** Below the time of what happened during an absence. */
+  missed: <Part>(hidden: (words: string) => Part) => ["new", hidden(", while you were away")],
+  start: (name: string) => ({ text: `${name} wakes up`, detail: "and looks who is around" }),
+  presence: {
+    howdy: {
+      one: (name: string) => `${name} says howdy`,
+      many: (count: number) => `${neighbours(count)} say howdy`,
+      detail: "and waves",
+    },
+    "hey-there": {
+      one: (name: string) => `${name} is here`,
+      many: (count: number) => `${neighbours(count)} have come`,
+      detail: "one more chair",
+    },
+    chau: {
+      one: (name: string) => `${name} goes to sleep`,
+      many: (count: number) => `${neighbours(count)} go to sleep`,
+      detail: "see you later",
+    },
   },
-  /** What my nara did by itself, twice or more. */
-  routine: {
-    postcards: (count: number) => `you pass on ${common.countInWords(count)} postcards`,
-    games: (count: number) => `your nara accepts ${common.countInWords(count)} games`,
+  byYou: {
+    tease: (name: string) => `you tease ${name}`,
+    wave: (name: string) => `you wave at ${name}`,
+    stamp: (name: string) => `you answer ${name}'s postcard`,
   },
-  /** Events about my nara, by their kind and action. */
-  aboutYou: {
-    "hey-there": () => "you say hey there",
-    chau: () => "you say chau",
-    checkpoint: () => "your neighbours agreed how long your nara has been awake",
-    "observation restart": () => "your nara woke up again",
-    "observation first-seen": () => "your nara is new around here",
-    "observation MISSING": () => "your nara was missing",
-    "social online": () => "your nara is here",
-    "social offline": () => "your nara was away",
-    "social tease": (name: string) => `you tease ${name}`,
-    "social wave": (name: string) => `you wave at ${name}`,
-    "social stamp": (name: string) => `you answer the postcard of ${name} with a stamp`,
-    "social journey-pass": (name: string) => `you pass on ${name}'s postcard`,
-    "social stash-stored": (name: string) => `you keep a note of ${name}`,
+  /** The target is null for my nara. */
+  byOther: {
+    tease: (name: string, target: string | null) => `${name} teases ${target ?? "you"}`,
+    wave: (name: string, target: string | null) => `${name} waves at ${target ?? "you"}`,
+    stamp: (name: string, target: string | null) =>
+      `${name} answers ${target === null ? "your" : `${target}'s`} postcard`,
   },
-  /** Events of which my nara is the target. */
-  toYou: {
-    "social tease": (name: string) => `${name} teases you`,
-    "social wave": (name: string) => `${name} waves at you`,
-    "social stamp": (name: string) => `${name} answers your postcard with a stamp`,
-    "social journey-pass": (name: string) => `${name} passed on your postcard`,
-    "social journey-complete": () => "your postcard has returned",
-    "social journey-timeout": () => "your postcard was not seen again",
-    "social stash-stored": (name: string) => `${name} keeps your note`,
-    seen: (name: string) => `${name} came across you`,
-  },
+  quoted: (words: string) => `“${words}”`,
+  /** The nara of a person has teased by itself. */
+  ownIdea: (joke: string) => `its own idea: ${joke}`,
+  postcardHome: "your postcard is home",
+  postcardFrom: (name: string) => `a postcard from ${name}`,
   /** A game of the album reads like one that the nara remembers. */
   game: timeline.game,
-  youNoticed: "you noticed it",
   notSigned: "not signed",
   notSignedMeaning: "Another nara told it. Its author did not sign it.",
   times: (count: number) => `${count} times`,
@@ -86,7 +78,7 @@ export const diary = {
 
 const { duration } = common;
 
-/** Notices about the connection, the clock, a replaced nara, a new version, and the time away. */
+/** Notices about the connection, the clock, a replaced nara, and a new version. */
 export const notices = {
   notUpToDate: (why: string) => `This page is not up to date. ${why}`,
   offThePlaza: "Your nara is not on the plaza.",
@@ -113,22 +105,6 @@ export const notices = {
   update: "Update",
   updateAnyway: "Update anyway",
   updating: "Updating…",
-  lastVisit: (ago: string) => `Your last visit, ${ago}`,
-  onlineAtLastVisit: "These neighbours were online then:",
-  newsOfLastVisit: "The latest news was:",
-  whileAway: "While you were away…",
-  listeningForNews: "Your nara is listening for news…",
-  noNewsWhileAway: "Your nara has heard no news from that time.",
-  myStyle: (wearer: string, wearers: number) =>
-    wearers === 1
-      ? `${wearer} now wears your style`
-      : `your style has caught on: ${common.countInWords(wearers)} neighbours wear it`,
-  newTrend: (wearer: string, founder: string) =>
-    wearer === founder
-      ? `${founder} has started a new trend`
-      : `a new trend: ${wearer} wears ${founder}'s style`,
-  newPostcard: (writer: string) => `your nara passed on ${writer}'s postcard`,
-  closeWhileAway: "OK",
 };
 
 /** How the page is installed as an app. */

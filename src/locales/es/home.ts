@@ -16,52 +16,47 @@ const neighbours = (count: number): string => `${common.countInWords(count)} vec
 
 export const diary: typeof english.diary = {
   title: "Diario",
-  empty: "Todavía no ha pasado nada.",
-  allMemories: "Todos los recuerdos",
+  latest: "Últimos sucesos",
   today: "Hoy",
   yesterday: "Ayer",
   earlierDay: (ms) => dates.dateWithWeekday(ms).replace(/^./, (first) => first.toUpperCase()),
-  together: {
-    sayHowdy: (count) => `${neighbours(count)} dicen hola`,
-    getHowdy: (count) => `dices hola a ${neighbours(count)}`,
-    met: (count) => `ves a ${neighbours(count)}`,
-    sayHeyThere: (count) => `${neighbours(count)} anuncian su llegada`,
-    sayChau: (count) => `${neighbours(count)} dicen chau`,
-    wokeUp: (count) => `${neighbours(count)} despertaron de nuevo`,
-    passedOn: (count, sender) => `${neighbours(count)} pasaron una postal de ${sender}`,
-    passedOnYours: (count) => `${neighbours(count)} pasaron tu postal`,
+  now: "ahora",
+  missed: (hidden) => ["nuevo", hidden(", mientras no estabas")],
+  start: (name) => ({ text: `${name} despierta`, detail: "y mira quién anda por aquí" }),
+  presence: {
+    howdy: {
+      one: (name) => `${name} dice hola`,
+      many: (count) => `${neighbours(count)} dicen hola`,
+      detail: "y saluda",
+    },
+    "hey-there": {
+      one: (name) => `${name} está aquí`,
+      many: (count) => `han llegado ${neighbours(count)}`,
+      detail: "una silla más",
+    },
+    chau: {
+      one: (name) => `${name} se va a dormir`,
+      many: (count) => `${neighbours(count)} se van a dormir`,
+      detail: "hasta luego",
+    },
   },
-  routine: {
-    postcards: (count) => `pasas ${common.countInWords(count)} postales`,
-    games: (count) => `tu nara acepta ${common.countInWords(count)} partidas`,
+  byYou: {
+    tease: (name) => `le haces una broma a ${name}`,
+    wave: (name) => `saludas a ${name}`,
+    stamp: (name) => `respondes a la postal de ${name}`,
   },
-  aboutYou: {
-    "hey-there": () => "anuncias tu llegada",
-    chau: () => "dices chau",
-    checkpoint: () => "tus vecinos acordaron cuánto ha estado despierto tu nara",
-    "observation restart": () => "tu nara despertó de nuevo",
-    "observation first-seen": () => "tu nara es nuevo por aquí",
-    "observation MISSING": () => "tu nara había desaparecido",
-    "social online": () => "tu nara está aquí",
-    "social offline": () => "tu nara estuvo ausente",
-    "social tease": (name) => `le haces una broma a ${name}`,
-    "social wave": (name) => `saludas a ${name}`,
-    "social stamp": (name) => `respondes a la postal de ${name} con un sello`,
-    "social journey-pass": (name) => `pasas la postal de ${name}`,
-    "social stash-stored": (name) => `guardas una nota de ${name}`,
+  byOther: {
+    tease: (name, target) =>
+      target === null ? `${name} te hace una broma` : `${name} le hace una broma a ${target}`,
+    wave: (name, target) => (target === null ? `${name} te saluda` : `${name} saluda a ${target}`),
+    stamp: (name, target) =>
+      `${name} responde a ${target === null ? "tu postal" : `la postal de ${target}`}`,
   },
-  toYou: {
-    "social tease": (name) => `${name} te hace una broma`,
-    "social wave": (name) => `${name} te saluda`,
-    "social stamp": (name) => `${name} responde a tu postal con un sello`,
-    "social journey-pass": (name) => `${name} pasó tu postal`,
-    "social journey-complete": () => "volvió tu postal",
-    "social journey-timeout": () => "no se volvió a ver tu postal",
-    "social stash-stored": (name) => `${name} guarda tu nota`,
-    seen: (name) => `${name} se cruzó contigo`,
-  },
+  quoted: (words) => `«${words}»`,
+  ownIdea: (joke) => `idea del nara: ${joke}`,
+  postcardHome: "volvió tu postal",
+  postcardFrom: (name) => `una postal de ${name}`,
   game: timeline.game,
-  youNoticed: "tú lo notaste",
   notSigned: "sin firma",
   notSignedMeaning: "Lo contó otro nara. Su autor no lo firmó.",
   times: (count) => `${count} veces`,
@@ -91,22 +86,6 @@ export const notices: typeof english.notices = {
   update: "Actualizar",
   updateAnyway: "Actualizar de todos modos",
   updating: "Actualizando…",
-  lastVisit: (ago) => `Tu última visita, ${ago}`,
-  onlineAtLastVisit: "Estos vecinos estaban en línea entonces:",
-  newsOfLastVisit: "Las últimas noticias fueron:",
-  whileAway: "Mientras no estabas…",
-  listeningForNews: "Tu nara está atento a las noticias…",
-  noNewsWhileAway: "Tu nara no ha oído ninguna noticia de ese tiempo.",
-  myStyle: (wearer, wearers) =>
-    wearers === 1
-      ? `${wearer} ahora lleva tu estilo`
-      : `tu estilo triunfa: lo llevan ${common.countInWords(wearers)} vecinos`,
-  newTrend: (wearer, founder) =>
-    wearer === founder
-      ? `${founder} ha lanzado una moda nueva`
-      : `una moda nueva: ${wearer} lleva el estilo de ${founder}`,
-  newPostcard: (writer) => `tu nara pasó la postal de ${writer}`,
-  closeWhileAway: "Entendido",
 };
 
 export const install: typeof english.install = {

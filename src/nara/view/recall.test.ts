@@ -92,13 +92,10 @@ test("an event is mine if my nara did it or if it happened to my nara", () => {
   expect(isMine(missing("ann", "bob"))).toBe(false);
 });
 
-test("a tease that the nara ignored is told after an absence, but is not in the memory", async () => {
+test("a tease that the nara ignored can be opened, but is not in the memory", async () => {
   const { recall, ignoredTeases } = memoryOf([]);
   const event = tease(1000, "ann", "me");
   ignoredTeases.add(event);
-  const absence = { myName: "me", fromMs: 999_000, toMs: 1_001_000, before: [] };
-  expect(recall.whileAway(absence).map(({ text }) => text)).toEqual(["ann teased you"]);
-  expect(recall.whileAway({ ...absence, toMs: 999_999 })).toEqual([]);
   expect(recall.event(event.id)).toMatchObject({ text: "ann teases me", signed: true });
   expect(recall.page(everything).total).toBe(0);
 });

@@ -1,18 +1,15 @@
 /**
- * Answers a page's questions about the memory of a nara: what happened while the person was away,
- * and how much it remembers and has forgotten.
+ * Answers a page's questions about the memory of a nara: single events, and how much
+ * it remembers and has forgotten.
  */
 
 import type { EventKindName } from "../events/event-kinds.ts";
 import type { MemoryMode } from "../identity/memory-mode.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { createDetails, type Details, type DetailsParts } from "./details.ts";
-import type { AwayLine, AwayQuery, MemoryOfKind, MemoryView } from "./view.ts";
-import { whileAwayFromLedger } from "./while-away.ts";
+import type { MemoryOfKind, MemoryView } from "./view.ts";
 
 export interface Recall {
-  /** What happened between two visits of a person, in a few lines. */
-  whileAway(query: AwayQuery): readonly AwayLine[];
   readonly details: Details;
   memory(mode: MemoryMode): MemoryView;
 }
@@ -27,7 +24,6 @@ type Remembered = Pick<
 export function createRecall(parts: RecallParts): Recall {
   const { ledger } = parts;
   return {
-    whileAway: (query) => whileAwayFromLedger(query, parts),
     details: createDetails(parts),
     memory: (mode) => ({
       mode,

@@ -15,6 +15,7 @@ import type { Runtime } from "../runtime/runtime.ts";
 import type { TimelineNote } from "../runtime/timeline-note.ts";
 import type { Presence } from "../services/presence/presence.ts";
 import type { KeyConflict } from "../trust/keyring.ts";
+import { isPersonal } from "./personal-entries.ts";
 import { descriptionOf, isReport, lineOf } from "./event-entries.ts";
 import type { MeView, NeighbourView, PlazaView, TimelineEntry } from "./view.ts";
 import type { NaraView, NaraViewDelta } from "./view-parts.ts";
@@ -72,6 +73,8 @@ const isSkewChange = (beforeMs: number | null, nowMs: number | null): boolean =>
 const providedPartPauseMs = 500;
 /** Older events are not added to the timeline. People can find them in the memory. */
 const maxTimelineAgeNs = 3_600_000_000_000n;
+/** Teases, waves and stamps of this nara are added for a week, so that a person who returns sees them. */
+const maxPersonalAgeNs = 7n * 24n * maxTimelineAgeNs;
 /** Reports of several naras with the same text are about the same news if they differ by less. */
 const sameNewsMs = 600_000;
 
@@ -139,7 +142,8 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
   };
 
   const addEvent = (event: SyncEvent): void => {
-    if (parts().clock.nowNs() - event.tsNs > maxTimelineAgeNs) return;
+    const mayBeOld = event.kind === "social" && isPersonal(lineOf(event, parts().identity.name));
+    if (parts().clock.nowNs() - event.tsNs > (mayBeOld ? maxPersonalAgeNs : maxTimelineAgeNs)) return;
     const words = (texts: Texts) => descriptionOf(event, texts);
     const line = { ...lineOf(event, parts().identity.name), ...words(parts().texts()) };
     if (isOldNews(event, line)) return;

@@ -261,33 +261,6 @@ export interface MemoryPage {
   readonly total: number;
 }
 
-/** Asks what happened between two visits of a person. */
-export interface AwayQuery {
-  readonly myName: string;
-  readonly fromMs: number;
-  readonly toMs: number;
-  /** The neighbours that the nara knew at `fromMs`. */
-  readonly before: readonly NaraBefore[];
-  /** Events that the person saw before. Their time can be after `fromMs`, because clocks differ. */
-  readonly seenIds?: readonly string[];
-}
-
-export interface NaraBefore {
-  readonly name: string;
-  readonly isOnline: boolean;
-}
-
-/** One line about the time in which a person was away. */
-export interface AwayLine {
-  /** `village`: its jokes and stories. `neighbours`: who came or left. `passing`: it changed nothing. */
-  readonly topic: "me" | "village" | "neighbours" | "passing";
-  /** The latest event that it is about. */
-  readonly eventId: string;
-  readonly icon: string;
-  readonly text: string;
-  readonly detail: string;
-}
-
 /** How far away a neighbour is. */
 export interface DistanceView {
   readonly name: string;

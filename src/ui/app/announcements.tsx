@@ -3,8 +3,7 @@
  * This component also starts to notice absences and to store souvenirs.
  */
 import { createSignal, onMount, Show } from "solid-js";
-import { watchHiddenTime } from "../features/home/last-visit/absence.ts";
-import { waveOnReturn } from "../features/home/last-visit/wave-on-return.ts";
+import { watchHiddenTime, waveOnReturn } from "../features/home/absence.ts";
 import { UpdateNotice } from "../features/home/update-notice.tsx";
 import { openAlbum } from "../features/post/album/album.ts";
 import { keepSouvenirs } from "../features/post/album/keep-souvenirs.ts";
@@ -15,7 +14,7 @@ import { usePage } from "./page-context.ts";
 export const Announcements = () => {
   const { client, flags, ...page } = usePage();
   const [absence, setAbsence] = page.absence;
-  watchHiddenTime(document, client, setAbsence);
+  watchHiddenTime(document, setAbsence);
   waveOnReturn(client, absence);
   keepSouvenirs(client, openAlbum());
   const [isReminding, setReminding] = createSignal(false);
@@ -30,8 +29,7 @@ export const Announcements = () => {
   return (
     <>
       <UpdateNotice />
-      {/* On a phone, it would cover what happened while the person was away. */}
-      <Show when={isReminding() && absence() === undefined}>
+      <Show when={isReminding()}>
         <SoulReminder onClose={closeReminder} />
       </Show>
     </>

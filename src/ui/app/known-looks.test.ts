@@ -27,6 +27,14 @@ test("at the next visit, a neighbour has its looks before its newspaper arrives"
   expect(createKnownLooks(browser)([beforeNewspaper(fox)])).toEqual([fox]);
 });
 
+test("the sleeping nara of a person keeps its latest nickname, and is still known as a person's", () => {
+  const browser = openBrowser();
+  const remember = createKnownLooks(browser);
+  for (const nickname of ["Benny", "Ben"]) remember([{ ...fox, nickname, flair: "💎🪟" }]);
+  const asleep = { ...beforeNewspaper(fox), flair: "" };
+  expect(createKnownLooks(browser)([asleep])).toMatchObject([{ nickname: "Ben", flair: "🪟" }]);
+});
+
 test("a nara with the same name and another key does not get these looks", () => {
   const withKnownLooks = createKnownLooks(openBrowser());
   withKnownLooks([fox]);

@@ -1,15 +1,17 @@
 /**
  * A nara forgets how its neighbours look when it stops, and their next newspapers may take minutes.
  * The looks follow from the soul and the name, so this browser remembers them by public key and name.
+ * It also remembers the nickname and who is a person, because a nara that sleeps cannot tell them.
  */
 import * as v from "valibot";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import { isCharacterKnown } from "../features/neighbours/profile/known-character.ts";
+import { browserBadge } from "./names.ts";
 
 /** Remembers the looks that are known, and fills in those that are missing. */
 export type WithKnownLooks = (neighbours: readonly NeighbourView[]) => readonly NeighbourView[];
 
-type Looks = Pick<NeighbourView, "id" | "aura" | "personality">;
+type Looks = Pick<NeighbourView, "id" | "aura" | "personality" | "nickname" | "flair">;
 
 const storageKey = "nara-tab:known-looks";
 export const maxKnownLooks = 100;
@@ -29,8 +31,8 @@ export const createKnownLooks = (page: {
     const added = neighbours
       .filter((one) => one.online === "ONLINE" && one.publicKey !== "" && isCharacterKnown(one))
       .slice(0, maxKnownLooks)
-      .filter((one) => !known.has(keyOf(one)))
-      .map((one) => [keyOf(one), looksOf(one)] as const);
+      .map((one) => [keyOf(one), looksOf(one)] as const)
+      .filter(([key, looks]) => known.get(key) !== looks);
     if (added.length === 0) return;
     known = new Map([...known, ...added].slice(-maxKnownLooks));
     try {
@@ -50,22 +52,24 @@ export const createKnownLooks = (page: {
 };
 
 const keyOf = ({ publicKey, name }: NeighbourView): string => `${publicKey} ${name}`;
-const looksOf = ({ id, aura, personality }: Looks): string =>
-  JSON.stringify({ id, aura, personality });
+const looksOf = ({ id, aura, personality, nickname, flair }: Looks): string =>
+  JSON.stringify({ id, aura, personality, ...(flair.includes(browserBadge) && { nickname, flair: browserBadge }) });
 
 const finite = v.pipe(v.number(), v.finite());
 const storedLooks = v.object({
   id: v.string(),
   aura: v.object({ primary: v.string(), secondary: v.string() }),
   personality: v.object({ agreeableness: finite, sociability: finite, chill: finite }),
+  nickname: v.optional(v.string(), ""),
+  flair: v.optional(v.string(), ""),
 });
 
 /** Leaves out looks with a wrong form, and throws if the text is no list of pairs with JSON. */
 const parseKnownLooks = (text: string): Map<string, string> => {
   const known = new Map<string, string>();
   for (const [key, json] of JSON.parse(text)) {
-    const looks: unknown = JSON.parse(json);
-    if (v.is(storedLooks, looks)) known.set(String(key), looksOf(looks));
+    const looks = v.safeParse(storedLooks, JSON.parse(json));
+    if (looks.success) known.set(String(key), looksOf(looks.output));
   }
   return known;
 };

@@ -14,7 +14,7 @@ import {
   createAvatarRenderer,
 } from "../components/creature/avatar-renderer.ts";
 import { createInstaller, type Installer } from "../features/home/install/installer.ts";
-import type { Absence } from "../features/home/last-visit/absence.ts";
+import type { Absence } from "../features/home/absence.ts";
 import type { NoteDraft } from "../features/me/notebook/note-draft.ts";
 import { createLandscapeMotion } from "../features/scene/landscape-motion.ts";
 import { createKnownLooks } from "./known-looks.ts";
@@ -38,7 +38,7 @@ export interface PageContext {
   /** What the page remembers between visits. */
   readonly flags: PageFlags;
   readonly installer: Installer;
-  /** The latest absence of the person. Undefined if they know what happened, or were not away. */
+  /** The latest time in which this page was hidden for long. Undefined if there was none. */
   readonly absence: Signal<Absence | undefined>;
   /** The draft stays when the notebook closes. */
   readonly noteDraft: Signal<NoteDraft | undefined>;
@@ -88,7 +88,7 @@ export const createPageContext = (host: Connection, catalogue: Catalogue): PageC
     reducedMotion: window.matchMedia("(prefers-reduced-motion: reduce)").matches,
     flags: createPageFlags(window),
     installer: createInstaller(window),
-    absence: createSignal<Absence | undefined>({ hidden: null, returnedAtMs: Date.now() }),
+    absence: createSignal(),
     noteDraft: createSignal(),
   };
 };

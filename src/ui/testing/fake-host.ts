@@ -67,7 +67,6 @@ export const createFakeHost = (first: HostState): FakeHost => {
         ),
       clout: () => accept(sampleClout(view, Date.now())),
       "last-visit": () => accept(null),
-      "while-away": () => accept(null),
       "read-note": () => {
         const note = { text: "the key is under the third stone", savedAtMs: Date.now() - 90_000 };
         return accept({ note, earlier: null });

@@ -107,12 +107,9 @@ function createFakeNara(
         clout: async () => ({ steps: [], opinionsOfMe: [], isRoughGuess: false }),
       },
       memory: () => view.memory,
-      whileAway: () => [],
     },
     visits: {
       last: () => Promise.resolve(null),
-      whileAway: () => Promise.resolve(null),
-      markRead: () => {},
     },
     sendPostcard: (message) =>
       Promise.resolve(

@@ -1,17 +1,15 @@
-/** The home page: my nara in its landscape, and the news below. Wide screens also show neighbours. */
+/** The home page: my nara in its landscape, and the news below. */
 import { createEffect, onCleanup } from "solid-js";
 import { InTurn } from "../../app/in-turn.tsx";
 import { useViews } from "../../app/navigation.tsx";
-import { usePage, useTexts } from "../../app/page-context.ts";
-import { Roster } from "../neighbours/roster.tsx";
+import { usePage } from "../../app/page-context.ts";
 import { createBirthSteps } from "./birth/birth-steps.ts";
-import { Timeline } from "./diary/timeline.tsx";
+import { Diary } from "./diary/diary.tsx";
 import { Hero } from "./hero.tsx";
 import { HomeNotices } from "./home-notices.tsx";
 
 export const Home = () => {
   const { flags, reducedMotion, startQueue } = usePage();
-  const texts = useTexts("firstScreen");
   const { isSheetOpen } = useViews();
   const isBirthShown = !flags.has("birth-shown") && !reducedMotion;
   const birth = createBirthSteps(window, isBirthShown, isSheetOpen);
@@ -35,15 +33,7 @@ export const Home = () => {
         </InTurn>
         <div class="sections">
           <InTurn>
-            <Timeline />
-          </InTurn>
-          <InTurn>
-            <section class="roster" aria-labelledby="neighbours-title">
-              <header class="section-head">
-                <h2 id="neighbours-title">{texts.pages.neighbours}</h2>
-              </header>
-              <Roster />
-            </section>
+            <Diary />
           </InTurn>
         </div>
       </div>

@@ -1,4 +1,4 @@
-/** Finds the stamps with which neighbours have answered the postcards of my nara. */
+/** Stamps that answer postcards. */
 import type { PostcardHome, TimelineEntry } from "../../../nara/view/view.ts";
 
 export type Answer = Pick<TimelineEntry, "action" | "actor" | "target" | "atMs" | "icon">;
@@ -29,3 +29,7 @@ export const answeredCardId = (
     .filter(({ hop }) => hop.nara === actor && hop.atMs <= atMs)
     .sort((one, other) => other.hop.atMs - one.hop.atMs)[0]?.id;
 };
+
+/** The link to the page "Post" with the latest postcard of one writer at the top, ready for a stamp. */
+export const answerLink = (writer: string) =>
+  ({ view: "post", search: `?answer=${encodeURIComponent(writer)}` }) as const;

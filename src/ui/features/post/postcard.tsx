@@ -3,9 +3,8 @@
 import { createResource, Show } from "solid-js";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Dialog } from "../../components/dialog.tsx";
-import { returnedCards } from "../home/diary/album-entries.ts";
 import { openAlbum } from "./album/album.ts";
-import { postcardOf } from "./album/souvenir.ts";
+import { postcardOf, returnedCards } from "./album/souvenir.ts";
 import { ReturnedPostcard } from "./returned-postcard.tsx";
 import { TravellingPostcard } from "./travelling-postcard.tsx";
 import "./postcards.css";

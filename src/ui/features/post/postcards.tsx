@@ -6,7 +6,7 @@ import { Link } from "../../app/navigation.tsx";
 import { Page } from "../../app/page.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { openAlbum } from "./album/album.ts";
-import { writerToAnswer } from "./answer-link.ts";
+import { writerToAnswer } from "./answers.ts";
 import { CarriedPostcard } from "./carried-postcard.tsx";
 import { PostcardForm } from "./postcard-form.tsx";
 import { ReturnedPostcard } from "./returned-postcard.tsx";

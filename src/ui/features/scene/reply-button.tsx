@@ -5,7 +5,7 @@ import { Link } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { minutesUntil } from "../../components/minutes-until.ts";
-import { answerLink } from "../post/answer-link.ts";
+import { answerLink } from "../post/answers.ts";
 import type { Reply } from "./reply.ts";
 
 interface ReplyButtonProps {

@@ -1,114 +1,85 @@
 import { expect, test } from "vitest";
-import { diary as diaryTexts } from "../../../../locales/en/home.ts";
+import { loadCatalogue } from "../../../../locales/catalogue.ts";
 import type { TimelineEntry } from "../../../../nara/view/view.ts";
-import { sampleEntry } from "../../../testing/sample-view.ts";
-import { entryOf, storiesOf, timesOf } from "./stories.ts";
+import type { NaraKind } from "../../../app/names.ts";
+import { sampleView } from "../../../testing/sample-view.ts";
+import { gameSouvenir, postcardSouvenir } from "../../post/album/souvenir.ts";
+import { byImportance, type StorySources, storiesOf } from "./stories.ts";
 
-const nowMs = 1e12;
-const said = (text: string, seconds: number, entry: Partial<TimelineEntry> = {}) => ({
-  ...sampleEntry(1, "fox", nowMs + seconds * 1000),
-  ...{ kind: "observation" as const, id: `${text} ${seconds}`, text, detail: "", signed: true },
-  ...entry,
+const catalogue = await loadCatalogue("en");
+const evening = new Date(2026, 5, 10, 20).getTime();
+const kinds: Record<string, NaraKind> = { mochi: "me", ben: "person" };
+
+const entry = (minutesAgo: number, more: Partial<TimelineEntry>): TimelineEntry => ({
+  ...{ id: JSON.stringify([minutesAgo, more]), kind: "social", atMs: evening - minutesAgo * 60_000 },
+  ...{ icon: "", text: "", detail: "", about: "", signed: true, isEvent: true, isMine: false },
+  ...more,
 });
-const howdy = (about: string, seconds: number) =>
-  said(`${about} says howdy`, seconds, { kind: "howdy", about });
-const told = (...entries: readonly TimelineEntry[]) =>
-  [...storiesOf(entries, "me").values()].map((story) => [
-    entryOf(diaryTexts, story, "me").text,
-    timesOf(story),
-  ]);
-
-test("the howdys of several neighbours are one line, at the time of the latest", () => {
-  const entries = [howdy("fox", 0), said("hm", 1), howdy("owl", 2), howdy("bear", 3)];
-  expect(told(...entries)).toEqual([
-    ["three neighbours say howdy", 1],
-    ["hm", 1],
-  ]);
-  const [first, story] = [...storiesOf(entries, "me")][0]!;
-  expect(first).toBe(entries[0]);
-  expect(entryOf(diaryTexts, story, "me")).toMatchObject({
-    detail: "fox, owl, bear",
-    atMs: nowMs + 3000,
-    about: "",
-  });
-});
-
-test("a story whose entries are minutes apart also has the time of the earliest", () => {
-  const sinceMsOf = (...entries: readonly TimelineEntry[]) =>
-    [...storiesOf(entries, "me").values()].map((it) => entryOf(diaryTexts, it, "me").sinceMs);
-  expect(sinceMsOf(howdy("fox", 0), howdy("owl", 200))).toEqual([nowMs]);
-  expect(sinceMsOf(howdy("fox", 0), howdy("owl", 20))).toEqual([undefined]);
-});
-
-test("my own nara is not counted as a neighbour", () => {
-  const arrival = (about: string) =>
-    said(`${about} says hey there`, 0, { kind: "hey-there", about });
-  expect(told(arrival("fox"), arrival("me"), arrival("owl"))).toEqual([
-    ["two neighbours say hey there", 1],
-    ["you say hey there", 1],
-  ]);
-});
-
-test("a howdy of one neighbour names it, also if it comes twice", () => {
-  expect(told(howdy("fox", 0), howdy("fox", 9))).toEqual([["fox says howdy", 2]]);
-});
-
-test("entries with the same text are counted, but not with another detail", () => {
-  expect(told(said("hm", 0), said("hm", 1), said("hm", 2, { detail: "again" }))).toEqual([
-    ["hm", 1],
-    ["hm", 2],
-  ]);
-});
-
-test("after five minutes, there is a new line", () => {
-  expect(told(howdy("fox", 0), howdy("owl", 299), howdy("bear", 300))).toEqual([
-    ["bear says howdy", 1],
-    ["two neighbours say howdy", 1],
-  ]);
-});
-
-test("neighbours that pass on the same postcard or wake up are one line, teases are not", () => {
-  const did = (action: string, about: string, target: string) =>
-    said(`${about} ${action} ${target}`, 0, { kind: "social", action, about, target });
-  const woke = (about: string) => said(`${about} woke up`, 0, { action: "restart", about });
-  expect(
-    told(
-      ...[did("journey-pass", "fox", "me"), did("journey-pass", "bear", "me")],
-      ...[did("journey-pass", "bear", "owl"), woke("fox"), woke("owl")],
-      ...[did("tease", "fox", "owl"), did("tease", "bear", "owl")],
-    ),
-  ).toEqual([
-    ["bear tease owl", 1],
-    ["fox tease owl", 1],
-    ["two neighbours woke up again", 1],
-    ["bear journey-pass owl", 1],
-    ["two neighbours passed on your postcard", 1],
-  ]);
-});
-
-const social = (action: string, actor: string, target: string, seconds = 0, detail = "") =>
-  said(`${actor} ${action} ${target}`, seconds, {
-    ...{ kind: "social", action, actor, target, detail },
-    about: action === "journey-complete" ? target : actor,
+const tease = (minutesAgo: number, actor: string, target: string, isOwnIdea = false) =>
+  entry(minutesAgo, {
+    ...{ action: "tease", actor, target, isOwnIdea, detail: "boo" },
+    isMine: [actor, target].includes("mochi"),
   });
 
-test("my own nara is always called you", () => {
-  expect(told(social("tease", "me", "fox"), social("wave", "fox", "me"))).toEqual([
-    ["fox waves at you", 1],
-    ["you tease fox", 1],
+const stories = (timeline: readonly TimelineEntry[], more: Partial<StorySources> = {}) =>
+  byImportance(
+    storiesOf(catalogue, {
+      ...{ myName: "mochi", startedAtMs: 0, timeline, souvenirs: [] },
+      postcards: { home: [], carriedCards: [] },
+      kindOf: (name) => kinds[name] ?? "resident",
+      ...more,
+    }),
+  );
+/** Without the start of my nara, which is always last here. */
+const told = (...parts: Parameters<typeof stories>) =>
+  stories(...parts)
+    .slice(0, -1)
+    .map(({ text, detail, message }) => `${text} / ${message ?? detail}`);
+
+test("a newborn has a story", () => {
+  expect(stories([])).toMatchObject([{ text: "mochi wakes up" }]);
+});
+
+test("what a person did to my nara comes first, also after a night, then what is about my nara", () => {
+  expect(
+    told([tease(600, "ben", "mochi"), tease(30, "owl", "mochi", true), tease(1, "owl", "fox", true)]),
+  ).toEqual(["ben teases you / “boo”", "owl teases you / “boo”", "owl teases fox / “boo”"]);
+});
+
+test("a tease that the nara of a person made by itself is told as its own idea", () => {
+  expect(
+    told([tease(3, "mochi", "owl"), tease(1, "mochi", "owl", true), tease(2, "ben", "mochi", true)]),
+  ).toEqual([
+    "you tease owl / “boo”",
+    "mochi teases owl / its own idea: “boo”",
+    "ben teases you / its own idea: “boo”",
   ]);
 });
 
-test("a postcard that has returned is one line, and a later one has its own", () => {
-  expect(
-    told(
-      ...[social("journey-pass", "fox", "me", 0), social("journey-pass", "owl", "me", 1)],
-      social("journey-complete", "fox", "me", 2, "fox noticed it"),
-      social("journey-complete", "me", "me", 3),
-      social("journey-pass", "owl", "me", 900),
-    ),
-  ).toEqual([
-    ["owl passed on your postcard", 1],
-    ["your postcard has returned", 1],
-  ]);
+test("the howdys of residents are one story, and a person has its own", () => {
+  const howdys = ["fox", "ben", "owl", "fox"].map((about, at) =>
+    entry(9 - at, { kind: "howdy", about }),
+  );
+  expect(told(howdys)).toEqual(["ben says howdy / and waves", "two neighbours say howdy / fox, owl"]);
+});
+
+test("events of the protocol have no story", () => {
+  const technical = ["ping", "seen", "checkpoint", "observation", "plaza", "key-conflict"] as const;
+  expect(told(technical.map((kind) => entry(1, { kind, isMine: true })))).toEqual([]);
+});
+
+test("games and postcards are told once, whether the nara or only the album remembers them", () => {
+  const words = {
+    text: "you and owl played rock-paper-scissors",
+    detail: "you showed rock, it showed scissors: you won",
+  };
+  const game = entry(1, {
+    ...{ kind: "game", icon: "🪨", action: "won", about: "owl", isChallenger: true, ...words },
+  });
+  const card = { id: "1", message: "hello", sentAtMs: 0, homeAtMs: evening, hops: [] };
+  const view = sampleView(1, 0);
+  const souvenirs = [gameSouvenir(game, view), postcardSouvenir(card, view)];
+  const expected = ["your postcard is home / hello", `${words.text} / ${words.detail}`];
+  expect(told([], { souvenirs })).toEqual(expected);
+  expect(told([game], { souvenirs, postcards: { home: [card], carriedCards: [] } })).toEqual(expected);
 });

@@ -1,151 +1,181 @@
-/** Joins entries of the timeline that belong together, such as the howdys of all neighbours. */
+/**
+ * Tells what happened in everyday words. Each story is one row of the diary. Events that need knowledge
+ * of the protocol have no story; they are under the hood.
+ */
 
 import type { Catalogue } from "../../../../locales/catalogue.ts";
-import type { TimelineEntry } from "../../../../nara/view/view.ts";
+import type { PostcardsView, TimelineEntry } from "../../../../nara/view/view.ts";
+import type { ViewName } from "../../../../shared/addresses.ts";
+import type { NaraKind } from "../../../app/names.ts";
+import { withJoke } from "../../../components/with-joke.ts";
+import { playedGameOf, returnedCards, type Souvenir } from "../../post/album/souvenir.ts";
+import { answerLink } from "../../post/answers.ts";
 
-/** One entry, or several that say the same or are of the same kind. */
 export interface Story {
-  readonly latest: TimelineEntry;
-  /** The time of the earliest entry. */
-  readonly sinceMs: number;
-  /** The naras that they are about. */
+  /** Stories with the same id tell the same thing, and only the latest one is shown. */
+  readonly id: string;
+  readonly atMs: number;
+  /** Who takes part. The row shows the face of the first one. */
   readonly naras: readonly string[];
-  /** How many entries were joined. */
-  readonly times: number;
-  /** Only the routine of my nara has it. */
-  readonly routine?: keyof Catalogue["diary"]["routine"] | undefined;
+  /** It contains real names. */
+  readonly text: string;
+  /** The second line, in the words of the page or of a nara. */
+  readonly detail: string;
+  /** The second line, if a person may have written it. */
+  readonly message?: string;
+  readonly link: { readonly view: ViewName; readonly subject?: string; readonly search?: string };
+  readonly isAboutMe: boolean;
+  /** A person did it, and not a nara by itself. */
+  readonly isByPerson: boolean;
 }
 
-export interface StoryEntry extends TimelineEntry {
-  /** Only for a story whose entries are more than two minutes apart: the time of the earliest. */
-  readonly sinceMs?: number | undefined;
+export interface StorySources {
+  readonly myName: string;
+  readonly startedAtMs: number;
+  readonly timeline: readonly TimelineEntry[];
+  readonly postcards: Pick<PostcardsView, "home" | "carriedCards">;
+  /** Those of my nara. It forgets its games and postcards when it stops, but the album does not. */
+  readonly souvenirs: readonly Souvenir[];
+  kindOf(name: string): NaraKind;
 }
 
-const longStoryMs = 120_000;
-/** By default, entries are joined if they follow the first one within this time. */
-const fiveMinutesMs = 300_000;
-
-/** Entries that are joined into one line. The key is `kind` or `kind action`. */
-const groupTextKeys: ReadonlyMap<string, GroupTextKey> = new Map([
-  ["howdy", "sayHowdy"],
-  ["howdy-sent", "getHowdy"],
-  ["met", "met"],
-  ["hey-there", "sayHeyThere"],
-  ["chau", "sayChau"],
-  ["observation restart", "wokeUp"],
-  ["social journey-pass", "passedOn"],
-]);
-
-type GroupTextKey = keyof Catalogue["diary"]["together"];
-
-/** Undefined if such entries are not joined. */
-const groupTextKeyOf = (entry: TimelineEntry): GroupTextKey | undefined =>
-  groupTextKeys.get(whatHappened(entry));
-
-/** What my nara does by itself many times a day. Undefined for other entries. */
-const routineOf = (
-  { kind, action, actor, isChallenger }: TimelineEntry,
-  myName: string,
-): keyof Catalogue["diary"]["routine"] | undefined => {
-  if (kind === "game" && !isChallenger) return "games";
-  return action === "journey-pass" && actor === myName ? "postcards" : undefined;
+/** The latest first. There is always at least one: my nara has woken up. */
+export const storiesOf = (catalogue: Catalogue, sources: StorySources): readonly Story[] => {
+  const all = [
+    ...ownStories(catalogue, sources),
+    ...sources.timeline.flatMap((entry) => storyOf(catalogue, entry, sources) ?? []),
+    ...presenceStories(catalogue.diary, sources),
+  ].sort((one, other) => one.atMs - other.atMs);
+  return [...new Map(all.map((story) => [story.id, story])).values()].sort(
+    (one, other) => other.atMs - one.atMs,
+  );
 };
 
-const whatHappened = ({ kind, action = "" }: TimelineEntry): string =>
-  action === "" ? kind : `${kind} ${action}`;
-
-/** Hides the steps of a postcard once its return is shown. */
-const withoutStepsOfReturned = (
-  entries: readonly TimelineEntry[],
-  myName: string,
-): readonly TimelineEntry[] => {
-  const returns = entries.filter(({ action }) => action === "journey-complete");
-  const ownReturns = returns.filter(({ actor, target }) => actor === target);
-  const isNear = (entry: TimelineEntry, others: readonly TimelineEntry[]): boolean =>
-    others.some(
-      ({ target, atMs }) => target === entry.target && Math.abs(atMs - entry.atMs) < fiveMinutesMs,
-    );
-  return entries.filter((entry) => {
-    if (entry.action === "journey-pass") return entry.actor === myName || !isNear(entry, returns);
-    const isReport = entry.action === "journey-complete" && entry.actor !== entry.target;
-    return !(isReport && isNear(entry, ownReturns));
-  });
-};
+const hourMs = 3_600_000;
 
 /**
- * @param entries the oldest first.
- * @param myName what my own nara does is not joined with what its neighbours do.
- * @param joinedForMs entries join the first one for this long.
- * @returns the latest first. The key is the first of the joined entries, which stays the same.
+ * The most important first. A story about my nara or from a person counts as one hour later than it was,
+ * and one that is both as a day later. So a person who returns first reads what friends have done.
  */
-export const storiesOf = (
-  entries: readonly TimelineEntry[],
-  myName: string,
-  joinedForMs = fiveMinutesMs,
-): ReadonlyMap<TimelineEntry, Story> => {
-  const joined = new Map<TimelineEntry, Story>();
-  const firstOf = new Map<string, TimelineEntry>();
-  for (const entry of withoutStepsOfReturned(entries, myName)) {
-    const { text, detail, signed, about, target } = entry;
-    const textKey = about === myName ? undefined : groupTextKeyOf(entry);
-    // Postcards of different senders are different stories.
-    const groupKey = textKey === "passedOn" ? `${textKey} ${target}` : textKey;
-    const routine = routineOf(entry, myName);
-    const storyKey = routine ?? groupKey ?? JSON.stringify([text, detail, signed, target]);
-    const earlier = firstOf.get(storyKey);
-    const first = earlier && entry.atMs - earlier.atMs < joinedForMs ? earlier : entry;
-    firstOf.set(storyKey, first);
-    const { naras = [], times = 0, sinceMs = entry.atMs } = joined.get(first) ?? {};
-    joined.delete(first);
-    joined.set(first, {
-      latest: entry,
-      sinceMs: Math.min(sinceMs, entry.atMs),
-      naras: [...new Set([...naras, routine === "postcards" ? (target ?? "") : about])],
-      times: times + 1,
-      routine,
+export const byImportance = (stories: readonly Story[]): readonly Story[] => {
+  const weight = ({ atMs, isAboutMe, isByPerson }: Story): number =>
+    atMs + (isAboutMe && isByPerson ? 24 * hourMs : isAboutMe || isByPerson ? hourMs : 0);
+  return stories.toSorted((one, other) => weight(other) - weight(one));
+};
+
+export const dayOf = (atMs: number): string => new Date(atMs).toDateString();
+
+/** Teases, waves, stamps, games and trends. */
+function storyOf(
+  { diary: texts, jokes }: Catalogue,
+  entry: TimelineEntry,
+  { myName, kindOf }: StorySources,
+): Story | undefined {
+  const { id, kind, atMs, action, about, actor = "", target = "", text, detail } = entry;
+  if (kind === "game") return gameStory(about, entry, entry.isChallenger === true);
+  if (kind === "trend") {
+    const naras = [myName, about];
+    const link = { view: "me" } as const;
+    return { id, atMs, naras, text, detail, link, isAboutMe: false, isByPerson: false };
+  }
+  if (action !== "tease" && action !== "wave" && action !== "stamp") return undefined;
+  // Residents have only their own ideas, so that is not worth a word.
+  const isOwnIdea = entry.isOwnIdea === true && kindOf(actor) !== "resident";
+  const toWhom = target === myName ? null : target;
+  const joke = texts.quoted(withJoke(jokes, entry));
+  return {
+    id: action === "wave" ? `wave ${actor} ${target} ${dayOf(atMs)}` : id,
+    atMs,
+    naras: [actor, target],
+    text: actor === myName && !isOwnIdea ? texts.byYou[action](target) : texts.byOther[action](actor, toWhom),
+    detail: { tease: isOwnIdea ? texts.ownIdea(joke) : joke, wave: detail, stamp: entry.icon }[action],
+    link: { view: "nara", subject: actor === myName ? target : actor },
+    isAboutMe: entry.isMine,
+    // My nara also waves by itself, when its person returns.
+    isByPerson: !isOwnIdea && (actor === myName ? action !== "wave" : kindOf(actor) === "person"),
+  };
+}
+
+const gameStory = (
+  opponent: string,
+  { atMs, text, detail }: Pick<TimelineEntry, "atMs" | "text" | "detail">,
+  isByPerson: boolean,
+): Story => ({
+  id: `game ${opponent} ${isByPerson} ${dayOf(atMs)}`,
+  atMs,
+  naras: [opponent],
+  text,
+  detail,
+  link: { view: "game", subject: opponent },
+  isAboutMe: true,
+  isByPerson,
+});
+
+/** What is not in the timeline: the start, the messages of postcards, and the games of earlier visits. */
+function ownStories(catalogue: Catalogue, sources: StorySources): readonly Story[] {
+  const { diary: texts } = catalogue;
+  const { myName, postcards, souvenirs, kindOf } = sources;
+  const mine = { naras: [myName], detail: "", isAboutMe: true, isByPerson: true };
+  return [
+    {
+      ...texts.start(myName),
+      id: "start",
+      atMs: sources.startedAtMs,
+      naras: [myName],
+      link: { view: "me" },
+      isAboutMe: false,
+      isByPerson: false,
+    },
+    ...returnedCards(souvenirs, postcards.home).map(({ id, message, homeAtMs }) => ({
+      ...mine,
+      id,
+      atMs: homeAtMs,
+      text: texts.postcardHome,
+      message,
+      link: { view: "postcard", subject: id } as const,
+    })),
+    ...postcards.carriedCards.map(({ from, message, atMs }) => ({
+      ...mine,
+      // The page "Post" opens the latest one of each writer.
+      id: `postcard ${from}`,
+      atMs,
+      naras: [from],
+      text: texts.postcardFrom(from),
+      message,
+      link: answerLink(from),
+      isByPerson: kindOf(from) === "person",
+    })),
+    ...souvenirs.flatMap((souvenir) => {
+      const game = playedGameOf(souvenir);
+      if (game === undefined) return [];
+      const words = texts.game(game.name, game.mine, game.theirs, game.outcome);
+      return gameStory(game.name, { ...words, atMs: souvenir.atMs }, true);
+    }),
+  ];
+}
+
+/** Who greeted, came or left. Each person has a row. What all others did on one day is one row. */
+function presenceStories(
+  texts: Catalogue["diary"],
+  { timeline, myName, kindOf }: StorySources,
+): readonly Story[] {
+  const groups = new Map<string, Story>();
+  for (const { kind, about, atMs } of timeline) {
+    if ((kind !== "howdy" && kind !== "hey-there" && kind !== "chau") || about === myName) continue;
+    const isByPerson = kindOf(about) === "person";
+    const id = isByPerson ? `presence ${about} ${dayOf(atMs)}` : `${kind} ${dayOf(atMs)}`;
+    const naras = [...new Set([about, ...(groups.get(id)?.naras ?? [])])];
+    const { one, many, detail } = texts.presence[kind];
+    groups.set(id, {
+      id,
+      atMs,
+      naras,
+      ...(naras.length === 1
+        ? { text: one(about), detail, link: { view: "nara", subject: about } }
+        : { text: many(naras.length), detail: naras.join(", "), link: { view: "neighbours" } }),
+      isAboutMe: false,
+      isByPerson,
     });
   }
-  return new Map([...joined].reverse());
-};
-
-/** How often the same happened. Routine, and a story about several naras, have a count in their text. */
-export const timesOf = ({ naras, times, routine }: Story): number =>
-  naras.length === 1 && routine === undefined ? times : 1;
-
-/** The entry that tells the story: "six neighbours say howdy". */
-export const entryOf = (
-  texts: Catalogue["diary"],
-  { naras, times, routine, sinceMs, ...story }: Story,
-  myName: string,
-): StoryEntry => {
-  const isLong = story.latest.atMs - sinceMs > longStoryMs;
-  const latest: StoryEntry = isLong ? { ...story.latest, sinceMs } : story.latest;
-  // A story of several entries is not one event.
-  const joined = { ...latest, detail: naras.join(", "), about: "", isEvent: false };
-  if (routine !== undefined && times > 1) return { ...joined, text: texts.routine[routine](times) };
-  if (naras.length === 1) {
-    // An event that is about another nara than its actor is something that the actor has noticed.
-    const { kind, actor, about } = latest;
-    const isMyNotice = kind === "social" && actor === myName && about !== myName;
-    const detail = isMyNotice ? texts.youNoticed : latest.detail;
-    return { ...latest, text: withYou(texts, latest, myName), detail };
-  }
-  const textKey = groupTextKeyOf(latest);
-  const { target = "" } = latest;
-  const text = textKey
-    ? texts.together[textKey === "passedOn" && target === myName ? "passedOnYours" : textKey](
-        naras.length,
-        target,
-      )
-    : withYou(texts, latest, myName);
-  return { ...joined, text };
-};
-
-/** Events call my nara by its name. The diary says "you", as in all its other lines. */
-const withYou = (texts: Catalogue["diary"], entry: TimelineEntry, myName: string): string => {
-  const { about, actor = "", target = "", text } = entry;
-  const textFrom = (lines: Readonly<Record<string, (other: string) => string>>) =>
-    new Map(Object.entries(lines)).get(whatHappened(entry));
-  const aboutMe = about === myName ? textFrom(texts.aboutYou)?.(target) : undefined;
-  return aboutMe ?? (target === myName ? textFrom(texts.toYou)?.(actor) : undefined) ?? text;
-};
+  return [...groups.values()];
+}

@@ -11,7 +11,7 @@ const staysForMs = 60_000;
 
 /** It stands above the diary, so it covers nothing. */
 export const InstallOffer = () => {
-  const { absence, flags, installer, lastLooks } = usePage();
+  const { flags, installer, lastLooks } = usePage();
   const texts = useTexts("install");
   const [isOffered, setOffered] = createSignal(false);
   onMount(() => {
@@ -27,7 +27,7 @@ export const InstallOffer = () => {
     setOffered(false);
   };
   const isShown = (): boolean =>
-    isOffered() && absence[0]() === undefined && installer.way() !== "no";
+    isOffered() && installer.way() !== "no";
   createEffect(() => {
     if (!isShown()) return;
     const timer = window.setInterval(() => {

@@ -1,13 +1,13 @@
 /** Puts the souvenirs of the nara into the album while a page is open. */
 import { createEffect, on } from "solid-js";
 import type { NaraClient } from "../../../app/nara-client.ts";
-import { returnedCards } from "../../home/diary/album-entries.ts";
 import type { Album } from "./album.ts";
 import {
   checkpointSouvenir,
   gameSouvenir,
   gamesOfPerson,
   postcardSouvenir,
+  returnedCards,
   souvenirsOf,
   stampSouvenirs,
 } from "./souvenir.ts";

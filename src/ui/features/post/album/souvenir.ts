@@ -179,6 +179,15 @@ export const postcardOf = (kept: Souvenir): PostcardHome | undefined => {
   return { id: kept.id.slice(postcardPrefix.length), message, sentAtMs, homeAtMs, hops };
 };
 
+/** The postcards of the album and those that the nara remembers, each once. */
+export const returnedCards = (
+  album: readonly Souvenir[],
+  home: readonly PostcardHome[],
+): readonly PostcardHome[] => {
+  const cards = [...album.flatMap((souvenir) => postcardOf(souvenir) ?? []), ...home];
+  return [...new Map(cards.map((card) => [card.id, card])).values()];
+};
+
 /** The game that the marks show; undefined for other souvenirs. */
 export const playedGameOf = ({ kind, marks: [own, other] }: Souvenir): GameResult | undefined => {
   if (kind !== "game" || own === undefined || other === undefined) return undefined;

@@ -13,7 +13,7 @@ import { diaryOf } from "../../home/diary/diary.ts";
 import { postcardEntries, withPostcards } from "../../home/diary/postcard-entries.ts";
 import { entryOf } from "../../home/diary/stories.ts";
 import type { Souvenir } from "../../post/album/souvenir.ts";
-import { answerLink } from "../../post/answer-link.ts";
+import { answerLink } from "../../post/answers.ts";
 import type { MemoryFilter } from "./memory-search.ts";
 
 export interface DiaryAndPostcards extends Pick<NaraView, "timeline" | "postcards"> {

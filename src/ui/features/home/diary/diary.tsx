@@ -1,0 +1,167 @@
+/** The diary on Home: the three most important stories, and below them a few more for each day. */
+
+import { type Accessor, createMemo, createResource, For, Show } from "solid-js";
+import { roundedAgeMs } from "../../../../locales/formats.ts";
+import { minAbsenceMs } from "../../../../worker/protocol.ts";
+import { askNara } from "../../../app/ask-nara.ts";
+import { Link } from "../../../app/navigation.tsx";
+import { usePage, useTexts } from "../../../app/page-context.ts";
+import { Face } from "../../../components/creature/face.tsx";
+import { NamesIn } from "../../../components/nara-name.tsx";
+import { Time } from "../../../components/time.tsx";
+import { openAlbum } from "../../post/album/album.ts";
+import { souvenirsOf } from "../../post/album/souvenir.ts";
+import { byImportance, dayOf, type Story, storiesOf } from "./stories.ts";
+
+const latestCount = 3;
+const storiesPerDay = 8;
+const dayMs = 86_400_000;
+/** Older souvenirs are only in the album, so that the diary stays short. */
+const souvenirsForMs = 7 * dayMs;
+
+export const Diary = () => (
+  <section class="diary" aria-label={useTexts("diary").title}>
+    <LatestEvents />
+    <EarlierEvents />
+  </section>
+);
+
+/** It always has the height of three rows, so that nothing jumps. */
+export const LatestEvents = () => {
+  const stories = useStories();
+  return (
+    <div class="latest-events">
+      <Stories stories={stories().slice(0, latestCount)} label={useTexts("diary").latest} />
+    </div>
+  );
+};
+
+/** All that `LatestEvents` does not show. */
+export const EarlierEvents = () => {
+  const { now } = usePage();
+  const texts = useTexts("diary");
+  const stories = useStories();
+  const today = createMemo(() => dayOf(now()));
+  const titleOf = (atMs: number): string => {
+    if (dayOf(atMs) === today()) return texts.today;
+    return dayOf(atMs + dayMs) === today() ? texts.yesterday : texts.earlierDay(atMs);
+  };
+  const earlier = createMemo(() => stories().slice(latestCount));
+  const titles = createMemo(() => [...new Set(latestFirst(earlier()).map(({ atMs }) => titleOf(atMs)))]);
+  const storiesOn = (title: string): readonly Story[] =>
+    latestFirst(earlier().filter(({ atMs }) => titleOf(atMs) === title).slice(0, storiesPerDay));
+  return (
+    <For each={titles()}>
+      {(title) => (
+        <>
+          <h2 class="diary-day">{title}</h2>
+          <Stories stories={storiesOn(title)} label={title} />
+        </>
+      )}
+    </For>
+  );
+};
+
+export const latestFirst = (stories: readonly Story[]): readonly Story[] =>
+  stories.toSorted((one, other) => other.atMs - one.atMs);
+
+export interface ToldStory extends Story {
+  /** It happened while the person was away. */
+  readonly isMissed?: boolean;
+}
+
+/** All stories, the most important first. */
+export const useStories = (): Accessor<readonly ToldStory[]> => {
+  const { client, catalogue, names, absence } = usePage();
+  const { view } = client;
+  const [album] = createResource(openAlbum().read, { initialValue: [] });
+  const lastVisit = askNara("last-visit", () => ({})).value;
+  return createMemo(() => {
+    const { leftAtMs, returnedAtMs } = absence[0]() ?? {
+      leftAtMs: lastVisit()?.endedAtMs ?? view.me.lastStartAtMs,
+      returnedAtMs: view.me.lastStartAtMs,
+    };
+    const wasAway = returnedAtMs - leftAtMs >= minAbsenceMs;
+    const stories = storiesOf(catalogue, {
+      myName: view.me.name,
+      startedAtMs: view.me.lastStartAtMs,
+      timeline: [...(lastVisit()?.news ?? []), ...view.timeline],
+      postcards: view.postcards,
+      souvenirs: souvenirsOf(album.latest, view.me.id).filter(
+        ({ atMs }) => Date.now() - atMs < souvenirsForMs,
+      ),
+      kindOf: names.kindOf,
+    });
+    return byImportance(stories).map((story) => ({
+      ...story,
+      isMissed: wasAway && story.atMs > leftAtMs && story.atMs < returnedAtMs,
+    }));
+  });
+};
+
+interface StoriesProps {
+  readonly stories: readonly ToldStory[];
+  readonly label: string;
+  /** The nara whose page shows the list. No row links to that page. */
+  readonly onPageOf?: string;
+}
+
+export const Stories = (props: StoriesProps) => {
+  // By id, so that a row keeps its elements and the focus when other stories arrive.
+  const byId = createMemo(() => new Map(props.stories.map((story) => [story.id, story])));
+  const isHere = ({ link }: Story) => link.view === "nara" && link.subject === props.onPageOf;
+  return (
+    <ul class="stories" aria-label={props.label}>
+      <For each={[...byId().keys()]}>
+        {(id) => (
+          <Show when={byId().get(id)}>
+            {(story) => (
+              <li>
+                <Show when={!isHere(story())} fallback={<Row story={story()} />}>
+                  <Link {...story().link}>
+                    <Row story={story()} />
+                  </Link>
+                </Show>
+              </li>
+            )}
+          </Show>
+        )}
+      </For>
+    </ul>
+  );
+};
+
+const Row = (props: { readonly story: ToldStory }) => {
+  const { now } = usePage();
+  const texts = useTexts("diary");
+  const { duration } = useTexts("common");
+  // Each new story makes all stories again. These memos keep the elements of a row as they are.
+  const field = <Name extends "text" | "detail" | "atMs">(name: Name) =>
+    createMemo(() => props.story[name]);
+  const [text, detail, atMs] = [field("text"), field("detail"), field("atMs")];
+  const naras = createMemo(() => props.story.naras, [], {
+    equals: (one, other) => one.join() === other.join(),
+  });
+  const ageMs = () => roundedAgeMs(now(), atMs());
+  return (
+    <div class="story">
+      <Face name={naras()[0] ?? ""} size={44} />
+      <p>
+        <span class="story-text">
+          <NamesIn text={text()} among={naras()} />
+        </span>{" "}
+        <i>
+          <Show when={props.story.message} fallback={<NamesIn text={detail()} among={naras()} />}>
+            <q dir="auto">{props.story.message}</q>
+          </Show>
+        </i>
+      </p>
+      <small>
+        <Time atMs={atMs()}>{ageMs() > 0 ? duration(ageMs()) : texts.now}</Time>{" "}
+        <Show when={props.story.isMissed}>
+          <b>{texts.missed((words) => <span class="hidden">{words}</span>)}</b>
+        </Show>
+      </small>
+    </div>
+  );
+};
