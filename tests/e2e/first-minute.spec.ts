@@ -1,5 +1,5 @@
 import { expect, test } from "@playwright/test";
-import { coloursOf, neighbours, timeline, visit } from "./support/nara-page.ts";
+import { neighbours, timeline, visit } from "./support/nara-page.ts";
 import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
@@ -24,7 +24,7 @@ for (const width of [1280, 390]) {
       await page.setViewportSize({ width, height: 844 });
       const tap = await listenToPlaza(server.plazaUrl);
       const name = await visit(page, server.url);
-      await expect.poll(() => coloursOf(page.locator("canvas").first())).toBeGreaterThan(5);
+      await expect(page.locator(".pat .creature .eye").first()).toBeVisible();
       const greeters = () => tap.greetersOf(name).length;
       await expect.poll(greeters, { timeout: 50_000 }).toBeGreaterThanOrEqual(3);
       await expect
@@ -36,7 +36,7 @@ for (const width of [1280, 390]) {
           await page.getByRole("link", { name: "Neighbours", exact: true }).click();
           const neighbour = neighbours(page).first();
           await neighbour.scrollIntoViewIfNeeded();
-          await expect.poll(() => coloursOf(neighbour.locator("canvas"))).toBeGreaterThan(5);
+          await expect(neighbour.locator(".creature .body")).toBeVisible();
         }
         const path = testInfo.outputPath(`${place}-${width}.png`);
         await page.screenshot({ path });

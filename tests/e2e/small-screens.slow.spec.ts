@@ -73,7 +73,7 @@ test("the emoji of a trend is in front of my nara, and does not hide a neighbour
   expect(shareOfFigure).toBeLessThan(1 / 3);
   const layerOf = (selector: string) =>
     page.locator(selector).evaluate((part) => Number(getComputedStyle(part).zIndex));
-  expect(await layerOf(".pat .worn")).toBeGreaterThan(await layerOf(".pat .avatar"));
+  expect(await layerOf(".pat .worn")).toBeGreaterThan(await layerOf(".pat .creature"));
 });
 
 test("the emoji of a trend moves with my nara when it is carried", async ({ page }) => {
@@ -83,7 +83,7 @@ test("the emoji of a trend moves with my nara when it is carried", async ({ page
   await page.mouse.down();
   await page.mouse.move(20, 300);
   const carried = page.locator(".pat [style*=translate]");
-  await expect(carried.locator(".avatar")).toBeVisible();
+  await expect(carried.locator(".creature")).toBeVisible();
   await expect(carried.locator(".worn")).toBeAttached();
 });
 

@@ -190,11 +190,11 @@ for (const [width, height] of [
       // Both show their hands at this time.
       for (const animation of stage.getAnimations({ subtree: true })) animation.currentTime = 3500;
       const room = stage.getBoundingClientRect();
-      const [body, name] = [".avatar", ".name"].map((part) =>
+      const [body, name] = [".creature", ".name"].map((part) =>
         stage.querySelector(`[aria-pressed=true] ${part}`)?.getBoundingClientRect(),
       );
       return {
-        outside: [...stage.querySelectorAll(".avatar, .name")]
+        outside: [...stage.querySelectorAll(".creature, .name")]
           .map((part) => part.getBoundingClientRect())
           .filter(({ top, bottom }) => top < room.top - 1 || bottom > room.bottom + 1),
         nameOffset: body && name && body.x + body.width / 2 - name.x - name.width / 2,
@@ -207,7 +207,7 @@ for (const [width, height] of [
 
 test("in a narrow and full frame, the chosen nara keeps its ring while it acts", async () => {
   const frame = await chooseResident(240, 240);
-  const outline = await frame.locator("[aria-pressed=true] .avatar").evaluate((avatar) => {
+  const outline = await frame.locator("[aria-pressed=true] .creature").evaluate((avatar) => {
     avatar.closest("ul")?.style.setProperty("--count", "12");
     // A real scene could end before the ring is read.
     avatar.closest("li")?.classList.add("acting");

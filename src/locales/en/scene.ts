@@ -91,7 +91,7 @@ export const scene = {
     joinTrend: (count: number) => `${neighbours(count)} follow a new trend`,
   },
   /**
-   * What naras say in scenes. They have no faces, so a word or two show their character.
+   * What naras say in scenes. A word or two show their character.
    * Of each list, they say one line after the other.
    */
   spoken: {
@@ -210,7 +210,6 @@ export const scene = {
       hum: "♪ la la la",
       stretch: "*yawn*",
       "look-at-the-sky": "ooh, up there",
-      "turn-away": "hmpf.",
     },
   },
 };
@@ -305,7 +304,7 @@ export const touch = {
     restless: ["jumps, then glows.", "whirls once around itself.", "fizzes like soda."],
     sociable: ["wants to tell everybody.", "asks you to do that again.", "sings half a song."],
     shy: ["pretends not to have noticed.", "hides behind its own glow.", "likes it. tells no one."],
-    sweet: ["gives you a warm look, without eyes.", "thinks the world of you."],
+    sweet: ["gives you a long, warm look.", "thinks the world of you."],
     contrary: ["allows it. just this once.", "has an opinion about your hands."],
   },
   stroke: {

@@ -197,7 +197,6 @@ export const scene: typeof english.scene = {
       hum: "♪ la la la",
       stretch: "*bostezo*",
       "look-at-the-sky": "oh, allá arriba",
-      "turn-away": "bah.",
     },
   },
 };
@@ -299,7 +298,7 @@ export const touch: typeof english.touch = {
       "se esconde tras su propio brillo.",
       "está encantado. no se lo dice a nadie.",
     ],
-    sweet: ["te mira con cariño, sin ojos.", "piensa que eres lo máximo."],
+    sweet: ["te mira con cariño.", "piensa que eres lo máximo."],
     contrary: ["lo permite. solo por esta vez.", "tiene una opinión sobre tus manos."],
   },
   stroke: {

@@ -131,7 +131,6 @@ const cardOfUnknown: Card = {
     id: "",
     aura: defaultAura,
     personality: { agreeableness: 50, sociability: 50, chill: 50 },
-    buzz: 0,
   },
   isAsleep: true,
   title: "Who is this?",

@@ -8,7 +8,6 @@ const card: Card = {
     id: "",
     aura: { primary: "#2FB5A0", secondary: "#0E6E8C" },
     personality: { agreeableness: 50, sociability: 50, chill: 50 },
-    buzz: 0,
   },
   isAsleep: false,
   title: "alice",
@@ -38,7 +37,7 @@ test("a nara can publish any looks, and is drawn all the same", async () => {
   const draw = await loadCardDrawing();
   const aura = { primary: "url(https://nara.example)", secondary: "" };
   const personality = { agreeableness: 1e308, sociability: -5, chill: Number.NaN };
-  await pixelsOf(await draw({ ...card, looks: { ...card.looks, aura, personality, buzz: 1e308 } }));
+  await pixelsOf(await draw({ ...card, looks: { ...card.looks, aura, personality } }));
 });
 
 test("names of any length and script are drawn, without letters that the font lacks", async () => {

@@ -3,13 +3,12 @@
  * aura. By day it is awake, and at night it sleeps.
  */
 import { createRequire } from "node:module";
-import type { Canvas, SKRSContext2D } from "@napi-rs/canvas";
-import { type Context, paintBody, paintGrain, paintHalo } from "../../shared/creature/paint.ts";
-import { type AvatarLooks, portraitOf } from "../../shared/creature/portrait.ts";
+import type { SKRSContext2D } from "@napi-rs/canvas";
+import { type CreatureLooks, creatureSvg } from "../../shared/creature/drawing.ts";
 import { type Tokens, tokensFromAura } from "../../shared/tokens.ts";
 
 export interface Card {
-  readonly looks: AvatarLooks;
+  readonly looks: CreatureLooks;
   readonly isAsleep: boolean;
   readonly title: string;
   readonly caption: string;
@@ -29,7 +28,6 @@ const textRoom = width - 80;
 
 const creatureSide = 376;
 const creatureMiddleY = 178;
-const grainSide = 32;
 
 /** The files of the font, each for some scripts. */
 const fontParts = ["latin", "latin-ext", "cyrillic", "vietnamese"];
@@ -38,34 +36,12 @@ const lettersOfFont = /^[\p{Script=Latin}\p{Script=Cyrillic}\p{Script=Common}]*$
 
 /** Loads the canvas and the font. Only servers that draw cards need their memory. */
 export async function loadCardDrawing(): Promise<DrawCard> {
-  const { createCanvas, GlobalFonts } = await import("@napi-rs/canvas");
+  const { createCanvas, GlobalFonts, loadImage } = await import("@napi-rs/canvas");
   const { resolve } = createRequire(import.meta.url);
   for (const part of fontParts) {
     const file = resolve(`@fontsource-variable/lora/files/lora-${part}-wght-normal.woff2`);
     GlobalFonts.registerFromPath(file, `Lora ${part}`);
   }
-  const paintLayer = (side: number, paint: (context: Context) => void): Canvas => {
-    const canvas = createCanvas(side, side);
-    paint(canvas.getContext("2d") as unknown as Context);
-    return canvas;
-  };
-
-  const drawCreature = (context: SKRSContext2D, { looks, isAsleep }: Card): void => {
-    const portrait = portraitOf(looks, isAsleep);
-    const { bias, grainSeed, phase } = portrait.silhouette;
-    const drawLayer = (y: number, paint: (context: Context) => void): void => {
-      const layer = paintLayer(creatureSide, (on) => {
-        paint(on);
-        fadeEdges(on, creatureSide);
-      });
-      context.drawImage(layer, (width - creatureSide) / 2, creatureMiddleY - creatureSide / 2 + y);
-    };
-    if (!isAsleep) drawLayer(0, (on) => paintHalo(on, creatureSide, portrait, phase));
-    const grain = paintLayer(grainSide, (on) => paintGrain(on, grainSide, grainSeed));
-    drawLayer(bias * 0.2 * creatureSide, (on) =>
-      paintBody(on, creatureSide, portrait, phase, grain as unknown as CanvasImageSource),
-    );
-  };
 
   return async (card) => {
     const canvas = createCanvas(width, height);
@@ -76,22 +52,13 @@ export async function loadCardDrawing(): Promise<DrawCard> {
     context.clip();
     drawSky(context, tokens, card.isAsleep);
     drawHills(context, tokens);
-    drawCreature(context, card);
+    const svg = creatureSvg(card.looks, { mood: card.isAsleep ? "asleep" : "awake" }, creatureSide);
+    const corner = [(width - creatureSide) / 2, creatureMiddleY - creatureSide / 2] as const;
+    context.drawImage(await loadImage(Buffer.from(svg)), ...corner);
     drawLine(context, card.title, title, tokens);
     drawLine(context, card.caption, caption, tokens);
     return new Uint8Array(await canvas.encode("png"));
   };
-}
-
-/** The glow of a nara can be larger than its layer, whose edges would then be visible. */
-function fadeEdges(context: Context, side: number): void {
-  const middle = side / 2;
-  const fade = context.createRadialGradient(middle, middle, side * 0.38, middle, middle, middle);
-  fade.addColorStop(0, "#000");
-  fade.addColorStop(1, "#0000");
-  context.globalCompositeOperation = "destination-in";
-  context.fillStyle = fade;
-  context.fillRect(0, 0, side, side);
 }
 
 function drawSky(context: SKRSContext2D, tokens: Tokens, isNight: boolean): void {

@@ -6,8 +6,7 @@ import { personalityOf } from "../../nara/identity/personality.ts";
 import { bindSoul, formatSoul } from "../../nara/identity/soul.ts";
 import { hexToOklch, type Oklch } from "../oklch.ts";
 import { type TokenName, tokensFromAura } from "../tokens.ts";
-import { type AvatarColours, cssColour } from "./colours.ts";
-import { portraitOf } from "./portrait.ts";
+import { creatureColours, hueNameOf } from "./colours.ts";
 
 /** Everything that can be behind a creature. */
 const grounds: readonly TokenName[] = [
@@ -28,10 +27,6 @@ const looksOf = (number: number) => {
   return { name, id: "", buzz: 0, personality, aura };
 };
 
-/** The main colour of a body, as a screen can show it. */
-const shown = ({ dominant }: AvatarColours): Oklch =>
-  hexToOklch(cssColour(dominant, 1).slice(0, 7))!;
-
 const isGrey = ({ c }: Oklch): boolean => c < 0.085;
 
 /** Brown and olive are red, orange and yellow that are dull or dark. */
@@ -40,8 +35,9 @@ const isBrown = ({ l, c, h }: Oklch): boolean =>
 
 test("10,000 souls are neither brown nor grey, and stand out from every ground", () => {
   const naras = Array.from({ length: 10_000 }, (_, number) => looksOf(number));
-  const awake = naras.map((looks) => shown(portraitOf(looks, false).colours));
-  const asleep = naras.map((looks) => shown(portraitOf(looks, true).colours));
+  const colours = naras.map(creatureColours);
+  const bodies = colours.map(({ body }) => hexToOklch(body)!);
+  const outlines = colours.map(({ outline }) => hexToOklch(outline)!);
   // An aura only tints the ground, and does not change its lightness. So a part of them is enough.
   const pages = naras.slice(0, 300).map(({ aura }) => tokensFromAura(aura));
   const groundLightness = (scheme: "light" | "dark"): number[] => {
@@ -51,12 +47,16 @@ test("10,000 souls are neither brown nor grey, and stand out from every ground",
   const darkestByDay = groundLightness("light")[0]!;
   const lightestByNight = groundLightness("dark").at(-1)!;
   const leastDifference = 0.15;
-  const all = [...awake, ...asleep];
 
   expect({
-    brown: awake.filter(isBrown).length,
-    grey: awake.filter(isGrey).length,
-    faintByDay: all.filter(({ l }) => darkestByDay - l < leastDifference).length,
-    faintByNight: all.filter(({ l }) => l - lightestByNight < leastDifference).length,
+    brown: bodies.filter(isBrown).length,
+    grey: bodies.filter(isGrey).length,
+    faintByDay: outlines.filter(({ l }) => darkestByDay - l < leastDifference).length,
+    faintByNight: bodies.filter(({ l }) => l - lightestByNight < leastDifference).length,
   }).toEqual({ brown: 0, grey: 0, faintByDay: 0, faintByNight: 0 });
+});
+
+test("the colours of an aura have everyday names", () => {
+  const names = ["#8E6BB5", "#A87315", "#1073AB", "#326F17"].map(hueNameOf);
+  expect(names).toEqual(["violet", "gold", "sky", "green"]);
 });

@@ -1,52 +1,82 @@
 /**
- * An avatar's colours from its aura and personality (docs/reference/protocol/ui-and-api.md §a Avatar). The hue
- * is that of the aura. Lightness and chroma stay in ranges in which the creature stands out by day and
- * by night, and is neither brown nor grey (docs/explanation/living-scene.md).
+ * The colours of a creature. The hues are those of its aura, as in the reference. Lightness and chroma
+ * are ours: no creature is brown or grey, and each stands out by day and by night (colours.test.ts).
  */
-
-import type { NaraLooks } from "../../nara/view/view.ts";
+import type { Aura, NaraLooks } from "../../nara/view/view.ts";
 import { clamp } from "../clamp.ts";
-import { hexToOklch, type Oklch, oklchToHex, toByte } from "../oklch.ts";
-import { traitFraction } from "./trait-fraction.ts";
+import { hexToOklch, type Oklch, oklchToHex } from "../oklch.ts";
 
-export interface AvatarColours {
-  readonly dominant: Oklch;
-  readonly shadow: Oklch;
-  readonly highlight: Oklch;
+/** Each is `#rrggbb`. */
+export interface CreatureColours {
+  readonly light: string;
+  readonly body: string;
+  readonly shade: string;
+  readonly outline: string;
+  /** The disc of a ring. */
+  readonly pale: string;
+  /** The eyes. */
+  readonly ink: string;
+  readonly fog: Aura;
 }
 
-const unknownAura: Oklch = { l: 0.67, c: 0.013, h: 65 };
+/** For a nara whose aura is not known yet. */
+const unknownAura: Oklch = { l: 0.6, c: 0.02, h: 290 };
+const goldHue = 98;
 
-/** An avatar is lighter than all backgrounds by night, and darker than all by day (theme/tokens.ts). */
-const darkest = 0.6;
-const lightest = 0.735;
-const goldHue = 85;
-
-export const avatarColours = ({
+export function creatureColours({
   aura,
   personality,
-}: Pick<NaraLooks, "aura" | "personality">): AvatarColours => {
-  const auraColour = hexToOklch(aura.primary);
-  const base = auraColour ?? unknownAura;
-  const h = (base.h - 10 + 24 * traitFraction(personality.agreeableness) + 360) % 360;
-  // Orange and yellow turn brown if they are dark or dull, so they are lighter and stronger.
-  const warmth = clamp(1.7 - Math.abs(h - goldHue) / 45, 0, 1);
-  const baseLightness = clamp(
-    base.l + 0.02 + 0.1 * traitFraction(personality.sociability),
-    darkest,
-    lightest,
-  );
-  const l = baseLightness + (lightest - baseLightness) * warmth;
-  const c = auraColour ? clamp(base.c * 1.15, 0.11 + 0.05 * warmth, 0.24) : base.c;
-  // The shadow of yellow is orange, and that of yellowish green is green.
-  const shadowHue = h + (h < 105 ? -22 : 22) * warmth;
+}: Pick<NaraLooks, "aura" | "personality">): CreatureColours {
+  const known = hexToOklch(aura.primary);
+  const base = known ?? unknownAura;
+  const h = base.h - 10 + 0.24 * clamp(personality.agreeableness, 0, 100);
+  const warmth = warmthOf(h);
+  const l = clamp(base.l + 0.22, 0.73, 0.77) * (1 - warmth) + 0.85 * warmth;
+  const c = known ? clamp(base.c * 1.1, 0.135 + 0.015 * warmth, 0.2) : base.c;
+  // The shade of yellow is orange, and that of yellowish green is green.
+  const shadeHue = h + (h < 108 ? -24 : 20) * warmth;
   return {
-    dominant: { l, c, h },
-    shadow: { l: l - 0.22 + 0.07 * warmth, c: c * 0.9, h: shadowHue },
-    highlight: { l: l + 0.14, c: c * 0.8, h: h + 6 },
+    light: oklchToHex({ l: l + 0.11 - 0.02 * warmth, c: c * 0.62, h: h + 6 }),
+    body: oklchToHex({ l, c, h }),
+    shade: oklchToHex({ l: l - 0.1, c: c * 1.05, h: shadeHue }),
+    outline: oklchToHex({ l: 0.54 + 0.07 * warmth, c: c * 1.05, h: shadeHue }),
+    pale: oklchToHex({ l: 0.96, c: 0.035, h }),
+    ink: oklchToHex({ l: 0.25, c: 0.06, h }),
+    fog: { primary: fogOf(aura.primary), secondary: fogOf(aura.secondary) },
   };
+}
+
+/** From 0 to 1. Orange and yellow turn brown if they are dark or dull, so they must be lighter. */
+const warmthOf = (hue: number): number => clamp(1.5 - Math.abs(hue - goldHue) / 30, 0, 1);
+
+/** One colour of an aura, as the page shows it. */
+export function fogOf(auraColour: string): string {
+  const known = hexToOklch(auraColour);
+  const { h } = known ?? unknownAura;
+  return oklchToHex({ l: 0.76 + 0.09 * warmthOf(h), c: known ? 0.17 : 0.02, h });
+}
+
+/** The hue, in degrees of OKLCH, at which each name ends. */
+const hueEnds = {
+  rose: 18,
+  coral: 42,
+  orange: 70,
+  gold: 106,
+  lime: 134,
+  green: 158,
+  mint: 182,
+  turquoise: 212,
+  sky: 244,
+  blue: 276,
+  violet: 306,
+  orchid: 334,
+  pink: 360,
 };
 
-/** `#rrggbbaa`. */
-export const cssColour = (colour: Oklch, alpha: number): string =>
-  oklchToHex(colour) + toByte(alpha);
+export type HueName = keyof typeof hueEnds;
+
+/** The key of the word for one colour of an aura. */
+export function hueNameOf(auraColour: string): HueName {
+  const { h } = hexToOklch(auraColour) ?? unknownAura;
+  return (Object.keys(hueEnds) as HueName[]).find((name) => h < hueEnds[name]) ?? "pink";
+}

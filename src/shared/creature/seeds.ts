@@ -30,21 +30,3 @@ export const latticeNoise = (x: number, y: number, seed: number): number => {
   hash = Math.imul(hash ^ (hash >>> 13), 1274126177);
   return ((hash ^ (hash >>> 16)) >>> 0) / 4294967295;
 };
-
-/** Smooth noise, 0–1, between the lattice points. */
-export const valueNoise = (x: number, y: number, seed: number): number => {
-  const [left, top] = [Math.floor(x), Math.floor(y)];
-  const across = smooth(x - left);
-  const down = smooth(y - top);
-  const above = blend(latticeNoise(left, top, seed), latticeNoise(left + 1, top, seed), across);
-  const below = blend(
-    latticeNoise(left, top + 1, seed),
-    latticeNoise(left + 1, top + 1, seed),
-    across,
-  );
-  return blend(above, below, down);
-};
-
-const smooth = (t: number): number => t * t * (3 - 2 * t);
-
-const blend = (from: number, to: number, share: number): number => from + (to - from) * share;

@@ -1,18 +1,17 @@
-/** What all components of the page share: the client, the language, the renderer of avatars, and the clock. */
+/** What all components of the page share: the client, the language, the creatures, and the clock. */
 
 import {
   type Accessor,
   createContext,
+  createEffect,
   createSignal,
   onCleanup,
   type Signal,
   useContext,
 } from "solid-js";
+import { createStore } from "solid-js/store";
 import type { Catalogue } from "../../locales/catalogue.ts";
-import {
-  type AvatarRenderer,
-  createAvatarRenderer,
-} from "../components/creature/avatar-renderer.ts";
+import { type Creatures, createCreatures } from "../components/creature/creatures.ts";
 import { createInstaller, type Installer } from "../features/home/install/installer.ts";
 import type { Absence } from "../features/home/last-visit/absence.ts";
 import type { NoteDraft } from "../features/me/notebook/note-draft.ts";
@@ -25,7 +24,7 @@ import { betweenFrames, createStartQueue, type StartQueue } from "./start-queue.
 export interface PageContext {
   readonly client: NaraClient;
   readonly catalogue: Catalogue;
-  readonly avatars: AvatarRenderer;
+  readonly creatures: Creatures;
   readonly startQueue: StartQueue;
   /** How my nara looked before this page was loaded. Undefined at the first visit. */
   readonly lastLooks: LastLooks | undefined;
@@ -42,7 +41,7 @@ export interface PageContext {
   readonly noteDraft: Signal<NoteDraft | undefined>;
 }
 
-/** Yes-or-no values that are stored in this browser. */
+/** Yes-or-no values that are stored in this browser. Components follow their changes. */
 export interface PageFlags {
   has(flag: PageFlag): boolean;
   set(flag: PageFlag, yes: boolean): void;
@@ -73,16 +72,20 @@ export const PageContextProvider = createContext<PageContext>();
 
 export const createPageContext = (host: Connection, catalogue: Catalogue): PageContext => {
   const lastLooks = readLastLooks(window);
+  const flags = createPageFlags(window);
+  createEffect(() =>
+    document.documentElement.toggleAttribute("data-without-eyes", flags.has("without-eyes")),
+  );
   return {
     client: createNaraClient(host, catalogue.client, createKnownLooks(window)),
     catalogue,
-    avatars: createAvatarRenderer(window, createLandscapeMotion(document)),
+    creatures: createCreatures(window, createLandscapeMotion(document)),
     // Only the first visit may wait. Later visits show the stored colours immediately.
     startQueue: createStartQueue(betweenFrames(window, lastLooks === undefined)),
     lastLooks,
     now: createClock(window),
     reducedMotion: window.matchMedia("(prefers-reduced-motion: reduce)").matches,
-    flags: createPageFlags(window),
+    flags,
     installer: createInstaller(window),
     absence: createSignal<Absence | undefined>({ hidden: null, returnedAtMs: Date.now() }),
     noteDraft: createSignal(),
@@ -119,22 +122,22 @@ const createClock = (page: Window): Accessor<number> => {
 
 /** Stored in local storage. If the browser forbids that, flags last until the page closes. */
 function createPageFlags(page: Window): PageFlags {
-  const unstored = new Set<string>();
+  const [changed, setChanged] = createStore<Partial<Record<PageFlag, boolean>>>({});
   return {
     has(flag) {
       try {
-        return unstored.has(flag) || page.localStorage.getItem(`nara-tab:${flag}`) !== null;
+        return changed[flag] ?? page.localStorage.getItem(`nara-tab:${flag}`) !== null;
       } catch {
         return false;
       }
     },
     set(flag, yes) {
-      unstored.delete(flag);
+      setChanged(flag, yes);
       try {
         if (yes) page.localStorage.setItem(`nara-tab:${flag}`, "yes");
         else page.localStorage.removeItem(`nara-tab:${flag}`);
       } catch {
-        if (yes) unstored.add(flag);
+        // The flag is only in `changed`.
       }
     },
   };

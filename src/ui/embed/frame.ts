@@ -10,10 +10,11 @@ import type { Language } from "../../locales/languages.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import type { EmbeddedNara, LastAction } from "../../nara/view/view.ts";
 import { addressOf, decodeSubject } from "../../shared/addresses.ts";
+import { temperOf } from "../../shared/creature/face.ts";
 import { applyAura } from "../app/apply-aura.ts";
-import { createAvatarRenderer } from "../components/creature/avatar-renderer.ts";
+import creatureStyles from "../components/creature/creature.css?inline";
+import { createCreatures } from "../components/creature/creatures.ts";
 import { outdatedAfterMs } from "../features/scene/scene-queue.ts";
-import { temperOf } from "../features/scene/scenes.ts";
 import { createStage } from "../features/scene/stage.ts";
 import thingStyles from "../features/scene/things.css?inline";
 import { wordsOf } from "./action-words.ts";
@@ -33,19 +34,14 @@ const texts = embedTextsIn[language];
 const moods = commonTextsIn[language].buzz;
 const name = decodeSubject(location.pathname.split("/").at(-1) ?? "");
 const link = find<HTMLAnchorElement>("a");
-const canvas = find<HTMLCanvasElement>("canvas");
-/** On the website of somebody else, a nara at rest gets fewer frames than at home. */
-const restMs = 650;
-const avatar = createAvatarRenderer(window, undefined, restMs).add(canvas, {
-  size: canvas.clientWidth,
-  live: true,
-  pointerArea: link,
-});
+const body = find<HTMLElement>(".creature");
+const creatures = createCreatures(window);
+const creature = creatures.add(body);
 document.documentElement.lang = language;
 document.title = name;
 link.href = addressOf("nara", name);
 const styles = new CSSStyleSheet();
-styles.replaceSync(thingStyles);
+styles.replaceSync(creatureStyles + thingStyles);
 document.adoptedStyleSheets = [styles];
 
 function find<Found extends Element>(selector: string): Found {
@@ -83,7 +79,7 @@ function createPlayer() {
     const words =
       lastAction === null || isAsleep ? "" : wordsOf(lastAction, language, texts.unnamedTarget);
     applyAura(document.documentElement.style, aura);
-    avatar.setLooks(latest, isAsleep);
+    creature.show(latest, isAsleep ? "asleep" : "awake");
     find("#words").textContent = words && `“${words}”`;
     find("#name").textContent = name;
     const mood = isOnline ? moods[buzzLevel(buzz)] : texts.asleep;
@@ -100,9 +96,10 @@ function createPlayer() {
       area: link,
       things: find(".things"),
       isReducedMotion: matchMedia("(prefers-reduced-motion: reduce)").matches,
-      body: () => canvas,
+      creatures,
+      body: () => body,
     });
-    playOwnPart(stage, canvas, action, temperOf(latest.personality));
+    playOwnPart(stage, body, action, temperOf(latest.personality));
     setTimeout(() => {
       stage.end();
       isPlaying = false;
@@ -118,7 +115,7 @@ function createPlayer() {
     },
     wave(): void {
       find("#words").textContent = "👋";
-      avatar.pat();
+      creature.pat();
       play("wave");
     },
   };

@@ -1,7 +1,7 @@
 /** How a single nara acts out its own part of a scene. The others are outside of its frame. */
 import type { LastAction } from "../../nara/view/view.ts";
+import type { Temper } from "../../shared/creature/face.ts";
 import { arc, bows, moveTo, wave, windUp } from "../features/scene/movements.ts";
-import type { Temper } from "../features/scene/scenes.ts";
 import type { Stage } from "../features/scene/stage.ts";
 
 export const ownPartLastsMs = 4000;

@@ -77,21 +77,6 @@ export const neighbourLink = (page: Page, name: string): Locator =>
 export const timeline = (page: Page): Locator =>
   page.getByRole("region", { name: "Diary" }).getByRole("listitem");
 
-/** The number of different colours in a canvas. An empty canvas has one. */
-export function coloursOf(canvas: Locator): Promise<number> {
-  return canvas.evaluate((element) => {
-    const source = element as HTMLCanvasElement;
-    const copy = new OffscreenCanvas(source.width, source.height);
-    const context = copy.getContext("2d");
-    if (context === null || source.width === 0 || source.height === 0) {
-      return 0;
-    }
-    context.drawImage(source, 0, 0);
-    const { data } = context.getImageData(0, 0, copy.width, copy.height);
-    return new Set(new Uint32Array(data.buffer)).size;
-  });
-}
-
 export async function expectQuestionBeforeClosing(page: Page): Promise<void> {
   const question = page.waitForEvent("dialog");
   await page.close({ runBeforeUnload: true });

@@ -5,7 +5,7 @@
 
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
-import { Avatar } from "../../components/creature/Avatar.tsx";
+import { Creature } from "../../components/creature/creature.tsx";
 import { Dialog } from "../../components/dialog.tsx";
 import { GuardedButton } from "../../features/me/moving/guarded-button.tsx";
 import { NoteLossWarning } from "../../features/me/notebook/note-loss-warning.tsx";
@@ -21,7 +21,7 @@ export const MeetReaders = (props: { readonly website: string }) => {
   return (
     <Dialog id="readers" title={texts.meetReaders(<bdi>{props.website}</bdi>)}>
       <section class="found" aria-label={firstScreen.yourNara}>
-        <Avatar looks={me} size={112} />
+        <Creature looks={me} />
         <p>
           {texts.meetExplanation(
             <strong>

@@ -15,8 +15,7 @@ import type { NeighbourView } from "../../../nara/view/view.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import type { CommandAnswer } from "../../components/answer.tsx";
-import { Avatar } from "../../components/creature/Avatar.tsx";
-import type { AvatarHandle } from "../../components/creature/avatar-renderer.ts";
+import { Creature } from "../../components/creature/creature.tsx";
 import { gameResult } from "../../features/neighbours/game/game-result.ts";
 import { teaseResult } from "../../features/neighbours/profile/deed-results.ts";
 import { createScenePlayer } from "../../features/scene/scene-player.ts";
@@ -66,7 +65,7 @@ export const Readers = (props: ReadersProps) => {
   let myButton: HTMLButtonElement | undefined;
   /** Only pictures and names move, so that the buttons stay under the pointer. */
   const body = (name: string): HTMLElement | undefined =>
-    area.querySelector<HTMLElement>(`[data-nara="${CSS.escape(name)}"] .avatar`) ?? undefined;
+    area.querySelector<HTMLElement>(`[data-nara="${CSS.escape(name)}"] .creature`) ?? undefined;
   /** While a nara is chosen, there is no news. But the reader must learn what others do to this one. */
   const onScene = (crowd: readonly News[]): void => {
     setPlayed(crowd);
@@ -80,7 +79,7 @@ export const Readers = (props: ReadersProps) => {
       areHidden
         ? undefined
         : createScenePlayer({
-            stage: () => ({ area, things, body, labelOf: (picture) => picture.nextElementSibling }),
+            stage: () => ({ area, things, body }),
             places: () => maxDrawn - 1,
             regulars: neighbours,
             waitsForOwnScene: false,
@@ -135,9 +134,7 @@ export const Readers = (props: ReadersProps) => {
     return newsIn(texts, scene, client.view, happenings, now());
   };
   let pats = 0;
-  let avatar: AvatarHandle | undefined;
   const pat = (): void => {
-    avatar?.pat();
     props.answer.show(touch.withName(me.name, touchAnswer(touch, me.personality, "pat", pats)));
     pats += 1;
   };
@@ -163,13 +160,7 @@ export const Readers = (props: ReadersProps) => {
               <span class="waving" aria-hidden="true">
                 {props.isWaving && "👋"}
               </span>
-              <Avatar
-                looks={me}
-                size={88}
-                live
-                pointerArea={() => myButton}
-                onHandle={(taken) => (avatar = taken)}
-              />
+              <Creature looks={me} />
               <span class="name" aria-hidden="true">
                 {texts.you}
               </span>
@@ -238,7 +229,7 @@ const Neighbour = (props: NeighbourProps) => {
         aria-pressed={props.isChosen}
         onClick={(event) => props.onChoose(event.currentTarget)}
       >
-        <Avatar looks={props.looks} size={96} pointerArea={() => button} />
+        <Creature looks={props.looks} />
         <span class="name">
           <span class="word">{parts()[0]}</span>
           <span class="rest">

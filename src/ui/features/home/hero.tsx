@@ -1,9 +1,10 @@
 /** The large picture of my nara in its landscape, with its name. Around it, events are played. */
+
 import { createSignal, For, Show } from "solid-js";
+import type { Mood } from "../../../shared/creature/face.ts";
 import { InTurn } from "../../app/in-turn.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
-import { Avatar } from "../../components/creature/Avatar.tsx";
-import type { AvatarHandle } from "../../components/creature/avatar-renderer.ts";
+import { Creature } from "../../components/creature/creature.tsx";
 import { ShownNickname } from "../../components/shown-nickname.tsx";
 import { Traits } from "../me/traits.tsx";
 import { Scene } from "../scene/scene.tsx";
@@ -15,8 +16,8 @@ export const Hero = (props: { readonly birth: BirthSteps }) => {
   const texts = useTexts("firstScreen");
   const common = useTexts("common");
   const me = client.view.me;
+  const [mood, setMood] = createSignal<Mood>("awake");
   let hero!: HTMLElement;
-  const [avatar, setAvatar] = createSignal<AvatarHandle>();
   const isBeingBorn = (): boolean => props.birth.step() !== "home";
 
   return (
@@ -24,11 +25,8 @@ export const Hero = (props: { readonly birth: BirthSteps }) => {
       <button type="button" class="pat" aria-label={texts.pat(me.name)}>
         <span class="figure">
           <InTurn isFirst>
-            <Avatar looks={me} size={340} live pointerArea={() => hero} onHandle={setAvatar} />
+            <Creature looks={me} mood={mood()} />
           </InTurn>
-          <span class="worn" aria-hidden="true">
-            {me.trendEmoji}
-          </span>
         </span>
       </button>
       <div class="plate">
@@ -44,7 +42,7 @@ export const Hero = (props: { readonly birth: BirthSteps }) => {
         <ShownNickname nickname={client.settings().manners.nickname} />
         {/* After the avatar, which the scene needs. */}
         <InTurn isFirst>
-          <Show when={isBeingBorn()} fallback={<Scene area={hero} avatar={avatar()} />}>
+          <Show when={isBeingBorn()} fallback={<Scene area={hero} onMood={setMood} />}>
             <p class="character">{common.character(me.personality).join(", ")}</p>
             <Traits />
           </Show>

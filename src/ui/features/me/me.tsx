@@ -4,7 +4,7 @@ import type { ViewName } from "../../../shared/addresses.ts";
 import { Link } from "../../app/navigation.tsx";
 import { Page } from "../../app/page.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
-import { Avatar } from "../../components/creature/Avatar.tsx";
+import { Creature } from "../../components/creature/creature.tsx";
 import { Notice } from "../../components/notice.tsx";
 import { ShareNara } from "../../components/share-nara.tsx";
 import { ShownNickname } from "../../components/shown-nickname.tsx";
@@ -75,7 +75,7 @@ export const Me = () => {
     >
       <div class="profile-top">
         <div class="pane" data-online="ONLINE">
-          <Avatar looks={me} size={168} live />
+          <Creature looks={me} />
         </div>
         <div>
           <p class="character">{common.character(me.personality).join(", ")}</p>

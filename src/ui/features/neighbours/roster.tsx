@@ -4,7 +4,7 @@ import { createMemo, For, Show } from "solid-js";
 import type { NeighbourView } from "../../../nara/view/view.ts";
 import { Link } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
-import { Avatar } from "../../components/creature/Avatar.tsx";
+import { Creature } from "../../components/creature/creature.tsx";
 import { hiddenWords } from "../../components/hidden-words.tsx";
 import { ShownNickname } from "../../components/shown-nickname.tsx";
 import { isCutOff, shownOnline } from "../../components/shown-online.ts";
@@ -55,12 +55,7 @@ const NeighbourCard = (props: { readonly neighbour: NeighbourView }) => {
   return (
     <li class="window" data-online={online()} ref={card}>
       <div class="pane">
-        <Avatar
-          looks={neighbour}
-          size={104}
-          asleep={online() !== "ONLINE"}
-          pointerArea={() => card}
-        />
+        <Creature looks={neighbour} asleep={online() !== "ONLINE"} />
         <Show when={neighbour.barrio.emoji !== ""}>
           <span class="barrio-sign" title={texts.barrioTooltip(neighbour.barrio.name)}>
             <span class="hidden">{texts.barrio(neighbour.barrio.name)} </span>

@@ -6,7 +6,7 @@ import { stamps } from "../../../worker/protocol.ts";
 import { Link } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
-import { Face } from "../../components/creature/face.tsx";
+import { Face } from "../../components/creature/creature.tsx";
 
 /** @param props.isOpen the stamps are visible at once */
 export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: boolean }) => {

@@ -6,7 +6,7 @@ import { longestPostcard } from "../../../worker/protocol.ts";
 import { useViews } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
-import { Avatar } from "../../components/creature/Avatar.tsx";
+import { Creature } from "../../components/creature/creature.tsx";
 import { shownOnline } from "../../components/shown-online.ts";
 import { lengthOf, messageError } from "./check-message.ts";
 import { createJustFocused } from "./just-focused.ts";
@@ -82,7 +82,7 @@ export const PostcardForm = (props: { readonly onSent: () => void }) => {
           />
         </div>
         <span class="card-stamp">
-          <Avatar looks={client.view.me} size={88} />
+          <Creature looks={client.view.me} />
         </span>
         <p class="postcard-address">
           <For each={texts.address}>{(line) => <span>{line}</span>}</For>

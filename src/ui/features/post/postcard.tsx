@@ -39,7 +39,7 @@ export const Postcard = (props: { readonly id: string }) => {
                   card={card()}
                   ownCards={ownCards()}
                   id="card"
-                  sender={{ ...one().nara, buzz: 0 }}
+                  sender={{ ...one().nara }}
                 />
               )}
             </Show>

@@ -2,9 +2,9 @@
 
 import { createMemo, For, Show } from "solid-js";
 import type { Aura, PostcardHome } from "../../../nara/view/view.ts";
-import type { AvatarLooks } from "../../../shared/creature/portrait.ts";
+import type { CreatureLooks } from "../../../shared/creature/drawing.ts";
 import { usePage, useTexts } from "../../app/page-context.ts";
-import { Avatar } from "../../components/creature/Avatar.tsx";
+import { Creature } from "../../components/creature/creature.tsx";
 import { shortened } from "../../components/shortened.ts";
 import { Time } from "../../components/time.tsx";
 import { answersAfter } from "./answers.ts";
@@ -17,7 +17,7 @@ interface ReturnedPostcardProps {
   /** All known postcards of the present nara. Only these get its answers. */
   readonly ownCards: readonly PostcardHome[];
   /** The present nara by default. */
-  readonly sender?: AvatarLooks | undefined;
+  readonly sender?: CreatureLooks | undefined;
 }
 
 /** The number of postmarks that fit on the front. The list below shows all hops. */
@@ -41,7 +41,7 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
           {props.card.message}
         </p>
         <span class="card-stamp">
-          <Avatar looks={props.sender ?? client.view.me} size={88} />
+          <Creature looks={props.sender ?? client.view.me} />
         </span>
         <div class="marks">
           <For each={props.card.hops.slice(0, maxPostmarks)}>

@@ -1,10 +1,11 @@
 /**
- * What my nara does while nothing happens. Habits show its mood and the time of day, and never claim that
+ * What my nara does while nothing happens. Habits follow the time of day, and never claim that
  * something happened. The body moves only for a moment, which saves the battery, and a word stays longer.
  */
+
+import type { Mood, Temper } from "../../../shared/creature/face.ts";
 import type { LinePicker } from "./line-picker.ts";
-import type { MoodName } from "./mood.ts";
-import type { Spoken, Temper } from "./scenes.ts";
+import type { Spoken } from "./scenes.ts";
 import type { Stage } from "./stage.ts";
 
 export type Habit = "notice-person" | keyof Spoken["habits"];
@@ -21,14 +22,9 @@ const framesAtMs = [
 ];
 
 /** @param hour of the person's clock  @param count how many habits came before */
-export const habitAt = (mood: MoodName, hour: number, count: number): Habit => {
+export const habitAt = (hour: number, count: number): Habit => {
   const isNight = hour >= 22 || hour < 6;
-  const choices: readonly Habit[] = [
-    ...(mood === "low" ? (["turn-away"] as const) : []),
-    ...(mood === "happy" ? (["hum"] as const) : []),
-    "look-at-the-sky",
-    isNight ? "doze" : "stretch",
-  ];
+  const choices = ["look-at-the-sky", isNight ? "doze" : "stretch", "hum"] as const;
   return choices[count % choices.length] ?? "stretch";
 };
 
@@ -41,38 +37,25 @@ export const playHabit = (
   nextOf: LinePicker,
 ): void => {
   const words = habit === "notice-person" ? nextOf(spoken.return[temper]) : spoken.habits[habit];
-  stage.move(body, movements[habit], { atMs: 0, lastsMs: movesMs });
+  const { mood, frames } = ways[habit];
+  stage.move(body, frames, { atMs: 0, lastsMs: movesMs });
+  stage.feel(body, mood, { atMs: 0, lastsMs: habitLastsMs });
+  // The sun or the moon stands at the upper right.
+  if (habit === "look-at-the-sky") stage.look(body, { x: stage.width, y: 0 }, 0);
   stage.say(body, words, { atMs: 0, lastsMs: habitLastsMs });
   stage.showOnlyAt(framesAtMs);
 };
 
-const comeCloser: Keyframe[] = [
-  { scale: 1 },
-  { scale: "1.2 1.08", offset: 0.2 },
-  { scale: "1.1 1.2", offset: 0.3 },
-  { scale: 1.15, offset: 0.8 },
-  { scale: 1 },
-];
-const swing: Keyframe[] = [0, 6, -6, 0].map((angle) => ({ rotate: `${angle}deg` }));
-/** The sun or the moon stands at the upper right. */
-const lean: Keyframe[] = [
-  { rotate: "0deg", translate: "0 0" },
-  { rotate: "11deg", translate: "5% -3%", offset: 0.25 },
-  { rotate: "11deg", translate: "5% -3%", offset: 0.8 },
-  { rotate: "0deg", translate: "0 0" },
-];
-const turnAway: Keyframe[] = [
-  { transform: "none" },
-  { transform: "scale(-0.9, 0.86)", offset: 0.2 },
-  { transform: "scale(-0.9, 0.86)", offset: 0.85 },
-  { transform: "none" },
-];
+const poses = (...between: readonly string[]): Keyframe[] =>
+  ["none", ...between, "none"].map((transform) => ({ transform }));
 
-const movements: Readonly<Record<Habit, Keyframe[]>> = {
-  "notice-person": comeCloser,
-  doze: [{ scale: 1 }, { scale: "1.05 0.9" }, { scale: "1.05 0.9" }, { scale: 1 }],
-  hum: swing,
-  "look-at-the-sky": lean,
-  stretch: [{ scale: 1 }, { scale: "1.12 0.82" }, { scale: "0.88 1.18" }, { scale: 1 }],
-  "turn-away": turnAway,
+const ways: Readonly<Record<Habit, { readonly mood: Mood; readonly frames: Keyframe[] }>> = {
+  "notice-person": {
+    mood: "happy",
+    frames: poses("scale(1.2, 1.08)", "scale(1.1, 1.2)", "scale(1.15)"),
+  },
+  doze: { mood: "asleep", frames: poses("scale(1.03, 0.96)") },
+  hum: { mood: "happy", frames: poses("rotate(6deg)", "rotate(-6deg)") },
+  "look-at-the-sky": { mood: "awake", frames: poses("rotate(8deg)", "rotate(8deg)") },
+  stretch: { mood: "stirring", frames: poses("scale(1.12, 0.82)", "scale(0.88, 1.18)") },
 };

@@ -1,5 +1,5 @@
 /** How bodies and things move in scenes: keyframes for the browser. */
-import type { Temper } from "./scenes.ts";
+import type { Temper } from "../../../shared/creature/face.ts";
 import type { Point } from "./stage.ts";
 
 export const moveTo = ({ x, y }: Point): Keyframe => ({
@@ -62,13 +62,6 @@ export const bows: Readonly<Record<Temper, Keyframe[]>> = {
 export const wave: Keyframe[] = [0, -16, 14, -16, 14, -10, 0].map((angle) => ({
   transform: `rotate(${angle}deg)`,
 }));
-/** It leans towards what it watches. @param direction 1 for the right, −1 for the left */
-export const watch = (direction: number): Keyframe[] => [
-  { transform: "none" },
-  { transform: `translateX(${direction * 4}%) rotate(${direction * 9}deg)`, offset: 0.2 },
-  { transform: `translateX(${direction * 4}%) rotate(${direction * 9}deg)`, offset: 0.8 },
-  { transform: "none" },
-];
 /** A hand that appears at a point and waves. */
 export const wavingHand = (at: Point): Keyframe[] =>
   [0, -25, 20, -25, 20, -25, 20, -25, 0].map((angle) => ({
@@ -111,12 +104,11 @@ export const flinch: Readonly<Record<Temper, (direction: number) => Keyframe[]>>
     { transform: `translateX(${direction * 12}%) scale(0.62)`, offset: 0.75 },
     { transform: "none" },
   ],
-  // It turns its back.
+  // It draws itself up.
   proud: (direction) => [
     { transform: "none" },
     { transform: `rotate(${direction * 16}deg)`, offset: 0.1 },
-    { transform: `rotate(${direction * 8}deg) scaleX(-1)`, offset: 0.3 },
-    { transform: `rotate(${direction * 8}deg) scaleX(-1) scaleY(1.06)`, offset: 0.85 },
+    { transform: "scale(0.96, 1.06)", offset: 0.3 },
     { transform: "none" },
   ],
   // It laughs.

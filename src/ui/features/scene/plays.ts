@@ -1,5 +1,6 @@
 /** How each scene is played. Times are milliseconds from its beginning. */
 import type { Personality } from "../../../nara/view/view.ts";
+import { type Mood, type Temper, temperOf } from "../../../shared/creature/face.ts";
 import { compareHands, handIcons, hands } from "../../../worker/protocol.ts";
 import type { LinePicker } from "./line-picker.ts";
 import {
@@ -12,20 +13,11 @@ import {
   shakes,
   stretch,
   turnAround,
-  watch,
   wave,
   wavingHand,
   windUp,
 } from "./movements.ts";
-import {
-  type News,
-  type PlayName,
-  postcardHomeAtMs,
-  type Spoken,
-  sceneOf,
-  type Temper,
-  temperOf,
-} from "./scenes.ts";
+import { type News, type PlayName, postcardHomeAtMs, type Spoken, sceneOf } from "./scenes.ts";
 import { bodyRadius, type Point, type Stage, type Timing } from "./stage.ts";
 
 export interface Players {
@@ -77,6 +69,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
       const part = news.length > 1 ? near / 2 : near;
       const spot = visit(stage, greeter, mine, part, { atMs, lastsMs: endMs - atMs });
       bow(stage, greeter, temper, atMs + 900);
+      stage.look(greeter, stage.centreOf(mine), atMs);
       const words = { atMs: atMs + 700, lastsMs: 2100 };
       // In a crowd, the bubble of a neighbour in front would cover those behind it.
       const isInFront = news.length > 2 && standsInFront(stage, greeter, mine);
@@ -86,6 +79,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
     const temper = temperIn(players, players.me);
     bow(stage, mine, temper, 2300);
     stage.say(mine, players.spoken.answer[temper], { atMs: 2600, lastsMs: 1900 });
+    stage.feel(mine, "happy", { atMs: 2300, lastsMs: 2200 });
   },
 
   arrive(stage, news) {
@@ -134,15 +128,18 @@ const plays: Readonly<Record<PlayName, Play>> = {
     const joke = { atMs: 300, lastsMs: 4000 };
     stage.say(teaser, words, joke);
     stage.move(teaser, windUp, { atMs: 300, lastsMs: 900 });
+    stage.look(teaser, to, 0);
     const flight = { atMs: 900, lastsMs: 800, easing: "linear" };
     stage.add("pebble", "", arc(from, to, stage.scaled(isMine ? 150 : 90)), flight);
     const hitMs = flight.atMs + flight.lastsMs;
     const temper = temperIn(players, target);
     stage.move(teased, flinch[temper](from.x < to.x ? 1 : -1), { atMs: hitMs, lastsMs: 2600 });
+    stage.feel(teaser, "laughing", { atMs: hitMs, lastsMs: 2200 });
+    stage.feel(teased, "startled", { atMs: hitMs - 300, lastsMs: 1200 });
     // It answers after the joke, because a phone has no room for both bubbles.
     const answerMs = words === "" ? hitMs + 1300 : joke.atMs + joke.lastsMs;
+    stage.feel(teased, moodAfter("teased", temper), { atMs: hitMs + 800, lastsMs: 4000 });
     react(stage, players, target, "teased", { atMs: answerMs, lastsMs: 2200 });
-    watchOthers(stage, players, [actor, target]);
   },
 
   "carry-postcard"(stage, [{ actor, target, icon }]) {
@@ -161,7 +158,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
 
   /** The stamp flies to the writer of the postcard. */
   "answer-postcard"(stage, news, players) {
-    const [{ actor: first, target }] = news;
+    const [{ target }] = news;
     const writer = stage.body(target);
     if (writer === undefined) return;
     const flight = { atMs: entranceMs + 300, lastsMs: 1500 };
@@ -175,7 +172,6 @@ const plays: Readonly<Record<PlayName, Play>> = {
     const arrivalMs = flight.atMs + flight.lastsMs;
     stage.move(writer, hop, { atMs: arrivalMs, lastsMs: 700 });
     react(stage, players, target, "gotStamp", { atMs: arrivalMs, lastsMs: 2900 });
-    watchOthers(stage, players, [first, target]);
   },
 
   "postcard-home"(stage, [{ route = [], words }], { me }) {
@@ -185,6 +181,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
     const homeMs = flyPostcard(stage, names, route, postcardHomeAtMs - entranceMs);
     const card = { words, caption: `— ${me}`, stamp: route.at(-1)?.stamp ?? "" };
     stage.openPostcard(mine, card, { atMs: homeMs, lastsMs: 2300 });
+    stage.feel(mine, "happy", { atMs: homeMs, lastsMs: 2300 });
   },
 
   /** The postcard comes from its writer, and lands at my nara, which reads it and puts its stamp on it. */
@@ -211,16 +208,13 @@ const plays: Readonly<Record<PlayName, Play>> = {
     const second = { atMs: entranceMs + 1700, lastsMs: 3000 };
     waveHand(stage, wavedAt, stage.centreOf(wavedAt), second);
     react(stage, players, target, "wavedAt", second);
-    watchOthers(stage, players, [actor, target]);
   },
 
   wear(stage, news) {
-    for (const { actor, icon } of news) {
+    for (const { actor } of news) {
       const body = stage.body(actor);
       if (body === undefined) continue;
-      const { x, y } = stage.centreOf(body);
-      const above = { x, y: y - body.offsetHeight / 2 };
-      stage.add("sign", icon, pop(above), { atMs: entranceMs, lastsMs: 3000 });
+      stage.feel(body, "happy", { atMs: entranceMs + 1500, lastsMs: 2000 });
       stage.move(body, turnAround, { atMs: entranceMs + 500, lastsMs: 1700 });
     }
   },
@@ -236,11 +230,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
       atMs: entranceMs + 1300,
       lastsMs: 1800,
     });
-    stage.move(
-      mine,
-      [{ rotate: "0deg" }, { rotate: "7deg" }, { rotate: "7deg" }, { rotate: "0deg" }],
-      { atMs: entranceMs + 1900, lastsMs: 1800 },
-    );
+    stage.look(mine, given, entranceMs + 1300);
   },
 
   gather(stage, [{ target }], { me }) {
@@ -263,6 +253,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
       atMs: 3700,
       lastsMs: 500,
     });
+    stage.feel(middle, "startled", { atMs: 3700, lastsMs: 1200 });
     stage.move(middle, hop, { atMs: 3900, lastsMs: 800 });
   },
 
@@ -304,6 +295,8 @@ const plays: Readonly<Record<PlayName, Play>> = {
   wake(stage, [{ target }], { spoken }) {
     const body = stage.body(target);
     if (body === undefined) return;
+    stage.feel(body, "asleep", { atMs: 0, lastsMs: entranceMs + 900 });
+    stage.feel(body, "stirring", { atMs: entranceMs + 800, lastsMs: 1200 });
     stage.move(body, stretch, { atMs: entranceMs, lastsMs: 2400 });
     stage.say(body, spoken.waking, { atMs: entranceMs + 900, lastsMs: 2000 });
   },
@@ -312,6 +305,7 @@ const plays: Readonly<Record<PlayName, Play>> = {
     const body = stage.body(target);
     if (body === undefined) return;
     stage.setLight(stage.centreOf(body), false);
+    stage.feel(body, "asleep", { atMs: 0, lastsMs: 4600 });
     stage.move(body, [{ opacity: 1 }, { opacity: 0.25 }, { opacity: 0 }], {
       atMs: entranceMs,
       lastsMs: 4600,
@@ -341,6 +335,7 @@ const flyPostcard = (
     const atMs = entranceMs + stop * legMs;
     const flight = { atMs: atMs - legMs, lastsMs: legMs };
     stage.add("postcard", before.stamp, arc(before, { x, y }, stage.scaled(70)), flight);
+    for (const watcher of stops) stage.look(watcher.body, { x, y }, flight.atMs);
     stage.move(body, hop, { atMs: atMs - 100, lastsMs: 600 });
     const above = { x, y: y - body.offsetHeight * 0.55 };
     if (stop < stops.length - 1) stage.add("sign", stamp, pop(above), { atMs, lastsMs: 1300 });
@@ -366,15 +361,16 @@ const react = (
 ): void => {
   const body = stage.body(name);
   const lines = players.spoken[reaction][temperIn(players, name)];
-  if (body !== undefined) stage.say(body, players.nextOf(lines), timing, at);
+  if (body === undefined) return;
+  stage.say(body, players.nextOf(lines), timing, at);
+  stage.feel(body, moodAfter(reaction, temperIn(players, name)), timing);
 };
 
-/** If my nara takes no part in a scene, it leans towards the target. */
-const watchOthers = (stage: Stage, { me }: Players, [actor, target]: readonly [string, string]) => {
-  const [mine, watched] = [stage.body(me), stage.body(target)];
-  if (mine === undefined || watched === undefined || [actor, target].includes(me)) return;
-  const direction = stage.centreOf(watched).x < stage.centreOf(mine).x ? -1 : 1;
-  stage.move(mine, watch(direction), { atMs: 1400, lastsMs: 3000 });
+/** A lively nara enjoys even a tease, and a calm one does not mind losing. */
+const moodAfter = (reaction: Reaction, temper: Temper): Mood => {
+  if (reaction === "teased") return temper === "lively" ? "laughing" : "sulking";
+  if (reaction === "lost") return temper === "calm" ? "awake" : "sulking";
+  return reaction === "won" ? "laughing" : "happy";
 };
 
 /** The hand appears on the side that is nearer to the middle of the stage. */

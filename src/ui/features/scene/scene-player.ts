@@ -23,7 +23,7 @@ import "./things.css";
 
 export interface ScenePlayerParts {
   /** Called before each scene. */
-  stage(): Omit<StageParts, "isReducedMotion">;
+  stage(): Omit<StageParts, "creatures" | "isReducedMotion">;
   /** How many neighbours fit on the stage. */
   places(): number;
   /** Number of places, from place 0, to which acting naras move. Default 0. */
@@ -61,7 +61,7 @@ export interface ScenePlayer {
 
 /** It stops when its owner is removed. */
 export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
-  const { client, reducedMotion } = usePage();
+  const { client, creatures, reducedMotion } = usePage();
   const { spoken } = useTexts("scene");
   const jokes = useTexts("jokes");
   const nextOf = createLinePicker(Date.now());
@@ -109,7 +109,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
       end();
       continueQueue();
     }, lastsMs);
-    stage = createStage({ ...parts.stage(), isReducedMotion: reducedMotion });
+    stage = createStage({ ...parts.stage(), creatures, isReducedMotion: reducedMotion });
     return stage;
   };
 

@@ -3,20 +3,20 @@
  * on the hill, the scenes, and the sentence that says what is happening.
  */
 import { createEffect, createMemo, createSignal, For, Show } from "solid-js";
+import { type Mood, temperOf } from "../../../shared/creature/face.ts";
 import { Link } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
-import { Avatar } from "../../components/creature/Avatar.tsx";
-import type { AvatarHandle } from "../../components/creature/avatar-renderer.ts";
+import { Creature } from "../../components/creature/creature.tsx";
 import { mayBeControlledByPerson } from "../../components/may-be-person.ts";
 import { namedOnHill, visitorsAmong } from "./cast.ts";
 import { habitAt, habitLastsMs, habitPauseMs, playHabit } from "./habits.ts";
 import { Hint } from "./hint.tsx";
 import type { LinePicker } from "./line-picker.ts";
-import { createMood, type MoodName, moodChangeOf, moodName } from "./mood.ts";
 import { latestNews } from "./read-news.ts";
 import { createScenePlayer } from "./scene-player.ts";
-import { isResultOfMyAction, type News, temperOf } from "./scenes.ts";
+import { isResultOfMyAction, type News } from "./scenes.ts";
 import { Sentence } from "./sentence.tsx";
+import { createSpirits, moodOf, spiritsChangeOf } from "./spirits.ts";
 import type { Stage } from "./stage.ts";
 import { Touch } from "./touch.tsx";
 import { type Cue, cueOf } from "./tunes.ts";
@@ -33,11 +33,12 @@ const justReturnedMs = 20_000;
 interface SceneProps {
   /** The element that fills the scene, with the picture of my nara in it. */
   readonly area: HTMLElement;
-  readonly avatar: AvatarHandle | undefined;
+  /** Called with the mood of my nara between scenes. */
+  readonly onMood: (mood: Mood) => void;
 }
 
 export const Scene = (props: SceneProps) => {
-  const { absence, client, flags } = usePage();
+  const { absence, client, flags, now } = usePage();
   const texts = useTexts("scene");
   const { spoken } = texts;
   const { view } = client;
@@ -50,9 +51,8 @@ export const Scene = (props: SceneProps) => {
   const [newsInSentence, setNewsInSentence] = createSignal(lastScene());
   let hill!: HTMLUListElement;
   let things!: HTMLDivElement;
-  const mood = createMood();
+  const spirits = createSpirits();
   const voice = createVoice(window, flags);
-  const [moodShown, setMoodShown] = createSignal<MoodName>("even");
   /** The neighbour to which the person replies, until the scene of that reply begins. */
   let repliedTo = "";
   let habitCount = 0;
@@ -60,14 +60,8 @@ export const Scene = (props: SceneProps) => {
   let newsWaitsUntilMs = 0;
   let habitAtMs = Date.now() + habitPauseMs;
 
-  const showMood = (): void => {
-    setMoodShown(moodName(mood.at(Date.now())));
-  };
-
-  const changeMood = (change: number): void => {
-    mood.change(change, Date.now());
-    showMood();
-  };
+  const changeSpirits = (change: number): void => spirits.change(change, Date.now());
+  createEffect(() => props.onMood(moodOf(spirits.at(now()))));
 
   const bodyOf = (name: string): HTMLElement | undefined =>
     (name === me
@@ -76,7 +70,7 @@ export const Scene = (props: SceneProps) => {
 
   const onTouch = (cue: Cue): void => {
     voice(cue, temperOf(view.me.personality));
-    changeMood(0.2);
+    changeSpirits(0.3);
     setNew(false);
   };
 
@@ -90,18 +84,14 @@ export const Scene = (props: SceneProps) => {
     const [cue] = news.flatMap((one) => cueOf(one, me) ?? []);
     if (cue !== undefined) voice(cue, temperOf(view.me.personality));
     for (const one of news) {
-      if (one.isMine) changeMood(moodChangeOf(one, me, temperOf(view.me.personality)));
+      if (one.isMine) changeSpirits(spiritsChangeOf(one, me, temperOf(view.me.personality)));
     }
   };
 
   const startHabit = (stage: Stage, nextOf: LinePicker): void => {
     habitAtMs = Date.now() + habitPauseMs;
     const body = bodyOf(me);
-    // The mood fades with time.
-    showMood();
-    const habit = hasPersonReturned
-      ? "notice-person"
-      : habitAt(moodShown(), new Date().getHours(), habitCount);
+    const habit = hasPersonReturned ? "notice-person" : habitAt(new Date().getHours(), habitCount);
     hasPersonReturned = false;
     habitCount += 1;
     if (body !== undefined)
@@ -122,7 +112,6 @@ export const Scene = (props: SceneProps) => {
       area: props.area,
       things,
       body: bodyOf,
-      labelOf: (body) => body.closest("li")?.querySelector(".name-tag") ?? null,
       neverCovered: bodyOf(me),
     }),
     places,
@@ -142,10 +131,6 @@ export const Scene = (props: SceneProps) => {
       play: startHabit,
     },
   });
-  createEffect(() => {
-    const button = props.area.querySelector<HTMLElement>(".pat");
-    if (button !== null) button.dataset.mood = moodShown();
-  });
   const onHill = createMemo(() => cast().map(({ name }) => name));
   const visitors = createMemo(() => visitorsAmong(onHill(), view.neighbours, view.me.guideCount));
   const named = createMemo(() => namedOnHill(onHill(), newsInSentence()));
@@ -162,9 +147,7 @@ export const Scene = (props: SceneProps) => {
       />
       <Hint isNew={isNew()} trendEmoji={trendEmoji()} />
       <Show when={props.area.querySelector<HTMLElement>(".pat")}>
-        {(button) => (
-          <Touch area={props.area} button={button()} avatar={props.avatar} onTouch={onTouch} />
-        )}
+        {(button) => <Touch area={props.area} button={button()} onTouch={onTouch} />}
       </Show>
       <ul class="hill" aria-label={texts.hill} ref={hill}>
         <For each={cast()}>
@@ -178,8 +161,7 @@ export const Scene = (props: SceneProps) => {
                 >
                   <Link view="nara" subject={name} label={texts.onHill(name)}>
                     <span class="figure">
-                      <Avatar looks={looks()} size={110} />
-                      <span class="worn">{looks().trendEmoji}</span>
+                      <Creature looks={looks()} />
                     </span>
                     <span class="name-tag" aria-hidden="true">
                       {name}

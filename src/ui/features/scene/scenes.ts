@@ -6,7 +6,6 @@
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { Who } from "../../../locales/en/scene.ts";
-import type { Personality } from "../../../nara/view/view.ts";
 
 type SceneTexts = Catalogue["scene"];
 
@@ -284,12 +283,3 @@ export const quoteOf = ([news]: readonly News[]): string =>
 
 /** What naras say in scenes. */
 export type Spoken = SceneTexts["spoken"];
-
-/** How a nara behaves in a scene. */
-export type Temper = "calm" | "shy" | "proud" | "lively";
-
-export const temperOf = ({ agreeableness, sociability, chill }: Personality): Temper => {
-  if (chill >= 70) return "calm";
-  if (sociability < 40) return "shy";
-  return agreeableness < 40 ? "proud" : "lively";
-};

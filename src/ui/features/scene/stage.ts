@@ -1,9 +1,11 @@
 /**
  * Moves the bodies of naras and small things between them for the length of one scene. All movements
- * are handed to the browser at once, as animations of transforms, so no script runs while they play
+ * are handed to the browser at once, as animations of transforms, so little script runs while they play
  * (docs/explanation/living-scene.md). For people who want no animations, all movements stop in their middle,
  * which gives one still picture.
  */
+import type { Mood } from "../../../shared/creature/face.ts";
+import type { Creatures } from "../../components/creature/creatures.ts";
 
 /** Pixels from the upper left corner of the scene. */
 export interface Point {
@@ -43,11 +45,15 @@ export interface Stage {
   /** The body of a nara; undefined if it is not on the hill. */
   body(name: string): HTMLElement | undefined;
   centreOf(body: Element): Point;
-  /** Moves a body. Afterwards, it is as before. */
+  /** Moves a body. Its shadow and name follow `translate`, but do not turn. Afterwards, it is as before. */
   move(body: Element, frames: Keyframe[], timing: Timing): void;
+  /** The creature in a body shows a mood. */
+  feel(body: Element, mood: Mood, timing: Timing): void;
+  /** From this time on, the creature in a body looks at a point. */
+  look(body: Element, at: Point, atMs: number): void;
   /** Adds a thing that is only there for a part of the scene. */
   add(kind: ThingKind, text: string, frames: Keyframe[], timing: Timing): void;
-  /** Shows words above a body, in a bubble that points at it. @param at where the body is at that time; its place by default */
+  /** Shows words above a body, in a bubble that points at it. All others look at it. @param at where the body is at that time; its place by default */
   say(body: HTMLElement, words: string, timing: Timing, at?: Point): void;
   /** A postcard rises from the body of its reader, and is large enough to read. */
   openPostcard(reader: HTMLElement, card: OpenPostcard, timing: Timing): void;
@@ -64,16 +70,15 @@ export interface StageParts {
   readonly area: HTMLElement;
   /** Contains the things of a scene. */
   readonly things: HTMLElement;
+  readonly creatures: Creatures;
   readonly isReducedMotion: boolean;
   body(name: string): HTMLElement | undefined;
-  /** The name tag of a body. It moves with the body, but does not turn or grow with it. */
-  labelOf?(body: Element): Element | null;
   /** The bubbles of others stay above this body. */
   readonly neverCovered?: HTMLElement | undefined;
 }
 
 /** A picture has an empty margin. The creature reaches this part of its size from the centre. */
-export const bodyRadius = 0.33;
+export const bodyRadius = 0.38;
 const popMs = 260;
 /** The least height of the first screen. On a lower stage, all distances are shorter. */
 const fullHeight = 384;
@@ -81,14 +86,16 @@ const fullHeight = 384;
 export const createStage = ({
   area,
   things,
+  creatures,
   isReducedMotion,
   body,
-  labelOf,
   neverCovered,
 }: StageParts): Stage => {
   const scaled = (pixels: number): number => pixels * Math.min(1, area.clientHeight / fullHeight);
   const animations: Animation[] = [];
   const timers: number[] = [];
+  /** The bodies whose mood or gaze this scene has changed. */
+  const moved = new Set<Element>();
   /** Position and end time of each speech bubble in this scene. */
   const bubbles: { left: number; top: number; width: number; height: number; endMs: number }[] = [];
 
@@ -102,6 +109,19 @@ export const createStage = ({
     if (!isReducedMotion) return;
     animation.pause();
     animation.currentTime = atMs + lastsMs / 2;
+  };
+
+  /** A still picture shows everything at once. */
+  const later = (atMs: number, task: () => void): void => {
+    timers.push(window.setTimeout(task, isReducedMotion ? 0 : atMs));
+  };
+
+  const look: Stage["look"] = (element, { x, y }, atMs) => {
+    moved.add(element);
+    later(atMs, () => {
+      const corner = area.getBoundingClientRect();
+      creatures.in(element)?.lookAt({ x: corner.x + x, y: corner.y + y });
+    });
   };
 
   /** The centre of the body in the layout. Running animations do not change it. */
@@ -155,11 +175,14 @@ export const createStage = ({
     body,
     centreOf,
     move(element, frames, timing) {
-      animate(element, frames, timing);
-      const label = labelOf?.(element);
-      const path = frames.map(({ scale, transform, ...place }) => place);
-      if (label && path.some(({ translate }) => translate)) animate(label, path, timing);
+      const isPose = frames.some(({ transform }) => transform !== undefined);
+      animate((isPose && element.querySelector(".body")) || element, frames, timing);
     },
+    feel(element, mood, { atMs, lastsMs }) {
+      later(atMs, () => creatures.in(element)?.feel(mood, isReducedMotion ? undefined : lastsMs));
+      moved.add(element);
+    },
+    look,
     add(kind, text, frames, timing) {
       if (isReducedMotion && kind === "flash") return;
       // A still picture shows a postcard once, where it arrives.
@@ -172,6 +195,9 @@ export const createStage = ({
     },
     say(speaker, words, timing, { x, y } = centreOf(speaker)) {
       if (words === "") return;
+      for (const listener of area.querySelectorAll(".creature")) {
+        if (!speaker.contains(listener)) look(listener, { x, y }, timing.atMs);
+      }
       const bubble = createThing("words", words);
       bubble.classList.toggle("mine", speaker === neverCovered);
       const { offsetWidth: width, offsetHeight: height } = bubble;
@@ -213,15 +239,18 @@ export const createStage = ({
       if (isReducedMotion) return;
       for (const animation of animations) animation.pause();
       for (const atMs of timesMs) {
-        const show = (): void => {
+        later(atMs, () => {
           for (const animation of animations) animation.currentTime = atMs;
-        };
-        timers.push(window.setTimeout(show, atMs));
+        });
       }
     },
     end() {
       for (const timer of timers) window.clearTimeout(timer);
       for (const animation of animations) animation.cancel();
+      for (const element of moved) {
+        creatures.in(element)?.feel(undefined);
+        creatures.in(element)?.lookAt(undefined);
+      }
       things.replaceChildren();
     },
     setLight(near, isLit) {

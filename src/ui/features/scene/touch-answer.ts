@@ -2,7 +2,7 @@
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { Personality } from "../../../nara/view/view.ts";
-import { temperOf } from "./scenes.ts";
+import { temperOf } from "../../../shared/creature/face.ts";
 
 export type Gesture = "pat" | "stroke" | "carry" | "throw";
 

@@ -3,7 +3,6 @@
 import { createSignal, onCleanup, Show } from "solid-js";
 import { clamp } from "../../../shared/clamp.ts";
 import { usePage, useTexts } from "../../app/page-context.ts";
-import type { AvatarHandle } from "../../components/creature/avatar-renderer.ts";
 import type { Point } from "./stage.ts";
 import { throwPath } from "./throw-path.ts";
 import { type Gesture, touchAnswer } from "./touch-answer.ts";
@@ -13,7 +12,6 @@ interface TouchProps {
   readonly area: HTMLElement;
   /** The button with the picture of my nara. */
   readonly button: HTMLElement;
-  readonly avatar: AvatarHandle | undefined;
   readonly onTouch: (gesture: Gesture) => void;
 }
 
@@ -39,7 +37,7 @@ interface Hold {
 }
 
 export const Touch = (props: TouchProps) => {
-  const { client, reducedMotion } = usePage();
+  const { client, creatures, reducedMotion } = usePage();
   const texts = useTexts("touch");
   const [answer, setAnswer] = createSignal<{ readonly text: string }>();
   const { button, area } = props;
@@ -133,7 +131,7 @@ export const Touch = (props: TouchProps) => {
   const onClick = (event: MouseEvent): void => {
     // Ignore the click that ends a drag. A click by keyboard has `detail` 0.
     if (wasMoved && event.detail > 0) return;
-    props.avatar?.pat();
+    creatures.in(button)?.pat();
     react("pat");
   };
 

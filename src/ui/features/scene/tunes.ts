@@ -1,5 +1,7 @@
 /** The tones and the vibration with which my nara answers (docs/explanation/living-scene.md). */
-import type { News, Temper } from "./scenes.ts";
+
+import type { Temper } from "../../../shared/creature/face.ts";
+import type { News } from "./scenes.ts";
 
 /** What happens to my nara. */
 export type Cue = "pat" | "stroke" | "carry" | "throw" | "teased" | "greeted";

@@ -2,7 +2,7 @@
 import { For, onMount } from "solid-js";
 import type { NaraLooks } from "../../../nara/view/view.ts";
 import { useTexts } from "../../app/page-context.ts";
-import { Avatar } from "../../components/creature/Avatar.tsx";
+import { Creature } from "../../components/creature/creature.tsx";
 
 type Shown = Pick<NaraLooks, "name" | "id" | "aura" | "personality">;
 
@@ -26,7 +26,7 @@ export const BeforeAndAfter = (props: BeforeAndAfterProps) => {
       >
         {({ label, nara }) => (
           <figure>
-            <Avatar looks={{ ...nara(), buzz: 0 }} size={112} />
+            <Creature looks={nara()} />
             <figcaption>
               {label}: <bdi>{nara().name}</bdi>
             </figcaption>

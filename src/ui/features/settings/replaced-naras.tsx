@@ -2,7 +2,7 @@
 import { For, Show } from "solid-js";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
-import { Avatar } from "../../components/creature/Avatar.tsx";
+import { Creature } from "../../components/creature/creature.tsx";
 import { NoteLossWarning } from "../me/notebook/note-loss-warning.tsx";
 import { fetchReplacedNaras } from "./fetch-replaced-naras.ts";
 import "./replaced-naras.css";
@@ -27,7 +27,7 @@ export const ReplacedNaras = (props: { readonly onDone?: () => void }) => {
             <For each={replaced()}>
               {(nara) => (
                 <li>
-                  <Avatar looks={{ ...nara, buzz: 0 }} size={56} asleep />
+                  <Creature looks={nara} asleep />
                   <button
                     type="button"
                     disabled={answer.busy()}

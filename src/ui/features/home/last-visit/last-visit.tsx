@@ -2,7 +2,7 @@
 import { createResource, For, Show } from "solid-js";
 import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
-import { Avatar } from "../../../components/creature/Avatar.tsx";
+import { Creature } from "../../../components/creature/creature.tsx";
 import "./last-visit.css";
 
 export const LastVisit = () => {
@@ -25,7 +25,7 @@ export const LastVisit = () => {
             <For each={last().neighbours.filter(({ isOnline }) => isOnline)}>
               {(neighbour) => (
                 <li>
-                  <Avatar looks={{ ...neighbour, buzz: 0 }} size={56} asleep />
+                  <Creature looks={neighbour} asleep />
                   <Link view="nara" subject={neighbour.name}>
                     <bdi>{neighbour.name}</bdi>
                   </Link>

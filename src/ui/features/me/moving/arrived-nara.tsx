@@ -2,7 +2,7 @@
 import { createResource, createSignal, Show } from "solid-js";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Answer, createAnswer } from "../../../components/answer.tsx";
-import { Avatar } from "../../../components/creature/Avatar.tsx";
+import { Creature } from "../../../components/creature/creature.tsx";
 import { italic } from "../../../components/emphasis.tsx";
 import { addressOfFrame } from "../../../embed/embed-line.ts";
 import { followNews } from "../../../embed/follow-news.ts";
@@ -65,7 +65,7 @@ export const ArrivedNara = (props: ArrivedNaraProps) => {
       <Show when={arrived()}>
         {(nara) => (
           <section class="found" aria-label={texts.arrived.title}>
-            <Avatar looks={{ ...nara(), buzz: 0 }} size={112} />
+            <Creature looks={nara()} />
             <Show
               when={!isDone()}
               fallback={

@@ -7,7 +7,7 @@ import { askNara } from "../../../app/ask-nara.ts";
 import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Bar } from "../../../components/bar.tsx";
-import { Face } from "../../../components/creature/face.tsx";
+import { Face } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
 import { Segments } from "../../../components/segments.tsx";
 import { WholeNames } from "../../../components/whole-names.tsx";

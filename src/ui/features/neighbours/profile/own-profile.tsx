@@ -2,7 +2,7 @@
 
 import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
-import { Avatar } from "../../../components/creature/Avatar.tsx";
+import { Creature } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
 import { ShareNara } from "../../../components/share-nara.tsx";
 import { ShownNickname } from "../../../components/shown-nickname.tsx";
@@ -18,7 +18,7 @@ export const OwnProfile = () => {
     <Dialog id="profile" class="profile" title={<bdi>{me.name}</bdi>}>
       <div class="portrait">
         <div class="pane" data-online="ONLINE">
-          <Avatar looks={me} size={256} live />
+          <Creature looks={me} />
         </div>
         <div>
           <ShownNickname nickname={client.settings().manners.nickname} />

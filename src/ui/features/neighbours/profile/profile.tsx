@@ -6,8 +6,7 @@ import type { AcquaintanceView, NeighbourView } from "../../../../nara/view/view
 import { askNara } from "../../../app/ask-nara.ts";
 import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
-import { Avatar } from "../../../components/creature/Avatar.tsx";
-import type { AvatarHandle } from "../../../components/creature/avatar-renderer.ts";
+import { Creature } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
 import { Notice } from "../../../components/notice.tsx";
 import { ShareNara } from "../../../components/share-nara.tsx";
@@ -75,7 +74,8 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
   const texts = useTexts("profile");
   const life = useTexts("life");
   const common = useTexts("common");
-  let portrait: AvatarHandle | undefined;
+  const { creatures } = usePage();
+  let portrait!: HTMLDivElement;
   const neighbour = (): NeighbourView => props.neighbour;
   const [elsewhere] = createResource(
     () => !isCharacterKnown(neighbour()) && neighbour().name,
@@ -100,17 +100,9 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
   };
   return (
     <Dialog id="profile" class="profile" title={<bdi>{neighbour().name}</bdi>}>
-      <div class="portrait">
+      <div class="portrait" ref={portrait}>
         <div class="pane" data-online={online()}>
-          <Avatar
-            looks={looks()}
-            size={256}
-            live
-            asleep={online() !== "ONLINE"}
-            onHandle={(handle) => {
-              portrait = handle;
-            }}
-          />
+          <Creature looks={looks()} asleep={online() !== "ONLINE"} />
         </div>
         <div>
           <ShownNickname nickname={neighbour().nickname} />
@@ -140,7 +132,7 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
         name={neighbour().name}
         isOnline={online() === "ONLINE"}
         mayTeaseAtMs={neighbour().ownerMayTeaseAtMs}
-        onReceived={() => portrait?.pat()}
+        onReceived={() => creatures.in(portrait)?.pat()}
       />
       <WhatIsThis />
       <Show when={neighbour().keyConflicts > 0}>

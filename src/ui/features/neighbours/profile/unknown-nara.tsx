@@ -6,7 +6,7 @@
 import { createResource, Show } from "solid-js";
 import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
-import { Avatar } from "../../../components/creature/Avatar.tsx";
+import { Creature } from "../../../components/creature/creature.tsx";
 import { type FoundLooks, findElsewhere } from "./find-elsewhere.ts";
 import { isCharacterKnown } from "./known-character.ts";
 
@@ -42,7 +42,7 @@ export const UnknownNara = (props: { readonly name: string }) => {
         {(nara) => (
           <div class="profile-top">
             <div class="pane" data-online={isAwake(nara()) ? "ONLINE" : "OFFLINE"}>
-              <Avatar looks={{ buzz: 0, ...nara() }} size={168} live asleep={!isAwake(nara())} />
+              <Creature looks={nara()} asleep={!isAwake(nara())} />
             </div>
             <div>
               <p class="character">

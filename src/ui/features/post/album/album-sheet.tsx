@@ -103,6 +103,7 @@ const Card = (props: { readonly souvenir: Souvenir }) => {
 const presentStyle = (): DrawingStyle => {
   const page = getComputedStyle(document.documentElement);
   return {
+    withoutEyes: document.documentElement.hasAttribute("data-without-eyes"),
     isDark: matchMedia("(prefers-color-scheme: dark)").matches,
     font: page.getPropertyValue("--story"),
   };

@@ -3,17 +3,13 @@
  * part. The album shows this picture, and the person can share it.
  */
 
-import {
-  type Context,
-  paintBody,
-  paintGrain,
-  paintHalo,
-} from "../../../../shared/creature/paint.ts";
-import { portraitOf } from "../../../../shared/creature/portrait.ts";
+import { creatureSvg } from "../../../../shared/creature/drawing.ts";
 import { type TokenName, type Tokens, tokensFromAura } from "../../../../shared/tokens.ts";
 import { postmarkName } from "../fit-postmark.ts";
 import type { Souvenir } from "./souvenir.ts";
 import type { CardWords } from "./souvenir-words.ts";
+
+type Context = CanvasRenderingContext2D;
 
 /** The card has this size. The canvas can have more pixels. */
 const [width, height] = [600, 420];
@@ -38,18 +34,22 @@ const tilts = [-14, 9, -5, 17, -19, 4, -10, 13];
 
 export interface DrawingStyle {
   readonly isDark: boolean;
+  readonly withoutEyes: boolean;
   /** Font families, as in CSS. */
   readonly font: string;
 }
 
 /** Sets the size of the canvas, too. */
-export const drawSouvenir = (
+export const drawSouvenir = async (
   canvas: HTMLCanvasElement,
   souvenir: Souvenir,
   { text, day }: CardWords,
-  { isDark, font }: DrawingStyle,
+  { isDark, withoutEyes, font }: DrawingStyle,
   pixelRatio: number,
-): void => {
+): Promise<void> => {
+  const creature = new Image();
+  creature.src = `data:image/svg+xml,${encodeURIComponent(creatureSvg(souvenir.nara, { withoutEyes }, 400))}`;
+  await creature.decode();
   const context = canvas.getContext("2d");
   if (context === null) return;
   canvas.width = width * pixelRatio;
@@ -60,7 +60,7 @@ export const drawSouvenir = (
   const tokens = tokensOf(souvenir.nara.aura);
 
   drawPaper(context, souvenir.kind, tokens);
-  drawStamp(context, souvenir.nara, tokens, pixelRatio);
+  drawStamp(context, creature, tokens);
   drawText(context, text, tokens, font);
   drawSender(context, souvenir.nara.name, day, tokens, font);
 
@@ -111,12 +111,7 @@ const drawPaper = (context: Context, kind: Souvenir["kind"], tokens: Tokens): vo
   context.fill();
 };
 
-const drawStamp = (
-  context: Context,
-  nara: Souvenir["nara"],
-  tokens: Tokens,
-  pixelRatio: number,
-): void => {
+const drawStamp = (context: Context, creature: CanvasImageSource, tokens: Tokens): void => {
   const { x, y, width: w, height: h } = stamp;
   context.save();
   context.translate(x + w / 2, y + h / 2);
@@ -133,21 +128,7 @@ const drawStamp = (
   context.setLineDash([0, 9.4]);
   context.strokeRect(-w / 2, -h / 2, w, h);
 
-  const side = w - 8;
-  const portrait = portraitOf({ ...nara, buzz: 0 }, false);
-  const { grainSeed, phase } = portrait.silhouette;
-  const layer = (size: number, paint: (context: Context) => void): HTMLCanvasElement => {
-    const canvas = document.createElement("canvas");
-    canvas.width = canvas.height = size;
-    const on = canvas.getContext("2d");
-    if (on !== null) paint(on);
-    return canvas;
-  };
-  const pixels = side * pixelRatio;
-  const grain = layer(32, (on) => paintGrain(on, 32, grainSeed));
-  const halo = layer(pixels, (on) => paintHalo(on, pixels, portrait, phase));
-  const body = layer(pixels, (on) => paintBody(on, pixels, portrait, phase, grain));
-  for (const part of [halo, body]) context.drawImage(part, -side / 2, -side / 2, side, side);
+  context.drawImage(creature, -w / 2, -w / 2, w, w);
   context.restore();
 };
 

@@ -11,7 +11,7 @@ export const shareSouvenir = async (
   style: DrawingStyle,
 ): Promise<void> => {
   const canvas = document.createElement("canvas");
-  drawSouvenir(canvas, souvenir, words, style, 2);
+  await drawSouvenir(canvas, souvenir, words, style, 2);
   const content = await new Promise<Blob | null>((take) => canvas.toBlob(take));
   if (content === null) return;
   const file = new File([content], `${souvenir.nara.name}-${souvenir.kind}.png`, {

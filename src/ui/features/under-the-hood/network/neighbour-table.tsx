@@ -5,7 +5,7 @@ import { buzzLevel } from "../../../../locales/formats.ts";
 import type { NeighbourView } from "../../../../nara/view/view.ts";
 import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
-import { Face } from "../../../components/creature/face.tsx";
+import { Face } from "../../../components/creature/creature.tsx";
 import { shownOnline } from "../../../components/shown-online.ts";
 import { keepFocus } from "../../neighbours/keep-focus.ts";
 import { OnlineStatus } from "../../neighbours/online-status.tsx";

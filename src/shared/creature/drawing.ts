@@ -1,0 +1,112 @@
+/**
+ * Draws a creature as SVG, for the page, the embeds, the cards and the icons. Pure.
+ *
+ * All creatures float above the same ground. The body stays inside {@link bodyBox}; fog and hats reach
+ * beyond it. The markup has no styles, filters or text, so that every renderer draws it alike, and
+ * contains no string that came from outside.
+ */
+import type { NaraLooks } from "../../nara/view/view.ts";
+import { type CreatureColours, creatureColours } from "./colours.ts";
+import { drawFace, expressionOf, type Mood } from "./face.ts";
+import { type Silhouette, silhouetteOf } from "./silhouette.ts";
+import { drawWorn } from "./worn.ts";
+
+export type CreatureLooks = Pick<NaraLooks, "name" | "id" | "aura" | "personality"> &
+  Partial<Pick<NaraLooks, "trendEmoji">>;
+
+export interface DrawingChoices {
+  /** `awake` by default. */
+  readonly mood?: Mood;
+  /** As in the reference. */
+  readonly withoutEyes?: boolean;
+  /** Begins the ids of the gradients. It must be unique if a document has several creatures. */
+  readonly idPrefix?: string;
+}
+
+/** Two layers of SVG elements, so that the body can move while fog and shadow stay. */
+export interface CreatureLayers {
+  readonly ground: string;
+  readonly body: string;
+}
+
+/** `viewBox` of the layers. */
+export const bodyBox = "-56 -56 112 112";
+/** The lowest point of each body. */
+const footY = 43;
+
+export function drawCreature(looks: CreatureLooks, choices: DrawingChoices = {}): CreatureLayers {
+  const { mood = "awake", withoutEyes = false, idPrefix = "nara" } = choices;
+  const silhouette = silhouetteOf(looks.id === "" ? looks.name : looks.id);
+  const colours = creatureColours(looks);
+  const expression = expressionOf(mood, looks.personality);
+  const { stretch = 1, tilt = 0, turn: [turnX, turnY] = [0, 0] } = expression;
+  const { shape, halfWidth, top, bottom, hole, bias } = silhouette;
+  const isAsleep = mood === "asleep" || mood === "stirring";
+
+  const eyeX = shape === "ring" ? 10 : Math.round(halfWidth * 0.3 + bias);
+  const eyeY = Math.round({ tall: -7, wide: 0, ring: 1, round: 0, cluster: 0 }[shape] + bias * 2);
+  // The face of a ring stays inside its disc.
+  const turned = hole > 0 ? 0.5 : halfWidth / 42;
+  const face = `<g transform="translate(${short(turnX * turned)} ${short(eyeY + turnY * turned)}) scale(1.12)">${drawFace(expression, eyeX, colours)}</g>`;
+  const worn = `<g transform="translate(0 ${short(-top)}) rotate(-7)">${drawWorn(looks.trendEmoji ?? "")}</g>`;
+  // A sleeper lies on the ground.
+  const foot = isAsleep ? footY + 5 : footY;
+  const posture = `translate(0 ${foot}) scale(${short(stretch ** -0.6)} ${stretch}) translate(0 ${short(-bottom)}) rotate(${tilt})`;
+  const headY = foot - (top + bottom) * stretch;
+
+  return {
+    ground: drawGround(silhouette, colours, isAsleep, idPrefix),
+    body:
+      `<g transform="${posture}" stroke-linecap="round" stroke-linejoin="round">` +
+      `${drawSkin(silhouette, colours, idPrefix)}${withoutEyes ? "" : face}${worn}</g>` +
+      (mood === "asleep" ? drawSnore(halfWidth * 0.8, headY, colours) : ""),
+  };
+}
+
+/** A whole SVG file with a square picture, in which fog and hats have room. */
+export function creatureSvg(looks: CreatureLooks, choices?: DrawingChoices, pixels = 152): string {
+  const { ground, body } = drawCreature(looks, choices);
+  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="-76 -76 152 152" width="${pixels}" height="${pixels}">${ground}${body}</svg>`;
+}
+
+/** Both colours of the aura as fog, and the shadow. */
+function drawGround(
+  { halfWidth, bottom }: Silhouette,
+  { fog }: CreatureColours,
+  isAsleep: boolean,
+  idPrefix: string,
+): string {
+  const strength = isAsleep ? 0.5 : 0.85;
+  const cloud = (name: keyof typeof fog, x: number, y: number): string => {
+    const stops = [1, 0.95, 0.72, 0.36, 0.1, 0].map(
+      (opacity, at) =>
+        `<stop offset="${at / 5}" stop-color="${fog[name]}" stop-opacity="${short(opacity * strength)}"/>`,
+    );
+    const id = `${idPrefix}-${name}`;
+    return `<radialGradient id="${id}">${stops.join("")}</radialGradient><circle cx="${x}" cy="${short(footY - bottom + y)}" r="58" fill="url(#${id})"/>`;
+  };
+  const spread = Math.round(halfWidth * 0.15 + 11);
+  const shadow = `<ellipse cy="${footY + 7}" rx="${short(halfWidth * (isAsleep ? 0.95 : 0.68))}" ry="3.4" fill="#1c1430" opacity=".17"/>`;
+  return cloud("primary", -spread, -9) + cloud("secondary", spread, 2) + shadow;
+}
+
+/** The light comes from the upper left. */
+function drawSkin(
+  { path, halfWidth, top, hole }: Silhouette,
+  { light, body, shade, outline, pale }: CreatureColours,
+  idPrefix: string,
+): string {
+  const id = `${idPrefix}-skin`;
+  const glint = `translate(${short(halfWidth * -0.47)} ${short(top * (hole > 0 ? -0.7 : -0.56))}) rotate(-34)`;
+  return (
+    `<radialGradient id="${id}" cx=".36" cy=".26" r=".85"><stop stop-color="${light}"/><stop offset=".55" stop-color="${body}"/><stop offset="1" stop-color="${shade}"/></radialGradient>` +
+    `<path d="${path}" fill="url(#${id})" stroke="${outline}" stroke-width="1.3"/>` +
+    (hole > 0 ? `<circle cy="3" r="${short(hole)}" fill="${pale}" opacity=".88"/>` : "") +
+    `<ellipse transform="${glint}" rx="6.5" ry="3.4" fill="#fff" opacity=".62"/>`
+  );
+}
+
+const drawSnore = (x: number, y: number, { shade }: CreatureColours): string =>
+  `<path transform="translate(${short(x)} ${short(y)})" d="M0 0h5l-5 6h5M9-14h8l-8 9h8" fill="none" stroke="${shade}" stroke-width="1.9" stroke-linecap="round" stroke-linejoin="round"/>`;
+
+const short = (number: number): number => Math.round(number * 100) / 100;

@@ -1,0 +1,44 @@
+/** Creatures are hidden from screen readers, because a name always stands beside them. */
+import { createEffect, onCleanup, Show } from "solid-js";
+import type { CreatureLooks } from "../../../shared/creature/drawing.ts";
+import type { Mood } from "../../../shared/creature/face.ts";
+import { usePage } from "../../app/page-context.ts";
+
+interface CreatureProps {
+  readonly looks: CreatureLooks;
+  readonly asleep?: boolean;
+  /** While it is awake. */
+  readonly mood?: Mood;
+}
+
+/** As wide as its container. It reacts to a touch. `usePage().creatures.in(…)` gives it other moods. */
+export const Creature = (props: CreatureProps) => {
+  const { creatures } = usePage();
+  const element = (<span class="creature" aria-hidden="true" />) as HTMLElement;
+  const creature = creatures.add(element);
+  element.addEventListener("pointerdown", creature.pat);
+  createEffect(() => creature.show(props.looks, props.asleep ? "asleep" : (props.mood ?? "awake")));
+  onCleanup(() => creatures.remove(element));
+  return element;
+};
+
+/** The small picture of a nara, by its name. If my nara has not met it, it shows the first letter. */
+export const Face = (props: { readonly name: string; readonly size: number }) => {
+  const { view } = usePage().client;
+  const looks = (): CreatureLooks | undefined =>
+    props.name === view.me.name ? view.me : view.neighbours.find(({ name }) => name === props.name);
+  return (
+    <span class="face" style={{ width: `${props.size}px`, height: `${props.size}px` }}>
+      <Show
+        when={looks()}
+        fallback={
+          <span class="initial" style={{ "font-size": `${props.size / 2}px` }} aria-hidden="true">
+            {[...props.name][0]}
+          </span>
+        }
+      >
+        {(found) => <Creature looks={found()} />}
+      </Show>
+    </span>
+  );
+};
