@@ -4,8 +4,8 @@ import type { ViewName } from "../../../shared/addresses.ts";
 import { Link } from "../../app/navigation.tsx";
 import { Page } from "../../app/page.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
-import { Avatar } from "../../components/creature/Avatar.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
+import { Creature } from "../../components/creature/creature.tsx";
 import { Notice } from "../../components/notice.tsx";
 import { ShareNara } from "../../components/share-nara.tsx";
 import { EmbedOffer } from "../../embed/embed-offer.tsx";
@@ -67,7 +67,7 @@ export const Me = () => {
     <Page class="me" title={<NaraName name={me.name} withRealName />}>
       <div class="profile-top">
         <div class="pane" data-online="ONLINE">
-          <Avatar looks={me} size={168} live />
+          <Creature looks={me} />
         </div>
         <div>
           <p class="character">{common.character(me.personality).join(", ")}</p>

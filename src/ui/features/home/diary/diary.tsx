@@ -6,7 +6,7 @@ import { minAbsenceMs } from "../../../../worker/protocol.ts";
 import { askNara } from "../../../app/ask-nara.ts";
 import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
-import { Face } from "../../../components/creature/face.tsx";
+import { Face } from "../../../components/creature/creature.tsx";
 import { NamesIn } from "../../../components/nara-name.tsx";
 import { Time } from "../../../components/time.tsx";
 import { openAlbum } from "../../post/album/album.ts";
