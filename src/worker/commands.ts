@@ -29,7 +29,7 @@ import { isMovingCode } from "./moving/moving-code.ts";
 import type { SentPostcard } from "./outbox.ts";
 import { settingChange } from "./settings.ts";
 import type { NamedSoul } from "./soul-store.ts";
-import { type LastVisit } from "./visits.ts";
+import type { LastVisit } from "./visits.ts";
 import { wholeNumber } from "./whole-number.ts";
 
 const text = v.pipe(

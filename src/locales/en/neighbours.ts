@@ -9,41 +9,20 @@ const { ordinal } = common;
 /** The page with all neighbours. */
 export const neighbours = {
   title: "Neighbours",
-  none: "None yet",
   areOnline: (online: number, all: number) => `${online} of ${all} online`,
-  wereOnline: (online: number, all: number) => `${online} of ${all} were online`,
   clout: "Clout",
-  searchAndSort: "Search and sort",
   search: "Search by name",
-  barrio: "Neighbourhood",
-  allBarrios: "All neighbourhoods",
-  order: "Order",
-  orders: {
-    online: "Online first",
-    name: "By name",
-    oldest: "Oldest first",
-    newest: "Newest first",
-    buzz: "Most excited first",
-  },
   found: (count: number) => `${count} found`,
-  noneFound: "Nobody here has this name or neighbourhood.",
-};
-
-/** Neighbours as windows. */
-export const roster = {
-  list: "Neighbours",
-  cutOff: "No connection. Your neighbours appear here when it is back.",
-  empty: "No neighbours yet. They appear here when they say howdy.",
-  barrioTooltip: (name: string) => `Neighbourhood: ${name}`,
-  barrio: (name: string) => `neighbourhood: ${name}`,
-  badges: "Badges",
-  lastSeen: <Part>(ago: string, hidden: (words: string) => Part) => [
-    hidden("last "),
-    `seen ${ago}`,
-  ],
-  greetedMe: "said howdy",
-  keyConflict: "somebody else tried this name",
-  keyConflictMeaning: "Another nara used this name with a different key, and was rejected.",
+  none: "Nobody yet. Neighbours appear here when they say howdy.",
+  cutOff: "No connection, so your nara cannot see who is online.",
+  kinds: {
+    person: { title: "People", help: "Each of these naras lives in somebody's browser." },
+    unknown: { title: "Not introduced yet", help: "They have not told your nara who they are." },
+    resident: { title: "Residents", help: "Residents are programs. No person is behind them." },
+  },
+  noPeople: "No other person is here now. Send a friend the link to your nara.",
+  lastVisit: (ago: string) => `Your last visit, ${ago}`,
+  wereOnline: "These neighbours were online then.",
 };
 
 const times = (count: number): string =>
@@ -62,50 +41,35 @@ export const profile = {
     const [first, second, third] = common.character(personality);
     return `It is ${first}, ${second} and ${third}.`;
   },
-  unknownCharacter: "Your nara does not know its character yet.",
-  greyUntilNewspaper:
-    "Your nara has not seen its colours yet, so it is grey on the hill. This takes up to five minutes.",
-  keyConflicts: (count: number) =>
-    `Another nara used this name with a different key ${count === 1 ? "once" : `${count} times`}. It was rejected.`,
-  album: "Album",
   wave: <Part>(name: string, hidden: (words: string) => Part) => ["Wave", hidden(` at ${name}`)],
   tease: <Part>(name: string, hidden: (words: string) => Part) => ["Tease", hidden(` ${name}`)],
   teaseAgainIn: (minutes: number) => `again in ${minutes} min`,
   play: "Play a game",
   writePostcard: "Write a postcard",
   youTwo: "You two",
-  nothingShared: "Your nara remembers no tease, game or postcard with it.",
   knownFor: (ms: number) => `Your nara has known it for at least ${common.age(ms)}.`,
-  mayHaveForgotten:
-    "There may have been more. Your nara forgets some games and postcards when its page closes or reloads.",
   teasedMe: (count: number) => `It has teased your nara ${times(count)}.`,
   teasedByMe: (count: number) => `Your nara has teased it ${times(count)}.`,
-  teasedEachOther: (byMe: number, ofMe: number) =>
-    `Your nara has teased it ${times(byMe)}, and it has teased your nara ${times(ofMe)}.`,
   games: ({ won, lost, drawn }: Score) =>
     `Games: your nara won ${won}, it won ${lost}, ${drawn} drawn.`,
   postcardsPassedOn: (count: number) => `It has passed on ${oneOrNumber(count)} of your postcards.`,
-  postcardsCarried: (count: number, answered: number) => {
-    const stamps = answered === 0 ? "" : `, and you answered ${oneOrNumber(answered)} with a stamp`;
-    return `Your nara has passed on ${oneOrNumber(count)} of its postcards${stamps}.`;
-  },
-  answersToMe: (count: number): string =>
-    count === 1
-      ? "It has sent you one stamp as an answer to a postcard."
-      : `It has sent you ${count} stamps as answers to postcards.`,
-  dislikesMe: "It probably does not like your nara much yet.",
-  likesMe: "It probably likes your nara.",
-  likesMeMuch: "It probably likes your nara a lot.",
-  ownNara: "This is your own nara.",
   searching: "Looking for this nara…",
-  notMet:
-    "Your nara has not met a neighbour with this name yet. If it says howdy, you will see it here.",
-  heardOfIt: "What your nara has heard of it",
-  wasOnline: (ago: string) => `It was online at your last visit, ${ago}.`,
-  wasAsleep: (ago: string) => `It was asleep at your last visit, ${ago}.`,
-  onlineButNotMet:
-    "It is online, but your nara has not met it yet. If it says howdy, you will see it here.",
-  asleep: (name: string) => `${name} is asleep now. When it wakes up, your nara can meet it.`,
+  likesMe: {
+    little: "It probably does not like your nara much yet.",
+    some: "It probably likes your nara.",
+    much: "It probably likes your nara a lot.",
+  },
+  kinds: {
+    me: "This is your own nara.",
+    person: "The nara of a person.",
+    resident: "A resident: a program, with no person behind it.",
+    unknown: "It has not told your nara who it is yet.",
+  },
+  lately: "Lately",
+  impostor: "Another nara has tried to use this name. Your nara ignores that one.",
+  notMet: "Your nara has not met it yet. If it says howdy, you will see it here.",
+  asleep: "It is asleep now. When it wakes up, your nara can meet it.",
+  lastVisit: (ago: string) => `Your nara knew it at your last visit, ${ago}.`,
 };
 
 /** How a nara lives. */
@@ -114,19 +78,12 @@ export const life = {
   awake: "When it was awake, as far as your nara knows",
   teasesMost: <Part>(friend: Part) => ["Its favourite target is ", friend, "."],
   teasedMostBy: <Part>(friend: Part) => ["It is teased most by ", friend, "."],
-  /** Instead of the name of the friend. */
-  yourNara: "your nara",
-  /** Instead of the name, on the page of my nara. */
-  itself: "itself",
-  place: <Part>(name: Part, place: number, cloutLink: (words: string) => Part) => [
-    "Your nara puts ",
-    name,
-    " ",
-    cloutLink(`${ordinal(place)} in the village`),
-    ".",
+  place: <Part>(place: number, cloutLink: (words: string) => Part) => [
+    "It is ",
+    cloutLink(`${ordinal(place)} in clout`),
+    ", as your nara sees it.",
   ],
-  barrio: (name: string) =>
-    `At the moment it lives in the ${name} neighbourhood. Naras move when their distances change.`,
+  barrio: (name: string) => `It lives in the ${name} neighbourhood.`,
 };
 
 /** How a tease or a wave reached the neighbour. */
@@ -149,7 +106,6 @@ export const games = {
   title: <Part>(name: Part) => ["Game with ", name],
   rules:
     "Rock beats scissors, scissors beat paper, paper beats rock. Both players choose before either sees the other's choice.",
-  you: "you",
   choose: "Your choice",
   waitingFor: (name: string) => `Waiting for ${name}…`,
   hands: { rock: "Rock", paper: "Paper", scissors: "Scissors" },

@@ -6,8 +6,6 @@ export const postcards = {
   title: "Postcards",
   introduction:
     "A postcard travels from nara to nara. Each one signs and stamps it, and the last one brings it back to you.",
-  passedOn: (count: number) =>
-    `In this visit, your nara has passed on ${common.count(count)} ${count === 1 ? "postcard" : "postcards"} of others.`,
   message: "Message",
   messagePlaceholder: "Greetings from…",
   /** Two lines. The name of my nara is the third one. */
@@ -17,8 +15,6 @@ export const postcards = {
   readerIsAway: (name: string) =>
     `${name} is away, and postcards only visit naras that are online.`,
   everybodyReads: "Every nara on the way can read it.",
-  cannotReturn:
-    "Other naras cannot call yours at the moment, so a postcard could not return. Try again later.",
   emptyMessage: "Write a message first.",
   tooLong: (over: number) =>
     `The message is ${over === 1 ? "1 character" : `${over} characters`} too long.`,
@@ -30,8 +26,6 @@ export const postcards = {
   sentLater: "There is no connection. Your nara sends it later.",
   underWayTitle: "On the way",
   waitsForConnection: "It waits for a connection. Then your nara sends it.",
-  lostStop: "lost?",
-  homeStop: "you",
   perhapsLost: (since: string) =>
     `It has been away for ${since}. Perhaps it is lost, but it may still return.`,
   seenBy: (since: string, names: readonly string[]) =>
@@ -39,22 +33,6 @@ export const postcards = {
   takenBy: (since: string, name: string) => `On the way for ${since}, taken by ${name}.`,
   underWay: (since: string) => `On the way for ${since}.`,
   returnedTitle: "Returned",
-  keptInAlbum: <Part>(albumLink: (words: string) => Part) => [
-    "Your nara remembers these until it stops. Your ",
-    albumLink("album"),
-    " keeps all postcards that returned.",
-  ],
-  bringClout: <Part>(cloutLink: (words: string) => Part) => [
-    "Each one brings your nara ",
-    cloutLink("clout"),
-    " with sociable naras.",
-  ],
-  noneReturned: "No postcard of yours has returned yet.",
-  onlyInAlbum: <Part>(albumLink: (words: string) => Part) => [
-    "Your earlier postcards are in your ",
-    albumLink("album"),
-    ".",
-  ],
   watchJourney: "Watch the journey of your latest postcard",
   returnedList: "Returned postcards, latest first",
   /** "4 stops in 12 s". @param tookMs undefined if it is unknown */
@@ -77,13 +55,17 @@ export const postcards = {
   sheetTitle: "Postcard",
   notFound:
     "Your nara does not remember this postcard, and it is not in your album. Only the browser that sent it can show it.",
+  cannotReturn: "A postcard could not find its way home now. Try again later.",
+  keptInAlbum: <Part>(albumLink: (words: string) => Part) => [
+    "Your ",
+    albumLink("album"),
+    " keeps every postcard that comes home.",
+  ],
 };
 
 /** The album and its souvenirs. */
 export const album = {
   title: "Album",
-  introduction:
-    "Postcards that returned, answers with a stamp, games that you played, and checkpoints. Your nara may forget them, but this browser keeps them.",
   notStored: "This browser does not store souvenirs. They vanish when your nara stops.",
   empty: <Part>(postLink: (words: string) => Part) => [
     "The album is empty. ",
@@ -94,10 +76,6 @@ export const album = {
   showMore: "Show more",
   room: (count: number) =>
     `The album has room for ${count} souvenirs of each kind. Then a new one replaces the oldest.`,
-  share: <Part>(
-    kind: "postcard" | "stamp" | "game" | "checkpoint",
-    hidden: (words: string) => Part,
-  ) => ["Share", hidden(` this ${kind} as a picture`)],
   postcardTitle: (journey: string) => `Postcard, ${journey}`,
   stampFor: (name: string) => `Stamp for ${name}`,
   stampFrom: (name: string) => `Stamp from ${name}`,
@@ -105,9 +83,15 @@ export const album = {
     `${writer} wrote: “${message}”\nYou answered with ${stamp}`,
   stampReceived: (name: string, stamp: string) => `${name} answered your postcard with ${stamp}`,
   gameTitle: (name: string) => `Game with ${name}`,
-  checkpointTitle: (signers: number) => `Checkpoint, signed by ${common.count(signers)} naras`,
-  checkpointText: (figures: string) => `The neighbours agree: ${figures}.`,
   /** For people who cannot see the picture. */
   description: (text: string, names: readonly string[]) =>
     `${text} With marks of ${common.listNames(names)}.`,
+  introduction:
+    "Postcards, stamps, games and certificates. Your nara forgets, but this browser keeps them.",
+  certificateTitle: (signers: number) => `Certificate, signed by ${common.count(signers)} naras`,
+  certificateText: (awakeMs: number) => `The neighbours agree: awake for ${common.age(awakeMs)}.`,
+  share: <Part>(title: string, hidden: (words: string) => Part) => [
+    "Share",
+    hidden(` as a picture: ${title}`),
+  ],
 };

@@ -52,6 +52,8 @@ export const scene = {
   trendExplanation: (emoji: string) => `${emoji} is a trend. Naras copy each other.`,
   hill: "On the hill",
   onHill: (name: string) => `${name}, on the hill`,
+  /** The nara of a person has teased by itself. */
+  ownIdea: (actor: string, target: Who) => `${actor} teases ${named(target)}, its own idea`,
   /** At most ten words, in the present tense. */
   sentences: {
     greets: ({ actor }) => `${says(actor, "say")} howdy`,

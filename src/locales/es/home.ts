@@ -53,7 +53,7 @@ export const diary: typeof english.diary = {
       `${name} responde a ${target === null ? "tu postal" : `la postal de ${target}`}`,
   },
   quoted: (words) => `«${words}»`,
-  ownIdea: (joke) => `idea del nara: ${joke}`,
+  ownIdea: (joke) => `por su cuenta: ${joke}`,
   postcardHome: "volvió tu postal",
   postcardFrom: (name) => `una postal de ${name}`,
   game: timeline.game,

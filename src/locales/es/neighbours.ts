@@ -3,38 +3,20 @@ import { common } from "./common.ts";
 
 export const neighbours: typeof english.neighbours = {
   title: "Vecinos",
-  none: "Ninguno todavía",
   areOnline: (online, all) => `${online} de ${all} en línea`,
-  wereOnline: (online, all) =>
-    `${online} de ${all} ${online === 1 ? "estaba" : "estaban"} en línea`,
   clout: "Fama",
-  searchAndSort: "Buscar y ordenar",
   search: "Buscar por nombre",
-  barrio: "Barrio",
-  allBarrios: "Todos los barrios",
-  order: "Orden",
-  orders: {
-    online: "En línea primero",
-    name: "Por nombre",
-    oldest: "Más viejos primero",
-    newest: "Más nuevos primero",
-    buzz: "Más animados primero",
-  },
   found: (count) => (count === 1 ? "1 encontrado" : `${count} encontrados`),
-  noneFound: "Nadie tiene aquí este nombre o este barrio.",
-};
-
-export const roster: typeof english.roster = {
-  list: "Vecinos",
-  cutOff: "Sin conexión. Tus vecinos aparecerán aquí cuando vuelva.",
-  empty: "Todavía no hay vecinos. Aparecerán aquí cuando digan hola.",
-  barrioTooltip: (name) => `Barrio: ${name}`,
-  barrio: (name) => `barrio: ${name}`,
-  badges: "Insignias",
-  lastSeen: (ago, hidden) => ["visto ", hidden("por última vez "), ago],
-  greetedMe: "dijo hola",
-  keyConflict: "alguien más intentó usar este nombre",
-  keyConflictMeaning: "Otro nara usó este nombre con otra clave y fue rechazado.",
+  none: "Todavía nadie. Los vecinos aparecen aquí cuando dicen hola.",
+  cutOff: "Sin conexión, así que tu nara no ve quién está en línea.",
+  kinds: {
+    person: { title: "Personas", help: "Cada uno de estos naras vive en el navegador de alguien." },
+    unknown: { title: "Sin presentar", help: "Aún no le han dicho a tu nara quiénes son." },
+    resident: { title: "Residentes", help: "Los residentes son programas. No hay nadie detrás." },
+  },
+  noPeople: "Ahora no hay ninguna otra persona. Envíale a alguien el enlace de tu nara.",
+  lastVisit: (ago) => `Tu última visita, ${ago}`,
+  wereOnline: "Estos vecinos estaban en línea entonces.",
 };
 
 const teases = (count: number): string => (count === 1 ? "una broma" : `${count} bromas`);
@@ -48,49 +30,35 @@ export const profile: typeof english.profile = {
   ],
   character: (personality) =>
     `Es ${new Intl.ListFormat("es").format(common.character(personality))}.`,
-  unknownCharacter: "Tu nara aún no conoce su carácter.",
-  greyUntilNewspaper:
-    "Tu nara aún no ha visto sus colores, así que se ve gris en la colina. Eso tarda hasta cinco minutos.",
-  keyConflicts: (count) =>
-    `Otro nara usó este nombre con otra clave ${count === 1 ? "una vez" : `${count} veces`}. Fue rechazado.`,
-  album: "Álbum",
   wave: (name, hidden) => ["Saludar", hidden(` a ${name}`)],
   tease: (name, hidden) => ["Hacer una broma", hidden(` a ${name}`)],
   teaseAgainIn: (minutes) => `otra en ${minutes} min`,
   play: "Jugar",
   writePostcard: "Escribir una postal",
   youTwo: "Entre los dos",
-  nothingShared: "Tu nara no recuerda bromas, partidas ni postales entre los dos.",
   knownFor: (ms) => `Tu nara lo conoce desde hace al menos ${common.age(ms)}.`,
-  mayHaveForgotten:
-    "Puede que haya habido más. Tu nara olvida algunas partidas y postales cuando su página se cierra o se recarga.",
   teasedMe: (count) => `Le ha hecho ${teases(count)} a tu nara.`,
   teasedByMe: (count) => `Tu nara le ha hecho ${teases(count)}.`,
-  teasedEachOther: (byMe, ofMe) =>
-    `Tu nara le ha hecho ${teases(byMe)}, y él le ha hecho ${teases(ofMe)} a tu nara.`,
   games: ({ won, lost, drawn }) =>
     `Partidas: tu nara ganó ${won}, él ganó ${lost}, ${drawn} en empate.`,
   postcardsPassedOn: (count) => `Ha pasado ${oneOrNumber(count)} de tus postales.`,
-  postcardsCarried: (count, answered) => {
-    const stamps =
-      answered === 0 ? "" : `, y tú has respondido a ${oneOrNumber(answered)} con un sello`;
-    return `Tu nara ha pasado ${oneOrNumber(count)} de sus postales${stamps}.`;
-  },
-  answersToMe: (count) =>
-    count === 1
-      ? "Te ha enviado un sello como respuesta a una postal."
-      : `Te ha enviado ${count} sellos como respuesta a postales.`,
-  dislikesMe: "Probablemente tu nara aún no le cae muy bien.",
-  likesMe: "Probablemente tu nara le cae bien.",
-  likesMeMuch: "Probablemente tu nara le cae muy bien.",
-  ownNara: "Este es tu propio nara.",
   searching: "Buscando a este nara…",
-  notMet: "Tu nara todavía no conoce a ningún vecino con este nombre. Si dice hola, lo verás aquí.",
-  heardOfIt: "Lo que tu nara ha oído de él",
-  wasOnline: (ago) => `Estaba en línea en tu última visita, ${ago}.`,
-  wasAsleep: (ago) => `Estaba dormido en tu última visita, ${ago}.`,
-  onlineButNotMet: "Está en línea, pero tu nara todavía no lo conoce. Si dice hola, lo verás aquí.",
-  asleep: (name) => `${name} está dormido. Cuando despierte, tu nara podrá conocerlo.`,
+  likesMe: {
+    little: "Probablemente tu nara aún no le cae muy bien.",
+    some: "Probablemente tu nara le cae bien.",
+    much: "Probablemente tu nara le cae muy bien.",
+  },
+  kinds: {
+    me: "Este es tu propio nara.",
+    person: "El nara de una persona.",
+    resident: "Un residente: un programa, sin nadie detrás.",
+    unknown: "Aún no le ha dicho a tu nara quién es.",
+  },
+  lately: "Últimamente",
+  impostor: "Otro nara intentó usar este nombre. Tu nara lo ignora.",
+  notMet: "Tu nara todavía no lo conoce. Si dice hola, lo verás aquí.",
+  asleep: "Está dormido. Cuando despierte, tu nara podrá conocerlo.",
+  lastVisit: (ago) => `Tu nara lo conocía en tu última visita, ${ago}.`,
 };
 
 export const life: typeof english.life = {
@@ -98,17 +66,12 @@ export const life: typeof english.life = {
   awake: "Cuándo estuvo despierto, por lo que sabe tu nara",
   teasesMost: (friend) => ["Le hace bromas sobre todo a ", friend, "."],
   teasedMostBy: (friend) => ["Quien más bromas le hace es ", friend, "."],
-  yourNara: "tu nara",
-  itself: "él mismo",
-  place: (name, place, cloutLink) => [
-    "Tu nara cree que ",
-    name,
-    " ocupa ",
-    cloutLink(`el puesto ${place} de la aldea`),
-    ".",
+  place: (place, cloutLink) => [
+    "Ocupa ",
+    cloutLink(`el puesto ${place} en fama`),
+    ", según tu nara.",
   ],
-  barrio: (name) =>
-    `Ahora vive en el barrio ${name}. Los naras se mudan cuando cambian sus distancias.`,
+  barrio: (name) => `Vive en el barrio ${name}.`,
 };
 
 export const deedResults: typeof english.deedResults = {
@@ -129,7 +92,6 @@ export const games: typeof english.games = {
   title: (name) => ["Partida con ", name],
   rules:
     "La piedra gana a la tijera, la tijera al papel y el papel a la piedra. Los dos eligen antes de ver la elección del otro.",
-  you: "tú",
   choose: "Tu elección",
   waitingFor: (name) => `Esperando a ${name}…`,
   hands: { rock: "Piedra", paper: "Papel", scissors: "Tijera" },

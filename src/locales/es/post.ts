@@ -5,8 +5,6 @@ export const postcards: typeof english.postcards = {
   title: "Postales",
   introduction:
     "Una postal viaja de nara en nara. Cada uno la firma y la sella, y el último te la trae de vuelta.",
-  passedOn: (count) =>
-    `En esta visita, tu nara ha pasado ${common.count(count)} ${count === 1 ? "postal" : "postales"} de otros.`,
   message: "Mensaje",
   messagePlaceholder: "Saludos desde…",
   address: ["Una vuelta por la aldea", "y de regreso a"],
@@ -14,8 +12,6 @@ export const postcards: typeof english.postcards = {
   notOnlyFor: (name) => `Todos los naras del camino pueden leerla, no solo ${name}.`,
   readerIsAway: (name) => `${name} no está, y las postales solo visitan a los naras en línea.`,
   everybodyReads: "Todos los naras del camino pueden leerla.",
-  cannotReturn:
-    "Ahora otros naras no pueden llamar al tuyo, así que una postal no podría volver. Inténtalo más tarde.",
   emptyMessage: "Escribe primero un mensaje.",
   tooLong: (over) =>
     `Al mensaje le ${over === 1 ? "sobra 1 carácter" : `sobran ${over} caracteres`}.`,
@@ -26,25 +22,11 @@ export const postcards: typeof english.postcards = {
   sentLater: "No hay conexión. Tu nara la enviará más tarde.",
   underWayTitle: "En camino",
   waitsForConnection: "Espera una conexión. Entonces tu nara la enviará.",
-  lostStop: "¿perdida?",
-  homeStop: "tú",
   perhapsLost: (since) => `Lleva ${since} fuera. Quizá se perdió, pero aún puede volver.`,
   seenBy: (since, names) => `Lleva ${since} en camino, vista por ${common.listNames(names)}.`,
   takenBy: (since, name) => `Lleva ${since} en camino, recogida por ${name}.`,
   underWay: (since) => `Lleva ${since} en camino.`,
   returnedTitle: "De vuelta",
-  keptInAlbum: (albumLink) => [
-    "Tu nara las recuerda hasta que se detiene. Tu ",
-    albumLink("álbum"),
-    " guarda todas las postales que volvieron.",
-  ],
-  bringClout: (cloutLink) => [
-    "Cada una le da ",
-    cloutLink("fama"),
-    " a tu nara entre los naras sociables.",
-  ],
-  noneReturned: "Todavía no ha vuelto ninguna postal tuya.",
-  onlyInAlbum: (albumLink) => ["Tus postales anteriores están en tu ", albumLink("álbum"), "."],
   watchJourney: "Mira el viaje de tu última postal",
   returnedList: "Postales que volvieron, la más reciente primero",
   journey: (hops, tookMs) => {
@@ -66,19 +48,16 @@ export const postcards: typeof english.postcards = {
   sheetTitle: "Postal",
   notFound:
     "Tu nara no recuerda esta postal, y no está en tu álbum. Solo el navegador que la envió puede mostrarla.",
-};
-
-const thisOne = {
-  postcard: "esta postal",
-  stamp: "este sello",
-  game: "esta partida",
-  checkpoint: "esta acta",
+  cannotReturn: "Ahora una postal no encontraría el camino de vuelta. Inténtalo más tarde.",
+  keptInAlbum: (albumLink) => [
+    "Tu ",
+    albumLink("álbum"),
+    " guarda todas las postales que vuelven.",
+  ],
 };
 
 export const album: typeof english.album = {
   title: "Álbum",
-  introduction:
-    "Postales que volvieron, respuestas con un sello, partidas que jugaste y actas. Tu nara puede olvidarlas, pero este navegador las guarda.",
   notStored: "Este navegador no guarda souvenirs. Desaparecen cuando tu nara se detiene.",
   empty: (postLink) => [
     "El álbum está vacío. ",
@@ -89,7 +68,6 @@ export const album: typeof english.album = {
   showMore: "Mostrar más",
   room: (count) =>
     `En el álbum caben ${count} souvenirs de cada tipo. Después, uno nuevo reemplaza al más antiguo.`,
-  share: (kind, hidden) => ["Compartir", hidden(` ${thisOne[kind]} como imagen`)],
   postcardTitle: (journey) => `Postal, ${journey}`,
   stampFor: (name) => `Sello para ${name}`,
   stampFrom: (name) => `Sello de ${name}`,
@@ -97,8 +75,11 @@ export const album: typeof english.album = {
     `${writer} escribió: «${message}»\nRespondiste con ${stamp}`,
   stampReceived: (name, stamp) => `${name} respondió a tu postal con ${stamp}`,
   gameTitle: (name) => `Partida con ${name}`,
-  checkpointTitle: (signers) =>
-    `Acta, firmada por ${signers === 1 ? "1 nara" : `${signers} naras`}`,
-  checkpointText: (figures) => `Los vecinos confirman: ${figures}.`,
   description: (text, names) => `${text} Con matasellos de ${common.listNames(names)}.`,
+  introduction:
+    "Postales, sellos, partidas y diplomas. Tu nara olvida, pero este navegador los guarda.",
+  certificateTitle: (signers) =>
+    `Diploma, firmado por ${signers === 1 ? "1 nara" : `${signers} naras`}`,
+  certificateText: (awakeMs) => `Los vecinos confirman: despierto durante ${common.age(awakeMs)}.`,
+  share: (title, hidden) => ["Compartir", hidden(` como imagen: ${title}`)],
 };

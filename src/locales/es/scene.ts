@@ -33,6 +33,8 @@ export const scene: typeof english.scene = {
   trendExplanation: (emoji) => `${emoji} es una moda. Los naras se copian.`,
   hill: "En la colina",
   onHill: (name) => `${name}, en la colina`,
+  ownIdea: (actor, target) =>
+    `${actor} ${target === null ? "te hace una broma" : `le hace una broma a ${target}`}, por su cuenta`,
   sentences: {
     greets: ({ actor }) => `${says(actor, "dice")} hola`,
     arrives: ({ actor }) => (actor === null ? "te conectas" : `${actor} se conecta`),

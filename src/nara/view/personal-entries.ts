@@ -2,5 +2,10 @@
 import type { TimelineEntry } from "./view.ts";
 
 /** Games that the person played, and the checkpoints, teases, waves and stamps of its nara. */
-export const isPersonal = ({ isMine, isChallenger, kind, action = "" }: Pick<TimelineEntry, "isMine" | "isChallenger" | "kind" | "action">): boolean =>
+export const isPersonal = ({
+  isMine,
+  isChallenger,
+  kind,
+  action = "",
+}: Pick<TimelineEntry, "isMine" | "isChallenger" | "kind" | "action">): boolean =>
   isMine && (isChallenger || kind === "checkpoint" || ["tease", "wave", "stamp"].includes(action));

@@ -15,8 +15,8 @@ import type { Runtime } from "../runtime/runtime.ts";
 import type { TimelineNote } from "../runtime/timeline-note.ts";
 import type { Presence } from "../services/presence/presence.ts";
 import type { KeyConflict } from "../trust/keyring.ts";
-import { isPersonal } from "./personal-entries.ts";
 import { descriptionOf, isReport, lineOf } from "./event-entries.ts";
+import { isPersonal } from "./personal-entries.ts";
 import type { MeView, NeighbourView, PlazaView, TimelineEntry } from "./view.ts";
 import type { NaraView, NaraViewDelta } from "./view-parts.ts";
 import { viewParts } from "./view-parts.ts";
@@ -143,7 +143,8 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
 
   const addEvent = (event: SyncEvent): void => {
     const mayBeOld = event.kind === "social" && isPersonal(lineOf(event, parts().identity.name));
-    if (parts().clock.nowNs() - event.tsNs > (mayBeOld ? maxPersonalAgeNs : maxTimelineAgeNs)) return;
+    if (parts().clock.nowNs() - event.tsNs > (mayBeOld ? maxPersonalAgeNs : maxTimelineAgeNs))
+      return;
     const words = (texts: Texts) => descriptionOf(event, texts);
     const line = { ...lineOf(event, parts().identity.name), ...words(parts().texts()) };
     if (isOldNews(event, line)) return;

@@ -53,7 +53,12 @@ export const createKnownLooks = (page: {
 
 const keyOf = ({ publicKey, name }: NeighbourView): string => `${publicKey} ${name}`;
 const looksOf = ({ id, aura, personality, nickname, flair }: Looks): string =>
-  JSON.stringify({ id, aura, personality, ...(flair.includes(browserBadge) && { nickname, flair: browserBadge }) });
+  JSON.stringify({
+    id,
+    aura,
+    personality,
+    ...(flair.includes(browserBadge) && { nickname, flair: browserBadge }),
+  });
 
 const finite = v.pipe(v.number(), v.finite());
 const storedLooks = v.object({

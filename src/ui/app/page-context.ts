@@ -12,8 +12,8 @@ import {
 import { createStore } from "solid-js/store";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import { type Creatures, createCreatures } from "../components/creature/creatures.ts";
-import { createInstaller, type Installer } from "../features/home/install/installer.ts";
 import type { Absence } from "../features/home/absence.ts";
+import { createInstaller, type Installer } from "../features/home/install/installer.ts";
 import type { NoteDraft } from "../features/me/notebook/note-draft.ts";
 import { createLandscapeMotion } from "../features/scene/landscape-motion.ts";
 import { createKnownLooks } from "./known-looks.ts";

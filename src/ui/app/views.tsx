@@ -74,7 +74,7 @@ const routes: RouteDefinition[] = Object.entries(sheets).map(([name, Sheet]) => 
 
 /** The page stays as it is while a sheet lies over it. */
 const PageWithSheet = (props: RouteSectionProps) => {
-  const { client, startQueue } = usePage();
+  const { client, names, startQueue } = usePage();
   const texts = useTexts("firstScreen");
   const titles = useTexts("titles");
   const view = useView();
@@ -85,7 +85,8 @@ const PageWithSheet = (props: RouteSectionProps) => {
   createEffect(() => {
     document.documentElement.dataset.page = page();
     const { name, subject } = view();
-    document.title = `${name === "home" ? client.view.me.name : titles.views[name](subject)} · nara`;
+    const shown = names.shownName(name === "home" ? client.view.me.name : subject);
+    document.title = `${name === "home" ? shown : titles.views[name](shown)} · nara`;
   });
   onMount(() => window.setTimeout(() => startQueue.add("rest", preloadViews), preloadDelayMs));
   let content!: HTMLElement;

@@ -1,7 +1,8 @@
 /** Shows the answer to a command beside the button that sent it. */
-import { createEffect, createSignal } from "solid-js";
+import { createEffect, createSignal, Show } from "solid-js";
 import type { Outcome } from "../../nara/base/outcome.ts";
 import { useTexts } from "../app/page-context.ts";
+import { NamesIn } from "./nara-name.tsx";
 
 export interface CommandAnswer {
   readonly busy: () => boolean;
@@ -67,14 +68,17 @@ export const SaveButton = (props: { readonly answer: CommandAnswer }) => (
   </>
 );
 
-export const Answer = (props: { readonly answer: CommandAnswer }) => {
+/** @param props.about a nara that the answer may name. It is shown by its nickname. */
+export const Answer = (props: { readonly answer: CommandAnswer; readonly about?: string }) => {
   let line!: HTMLParagraphElement;
   createEffect(() => {
     if (props.answer.text() !== "") line.scrollIntoView({ block: "nearest" });
   });
   return (
     <p class="answer" classList={{ trouble: props.answer.refused() }} role="status" ref={line}>
-      {props.answer.text()}
+      <Show when={props.about && props.answer.text()} fallback={props.answer.text()}>
+        <NamesIn text={props.answer.text()} among={[props.about]} />
+      </Show>
     </p>
   );
 };

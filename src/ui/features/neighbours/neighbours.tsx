@@ -1,96 +1,145 @@
-/** The page with all neighbours. */
+/** The page with all neighbours: people first, then residents. */
 
-import { createMemo, createSignal, For, Show } from "solid-js";
+import { createMemo, createSignal, For, type JSX, Show } from "solid-js";
+import { hasWords } from "../../../nara/base/has-words.ts";
+import type { NeighbourView } from "../../../nara/view/view.ts";
+import type { CreatureLooks } from "../../../shared/creature/drawing.ts";
+import { askNara } from "../../app/ask-nara.ts";
 import { Link } from "../../app/navigation.tsx";
 import { Page } from "../../app/page.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
-import { LastVisit } from "../home/last-visit/last-visit.tsx";
-import { barriosOf, findNeighbours, type Order, orders } from "./find-neighbours.ts";
-import { neighbourCounts } from "./neighbour-counts.ts";
+import { Creature } from "../../components/creature/creature.tsx";
+import { NaraName } from "../../components/nara-name.tsx";
+import { ShareNara } from "../../components/share-nara.tsx";
+import { isCutOff, shownOnline } from "../../components/shown-online.ts";
+import { sortNeighbours } from "../under-the-hood/network/sort-neighbours.ts";
+import { keepFocus } from "./keep-focus.ts";
+import { OnlineStatus } from "./online-status.tsx";
 import "./neighbours.css";
-import { Roster, Windows } from "./roster.tsx";
+
+/** Fewer neighbours can be found without a search. */
+const searchFrom = 13;
 
 export const Neighbours = () => {
-  const { client } = usePage();
+  const { client, names } = usePage();
+  const { view } = client;
   const texts = useTexts("neighbours");
-  const [text, setText] = createSignal("");
-  const [barrio, setBarrio] = createSignal("");
-  const [order, setOrder] = createSignal<Order>("online");
-  /** Only narrow screens hide the search. */
-  const [isSearchOpen, setSearchOpen] = createSignal(false);
-  const toggleSearch = (): void => {
-    if (setSearchOpen((isOpen) => !isOpen)) return;
-    setText("");
-    setBarrio("");
-  };
-  const barrios = createMemo(() => barriosOf(client.view.neighbours));
+  const [words, setWords] = createSignal("");
   const found = createMemo(() =>
-    findNeighbours(client.view.neighbours, { text: text(), barrio: barrio(), order: order() }),
+    sortNeighbours(view.neighbours).filter(({ name, nickname }) =>
+      hasWords(`${name} ${nickname}`, words()),
+    ),
   );
+  const count = (): string => {
+    const online = view.neighbours.filter((one) => shownOnline(one, view) === "ONLINE").length;
+    if (words() !== "") return texts.found(found().length);
+    if (isCutOff(view)) return texts.cutOff;
+    return view.neighbours.length === 0 ? texts.none : texts.areOnline(online, found().length);
+  };
+  const ofKind = (kind: string) => found().filter(({ name }) => names.kindOf(name) === kind);
   return (
     <Page title={texts.title} class="neighbours">
-      <LastVisit />
       <div class="neighbours-head">
-        <h2>{neighbourCounts(texts, client.view)}</h2>
+        <p class="soft" aria-live={words() === "" ? "off" : "polite"}>
+          {count()}
+        </p>
         <Link view="clout" class="button">
           {texts.clout}
         </Link>
-        <Show when={client.view.neighbours.length > 0}>
-          <button
-            type="button"
-            class="round search-toggle"
-            aria-label={texts.searchAndSort}
-            aria-expanded={isSearchOpen()}
-            onClick={toggleSearch}
-          >
-            <span aria-hidden="true">🔍</span>
-          </button>
-        </Show>
-      </div>
-      <Show when={client.view.neighbours.length > 0} fallback={<Roster />}>
-        <search class="neighbour-search" classList={{ open: isSearchOpen() }}>
+        <Show when={view.neighbours.length >= searchFrom || words() !== ""}>
           <input
             type="search"
-            value={text()}
             aria-label={texts.search}
             placeholder={texts.search}
             autocomplete="off"
             autocapitalize="off"
             spellcheck={false}
-            onInput={({ currentTarget }) => setText(currentTarget.value)}
+            onInput={({ currentTarget }) => setWords(currentTarget.value)}
           />
-          <select
-            aria-label={texts.barrio}
-            onChange={({ currentTarget }) => setBarrio(currentTarget.value)}
-          >
-            <option value="">{texts.allBarrios}</option>
-            <For each={barrios()}>
-              {({ name, emoji }) => (
-                <option value={name} selected={name === barrio()}>
-                  {emoji} {name}
-                </option>
-              )}
-            </For>
-          </select>
-          <select
-            aria-label={texts.order}
-            onChange={({ currentTarget }) => setOrder(currentTarget.value as Order)}
-          >
-            <For each={orders}>
-              {(value) => <option value={value}>{texts.orders[value]}</option>}
-            </For>
-          </select>
-        </search>
-        <p class="hidden" role="status">
-          {texts.found(found().length)}
-        </p>
-        <Show when={found().length === 0} fallback={<Windows neighbours={found()} />}>
-          <p class="empty">
-            <span aria-hidden="true">🔍</span>
-            {texts.noneFound}
-          </p>
         </Show>
+      </div>
+      <Show when={view.plaza.state !== "open" && view.neighbours.length === 0}>
+        <LastVisit />
       </Show>
+      <Show when={ofKind("person").length === 0 && words() === "" && !isCutOff(view)}>
+        <Section {...texts.kinds.person} help={texts.noPeople}>
+          <div class="buttons">
+            <ShareNara name={view.me.name} />
+          </div>
+        </Section>
+      </Show>
+      <For each={["person", "unknown", "resident"] as const}>
+        {(kind) => (
+          <Show when={ofKind(kind).length > 0}>
+            <Section {...texts.kinds[kind]}>
+              <Cards neighbours={ofKind(kind)} />
+            </Section>
+          </Show>
+        )}
+      </For>
     </Page>
+  );
+};
+
+const Section = (props: {
+  readonly title: string;
+  readonly help: string;
+  readonly children: JSX.Element;
+}) => (
+  <section aria-label={props.title}>
+    <h2>{props.title}</h2>
+    <p class="help">{props.help}</p>
+    {props.children}
+  </section>
+);
+
+const Cards = (props: { readonly neighbours: readonly NeighbourView[] }) => {
+  const { view } = usePage().client;
+  return (
+    <ul class="neighbour-cards" ref={keepFocus(() => props.neighbours)}>
+      <For each={props.neighbours}>
+        {(one) => (
+          <Card looks={one} isAwake={shownOnline(one, view) === "ONLINE"}>
+            <OnlineStatus online={shownOnline(one, view)} />
+          </Card>
+        )}
+      </For>
+    </ul>
+  );
+};
+
+interface CardProps {
+  readonly looks: CreatureLooks & { readonly name: string };
+  readonly isAwake?: boolean;
+  readonly children?: JSX.Element;
+}
+
+const Card = (props: CardProps) => (
+  <li>
+    <Creature looks={props.looks} asleep={!props.isAwake} />
+    <Link view="nara" subject={props.looks.name}>
+      <NaraName name={props.looks.name} withRealName />
+    </Link>
+    {props.children}
+  </li>
+);
+
+/** Without a connection: who was online at the end of the last visit. */
+const LastVisit = () => {
+  const { now } = usePage();
+  const texts = useTexts("neighbours");
+  const { timeAgo } = useTexts("common");
+  return (
+    <Show when={askNara("last-visit", () => ({})).value()}>
+      {(visit) => (
+        <Section title={texts.lastVisit(timeAgo(now(), visit().endedAtMs))} help={texts.wereOnline}>
+          <ul class="neighbour-cards">
+            <For each={visit().neighbours.filter(({ isOnline }) => isOnline)}>
+              {(one) => <Card looks={one} />}
+            </For>
+          </ul>
+        </Section>
+      )}
+    </Show>
   );
 };

@@ -7,6 +7,7 @@ import { Link } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Face } from "../../components/creature/creature.tsx";
+import { NaraName } from "../../components/nara-name.tsx";
 
 /** @param props.isOpen the stamps are visible at once */
 export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: boolean }) => {
@@ -22,15 +23,17 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
   // Made once, so that the link keeps the focus when the time changes.
   const sender = (
     <Link view="nara" subject={props.card.from}>
-      <bdi>{props.card.from}</bdi>
+      <NaraName name={props.card.from} />
     </Link>
   );
   const ago = createMemo(() => timeAgo(now(), props.card.atMs));
   return (
-    <li class="carried">
+    <li class="traveller">
       <Face name={props.card.from} size={56} />
       <div>
-        <p class="travelling-message">{props.card.message}</p>
+        <p class="traveller-message" dir="auto">
+          {props.card.message}
+        </p>
         <p class="help">{texts.from(sender, ago())}</p>
         <Show
           when={props.card.answer === ""}

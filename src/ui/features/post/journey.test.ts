@@ -1,7 +1,13 @@
 import { expect, test } from "vitest";
 import { common, common as commonTexts } from "../../../locales/en/common.ts";
 import { postcards as postcardTexts } from "../../../locales/en/post.ts";
-import { journeySummary, sinceLastHop, travelStatus } from "./journey.ts";
+import {
+  firstCharacter,
+  journeySummary,
+  postmarkName,
+  sinceLastHop,
+  travelStatus,
+} from "./journey.ts";
 
 const underWay = {
   id: "1",
@@ -56,4 +62,11 @@ test("a long list of names is shortened", () => {
   expect(common.listNames(["a"])).toBe("a");
   expect(common.listNames(["a", "b"])).toBe("a and b");
   expect(common.listNames(["a", "b", "c", "d"])).toBe("a, b and 2 more");
+});
+
+test("a stamp is one character, and a long name is shortened for its postmark", () => {
+  expect(firstCharacter({ stamp: "👩‍🚀 and a long story" })).toBe("👩‍🚀");
+  expect(firstCharacter({ stamp: "" })).toBe("");
+  expect(postmarkName("noisy-bear-189")).toBe("noisy-bear-189");
+  expect(postmarkName("a-very-long-name-indeed-001")).toBe("a-very-long-name…");
 });

@@ -1,4 +1,4 @@
-/** What is known about the journey of a postcard. */
+/** What is known about the journey of a postcard, and what fits on its postmarks. */
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { PostcardHome, PostcardHop, PostcardUnderWay } from "../../../nara/view/view.ts";
@@ -34,3 +34,15 @@ export const sinceLastHop = (
   if (before === undefined || hop === undefined || !(hop.atMs >= before.atMs + 1000)) return "";
   return `+${duration(hop.atMs - before.atMs)}`;
 };
+
+/** The first character of a stamp, because other naras may send any text as a stamp. */
+export const firstCharacter = ({ stamp }: Pick<PostcardHop, "stamp">): string => {
+  const [first] = new Intl.Segmenter(undefined, { granularity: "grapheme" }).segment(stamp);
+  return first?.segment ?? "";
+};
+
+/** Shortens a name so that it fits on a postmark. */
+export const postmarkName = (name: string): string =>
+  [...name].length <= maxNameLength ? name : `${[...name].slice(0, maxNameLength - 1).join("")}…`;
+
+const maxNameLength = 17;

@@ -1,19 +1,17 @@
 /** The form to write a postcard. It looks like the front of a postcard. */
 
 import { useLocation } from "@solidjs/router";
-import { createEffect, createMemo, createSignal, For, on, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, For, on } from "solid-js";
 import { longestPostcard } from "../../../worker/protocol.ts";
 import { useViews } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
 import { shownOnline } from "../../components/shown-online.ts";
-import { lengthOf, messageError } from "./check-message.ts";
-import { createJustFocused } from "./just-focused.ts";
-import { sharedText } from "./shared-text.ts";
+import { createJustFocused, lengthOf, messageError, sharedText } from "./draft.ts";
 
 export const PostcardForm = (props: { readonly onSent: () => void }) => {
-  const { client } = usePage();
+  const { client, names } = usePage();
   const texts = useTexts("postcards");
   const { replace } = useViews();
   const address = useLocation();
@@ -28,7 +26,7 @@ export const PostcardForm = (props: { readonly onSent: () => void }) => {
     );
   const greeting = createMemo(() => {
     const name = reader()?.name;
-    return name === undefined ? "" : texts.dear(name);
+    return name === undefined ? "" : texts.dear(names.shownName(name));
   });
   createEffect(
     on(greeting, (latest, before = "") => {
@@ -47,8 +45,8 @@ export const PostcardForm = (props: { readonly onSent: () => void }) => {
     const neighbour = reader();
     if (neighbour === undefined) return texts.everybodyReads;
     return shownOnline(neighbour, view) === "ONLINE"
-      ? texts.notOnlyFor(neighbour.name)
-      : texts.readerIsAway(neighbour.name);
+      ? texts.notOnlyFor(names.shownName(neighbour.name))
+      : texts.readerIsAway(names.shownName(neighbour.name));
   };
 
   const submit = async (event: SubmitEvent): Promise<void> => {
@@ -86,7 +84,7 @@ export const PostcardForm = (props: { readonly onSent: () => void }) => {
         </span>
         <p class="postcard-address">
           <For each={texts.address}>{(line) => <span>{line}</span>}</For>
-          <bdi>{client.view.me.name}</bdi>
+          <bdi>{names.shownName(client.view.me.name)}</bdi>
         </p>
       </div>
       <div class="postcard-actions">
@@ -96,9 +94,7 @@ export const PostcardForm = (props: { readonly onSent: () => void }) => {
           classList={{ trouble: trouble() !== undefined }}
           aria-live="polite"
         >
-          <Show when={trouble()} fallback={hint()}>
-            {trouble()}
-          </Show>
+          {trouble() ?? hint()}
         </p>
         <span class="postcard-length" classList={{ over: isTooLong() }}>
           {lengthOf(message())}

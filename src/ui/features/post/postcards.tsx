@@ -1,17 +1,20 @@
-/** A page to write postcards, follow them, and look at those that returned. */
+/** A page to write postcards, follow them, and look at those that returned; and a sheet with one of them. */
 
 import { useLocation } from "@solidjs/router";
-import { createEffect, createMemo, createResource, For, on, Show } from "solid-js";
+import { createEffect, createMemo, createResource, For, type JSX, on, Show } from "solid-js";
+import type { PostcardUnderWay } from "../../../nara/view/view.ts";
 import { Link } from "../../app/navigation.tsx";
 import { Page } from "../../app/page.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
+import { Dialog } from "../../components/dialog.tsx";
+import { NamesIn } from "../../components/nara-name.tsx";
 import { openAlbum } from "./album/album.ts";
-import { writerToAnswer } from "./answers.ts";
+import { postcardOf, returnedCards, souvenirsOf } from "./album/souvenir.ts";
 import { CarriedPostcard } from "./carried-postcard.tsx";
+import { travelStatus } from "./journey.ts";
 import { PostcardForm } from "./postcard-form.tsx";
 import { ReturnedPostcard } from "./returned-postcard.tsx";
 import "./postcards.css";
-import { TravellingPostcard } from "./travelling-postcard.tsx";
 
 /** After a longer journey, the person may already be writing the next postcard. */
 const watchedForMs = 10_000;
@@ -19,124 +22,146 @@ const watchedForMs = 10_000;
 const offersJourneyForMs = 30_000;
 
 export const Postcards = () => {
-  const { client, now } = usePage();
+  const { client, names, now } = usePage();
   const texts = useTexts("postcards");
-  const cards = client.view;
+  const cards = () => client.view.postcards;
   /** Postcards stop waiting when they are under way. */
-  const underWay = () => cards.postcards.underWay.map(({ id }) => id).join();
-  const [waiting, { refetch }] = createResource(underWay, async () => {
+  const underWayIds = () =>
+    cards()
+      .underWay.map(({ id }) => id)
+      .join();
+  const [waiting, { refetch }] = createResource(underWayIds, async () => {
     const answer = await client.ask("waiting-postcards", {});
     return answer.ok ? answer.value : [];
   });
-  const [souvenirs] = createResource(openAlbum().read, { initialValue: [] });
-  /** The nara forgets its postcards when it stops, and the album does not. */
-  const hasPostcardsInAlbum = (): boolean =>
-    souvenirs.latest.some(({ kind }) => kind === "postcard");
-  let returned: HTMLUListElement | undefined;
-  const latestId = createMemo(() => cards.postcards.home[0]?.id);
+  let returned!: HTMLUListElement;
   /** Most postcards return within seconds, while the person who sent them still looks at the form. */
   const showReturned = (): void => {
-    const latest = cards.postcards.home[0];
+    const [latest] = cards().home;
     if (latest === undefined || latest.homeAtMs - latest.sentAtMs > watchedForMs) return;
-    returned?.firstElementChild?.scrollIntoView({ block: "center" });
+    returned.firstElementChild?.scrollIntoView({ block: "center" });
   };
+  const latestId = createMemo(() => cards().home[0]?.id);
   createEffect(on(latestId, showReturned, { defer: true }));
   const address = useLocation();
-  /** The person came to answer the latest postcard of this nara, so it stands above the form. */
+  /** The person came to answer the latest postcard of this nara (`answerLink`), so it stands above the form. */
   const toAnswer = createMemo(() => {
-    const sender = writerToAnswer(address.search);
-    return cards.postcards.carriedCards.find(({ from }) => from === sender);
+    const sender = new URLSearchParams(address.search).get("answer");
+    return cards().carriedCards.find(({ from }) => from === sender);
   });
-  const otherCarried = () => cards.postcards.carriedCards.filter((card) => card !== toAnswer());
-  const carriedLine = (): string => {
-    const { carried } = cards.postcards;
-    return carried === 0 ? "" : texts.passedOn(carried);
-  };
+  const otherCarried = () =>
+    cards()
+      .carriedCards.filter((card) => card !== toAnswer())
+      .sort((one, other) => Number(names.isPerson(other.from)) - Number(names.isPerson(one.from)));
 
   return (
     <Page class="postcards" title={texts.title}>
-      <p class="story-line">
-        {texts.introduction} <Show when={carriedLine()}>{carriedLine()}</Show>
-      </p>
+      <p class="story-line">{texts.introduction}</p>
       <Show when={toAnswer()}>
         {(card) => (
-          <ul class="travellers">
+          <ul>
             <CarriedPostcard card={card()} isOpen />
           </ul>
         )}
       </Show>
       <PostcardForm onSent={() => void refetch()} />
-      <Show when={cards.postcards.underWay.length + (waiting.latest?.length ?? 0) > 0}>
-        <section aria-labelledby="under-way-title" class="journeys">
-          <h2 id="under-way-title">{texts.underWayTitle}</h2>
+      <Show when={cards().underWay.length + (waiting.latest?.length ?? 0) > 0}>
+        <Section title={texts.underWayTitle}>
           <ul class="travellers">
             <For each={waiting.latest}>
-              {(message) => (
-                <li class="travelling">
-                  <p class="travelling-message">{message}</p>
-                  <p class="help">{texts.waitsForConnection}</p>
-                </li>
-              )}
+              {(message) => <Traveller message={message}>{texts.waitsForConnection}</Traveller>}
             </For>
-            <For each={cards.postcards.underWay}>
-              {(card) => <TravellingPostcard card={card} />}
-            </For>
+            <For each={cards().underWay}>{(card) => <UnderWay card={card} />}</For>
           </ul>
-        </section>
+        </Section>
       </Show>
-      <section aria-labelledby="home-title" class="journeys">
-        <h2 id="home-title">
-          {texts.returnedTitle}{" "}
-          <Show when={cards.postcards.home.length > 0}>
-            <span class="count">{cards.postcards.home.length}</span>
-          </Show>
-        </h2>
+      <Section title={texts.returnedTitle}>
         <p class="help">
           {texts.keptInAlbum((words) => (
             <Link view="album">{words}</Link>
           ))}{" "}
-          {texts.bringClout((words) => (
-            <Link view="clout">{words}</Link>
-          ))}
-        </p>
-        <Show
-          when={cards.postcards.home.length > 0}
-          fallback={
-            <p class="empty">
-              <span aria-hidden="true">📮</span>
-              <Show when={hasPostcardsInAlbum()} fallback={texts.noneReturned}>
-                <bdi>
-                  {texts.onlyInAlbum((words) => (
-                    <Link view="album">{words}</Link>
-                  ))}
-                </bdi>
-              </Show>
-            </p>
-          }
-        >
-          <Show when={now() - (cards.postcards.home[0]?.homeAtMs ?? 0) < offersJourneyForMs}>
-            <p>
-              <Link view="home">{texts.watchJourney}</Link>
-            </p>
+          <Show when={now() - (cards().home[0]?.homeAtMs ?? 0) < offersJourneyForMs}>
+            <Link view="home">{texts.watchJourney}</Link>
           </Show>
-          <ul class="gallery" aria-label={texts.returnedList} ref={returned}>
-            <For each={cards.postcards.home}>
-              {(card, at) => (
-                <ReturnedPostcard card={card} ownCards={cards.postcards.home} id={`card-${at()}`} />
-              )}
-            </For>
-          </ul>
-        </Show>
-      </section>
+        </p>
+        <ul class="gallery" aria-label={texts.returnedList} ref={returned}>
+          <For each={cards().home}>
+            {(card, at) => (
+              <ReturnedPostcard card={card} ownCards={cards().home} id={`card-${at()}`} />
+            )}
+          </For>
+        </ul>
+      </Section>
       <Show when={otherCarried().length > 0}>
-        <section aria-labelledby="carried-title" class="journeys">
-          <h2 id="carried-title">{texts.carriedTitle}</h2>
+        <Section title={texts.carriedTitle}>
           <p class="help">{texts.carriedHelp}</p>
           <ul class="travellers">
             <For each={otherCarried()}>{(card) => <CarriedPostcard card={card} />}</For>
           </ul>
-        </section>
+        </Section>
       </Show>
     </Page>
   );
 };
+
+/** @param props.id any text, because it comes from the address. */
+export const Postcard = (props: { readonly id: string }) => {
+  const { view } = usePage().client;
+  const texts = useTexts("postcards");
+  const [album] = createResource(openAlbum().read, { initialValue: [] });
+  const hasId = ({ id }: { readonly id: string }): boolean => id === props.id;
+  const returned = createMemo(() => returnedCards(album.latest, view.postcards.home).find(hasId));
+  const underWay = () => view.postcards.underWay.find(hasId);
+  return (
+    <Dialog id="postcard" class="postcards" title={texts.sheetTitle}>
+      <ul>
+        <Show when={returned()}>
+          {(card) => (
+            <ReturnedPostcard
+              id="card"
+              card={card()}
+              ownCards={returnedCards(souvenirsOf(album.latest, view.me.id), view.postcards.home)}
+              sender={album.latest.find((one) => postcardOf(one)?.id === props.id)?.nara}
+            />
+          )}
+        </Show>
+        <Show when={underWay()}>{(card) => <UnderWay card={card()} />}</Show>
+      </ul>
+      <Show when={!album.loading && !returned() && !underWay()}>
+        <p class="empty">{texts.notFound}</p>
+      </Show>
+    </Dialog>
+  );
+};
+
+const Section = (props: { readonly title: string; readonly children: JSX.Element }) => (
+  <section aria-label={props.title}>
+    <h2>{props.title}</h2>
+    {props.children}
+  </section>
+);
+
+const UnderWay = (props: { readonly card: PostcardUnderWay }) => {
+  const { now } = usePage();
+  const texts = useTexts("postcards");
+  const { duration } = useTexts("common");
+  return (
+    <Traveller message={props.card.message}>
+      <NamesIn
+        text={travelStatus(texts, props.card, duration(now() - props.card.sentAtMs))}
+        among={[props.card.takenBy, ...props.card.seenBy]}
+      />
+    </Traveller>
+  );
+};
+
+const Traveller = (props: { readonly message: string; readonly children: JSX.Element }) => (
+  <li class="traveller">
+    <div>
+      <p class="traveller-message" dir="auto">
+        {props.message}
+      </p>
+      <p class="help">{props.children}</p>
+    </div>
+  </li>
+);

@@ -2,8 +2,8 @@
 
 import type { Aura, PostcardHop } from "../../../nara/view/view.ts";
 import { tokensFromAura } from "../../../shared/tokens.ts";
-import { useTexts } from "../../app/page-context.ts";
-import { firstCharacter, postmarkName } from "./fit-postmark.ts";
+import { usePage, useTexts } from "../../app/page-context.ts";
+import { firstCharacter, postmarkName } from "./journey.ts";
 
 interface PostmarkProps {
   readonly hop: PostcardHop;
@@ -19,6 +19,7 @@ const tilts = [-14, 9, -5, 17, -19, 4, 12, -9];
 const lifts = [0, 6, -5, 4, -6, 5, -3, 6];
 
 export const Postmark = (props: PostmarkProps) => {
+  const { names } = usePage();
   const { time } = useTexts("dates");
   const applyStyle = (mark: HTMLElement): void => {
     mark.style.setProperty("--tilt", `${tilts[props.at % tilts.length]}deg`);
@@ -32,11 +33,11 @@ export const Postmark = (props: PostmarkProps) => {
       <svg viewBox="0 0 100 100" aria-hidden="true">
         <circle cx="50" cy="50" r="48" />
         <circle cx="50" cy="50" r="29" />
-        <path id={`${props.id}-over`} d="M14 50a36 36 0 0 1 72 0" class="mark-way" />
-        <path id={`${props.id}-under`} d="M7 50a43 43 0 0 0 86 0" class="mark-way" />
+        <path id={`${props.id}-over`} d="M14 50a36 36 0 0 1 72 0" />
+        <path id={`${props.id}-under`} d="M7 50a43 43 0 0 0 86 0" />
         <text class="mark-name">
           <textPath href={`#${props.id}-over`} startOffset="50%">
-            {postmarkName(props.hop.nara)}
+            {postmarkName(names.shownName(props.hop.nara))}
           </textPath>
         </text>
         <text class="mark-time">

@@ -5,6 +5,7 @@ import type { Aura, PostcardHome } from "../../../nara/view/view.ts";
 import type { CreatureLooks } from "../../../shared/creature/drawing.ts";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Creature } from "../../components/creature/creature.tsx";
+import { NaraName } from "../../components/nara-name.tsx";
 import { shortened } from "../../components/shortened.ts";
 import { Time } from "../../components/time.tsx";
 import { answersAfter } from "./answers.ts";
@@ -63,7 +64,7 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
             {({ actor, icon }, at) => (
               <>
                 {at() === 0 ? " " : ", "}
-                <bdi>{actor}</bdi> {icon}
+                <NaraName name={actor ?? ""} /> {icon}
               </>
             )}
           </For>
@@ -84,7 +85,7 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
                   <span class="hidden">{texts.stamp} </span>
                   {hop.stamp}
                 </span>
-                <bdi>{hop.nara}</bdi>
+                <NaraName name={hop.nara} />
                 <Time atMs={hop.atMs}>{timeWithSeconds(hop.atMs)}</Time>
                 <span class="receipt-signature">
                   <span aria-hidden="true">✓</span> {texts.signed}{" "}

@@ -11,7 +11,7 @@ type ReadView = Pick<NaraView, "me" | "neighbours" | "timeline" | "postcards" | 
 
 /** Undefined if nothing is played for this entry. */
 export const newsOf = (entry: TimelineEntry, myName: string): News | undefined => {
-  const { kind, id, icon, atMs, isMine, about, action, detail, text, uptimeS } = entry;
+  const { kind, id, icon, atMs, isMine, about, action, detail, text, uptimeS, isOwnIdea } = entry;
   const name = sceneNameOf(kind, action);
   if (name === undefined) return undefined;
   const isOwnTrend = kind === "trend";
@@ -25,7 +25,7 @@ export const newsOf = (entry: TimelineEntry, myName: string): News | undefined =
   if (isAboutMyPresence || isMyPostcard) return undefined;
   const eventId = entry.isEvent ? id : "";
   const words = isOwnTrend ? text : detail;
-  return { name, atMs, isMine, eventId, icon, actor, target, words, uptimeS };
+  return { name, atMs, isMine, eventId, icon, actor, target, words, uptimeS, isOwnIdea };
 };
 
 /**

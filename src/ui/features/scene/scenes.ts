@@ -44,6 +44,8 @@ export interface News {
   /** What is said or written; "" for nothing. */
   readonly words: string;
   readonly icon: string;
+  /** The nara has teased by itself, and its person did not ask for it. */
+  readonly isOwnIdea?: boolean | undefined;
   /** The age that a checkpoint states. */
   readonly uptimeS?: number | undefined;
   /** The naras on the way of a postcard, and their stamps. */
@@ -258,6 +260,7 @@ export const sentenceOf = (
   // My nara tells of its own trends in its own words.
   if (scene.play === "wear" && news.words !== "") return news.words;
   const who = (name: string): Who => (name === myName ? null : name);
+  if (news.isOwnIdea) return texts.ownIdea(news.actor, who(news.target));
   const stamps = news.route?.length ?? 0;
   const { sentence } = (isOpening && scene.opening) || scene;
   // A postcard has no address, but its words may name my nara.

@@ -6,7 +6,7 @@ import { usePage, useTexts } from "../../app/page-context.ts";
 import { NamesIn } from "../../components/nara-name.tsx";
 import { createReplyOffer, replyTo } from "./reply.ts";
 import { ReplyButton } from "./reply-button.tsx";
-import { type News, quoteOf, sceneOf, sentenceOf } from "./scenes.ts";
+import { type News, narasIn, quoteOf, sceneOf, sentenceOf } from "./scenes.ts";
 
 /** After this time, the sentence shows how old its news is. */
 const freshMs = 60_000;
@@ -24,9 +24,9 @@ interface SentenceProps {
   readonly onNewsChange: (news: readonly News[]) => void;
 }
 
-/** A click opens the event, or the nara that the sentence is about. */
+/** A click opens the nara that the sentence is about. */
 export const Sentence = (props: SentenceProps) => {
-  const { client, now, reducedMotion } = usePage();
+  const { client, names, now, reducedMotion } = usePage();
   const texts = useTexts("scene");
   const common = useTexts("common");
   const [isLongOver, setLongOver] = createSignal(false);
@@ -56,10 +56,16 @@ export const Sentence = (props: SentenceProps) => {
   const isOffline = (): boolean => client.view.plaza.state === "offline";
   /** A still picture shows the ending at once. */
   const isOpening = (): boolean => !reducedMotion && !isRepeated() && ended() !== props.played;
+  /** Residents have only their own ideas, so that is not worth a word. */
+  const told = (): readonly News[] =>
+    shown().map((one) =>
+      names.kindOf(one.actor) === "resident" ? { ...one, isOwnIdea: false } : one,
+    );
+  const naras = (): readonly string[] => shown().flatMap(narasIn);
   const text = (): string =>
     isOffline()
       ? texts.offline
-      : sentenceOf(texts, shown(), client.view.me.name, isOpening()) || texts.noNews;
+      : sentenceOf(texts, told(), client.view.me.name, isOpening()) || texts.noNews;
   const isOld = (): boolean => !isOffline() && now() - (news()?.atMs ?? now()) > freshMs;
   /** A joke is always shown. Other words only if there is no room for them in the scene (hill.css). */
   const quote = (): string => (isOffline() ? "" : quoteOf(shown()));
@@ -67,7 +73,6 @@ export const Sentence = (props: SentenceProps) => {
     const one = news();
     if (one === undefined || isOffline()) return undefined;
     if (shown().length > 1) return { view: "neighbours" } as const;
-    if (one.eventId !== "") return { view: "event", subject: one.eventId } as const;
     const other = one.actor === client.view.me.name ? one.target : one.actor;
     return other === "" ? undefined : ({ view: "nara", subject: other } as const);
   };
@@ -95,10 +100,10 @@ export const Sentence = (props: SentenceProps) => {
   return (
     <div class="latest">
       <span role="status" aria-live={isRepeated() && !isOffline() ? "off" : "polite"}>
-        <Show when={link()} fallback={<NamesIn text={text()} />}>
+        <Show when={link()} fallback={<NamesIn text={text()} among={naras()} />}>
           {(to) => (
             <Link {...to()} class="link">
-              <NamesIn text={text()} />
+              <NamesIn text={text()} among={naras()} />
             </Link>
           )}
         </Show>
@@ -110,7 +115,10 @@ export const Sentence = (props: SentenceProps) => {
       </Show>
       <div class="quote-and-reply" classList={{ joke: news()?.name === "social tease" }}>
         <Show when={quote()}>
-          <q dir="auto">{quote()}</q>
+          <q dir="auto">
+            {/* People write postcards, so their words stay as they are. */}
+            <NamesIn text={quote()} among={news()?.name === "social tease" ? naras() : []} />
+          </q>
         </Show>
         <Show when={reply()} keyed>
           {(offered) => <ReplyButton reply={offered} onSend={onSend} />}

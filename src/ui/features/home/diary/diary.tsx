@@ -47,9 +47,15 @@ export const EarlierEvents = () => {
     return dayOf(atMs + dayMs) === today() ? texts.yesterday : texts.earlierDay(atMs);
   };
   const earlier = createMemo(() => stories().slice(latestCount));
-  const titles = createMemo(() => [...new Set(latestFirst(earlier()).map(({ atMs }) => titleOf(atMs)))]);
+  const titles = createMemo(() => [
+    ...new Set(latestFirst(earlier()).map(({ atMs }) => titleOf(atMs))),
+  ]);
   const storiesOn = (title: string): readonly Story[] =>
-    latestFirst(earlier().filter(({ atMs }) => titleOf(atMs) === title).slice(0, storiesPerDay));
+    latestFirst(
+      earlier()
+        .filter(({ atMs }) => titleOf(atMs) === title)
+        .slice(0, storiesPerDay),
+    );
   return (
     <For each={titles()}>
       {(title) => (
@@ -159,7 +165,11 @@ const Row = (props: { readonly story: ToldStory }) => {
       <small>
         <Time atMs={atMs()}>{ageMs() > 0 ? duration(ageMs()) : texts.now}</Time>{" "}
         <Show when={props.story.isMissed}>
-          <b>{texts.missed((words) => <span class="hidden">{words}</span>)}</b>
+          <b>
+            {texts.missed((words) => (
+              <span class="hidden">{words}</span>
+            ))}
+          </b>
         </Show>
       </small>
     </div>

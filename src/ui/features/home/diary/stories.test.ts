@@ -11,7 +11,11 @@ const evening = new Date(2026, 5, 10, 20).getTime();
 const kinds: Record<string, NaraKind> = { mochi: "me", ben: "person" };
 
 const entry = (minutesAgo: number, more: Partial<TimelineEntry>): TimelineEntry => ({
-  ...{ id: JSON.stringify([minutesAgo, more]), kind: "social", atMs: evening - minutesAgo * 60_000 },
+  ...{
+    id: JSON.stringify([minutesAgo, more]),
+    kind: "social",
+    atMs: evening - minutesAgo * 60_000,
+  },
   ...{ icon: "", text: "", detail: "", about: "", signed: true, isEvent: true, isMine: false },
   ...more,
 });
@@ -42,13 +46,21 @@ test("a newborn has a story", () => {
 
 test("what a person did to my nara comes first, also after a night, then what is about my nara", () => {
   expect(
-    told([tease(600, "ben", "mochi"), tease(30, "owl", "mochi", true), tease(1, "owl", "fox", true)]),
+    told([
+      tease(600, "ben", "mochi"),
+      tease(30, "owl", "mochi", true),
+      tease(1, "owl", "fox", true),
+    ]),
   ).toEqual(["ben teases you / “boo”", "owl teases you / “boo”", "owl teases fox / “boo”"]);
 });
 
 test("a tease that the nara of a person made by itself is told as its own idea", () => {
   expect(
-    told([tease(3, "mochi", "owl"), tease(1, "mochi", "owl", true), tease(2, "ben", "mochi", true)]),
+    told([
+      tease(3, "mochi", "owl"),
+      tease(1, "mochi", "owl", true),
+      tease(2, "ben", "mochi", true),
+    ]),
   ).toEqual([
     "you tease owl / “boo”",
     "mochi teases owl / its own idea: “boo”",
@@ -60,7 +72,10 @@ test("the howdys of residents are one story, and a person has its own", () => {
   const howdys = ["fox", "ben", "owl", "fox"].map((about, at) =>
     entry(9 - at, { kind: "howdy", about }),
   );
-  expect(told(howdys)).toEqual(["ben says howdy / and waves", "two neighbours say howdy / fox, owl"]);
+  expect(told(howdys)).toEqual([
+    "ben says howdy / and waves",
+    "two neighbours say howdy / fox, owl",
+  ]);
 });
 
 test("events of the protocol have no story", () => {
@@ -81,5 +96,7 @@ test("games and postcards are told once, whether the nara or only the album reme
   const souvenirs = [gameSouvenir(game, view), postcardSouvenir(card, view)];
   const expected = ["your postcard is home / hello", `${words.text} / ${words.detail}`];
   expect(told([], { souvenirs })).toEqual(expected);
-  expect(told([game], { souvenirs, postcards: { home: [card], carriedCards: [] } })).toEqual(expected);
+  expect(told([game], { souvenirs, postcards: { home: [card], carriedCards: [] } })).toEqual(
+    expected,
+  );
 });

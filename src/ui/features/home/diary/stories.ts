@@ -87,8 +87,13 @@ function storyOf(
     id: action === "wave" ? `wave ${actor} ${target} ${dayOf(atMs)}` : id,
     atMs,
     naras: [actor, target],
-    text: actor === myName && !isOwnIdea ? texts.byYou[action](target) : texts.byOther[action](actor, toWhom),
-    detail: { tease: isOwnIdea ? texts.ownIdea(joke) : joke, wave: detail, stamp: entry.icon }[action],
+    text:
+      actor === myName && !isOwnIdea
+        ? texts.byYou[action](target)
+        : texts.byOther[action](actor, toWhom),
+    detail: { tease: isOwnIdea ? texts.ownIdea(joke) : joke, wave: detail, stamp: entry.icon }[
+      action
+    ],
     link: { view: "nara", subject: actor === myName ? target : actor },
     isAboutMe: entry.isMine,
     // My nara also waves by itself, when its person returns.

@@ -26,8 +26,7 @@ export const InstallOffer = () => {
     flags.set("install-offer-closed", true);
     setOffered(false);
   };
-  const isShown = (): boolean =>
-    isOffered() && installer.way() !== "no";
+  const isShown = (): boolean => isOffered() && installer.way() !== "no";
   createEffect(() => {
     if (!isShown()) return;
     const timer = window.setInterval(() => {

@@ -1,17 +1,20 @@
 /** A dialog to play rock-paper-scissors with a neighbour. */
 
-import { createSignal, For } from "solid-js";
+import { createSignal, For, Show } from "solid-js";
 import type { Hand } from "../../../../nara/base/hands.ts";
 import type { GameResult } from "../../../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
+import type { Mood } from "../../../../shared/creature/face.ts";
 import { handIcons, hands } from "../../../../worker/protocol.ts";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Answer, createAnswer } from "../../../components/answer.tsx";
+import { Creature } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
+import { NaraName } from "../../../components/nara-name.tsx";
 import { gameResult } from "./game-result.ts";
 import "./game.css";
 
 export const Game = (props: { readonly name: string }) => {
-  const { client } = usePage();
+  const { client, names } = usePage();
   const texts = useTexts("games");
   const [mine, setMine] = createSignal<Hand | undefined>();
   const [played, setPlayed] = createSignal<GameResult | undefined>();
@@ -29,7 +32,11 @@ export const Game = (props: { readonly name: string }) => {
     } else setMine(undefined);
   };
 
-  const ownSide = (): string => iconOf(mine()) || "🤔";
+  const moodOf = (winsWith: "won" | "lost"): Mood => {
+    const { outcome = "drawn" } = played() ?? {};
+    if (outcome === "drawn" || outcome === "forfeited") return "awake";
+    return outcome === winsWith ? "laughing" : "sulking";
+  };
   const otherSide = (): string => {
     if (answer.busy()) return "✉️";
     const game = played();
@@ -37,23 +44,17 @@ export const Game = (props: { readonly name: string }) => {
   };
 
   return (
-    <Dialog id="game" class="game" title={texts.title(<bdi>{props.name}</bdi>)}>
+    <Dialog id="game" class="game" title={texts.title(<NaraName name={props.name} />)}>
       <p class="story-line">{texts.rules}</p>
-      <div class="game-table" data-outcome={played()?.outcome} aria-hidden="true">
-        <figure>
-          <span class="game-hand">{ownSide()}</span>
-          <figcaption>{texts.you}</figcaption>
-        </figure>
-        <figure>
-          <span class="game-hand">{otherSide()}</span>
-          <figcaption>
-            <bdi>{props.name}</bdi>
-          </figcaption>
-        </figure>
+      <div class="game-table" aria-hidden="true">
+        <Player name={client.view.me.name} hand={iconOf(mine()) || "🤔"} mood={moodOf("won")} />
+        <Player name={props.name} hand={otherSide()} mood={moodOf("lost")} />
       </div>
-      <Answer answer={answer} />
+      <Answer answer={answer} about={props.name} />
       <fieldset class="game-hands" aria-busy={answer.busy()}>
-        <legend>{answer.busy() ? texts.waitingFor(props.name) : texts.choose}</legend>
+        <legend>
+          {answer.busy() ? texts.waitingFor(names.shownName(props.name)) : texts.choose}
+        </legend>
         <For each={hands}>
           {(hand) => (
             <button type="button" aria-disabled={answer.busy()} onClick={() => play(hand)}>
@@ -64,6 +65,19 @@ export const Game = (props: { readonly name: string }) => {
       </fieldset>
       <p class="help game-score">{texts.score(client.view.games)}</p>
     </Dialog>
+  );
+};
+
+const Player = (props: { readonly name: string; readonly hand: string; readonly mood: Mood }) => {
+  const { view } = usePage().client;
+  return (
+    <div>
+      <Show when={[view.me, ...view.neighbours].find(({ name }) => name === props.name)}>
+        {(looks) => <Creature looks={looks()} mood={props.mood} />}
+      </Show>
+      <NaraName name={props.name} />
+      <span class="game-hand">{props.hand}</span>
+    </div>
   );
 };
 

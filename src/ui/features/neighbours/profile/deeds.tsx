@@ -1,6 +1,6 @@
 /** What my nara can do with a neighbour: wave, tease, play, and write a postcard. */
 
-import { type JSX, Show } from "solid-js";
+import { Show } from "solid-js";
 import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Answer, createAnswer } from "../../../components/answer.tsx";
@@ -19,7 +19,7 @@ interface DeedsProps {
 }
 
 export const Deeds = (props: DeedsProps) => {
-  const { client, now } = usePage();
+  const { client, names, now } = usePage();
   const results = useTexts("deedResults");
   const jokes = useTexts("jokes");
   const texts = useTexts("profile");
@@ -46,9 +46,8 @@ export const Deeds = (props: DeedsProps) => {
   return (
     <div class="deeds">
       <Show when={props.isOnline}>
-        <button type="button" aria-disabled={answer.busy()} onClick={wave}>
-          <Icon>👋</Icon>
-          <span>{texts.wave(props.name, hiddenWords)}</span>
+        <button type="button" class="primary" aria-disabled={answer.busy()} onClick={wave}>
+          <span>{texts.wave(names.shownName(props.name), hiddenWords)}</span>
         </button>
         <button
           type="button"
@@ -56,28 +55,19 @@ export const Deeds = (props: DeedsProps) => {
           aria-disabled={answer.busy() || mustWait()}
           onClick={tease}
         >
-          <Icon>😈</Icon>
-          <span>{texts.tease(props.name, hiddenWords)}</span>
+          <span>{texts.tease(names.shownName(props.name), hiddenWords)}</span>
           <Show when={mustWait()}>
             <small>{texts.teaseAgainIn(minutesToWait())}</small>
           </Show>
         </button>
         <Link view="game" subject={props.name} class="button">
-          <Icon>✂️</Icon>
-          <span>{texts.play}</span>
+          {texts.play}
         </Link>
       </Show>
       <Link view="post" search={`?to=${encodeURIComponent(props.name)}`} class="button">
-        <Icon>✉️</Icon>
-        <span>{texts.writePostcard}</span>
+        {texts.writePostcard}
       </Link>
-      <Answer answer={answer} />
+      <Answer answer={answer} about={props.name} />
     </div>
   );
 };
-
-const Icon = (props: { readonly children: JSX.Element }) => (
-  <span class="deed-icon" aria-hidden="true">
-    {props.children}
-  </span>
-);

@@ -4,30 +4,22 @@ import { hasServer } from "../../../../worker/static-host.ts";
 import type { PageContext } from "../../../app/page-context.ts";
 import { addressOfFrame } from "../../../embed/embed-line.ts";
 
-export type FoundLooks = Pick<EmbeddedNara, "name" | "id" | "aura" | "personality" | "isOnline">;
-
-interface FoundNara {
-  readonly nara: FoundLooks | undefined;
+interface FoundNara
+  extends Pick<EmbeddedNara, "name" | "id" | "aura" | "personality" | "isOnline"> {
   /** The end of the last visit, if only that one knows the nara. */
   readonly seenAtMs?: number | undefined;
-  /** My own nara remembers events about it. */
-  readonly isRemembered: boolean;
 }
 
 export const findElsewhere = async (
   name: string,
   client: PageContext["client"],
-): Promise<FoundNara> => {
-  const [onServer, visit, memories] = await Promise.all([
-    askServer(name),
-    client.ask("last-visit", {}),
-    client.ask("recall", { kinds: [], name, words: "", cursor: "", limit: 1 }),
-  ]);
-  const isRemembered = memories.ok && memories.value.total > 0;
-  if (onServer !== null) return { nara: onServer, isRemembered };
-  const last = visit.ok ? visit.value : null;
-  const nara = last?.neighbours.find((neighbour) => neighbour.name === name);
-  return { nara, seenAtMs: last?.endedAtMs, isRemembered };
+): Promise<FoundNara | undefined> => {
+  const onServer = await askServer(name);
+  if (onServer !== null) return onServer;
+  const answer = await client.ask("last-visit", {});
+  const visit = answer.ok ? answer.value : null;
+  const nara = visit?.neighbours.find((neighbour) => neighbour.name === name);
+  return nara && { ...nara, seenAtMs: visit?.endedAtMs };
 };
 
 /** Null if no resident of the server knows the nara, or if there is no server. */

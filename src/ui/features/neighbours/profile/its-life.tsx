@@ -1,123 +1,123 @@
-/** How a nara lives: when it was awake, who its friends are, and how popular it is. */
+/** The sections of a nara's page: what it did lately, what it shares with my nara, and how it lives. */
 
-import { For, type JSX, Show } from "solid-js";
-import type { Barrio, LifeView } from "../../../../nara/view/view.ts";
+import { createResource, For, Index, type JSX, Show } from "solid-js";
+import type { Barrio } from "../../../../nara/view/view.ts";
 import { askNara } from "../../../app/ask-nara.ts";
 import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
-import { Face } from "../../../components/creature/creature.tsx";
-import "./its-life.css";
+import { NaraName } from "../../../components/nara-name.tsx";
+import { latestFirst, Stories, useStories } from "../../home/diary/diary.tsx";
+import { openAlbum } from "../../post/album/album.ts";
+import { souvenirsOf } from "../../post/album/souvenir.ts";
 import { type AwakeDay, awakeDays } from "./awake-days.ts";
+import { sharedMemories } from "./shared-memories.ts";
 
-interface ItsLifeProps {
-  readonly name: string;
-  readonly heading: JSX.Element;
-  readonly barrio?: Barrio | undefined;
-}
+const askEveryMs = 15_000;
 
-export const ItsLife = (props: ItsLifeProps) => {
-  const life = askNara("life", () => ({ name: props.name }), { everyMs: 15_000 });
-  return <Show when={life.value()}>{(found) => <Life {...props} life={found()} />}</Show>;
-};
+/** The style hides it while it has no line. */
+const Section = (props: { readonly title: string; readonly children: JSX.Element }) => (
+  <section class="about-nara" aria-label={props.title}>
+    <h3>{props.title}</h3>
+    {props.children}
+  </section>
+);
 
-const Life = (props: ItsLifeProps & { readonly life: LifeView }) => {
-  const { client, now } = usePage();
-  const texts = useTexts("life");
-  const shownName = () =>
-    props.name === client.view.me.name ? texts.itself : <bdi>{props.name}</bdi>;
-  const days = () => awakeDays(props.life.online, now());
-  const barrio = () => (props.barrio?.name === "" ? undefined : props.barrio);
-  const friends = () => props.life.bestFriends;
+/** Home has only one line for a joke. Here it can be read in full. */
+export const Lately = (props: { readonly name: string }) => {
+  const { lately } = useTexts("profile");
+  const stories = useStories();
+  const its = () => stories().filter(({ naras }) => naras.slice(0, 2).includes(props.name));
   return (
-    <section class="its-life" aria-label={texts.title}>
-      {props.heading}
-      <Show when={days().length > 0}>
-        <figure class="awake">
-          <figcaption class="soft">{texts.awake}</figcaption>
-          <ul>
-            <For each={days()}>{(day) => <Day day={day} />}</For>
-          </ul>
-        </figure>
-      </Show>
-      <ul class="life-facts">
-        <Show when={friends().to}>
-          {(friend) => (
-            <Friend name={friend().name}>
-              {texts.teasesMost(<FriendName name={friend().name} />)}
-            </Friend>
-          )}
-        </Show>
-        <Show when={friends().from}>
-          {(friend) => (
-            <Friend name={friend().name}>
-              {texts.teasedMostBy(<FriendName name={friend().name} />)}
-            </Friend>
-          )}
-        </Show>
-        <Show when={props.life.place > 0}>
-          <li>
-            <span class="life-icon" aria-hidden="true">
-              🪜
-            </span>
-            <span>
-              {texts.place<JSX.Element>(shownName(), props.life.place, (words) => (
-                <Link view="clout">{words}</Link>
-              ))}
-            </span>
-          </li>
-        </Show>
-        <Show when={barrio()}>
-          {(found) => (
-            <li>
-              <span class="life-icon" aria-hidden="true">
-                {found().emoji}
-              </span>
-              <span>{texts.barrio(found().name)}</span>
-            </li>
-          )}
-        </Show>
-      </ul>
-    </section>
+    <Section title={lately}>
+      <Stories stories={latestFirst(its().slice(0, 4))} label={lately} onPageOf={props.name} />
+    </Section>
   );
 };
 
-const Friend = (props: { readonly name: string; readonly children: JSX.Element }) => (
-  <li>
-    <Face name={props.name} size={36} />
-    <span>{props.children}</span>
-  </li>
-);
-
-const FriendName = (props: { readonly name: string }) => {
-  const { client } = usePage();
-  const texts = useTexts("life");
+/** @param props.knowsCharacter without it, nobody can guess what it thinks of my nara. */
+export const YouTwo = (props: { readonly name: string; readonly knowsCharacter: boolean }) => {
+  const { client, now } = usePage();
+  const { view } = client;
+  const texts = useTexts("profile");
+  const acquaintance = askNara("acquaintance", () => ({ name: props.name }), {
+    again: () => view.timeline.findLast(({ isMine }) => isMine)?.id,
+    everyMs: askEveryMs,
+  });
+  const [album] = createResource(openAlbum().read, { initialValue: [] });
+  const lines = (): readonly string[] => {
+    const found = acquaintance.value();
+    if (found === undefined) return [];
+    const known = props.knowsCharacter ? found : { ...found, opinionOfMe: 0 };
+    const souvenirs = souvenirsOf(album.latest, view.me.id);
+    return sharedMemories(texts, props.name, known, souvenirs, view.games.opponents, now());
+  };
   return (
-    <Show when={props.name !== client.view.me.name} fallback={texts.yourNara}>
-      <Link view="nara" subject={props.name}>
-        <bdi>{props.name}</bdi>
-      </Link>
-    </Show>
+    <Section title={texts.youTwo}>
+      <ul class="life-facts">
+        <For each={lines()}>{(line) => <li>{line}</li>}</For>
+      </ul>
+    </Section>
+  );
+};
+
+export const ItsLife = (props: { readonly name: string; readonly barrio?: Barrio | undefined }) => {
+  const { now } = usePage();
+  const texts = useTexts("life");
+  const life = askNara("life", () => ({ name: props.name }), { everyMs: askEveryMs }).value;
+  const days = () => awakeDays(life()?.online ?? [], now());
+  const friend = (name: string) => (
+    <Link view="nara" subject={name}>
+      <NaraName name={name} />
+    </Link>
+  );
+  return (
+    <Section title={texts.title}>
+      <ul class="life-facts">
+        <Show when={life()?.bestFriends.to?.name}>
+          {(name) => <li>{texts.teasesMost(friend(name()))}</li>}
+        </Show>
+        <Show when={life()?.bestFriends.from?.name}>
+          {(name) => <li>{texts.teasedMostBy(friend(name()))}</li>}
+        </Show>
+        <Show when={life()?.place}>
+          {(place) => (
+            <li>
+              {texts.place(place(), (words) => (
+                <Link view="clout">{words}</Link>
+              ))}
+            </li>
+          )}
+        </Show>
+        <Show when={props.barrio?.name}>{(name) => <li>{texts.barrio(name())}</li>}</Show>
+      </ul>
+      <Show when={days().length > 0}>
+        <p class="help">{texts.awake}</p>
+        <ul class="awake">
+          <Index each={days()}>{(day) => <Day day={day()} />}</Index>
+        </ul>
+      </Show>
+    </Section>
   );
 };
 
 const Day = (props: { readonly day: AwakeDay }) => {
-  const { duration } = useTexts("common");
+  const { age } = useTexts("common");
   const { weekday } = useTexts("dates");
   return (
     <li>
       <span>{weekday(props.day.startMs)}</span>
       <svg aria-hidden="true">
-        <For each={props.day.spans}>
-          {({ from, to }) => (
+        <Index each={props.day.spans}>
+          {(span) => (
             <rect
-              x={`${100 * from}%`}
-              width={`${100 * Math.max(0.006, to - from)}%`}
+              x={`${100 * span().from}%`}
+              width={`${100 * Math.max(0.006, span().to - span().from)}%`}
               height="100%"
             />
           )}
-        </For>
+        </Index>
       </svg>
-      <span class="soft">{duration(props.day.awakeMs)}</span>
+      <span class="soft">{age(props.day.awakeMs)}</span>
     </li>
   );
 };

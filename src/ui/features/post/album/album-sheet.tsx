@@ -1,6 +1,6 @@
 /** A sheet with the souvenirs that this browser keeps. Each one can be shared as a picture. */
 
-import { createEffect, createSignal, For, onMount, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, For, on, onMount, Show } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
 import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
@@ -11,7 +11,7 @@ import { type DrawingStyle, drawSouvenir } from "./draw-souvenir.ts";
 import { keepSouvenirs } from "./keep-souvenirs.ts";
 import { shareSouvenir } from "./share-souvenir.ts";
 import { postcardOf, type Souvenir } from "./souvenir.ts";
-import { titleOf, wordsOf } from "./souvenir-words.ts";
+import { wordsOf } from "./souvenir-words.ts";
 import "./album.css";
 
 const perPage = 12;
@@ -43,12 +43,11 @@ export const AlbumSheet = () => {
       </Show>
       <Show when={isStored() && count() === 0}>
         <div class="empty">
-          <span aria-hidden="true">📔</span>
-          <div>
+          <p>
             {texts.empty((words) => (
               <Link view="post">{words}</Link>
             ))}
-          </div>
+          </p>
         </div>
       </Show>
       <ul class="souvenirs" aria-label={texts.list}>
@@ -67,23 +66,25 @@ export const AlbumSheet = () => {
 };
 
 const Card = (props: { readonly souvenir: Souvenir }) => {
-  const { catalogue } = usePage();
+  const { catalogue, names } = usePage();
   const texts = useTexts("album");
-  const title = () => titleOf(catalogue, props.souvenir);
-  const words = () => wordsOf(catalogue, props.souvenir);
-  const names = () => props.souvenir.marks.map(({ nara }) => nara);
+  const words = createMemo(() => wordsOf(catalogue, props.souvenir, names.shownName));
+  const marks = () => props.souvenir.marks.map(({ nara }) => names.shownName(nara));
   let canvas!: HTMLCanvasElement;
-  createEffect(() => drawSouvenir(canvas, props.souvenir, words(), presentStyle(), 1.5));
+  // The drawing reads the names only after it has waited for the creature.
+  createEffect(
+    on([words, marks], () => drawSouvenir(canvas, props.souvenir, words(), presentStyle(), 1.5)),
+  );
   const postcard = () => postcardOf(props.souvenir);
   return (
     <li>
-      <canvas ref={canvas} role="img" aria-label={texts.description(words().text, names())} />
+      <canvas ref={canvas} role="img" aria-label={texts.description(words().text, marks())} />
       <div class="caption">
         <p>
-          <Show when={postcard()} fallback={title()}>
+          <Show when={postcard()} fallback={words().title}>
             {(card) => (
               <Link view="postcard" subject={card().id}>
-                {title()}
+                {words().title}
               </Link>
             )}
           </Show>
@@ -92,7 +93,7 @@ const Card = (props: { readonly souvenir: Souvenir }) => {
           type="button"
           onClick={() => void shareSouvenir(props.souvenir, words(), presentStyle())}
         >
-          {texts.share(props.souvenir.kind, hiddenWords)}
+          {texts.share(words().title, hiddenWords)}
         </button>
       </div>
     </li>

@@ -14,7 +14,7 @@ import {
   souvenirsOf,
   stampSouvenirs,
 } from "./souvenir.ts";
-import { titleOf, wordsOf } from "./souvenir-words.ts";
+import { wordsOf } from "./souvenir-words.ts";
 
 const english = await loadCatalogue("en");
 const spanish = await loadCatalogue("es");
@@ -84,7 +84,7 @@ test("values that are no souvenirs are ignored, and do not damage the album", as
 
 test("a game says which hands were played", () => {
   const { marks } = game(1);
-  expect(wordsOf(english, game(1)).text).toContain("your rock blunts the scissors of bob");
+  expect(wordsOf(english, game(1), String).text).toContain("your rock blunts the scissors of bob");
   expect(marks.map(({ stamp }) => stamp)).toEqual(["🪨", "✂️"]);
 });
 
@@ -94,22 +94,22 @@ test("stored games and checkpoints are shown in the language of the page", async
   const album = createAlbum(createMemoryValues());
   await album.add([checkpointSouvenir({ ...checkpoint!, figures }, view), game(1)]);
   const kept = await album.read();
-  expect(kept.map((one) => wordsOf(spanish, one).text)).toEqual([
+  expect(kept.map((one) => wordsOf(spanish, one, String).text)).toEqual([
     "Los vecinos confirman: 1 reinicio, despierto 1 min en total, primer día desconocido.",
     "tu piedra aplasta la tijera de bob. bien jugado; quiere la revancha.",
   ]);
-  expect(kept.map((one) => titleOf(spanish, one))).toEqual([
+  expect(kept.map((one) => wordsOf(spanish, one, String).title)).toEqual([
     "Acta, firmada por 2 naras",
     "Partida con bob",
   ]);
-  expect(wordsOf(spanish, postcard).text).toBe(card.message);
+  expect(wordsOf(spanish, postcard, String).text).toBe(card.message);
 });
 
 test("a game of an earlier version is translated, and a checkpoint without figures keeps its text", async () => {
   const checkpoint = { ...postcard, kind: "checkpoint", text: "7 restarts." };
   const souvenirs = [{ ...game(1), text: "your rock blunts the scissors of bob." }, checkpoint];
   const kept = await createAlbum(createMemoryValues({ souvenirs })).read();
-  expect(kept.map((one) => wordsOf(spanish, one).text)).toEqual([
+  expect(kept.map((one) => wordsOf(spanish, one, String).text)).toEqual([
     expect.stringMatching(/^tu piedra/),
     "7 restarts.",
   ]);
@@ -144,7 +144,7 @@ const stampsOf = (timeline: readonly TimelineEntry[], answers: readonly string[]
   const postcards = { ...view.postcards, carriedCards };
   return stampSouvenirs([signedByBob], { ...view, timeline, postcards });
 };
-const told = (one: Souvenir) => [titleOf(english, one), wordsOf(english, one).text];
+const told = (one: Souvenir) => [wordsOf(english, one, String).title, wordsOf(english, one, String).text];
 
 test("a stamp with which the person has answered is kept with the words of the postcard", () => {
   expect(stampsOf([], ["", "🌙"]).map(told)).toEqual([

@@ -5,7 +5,7 @@
 
 import { creatureSvg } from "../../../../shared/creature/drawing.ts";
 import { type TokenName, type Tokens, tokensFromAura } from "../../../../shared/tokens.ts";
-import { postmarkName } from "../fit-postmark.ts";
+import { postmarkName } from "../journey.ts";
 import type { Souvenir } from "./souvenir.ts";
 import type { CardWords } from "./souvenir-words.ts";
 
@@ -43,7 +43,7 @@ export interface DrawingStyle {
 export const drawSouvenir = async (
   canvas: HTMLCanvasElement,
   souvenir: Souvenir,
-  { text, day }: CardWords,
+  { text, day, shownName }: CardWords,
   { isDark, withoutEyes, font }: DrawingStyle,
   pixelRatio: number,
 ): Promise<void> => {
@@ -62,7 +62,7 @@ export const drawSouvenir = async (
   drawPaper(context, souvenir.kind, tokens);
   drawStamp(context, creature, tokens);
   drawText(context, text, tokens, font);
-  drawSender(context, souvenir.nara.name, day, tokens, font);
+  drawSender(context, shownName(souvenir.nara.name), day, tokens, font);
 
   const { marks } = souvenir;
   const shown = marks.slice(0, maxMarks);
@@ -73,7 +73,7 @@ export const drawSouvenir = async (
     context.translate(margin + radius * (1 + 2 * at), marksY + (at % 2 === 0 ? -4 : 5));
     context.rotate(((tilts[at] ?? 0) * Math.PI) / 180);
     context.strokeStyle = (isKnown ? tokensOf(mark.aura) : tokens)["accent-text"];
-    drawMark(context, mark, radius, font);
+    drawMark(context, { ...mark, nara: shownName(mark.nara) }, radius, font);
     context.restore();
   });
   if (marks.length > maxMarks) {

@@ -1,47 +1,44 @@
-/** Puts the stored facts of a souvenir into words, in the language of the page. */
+/** Puts the stored facts of a souvenir into words, in the language of the page and with nicknames. */
 import type { Catalogue } from "../../../../locales/catalogue.ts";
 import { gameResult } from "../../neighbours/game/game-result.ts";
 import { journeySummary } from "../journey.ts";
 import { playedGameOf, postcardOf, type Souvenir, stampAnswerOf } from "./souvenir.ts";
 
-/** What is written on the card. */
 export interface CardWords {
+  /** Below the card: "Postcard, 4 stops in 12 s". */
+  readonly title: string;
   readonly text: string;
   readonly day: string;
+  shownName(name: string): string;
 }
 
-export const wordsOf = (catalogue: Catalogue, souvenir: Souvenir): CardWords => ({
-  text: textOf(catalogue, souvenir),
-  day: catalogue.dates.shortDate(souvenir.atMs),
-});
-
-/** "Postcard, 4 stops in 12 s". */
-export const titleOf = (catalogue: Catalogue, souvenir: Souvenir): string => {
+export const wordsOf = (
+  catalogue: Catalogue,
+  souvenir: Souvenir,
+  shownName: CardWords["shownName"],
+): CardWords => {
   const texts = catalogue.album;
+  const { atMs, text, nara, marks, figures } = souvenir;
+  const words = (title: string, text: string): CardWords => ({
+    title,
+    text,
+    day: catalogue.dates.shortDate(atMs),
+    shownName,
+  });
   const card = postcardOf(souvenir);
-  if (card) return texts.postcardTitle(journeySummary(catalogue.postcards, card));
-  const answer = stampAnswerOf(souvenir);
-  if (answer) {
-    return answer.from === souvenir.nara.name
-      ? texts.stampFor(answer.to)
-      : texts.stampFrom(answer.from);
-  }
-  const { kind, marks } = souvenir;
-  return kind === "game"
-    ? texts.gameTitle(marks[1]?.nara ?? "")
-    : texts.checkpointTitle(marks.length);
-};
-
-const textOf = (catalogue: Catalogue, souvenir: Souvenir): string => {
+  if (card) return words(texts.postcardTitle(journeySummary(catalogue.postcards, card)), text);
   const game = playedGameOf(souvenir);
-  if (game) return gameResult(catalogue.games, game);
-  const texts = catalogue.album;
-  const { figures, text, nara } = souvenir;
+  if (game) {
+    const name = shownName(game.name);
+    return words(texts.gameTitle(name), gameResult(catalogue.games, { ...game, name }));
+  }
   const answer = stampAnswerOf(souvenir);
   if (answer) {
+    const [from, to] = [shownName(answer.from), shownName(answer.to)];
     return answer.from === nara.name
-      ? texts.stampGiven(answer.to, text, answer.stamp)
-      : texts.stampReceived(answer.from, answer.stamp);
+      ? words(texts.stampFor(to), texts.stampGiven(to, text, answer.stamp))
+      : words(texts.stampFrom(from), texts.stampReceived(from, answer.stamp));
   }
-  return figures ? texts.checkpointText(catalogue.checkpoints.figures(figures)) : text;
+  const agreed = figures ? texts.certificateText(figures.uptimeS * 1000) : text;
+  return words(texts.certificateTitle(marks.length), agreed);
 };

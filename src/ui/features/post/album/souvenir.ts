@@ -17,7 +17,7 @@ import type { NaraView } from "../../../../nara/view/view-parts.ts";
 import { handIcons } from "../../../../worker/protocol.ts";
 import { gameOf, gameWith, handOf } from "../../neighbours/game/game-result.ts";
 import { answeredCardId } from "../answers.ts";
-import { firstCharacter } from "../fit-postmark.ts";
+import { firstCharacter } from "../journey.ts";
 
 const aura = v.object({ primary: v.string(), secondary: v.string() });
 

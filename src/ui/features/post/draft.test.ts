@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { postcards as postcardTexts } from "../../../locales/en/post.ts";
 import { longestPostcard } from "../../../worker/protocol.ts";
-import { messageError } from "./check-message.ts";
+import { messageError, sharedText } from "./draft.ts";
 
 test("a message must not be empty or too long, and spaces at both ends do not count", () => {
   expect(messageError(postcardTexts, " \n ")).toBe("Write a message first.");
@@ -12,4 +12,19 @@ test("a message must not be empty or too long, and spaces at both ends do not co
   expect(messageError(postcardTexts, "x".repeat(longestPostcard + 7))).toBe(
     "The message is 7 characters too long.",
   );
+});
+
+test.each([
+  ["", ""],
+  ["?from=launcher", ""],
+  ["?text=howdy%20%26%20hello", "howdy & hello"],
+  ["?url=https%3A%2F%2Fnara.example%2F", "https://nara.example/"],
+  ["?text=%20look+at+this%0A&url=https%3A%2F%2Fnara.example", "look at this https://nara.example"],
+  ["?text=%E0%A4%A", "\ufffd%A"],
+])("the address %j shares the text %j", (search, text) => {
+  expect(sharedText(search)).toBe(text);
+});
+
+test("a website cannot fill the form with more than 2,000 characters", () => {
+  expect(sharedText(`?text=${"🌱".repeat(100_000)}`)).toBe("🌱".repeat(2000));
 });
