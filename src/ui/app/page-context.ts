@@ -18,11 +18,13 @@ import type { NoteDraft } from "../features/me/notebook/note-draft.ts";
 import { createLandscapeMotion } from "../features/scene/landscape-motion.ts";
 import { createKnownLooks } from "./known-looks.ts";
 import { type LastLooks, readLastLooks } from "./last-looks.ts";
+import { createNames, type Names } from "./names.ts";
 import { type Connection, createNaraClient, type NaraClient } from "./nara-client.ts";
 import { betweenFrames, createStartQueue, type StartQueue } from "./start-queue.ts";
 
 export interface PageContext {
   readonly client: NaraClient;
+  readonly names: Names;
   readonly catalogue: Catalogue;
   readonly creatures: Creatures;
   readonly startQueue: StartQueue;
@@ -72,12 +74,17 @@ export const PageContextProvider = createContext<PageContext>();
 
 export const createPageContext = (host: Connection, catalogue: Catalogue): PageContext => {
   const lastLooks = readLastLooks(window);
+<<<<<<< HEAD
   const flags = createPageFlags(window);
   createEffect(() =>
     document.documentElement.toggleAttribute("data-without-eyes", flags.has("without-eyes")),
   );
+=======
+  const client = createNaraClient(host, catalogue.client, createKnownLooks(window));
+>>>>>>> 75dda7d2
   return {
-    client: createNaraClient(host, catalogue.client, createKnownLooks(window)),
+    client,
+    names: createNames(client),
     catalogue,
     creatures: createCreatures(window, createLandscapeMotion(document)),
     // Only the first visit may wait. Later visits show the stored colours immediately.

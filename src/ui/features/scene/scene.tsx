@@ -7,7 +7,7 @@ import { type Mood, temperOf } from "../../../shared/creature/face.ts";
 import { Link } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Creature } from "../../components/creature/creature.tsx";
-import { mayBeControlledByPerson } from "../../components/may-be-person.ts";
+import { useNames } from "../../components/nara-name.tsx";
 import { namedOnHill, visitorsAmong } from "./cast.ts";
 import { habitAt, habitLastsMs, habitPauseMs, playHabit } from "./habits.ts";
 import { Hint } from "./hint.tsx";
@@ -122,7 +122,7 @@ export const Scene = (props: SceneProps) => {
     keptName: (): string => visitors()[0] ?? "",
     isAwaited,
     // Unlike `visitors`, this is also true if residents cannot be recognised.
-    mayBePerson: (name) => mayBeControlledByPerson(view.neighbours, name),
+    mayBePerson: isPerson,
     onScene,
     idleAnimation: {
       atMs: () => habitAtMs,

@@ -1,11 +1,11 @@
 /** The sheet at the address of my own nara. People reach it by the link that they have shared. */
 
-import { Link } from "../../../app/navigation.tsx";
+import { HoodLink, Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Creature } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
+import { NaraName } from "../../../components/nara-name.tsx";
 import { ShareNara } from "../../../components/share-nara.tsx";
-import { ShownNickname } from "../../../components/shown-nickname.tsx";
 import { EmbedOffer } from "../../../embed/embed-offer.tsx";
 import { ItsLife } from "./its-life.tsx";
 
@@ -21,7 +21,7 @@ export const OwnProfile = () => {
           <Creature looks={me} />
         </div>
         <div>
-          <ShownNickname nickname={client.settings().manners.nickname} />
+          <NaraName name={me.name} />
           <p class="character">{texts.character(me.personality)}</p>
           <p>
             <Link view="me">{texts.ownNara}</Link>
@@ -39,14 +39,9 @@ export const OwnProfile = () => {
         <Link view="album" class="button">
           {texts.album}
         </Link>
-        <Link view="checkpoints" subject={me.name} class="button">
-          {texts.checkpoints}
-        </Link>
-        <Link view="memoriesOf" subject={me.name} class="button">
-          {texts.memories}
-        </Link>
         <ShareNara name={me.name} />
       </div>
+      <HoodLink name={me.name} />
     </Dialog>
   );
 };

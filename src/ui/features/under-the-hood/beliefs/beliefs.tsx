@@ -4,7 +4,7 @@ import { createSignal, For, Show } from "solid-js";
 import type { BeliefView, NeighbourView, ReasonView } from "../../../../nara/view/view.ts";
 import { askNara } from "../../../app/ask-nara.ts";
 import { usePage, useTexts } from "../../../app/page-context.ts";
-import { WholeNames } from "../../../components/whole-names.tsx";
+import { NamesIn } from "../../../components/nara-name.tsx";
 import { eventsValueText, shownValueText, witnessText } from "./opinion-values.ts";
 import "./beliefs.css";
 
@@ -20,7 +20,7 @@ const moments = [
 ] as const;
 
 export const Beliefs = (props: { readonly neighbour: NeighbourView }) => {
-  const texts = useTexts("profile");
+  const texts = useTexts("beliefs");
   const [step, setStep] = createSignal(0);
   const moment = () => moments[step()] ?? now;
   const answer = askNara("beliefs", () => ({ name: props.neighbour.name, agoMs: moment().agoMs }), {
@@ -76,7 +76,7 @@ const Belief = (props: BeliefProps) => {
   const opinions = useTexts("opinions");
   const common = useTexts("common");
   const eventsValue = (): string => eventsValueText(opinions, common, props.belief, now());
-  const texts = useTexts("profile");
+  const texts = useTexts("beliefs");
   const shownValue = (): string =>
     (props.neighbour &&
       shownValueText(opinions, common, props.belief.belief, props.neighbour, now())) ??
@@ -127,7 +127,7 @@ const Reason = (props: { readonly reason: ReasonView; readonly belief: BeliefVie
   const { now } = usePage();
   const opinions = useTexts("opinions");
   const common = useTexts("common");
-  const texts = useTexts("profile");
+  const texts = useTexts("beliefs");
   const { timeAgo } = useTexts("common");
   const reason = props.reason;
   return (
@@ -143,7 +143,7 @@ const Reason = (props: { readonly reason: ReasonView; readonly belief: BeliefVie
           </span>
         </p>
         <p class="soft">
-          <WholeNames text={reason.text} />,{" "}
+          <NamesIn text={reason.text} />,{" "}
           {texts.reasonWhen(timeAgo(now(), reason.atMs), reason.signed)}
         </p>
       </div>
