@@ -18,6 +18,7 @@ import { createGossip, type Gossip } from "./services/gossip/gossip.ts";
 import { createGuides } from "./services/guides/guides.ts";
 import { createPlazaExchange } from "./services/memories-over-plaza/plaza-exchange.ts";
 import { createOneDevice } from "./services/one-device/one-device.ts";
+import { createOwnClout, type OwnClout } from "./services/own-clout/own-clout.ts";
 import { createPostcards, type Postcards } from "./services/postcards/postcards.ts";
 import type { EarlierLife } from "./services/presence/own-state.ts";
 import { createPresence, type Presence } from "./services/presence/presence.ts";
@@ -64,6 +65,7 @@ export interface NaraServices {
   readonly social: Social;
   readonly games: RockPaperScissors;
   readonly recovery: Recovery;
+  readonly ownClout: OwnClout;
   readonly coordinates: ReturnType<typeof createCoordinates>;
   /** In the order in which they start. They stop in reverse order. */
   readonly inOrder: readonly Service[];
@@ -101,7 +103,10 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
       onSeenAlive: (before, after) => social.sawAlive(before, after),
       onMissedMessages: (sinceNs) => recovery.catchUp(sinceNs),
       onOwnChange: feed.meChanged,
-      onNeighbour: feed.neighbourChanged,
+      onNeighbour(name) {
+        feed.neighbourChanged(name);
+        ownClout.neighbourChanged();
+      },
       onForgotten: feed.neighbourGone,
       onNote: feed.addNote,
     },
@@ -191,6 +196,13 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
     onChange: feed.meshChanged,
     askOnPlaza: plazaExchange.ask,
   });
+  const ownClout = createOwnClout({
+    isNewborn: identity.isNewborn,
+    neighbours: presence.neighbours,
+    isReadOnly: () => settings.manners.readOnly,
+    askOnPlaza: plazaExchange.ask,
+    onChange: feed.cloutChanged,
+  });
 
   return {
     presence,
@@ -202,6 +214,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
     social,
     games,
     recovery,
+    ownClout,
     coordinates,
     // Presence is the last one, so that `stop` sends its chau before it waits for anything.
     inOrder: [
@@ -213,6 +226,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
       trends.service,
       recovery.service,
       plazaExchange.service,
+      ownClout.service,
       coordinates.service,
       postcards.service,
       stash.service,

@@ -31,6 +31,7 @@ import { reachableNeighbours } from "./neighbours/reachable.ts";
 import { createRuntime, type Runtime } from "./runtime/runtime.ts";
 import type { CheckpointSchedule, Checkpoints } from "./services/checkpoints/checkpoints.ts";
 import type { Delivery } from "./services/gossip/direct.ts";
+import type { OwnClout } from "./services/own-clout/own-clout.ts";
 import type { Postcards } from "./services/postcards/postcards.ts";
 import type { EarlierLife } from "./services/presence/own-state.ts";
 import type { GameResult } from "./services/rock-paper-scissors/rock-paper-scissors.ts";
@@ -129,6 +130,8 @@ export interface Nara extends MemoryOwner {
   stopWithoutChau(): Promise<void>;
   /** Fetches the most important events since a time. @param sinceNs Unix nanoseconds */
   catchUp(sinceNs: bigint): void;
+  /** Keeps the part `clout` of the view up to date. See services/own-clout/own-clout.ts. */
+  readonly followClout: OwnClout["follow"];
   /** When it was born, and its restarts. */
   life(): EarlierLife;
   view(): NaraView;
@@ -176,6 +179,7 @@ export function createNara(parts: NaraParts): Nara {
     stash: services.stash.view,
     checkpoints: services.checkpoints.view,
     games: services.games.view,
+    clout: services.ownClout.view,
   }));
   const services = createNaraServices({
     identity,
@@ -231,6 +235,7 @@ export function createNara(parts: NaraParts): Nara {
     arrivalOf: runtime.arrivalOf,
     place: services.coordinates.place,
     giver: identity,
+    cloutOrder: services.ownClout.order,
     mesh,
     trusted: runtime.standing,
   });
@@ -314,6 +319,7 @@ export function createNara(parts: NaraParts): Nara {
       return stop();
     },
     catchUp: services.recovery.catchUp,
+    followClout: services.ownClout.follow,
     life() {
       const { startTimeS, restarts, lastRestartS } = presence.own.life();
       return { startTimeS, restarts, lastRestartS };

@@ -16,6 +16,7 @@ import { createHost, type Host } from "./host.ts";
 import { createHostLanguage } from "./host-language.ts";
 import type { NaraMaker } from "./hosted-nara.ts";
 import { createIndexedDbValues, createValuesInMemory, type KeyValues } from "./key-values.ts";
+import { keepClout } from "./last-clout.ts";
 import type { Locks } from "./locks.ts";
 import { createOutbox } from "./outbox.ts";
 import { createSoulStore, withMemoryInstead } from "./soul-store.ts";
@@ -115,6 +116,7 @@ async function createNaraMaker(
           nara.start();
           visits.start();
           outbox.start();
+          void keepClout({ ...kept, values: notes });
         },
         stop: () => endWith(nara.stop()),
         stopWithoutChau: () => endWith(nara.stopWithoutChau()),

@@ -124,7 +124,7 @@ test("axe finds no violation in the sheets that show memories", async ({ page })
   await closeSheet(page);
 
   for (const [address, text] of [
-    [addressOf("clout"), /Your nara (puts|has no opinion of) itself/],
+    [addressOf("clout"), "(you)"],
     [addressOf("event", events[0]?.id), "How your nara knows it"],
     [addressOf("checkpoints", neighbour), neighbour],
     [addressOf("game", neighbour), "Paper"],

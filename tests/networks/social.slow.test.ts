@@ -97,6 +97,21 @@ test("a plain tease has the same joke in its answer and in the timeline of the t
   expect(said).toMatchObject({ value: { words: heard?.detail } });
 });
 
+test("both naras know whether a tease was the teaser's own idea", async () => {
+  const { clock, naras } = startNaras(["ana", "bob"]);
+  const ana = naras[0]!;
+  ana.setManners({ ...openManners, teasesOthers: false });
+  await clock.pass({ minutes: 3 });
+  await waitFor(clock, ana.tease("bob", "random"));
+  await waitFor(clock, ana.tease("bob"));
+  for (const nara of naras) {
+    const teases = nara
+      .view()
+      .timeline.filter((one) => one.action === "tease" && one.actor === "ana");
+    expect(teases.map(({ isOwnIdea }) => isOwnIdea)).toEqual([true, false]);
+  }
+});
+
 test("after a tease of the owner, neither the owner nor the nara teases that neighbour again at once", async () => {
   const { clock, naras } = startNaras();
   const [ana] = naras;

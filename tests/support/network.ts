@@ -54,6 +54,8 @@ export interface Network {
       readonly checkpointSchedule?: CheckpointSchedule;
       readonly extraEndpoints?: readonly CreateEndpoint[];
       readonly mayHaveNote?: boolean;
+      /** Its soul was made just now. */
+      readonly isNewborn?: boolean;
       /** Tells the devices apart if the same nara runs on several. */
       readonly device?: string;
       readonly earlierLife?: NaraParts["earlierLife"];
@@ -108,6 +110,7 @@ export function createNetwork(settings: NetworkSettings = {}): Network {
         leaveChau,
         device = name,
         startsLater = false,
+        isNewborn = false,
         wrapMesh,
         ...ways
       } = others;
@@ -117,7 +120,7 @@ export function createNetwork(settings: NetworkSettings = {}): Network {
         // Any nara of a test may be a guide.
         extraEndpoints: [standingEndpoint],
         ...ways,
-        identity: createIdentity(bindSoul(seedOf(seed), name), name),
+        identity: { ...createIdentity(bindSoul(seedOf(seed), name), name), isNewborn },
         ports: {
           clock,
           crypto,

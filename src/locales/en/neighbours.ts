@@ -168,66 +168,31 @@ export const games = {
 /** The ladder of clout. */
 export const clout = {
   title: "Clout",
+  withPlace: (place: number, naras: number) => `Clout · ${ordinal(place)} of ${naras}`,
+  /** After the points, as in "+2, your postcard". At most 18 characters. */
+  causes: {
+    postcard: "your postcard",
+    "lost-postcard": "a lost postcard",
+    tease: "your tease",
+    leaving: "you were away",
+    "kept-note": "keeping a note",
+    news: "word got around",
+    fading: "time passed",
+  },
+  noneYet: "none yet",
+  lastKnown: "last known",
+  asking: "asking around",
   introduction:
-    "Good teases and postcards that return bring clout. Leaving costs a little. Every nara has its own taste.",
-  ignoresPostcards:
-    "Your nara is too reserved to give clout for postcards, so they do not count here. More sociable naras count them, yours too.",
-  ignoresMostTeases:
-    "Your nara is too calm to care about most teases. Only those about a comeback or many restarts count here. Less calm naras count more of them.",
-  ignoresUsualTeases:
-    "Your nara only counts teases that have an occasion, such as a comeback. Those that people send with the button do not count here, not even yours. Other naras do count them.",
-  ignoresSomeTeases:
-    "Because of its character, your nara does not care about some kinds of teases, so they do not count here.",
-  whoseOpinion: "Whose opinion",
-  judges: { mine: "Your nara", neighbours: "Its neighbours" },
-  nobodyToAsk: "No neighbour is online to ask.",
-  roughGuess:
-    "The neighbours count your teases and postcards, but your nara does not remember enough of them to guess its own place. For the others, this is a rough guess.",
-  catchingUp: "Your nara has just started, and is still catching up.",
-  nobodyHasClout: "Nobody has clout yet.",
-  noOpinion: {
-    mine: "Your nara has no opinion of itself yet.",
-    neighbours: "Its neighbours give it no clout yet.",
-    guessed: "Its neighbours probably have no opinion of it yet.",
-  },
-  ownPlace: {
-    mine: (place: number, all: number) => `Your nara puts itself ${ordinal(place)} of ${all}.`,
-    neighbours: (place: number, all: number) =>
-      `Its neighbours put it ${ordinal(place)} of ${all}.`,
-    guessed: (place: number, all: number) =>
-      `Its neighbours probably put it ${ordinal(place)} of ${all}.`,
-  },
-  sharesPlace: "It shares this place.",
-  you: "(your nara)",
-  /** @param places negative if the nara went down */
-  moved: (places: number) => {
-    const count = Math.abs(places) === 1 ? "1 place" : `${Math.abs(places)} places`;
-    return `${places > 0 ? "up" : "down"} ${count} in the last hour`;
-  },
+    "Good teases and postcards that come home bring clout, and it fades with time. Every nara has its own taste. This is how yours sees it.",
+  ignoresPostcards: "Your nara is too reserved to count postcards.",
+  ignoresTeases: "Your nara does not care about most teases.",
+  catchingUp: "Your nara has to ask its neighbours what it has missed.",
+  nobodyHasClout: "Nobody has clout yet. Tease somebody, or send a postcard!",
+  you: "(you)",
   noChanges: "Nothing has changed its clout yet.",
-  changes: "Why your nara thinks so, mainly:",
-  reportsAddUp:
-    "Each report that your nara hears counts. So something weighs more once neighbours have told of it.",
-  estimated: "Your nara guesses this from its own memories and the characters of its neighbours.",
-  asked: (answered: number, guessed: number) =>
-    `${answered === 1 ? "One neighbour has" : `${answered} neighbours have`} told your nara what they think.${guessed > 0 ? ` It guesses what ${guessed} more would say.` : ""}`,
-  average:
-    "This is an average, in which neighbours without an opinion count as 0. These neighbours have an opinion:",
-  noOpinions: "No neighbour has an opinion of it yet.",
-  guess: "(a guess)",
-  changedWhen: (times: number, ago: string) =>
-    times > 1 ? `${times} times, last ${ago}.` : `${ago}.`,
-  reportedWhen: (reports: number, ago: string) =>
-    `– ${reports} reports like this, the latest ${ago}.`,
-  taste: {
-    proud: "Your nara is proud of it.",
-    sorry: "Your nara is sorry for it.",
-    liked: "Your nara liked it.",
-    disliked: "Your nara did not like it.",
-  },
+  liked: "Your nara liked it.",
+  disliked: "Your nara did not like it.",
   visit: (name: string) => `Visit ${name}`,
-  fans: "What they think of your nara",
-  guessedFans: "What they probably think of your nara",
-  likesMost: "likes your nara most",
-  likesLeast: "likes your nara least",
+  fans: "Who likes your nara most",
+  guess: "(a guess)",
 };

@@ -28,7 +28,7 @@ export const name = {
   nickname: "Nickname",
   nicknameHint: (most: number) =>
     `Others see it beside the name. Up to ${most} characters, or nothing.`,
-  nicknameSaved: "Saved. Your neighbours see it within five minutes.",
+  nicknameSaved: "Saved. Your neighbours see it in a few seconds.",
   tooLong: (most: number) => `Use at most ${most} characters.`,
   badName: {
     empty: "Enter a name.",

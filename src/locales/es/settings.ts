@@ -25,7 +25,7 @@ export const settings: typeof english.settings = {
 export const name: typeof english.name = {
   nickname: "Apodo",
   nicknameHint: (most) => `Los demás lo ven junto al nombre. Hasta ${most} caracteres, o nada.`,
-  nicknameSaved: "Guardado. Tus vecinos lo verán en cinco minutos como mucho.",
+  nicknameSaved: "Guardado. Tus vecinos lo verán en unos segundos.",
   tooLong: (most) => `Usa ${most} caracteres como máximo.`,
   badName: {
     empty: "Escribe un nombre.",

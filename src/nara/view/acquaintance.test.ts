@@ -1,8 +1,10 @@
 import { expect, test } from "vitest";
+import { secondsOf } from "../base/nanoseconds.ts";
 import { naraObservation } from "../events/checkpoint.ts";
 import { newSyncEvent } from "../events/sync-event.ts";
 import { createLedger } from "../ledger/ledger.ts";
 import { createProjections } from "../projections/projections.ts";
+import { cloutOrder } from "../services/own-clout/clout-order.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { acquaintance } from "./acquaintance.ts";
@@ -32,8 +34,14 @@ function meetingOf(events: Happenings, ignored: Happenings = []) {
   };
   const parts = { myName: "ann", clock, ledger, projections, ignoredTeases, neighbours: () => [] };
   const view = acquaintance("bob", { ...parts, giver }, new Map());
+  const scores = projections.clout.scores(secondsOf(nowNs));
+  const order = cloutOrder({ name: "ann", points: scores.get("ann") ?? 0 }, [], scores);
   const lifeOfNara = (name: string) =>
-    lifeOf(name, { ...parts, hasStanding: (witness) => witness === "carol" });
+    lifeOf(name, {
+      ...parts,
+      cloutOrder: () => order,
+      hasStanding: (witness) => witness === "carol",
+    });
   return {
     view,
     life: lifeOfNara("bob"),

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { secondsOf } from "../base/nanoseconds.ts";
 import { english } from "../base/texts.ts";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { createLedger } from "../ledger/ledger.ts";
@@ -6,6 +7,7 @@ import { noLife } from "../neighbours/life-record.ts";
 import type { Neighbour } from "../neighbours/neighbourhood.ts";
 import { zeroStatus } from "../neighbours/status.ts";
 import { createProjections } from "../projections/projections.ts";
+import { cloutOrder } from "../services/own-clout/clout-order.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { cloutLadder } from "./clout-ladder.ts";
@@ -36,6 +38,7 @@ function ladderAfter(
   const projections = createProjections(ledger, giver, clock);
   for (const event of eventsAt(clock.nowNs())) addEvent(ledger, event);
   const neighbours = () => names.map(online);
+  const scores = projections.clout.scores(secondsOf(clock.nowNs()));
   return cloutLadder(
     {
       myName: "ann",
@@ -43,6 +46,8 @@ function ladderAfter(
       ledger,
       projections,
       neighbours,
+      cloutOrder: () =>
+        cloutOrder({ name: "ann", points: scores.get("ann") ?? 0 }, neighbours(), scores),
       giver: { personality: { ...giver.personality, sociability } },
     },
     english,
@@ -70,21 +75,18 @@ test("the ladder contains my nara, and says what changed the clout of each", () 
   expect(steps.map(({ name }) => name)).toEqual(["bob", "ann", "dave", "carol"]);
   const [bob, ann] = steps;
   expect(ann).toMatchObject({ points: 0, changes: [] });
-  expect(bob?.changes).toMatchObject([{ text: "a postcard of bob has returned", times: 2 }]);
+  expect(bob?.changes).toMatchObject([{ text: "a postcard of bob has returned" }]);
   expect(bob?.changes[0]?.points).toBeCloseTo(bob?.points ?? 0, 9);
-  expect(bob?.pointsBefore).toBeGreaterThan(0);
-  expect(bob?.pointsBefore).toBeLessThan(bob?.points ?? 0);
+  expect(steps.map(({ place }) => place)).toEqual([1, 0, 0, 4]);
 });
 
-test("neighbours judge my nara, but not themselves", () => {
-  const { steps, opinionsOfMe } = ladderAfter(
+test("neighbours judge my nara", () => {
+  const { opinionsOfMe } = ladderAfter(
     (nowNs) => [postcard(nowNs, "ann", "complete"), postcard(nowNs, "bob", "complete")],
     ["bob"],
   );
   expect(opinionsOfMe).toMatchObject([{ name: "bob" }]);
   expect(opinionsOfMe[0]?.points).toBeGreaterThan(0);
-  expect(steps.find(({ name }) => name === "bob")?.byNeighbours).toBe(0);
-  expect(steps.find(({ name }) => name === "ann")?.byNeighbours).toBe(opinionsOfMe[0]?.points);
 });
 
 test("the answer of a guide replaces the guess of its opinion", () => {
@@ -92,26 +94,20 @@ test("the answer of a guide replaces the guess of its opinion", () => {
   const ladder = ladderAfter((nowNs) => [postcard(nowNs, "ann", "complete")], ["bob", "dave"], {
     answers,
   });
-  expect(ladder.isRoughGuess).toBe(false);
   expect(ladder.opinionsOfMe).toMatchObject([
     { name: "dave", isGuess: true },
     { name: "bob", points: -2, isGuess: false },
   ]);
-  expect(ladder.steps.find(({ name }) => name === "ann")?.opinions).toEqual(ladder.opinionsOfMe);
 });
 
-test("a reserved nara guesses only if no online neighbour has answered", () => {
+test("a reserved nara does not guess what its neighbours think", () => {
   const answers = new Map([["bob", new Map([["ann", 3]])]]);
   const ladderWith = (names: readonly string[]) =>
     ladderAfter(() => [], names, { answers, sociability: 29 });
   expect(ladderWith(["bob", "dave"])).toMatchObject({
     opinionsOfMe: [{ name: "bob", points: 3 }],
-    isRoughGuess: false,
   });
-  expect(ladderWith(["dave"])).toMatchObject({
-    opinionsOfMe: [{ name: "dave" }],
-    isRoughGuess: true,
-  });
+  expect(ladderWith(["dave"])).toMatchObject({ opinionsOfMe: [] });
 });
 
 test("a reserved neighbour gives no clout for postcards", () => {
@@ -120,19 +116,4 @@ test("a reserved neighbour gives no clout for postcards", () => {
     ["reserved"],
   );
   expect(opinionsOfMe).toEqual([{ name: "reserved", points: 0, isGuess: true }]);
-});
-
-test("several witnesses of one postcard are counted as reports, and teases are not", () => {
-  const social = (tsNs: bigint, type: string, actor: string, target: string, reason: string) =>
-    newSyncEvent("social", tsNs, { type, actor, target, reason });
-  const { steps } = ladderAfter(
-    (nowNs) => [
-      ...["c", "d", "e"].map((by) => social(nowNs, "observation", by, "bob", "journey-complete")),
-      social(nowNs, "tease", "ann", "bob", "random"),
-    ],
-    [],
-  );
-  const changesOf = (wanted: string) => steps.find(({ name }) => name === wanted)?.changes;
-  expect(changesOf("bob")).toMatchObject([{ times: 3, isReport: true }]);
-  expect(changesOf("ann")).toMatchObject([{ times: 1, isReport: false }]);
 });

@@ -1,25 +1,23 @@
 /** The clout of all naras, in order, with what changed it (`CloutView`). */
-import { msOf, secondsOf } from "../base/nanoseconds.ts";
+import { secondsOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
 import type { Texts } from "../base/texts.ts";
-import { describeEvent, type SyncEvent } from "../events/sync-event.ts";
+import { describeEvent, mentionsOf, type SyncEvent } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { type FactReader, provenOnly } from "../ledger/queries.ts";
 import { isOnline, type Neighbour } from "../neighbours/neighbourhood.ts";
 import type { Projections } from "../projections/projections.ts";
 import { type CloutGiver, dependsOnResonance } from "../projections/social-weight.ts";
+import type { CloutPlace } from "../services/own-clout/clout-order.ts";
 import { canGuessOpinions, cloutAccordingTo, type ScoresByGuide } from "./clout-of-others.ts";
-import { isReport } from "./event-entries.ts";
 import type { CloutChange, CloutOpinion, CloutView } from "./view.ts";
 
-export interface CloutOrderParts {
+export interface CloutLadderParts {
   readonly myName: string;
   readonly clock: Pick<Clock, "nowNs">;
   readonly projections: Pick<Projections, "clout">;
   neighbours(): readonly Neighbour[];
-}
-
-export interface CloutLadderParts extends CloutOrderParts {
+  cloutOrder(): readonly CloutPlace[];
   readonly ledger: FactReader & Pick<Ledger, "trustOf">;
   readonly giver: Pick<CloutGiver, "personality">;
 }
@@ -27,12 +25,11 @@ export interface CloutLadderParts extends CloutOrderParts {
 /** Naras on the ladder, besides this one. */
 const maxSteps = 50;
 /** Reasons for each nara. */
-const maxChanges = 5;
-/** Events that explain the clout, and from which the opinions of others are estimated. */
+const maxChanges = 4;
+/** Events that explain the clout. */
 const maxEvents = 5000;
 /** Neighbours whose opinions are estimated. */
-const maxJudges = 30;
-const comparedWithS = 3600;
+const maxGuesses = 30;
 
 export function cloutLadder(
   parts: CloutLadderParts,
@@ -42,67 +39,31 @@ export function cloutLadder(
   const { myName, clock, ledger, projections } = parts;
   const nowS = secondsOf(clock.nowNs());
   const events = provenOnly(ledger).newest(maxEvents, ({ kind }) => kind === "social");
-  const online = parts.neighbours().filter(isOnline);
-  const answered = online.flatMap(({ name }) => {
-    const scores = answers.get(name);
-    return scores === undefined ? [] : [{ name, scores }];
-  });
-  const canGuess = canGuessOpinions(parts.giver.personality);
-  // A rough guess would only spoil the average of true opinions.
-  const guessed = (canGuess || answered.length === 0 ? online : [])
-    .filter(({ name }) => !answers.has(name))
-    .slice(0, maxJudges)
-    .map(({ name, status }) => ({
-      name,
-      scores: cloutAccordingTo(status.personality, events, nowS),
-    }));
-  const judges = [...answered, ...guessed];
-  const opinionsOf = (subject: string): readonly CloutOpinion[] =>
-    judges
-      .filter(({ name }) => name !== subject)
-      .map(({ name, scores }) => ({
-        name,
-        points: scores.get(subject) ?? 0,
-        isGuess: !answers.has(name),
-      }))
-      .sort((one, other) => other.points - one.points);
-
-  const before = projections.clout.scoresAt(nowS - comparedWithS);
   const changes = changesByName(events, projections, nowS, texts);
-  const steps = cloutOrder(parts)
-    .filter(([name], at) => at < maxSteps || name === myName)
-    .map(([name, points]) => ({
-      name,
-      points,
-      pointsBefore: before.get(name) ?? 0,
-      ...withAverage(opinionsOf(name)),
-      changes: strongest(changes.get(name)),
-    }));
-  const isRoughGuess = !canGuess && answered.length === 0;
-  return { steps, opinionsOfMe: opinionsOf(myName), isRoughGuess };
+  const steps = parts
+    .cloutOrder()
+    .filter(({ name }, at) => at < maxSteps || name === myName)
+    .map((step) => ({ ...step, changes: strongest(changes.get(step.name)) }));
+  return { steps, opinionsOfMe: opinionsOfMe(parts, answers, nowS) };
 }
 
-const withAverage = (opinions: readonly CloutOpinion[]) => ({
-  byNeighbours:
-    opinions.reduce((sum, { points }) => sum + points, 0) / Math.max(1, opinions.length),
-  opinions: opinions.filter(({ points }) => points !== 0),
-});
-
-/** This nara, its online neighbours, and all others with clout, with their points; the highest first. */
-export function cloutOrder(
-  parts: CloutOrderParts,
-): readonly (readonly [name: string, points: number])[] {
-  const present = [
-    parts.myName,
-    ...parts
-      .neighbours()
-      .filter(isOnline)
-      .map(({ name }) => name),
-  ];
-  const scores = parts.projections.clout.scores(secondsOf(parts.clock.nowNs()));
-  return [...new Map([...present.map((name) => [name, 0] as const), ...scores])].sort(
-    ([one, more], [other, less]) => less - more || (one < other ? -1 : 1),
-  );
+/** The answers of guides, and guesses for the other online neighbours if this nara can guess well. */
+function opinionsOfMe(
+  { myName, ledger, giver, neighbours }: CloutLadderParts,
+  answers: ScoresByGuide,
+  nowS: number,
+): readonly CloutOpinion[] {
+  const events = provenOnly(ledger).about(myName);
+  const online = neighbours().filter(isOnline);
+  const guessed = canGuessOpinions(giver.personality)
+    ? online.filter(({ name }) => !answers.has(name)).slice(0, maxGuesses)
+    : [];
+  return [...online.filter(({ name }) => answers.has(name)), ...guessed]
+    .map(({ name, status }) => {
+      const scores = answers.get(name) ?? cloutAccordingTo(status.personality, events, nowS);
+      return { name, points: scores.get(myName) ?? 0, isGuess: !answers.has(name) };
+    })
+    .sort((one, other) => other.points - one.points);
 }
 
 type Changes = ReadonlyMap<string, CloutChange>;
@@ -126,14 +87,12 @@ function changesByName(
     const key = `${points < 0} ${text}`;
     const sum = ofNara.get(key) ?? {
       id: event.id,
-      atMs: msOf(event.tsNs),
       text,
-      times: 0,
-      isReport: isReport(event),
+      names: mentionsOf(event),
       points: 0,
       isMatterOfTaste: event.kind === "social" && dependsOnResonance(event.payload.type),
     };
-    ofNara.set(key, { ...sum, times: sum.times + 1, points: sum.points + points });
+    ofNara.set(key, { ...sum, points: sum.points + points });
   }
   return found;
 }

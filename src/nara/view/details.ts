@@ -3,7 +3,7 @@ import type { Coordinate } from "../identity/barrio.ts";
 import { isOnline } from "../neighbours/neighbourhood.ts";
 import { type AcquaintanceParts, acquaintance } from "./acquaintance.ts";
 import { type ChainParts, chainOf } from "./checkpoint-chain.ts";
-import { cloutLadder } from "./clout-ladder.ts";
+import { type CloutLadderParts, cloutLadder } from "./clout-ladder.ts";
 import { createGuideOpinions, type GuideOpinionsParts } from "./clout-of-others.ts";
 import { distances } from "./distances.ts";
 import { createExplanations, type Explanations, type ExplanationsParts } from "./explanations.ts";
@@ -33,6 +33,7 @@ export interface Details extends Explanations {
 export type DetailsParts = LifeParts &
   AcquaintanceParts &
   ChainParts &
+  CloutLadderParts &
   ExplanationsParts &
   GuideOpinionsParts &
   MemoryPageParts & {

@@ -4,12 +4,12 @@ import type { Ledger } from "../ledger/ledger-types.ts";
 import { type FactReader, provenOnly } from "../ledger/queries.ts";
 import type { Projections } from "../projections/projections.ts";
 import { uptimePeriods } from "../projections/uptime-periods.ts";
-import { type CloutOrderParts, cloutOrder } from "./clout-ladder.ts";
+import type { CloutLadderParts } from "./clout-ladder.ts";
 import type { LifeView, OnlinePeriod } from "./view.ts";
 
-export interface LifeParts extends CloutOrderParts {
+export interface LifeParts extends Pick<CloutLadderParts, "clock" | "cloutOrder"> {
   readonly ledger: FactReader & Pick<Ledger, "trustOf">;
-  readonly projections: Pick<Projections, "clout" | "teases" | "uptimes">;
+  readonly projections: Pick<Projections, "teases" | "uptimes">;
   /** Whether the words of this nara count (docs/explanation/standing.md). */
   hasStanding(name: string): boolean;
 }
@@ -19,16 +19,9 @@ const maxPeriods = 200;
 
 export const lifeOf = (name: string, parts: LifeParts): LifeView => ({
   bestFriends: parts.projections.teases.clearFriendsOf(name),
-  place: placeOf(name, parts),
+  place: parts.cloutOrder().find((one) => one.name === name)?.place ?? 0,
   online: onlinePeriods(name, parts),
 });
-
-/** Pages show tenths of points. Naras with the same tenths share a place. */
-const placeOf = (name: string, parts: LifeParts): number => {
-  const tenths = new Map(cloutOrder(parts).map(([one, points]) => [one, Math.round(points * 10)]));
-  const own = tenths.get(name);
-  return own ? [...tenths.values()].indexOf(own) + 1 : 0;
-};
 
 /**
  * A checkpoint says how long a nara was awake, but not when. So it is only used if the nara was

@@ -34,6 +34,7 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
     keyring: { isVoter: () => false, ownersOfId: () => [] },
     hasStanding: () => true,
     place: () => undefined,
+    cloutOrder: () => [],
     arrivalOf: () => ({ path: "zine", from: "bob" }),
     giver,
     trusted: allReportersCount,

@@ -22,9 +22,17 @@ import { viewParts } from "./view-parts.ts";
 
 /**
  * Parts of the view for which `nara.ts` provides a function that reads them. They are sent at most
- * twice a second, except `games`, which is sent immediately.
+ * twice a second, except `games` and `clout`, which are sent immediately.
  */
-const providedParts = ["mesh", "postcards", "stash", "checkpoints", "games", "memory"] as const;
+const providedParts = [
+  "mesh",
+  "postcards",
+  "stash",
+  "checkpoints",
+  "games",
+  "clout",
+  "memory",
+] as const;
 type ProvidedPart = (typeof providedParts)[number];
 
 /** `meshChanged()` and so on: this part of the view has changed and must be sent. */
@@ -181,6 +189,7 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
     ) as ProvidedPartChanged),
     // Sent immediately, because a person who has just played looks at the score.
     gamesChanged: () => notify({ games: parts().games() }),
+    cloutChanged: () => notify({ clout: parts().clout() }),
     view() {
       const { runtime, presence } = parts();
       return {

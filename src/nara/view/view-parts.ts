@@ -12,6 +12,7 @@ import type {
   MeshView,
   MeView,
   NeighbourView,
+  OwnCloutView,
   PlazaView,
   PostcardsView,
   StashView,
@@ -35,6 +36,8 @@ export const viewParts = {
   stash: whole<StashView>(),
   checkpoints: whole<CheckpointsView>(),
   games: whole<GamesView>(),
+  /** The clout that this nara gives itself; null while it is unknown. */
+  clout: whole<OwnCloutView | null>(),
   /** One for each reason. */
   drops: listBy<DropCount>("reason"),
   memory: whole<MemoryView>(),

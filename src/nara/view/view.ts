@@ -14,6 +14,7 @@ import type { Belief, ReasonStatus } from "../projections/reasons.ts";
 import type { Friends } from "../projections/teases.ts";
 import type { TimelineNote } from "../runtime/timeline-note.ts";
 import type { ZineCounts } from "../services/gossip/zine-counts.ts";
+import type { CloutPlace } from "../services/own-clout/clout-order.ts";
 import type { LastRecoveryView, RecoveryProgressView } from "../services/recovery/recovery-view.ts";
 import type { IntakeSource } from "../trust/judgement.ts";
 
@@ -32,6 +33,7 @@ export type {
   VoterView,
 } from "../services/checkpoints/checkpoints-view.ts";
 export type { ZineCounts } from "../services/gossip/zine-counts.ts";
+export type { CloutCause, OwnCloutView } from "../services/own-clout/own-clout-view.ts";
 export type {
   CarriedPostcard,
   PostcardHome,
@@ -333,8 +335,6 @@ export interface CloutView {
   readonly steps: readonly CloutStep[];
   /** What online neighbours think of this nara, the highest first. */
   readonly opinionsOfMe: readonly CloutOpinion[];
-  /** Nobody has answered, and this nara remembers too few teases or postcards for a good guess. */
-  readonly isRoughGuess: boolean;
 }
 
 /** What one neighbour thinks of a nara. */
@@ -346,30 +346,18 @@ export interface CloutOpinion {
   readonly isGuess: boolean;
 }
 
-export interface CloutStep {
-  readonly name: string;
-  /** What this nara thinks of it. */
-  readonly points: number;
-  /** The same, one hour ago. */
-  readonly pointsBefore: number;
-  /** What the neighbours in `opinionsOfMe` think of it, on average. */
-  readonly byNeighbours: number;
-  /** The opinions in this average that are not 0, the highest first. */
-  readonly opinions: readonly CloutOpinion[];
+export interface CloutStep extends CloutPlace {
   /** What changed `points` most. */
   readonly changes: readonly CloutChange[];
 }
 
 /** One or several events with the same text that changed the clout of a nara. */
 export interface CloutChange {
-  /** Id and time of the latest event. */
+  /** The id of the latest event. */
   readonly id: string;
-  readonly atMs: number;
   readonly text: string;
-  /** Number of events. */
-  readonly times: number;
-  /** Each witness makes its own event, so `times` does not say how often it happened. */
-  readonly isReport: boolean;
+  /** The naras in the text. */
+  readonly names: readonly string[];
   readonly points: number;
   /** The points depend on whether this nara likes it. */
   readonly isMatterOfTaste: boolean;

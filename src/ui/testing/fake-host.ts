@@ -65,7 +65,7 @@ export const createFakeHost = (first: HostState): FakeHost => {
               direction: at * 2.4,
             })),
         ),
-      clout: () => accept(sampleClout(view, Date.now())),
+      clout: () => accept(sampleClout(view)),
       "last-visit": () => accept(null),
       "while-away": () => accept(null),
       "read-note": () => {

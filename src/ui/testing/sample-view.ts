@@ -305,43 +305,24 @@ export const sampleLife = (
   };
 };
 
-export const sampleClout = (
-  { me, neighbours }: Pick<NaraView, "me" | "neighbours">,
-  nowMs: number,
-): CloutView => {
-  const names = [...neighbours.slice(0, 4), me, ...neighbours.slice(4)].map(({ name }) => name);
+export const sampleClout = ({ me, neighbours }: Pick<NaraView, "me" | "neighbours">): CloutView => {
+  const names = [...neighbours.slice(0, 2), me, ...neighbours.slice(2)].map(({ name }) => name);
   return {
     steps: names.map((name, at) => ({
       name,
-      points: 9.3 / (at + 1) - 1.2,
-      pointsBefore: 9.3 / (at + 1 + 3 * (at % 2)) - 1.2,
-      byNeighbours: 6 / (((at * 5) % names.length) + 1) - 0.4,
-      opinions: names
-        .filter((other) => other !== name)
-        .slice(0, 3)
-        .map((other, rank) => ({ name: other, points: 1.1 - rank * 0.7, isGuess: rank === 2 })),
+      place: at + 1,
+      points: 42 / (at + 1) - 2.6,
       changes: [
+        { text: `a postcard of ${name} has returned`, points: 4.6 },
         { text: `${name} teases ${names[(at + 3) % names.length]}`, points: 0.9 },
-        { text: `a postcard of ${name} has returned`, points: 0.6 },
         { text: `${name} teases ${names[(at + 1) % names.length]}`, points: -0.3 },
-        { text: `${name} is here`, points: 0.2 },
-      ]
-        .slice(at % 3)
-        .map((change, which) => ({
-          ...change,
-          isReport: false,
-          isMatterOfTaste: change.text.includes("teases"),
-          id: `c${at}-${which}`,
-          times: 1 + which * 2,
-          atMs: nowMs - which * 900_000,
-        })),
+      ].map((change, which) => ({ ...change, names, isMatterOfTaste: which > 0, id: `c${which}` })),
     })),
     opinionsOfMe: neighbours.map(({ name }, at) => ({
       name,
-      points: 3.4 - at * 0.4,
-      isGuess: at >= 7,
+      points: 13.4 - at * 1.4,
+      isGuess: at >= 2,
     })),
-    isRoughGuess: false,
   };
 };
 
@@ -414,6 +395,14 @@ export const sampleView = (count: number, nowMs: number, mine = 5): NaraView => 
         count: 1,
       },
     ],
+    clout: {
+      points: 11.4,
+      countedAtMs: nowMs,
+      place: 3,
+      naras: count + 1,
+      change: { points: 2, cause: "postcard", atMs: nowMs },
+      isCurrent: true,
+    },
     clockSkewMs: 120,
   };
 };

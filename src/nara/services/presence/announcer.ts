@@ -12,6 +12,7 @@ import { heyThere } from "../../events/hey-there.ts";
 import { evidencePayload, social } from "../../events/social.ts";
 import { newspaperIntervalS } from "../../neighbours/chattiness.ts";
 import { evidenceDelayMs, missingAfterS } from "../../neighbours/evidence.ts";
+import { isOnline } from "../../neighbours/neighbourhood.ts";
 import { lifeFactsOf } from "./adopt-opinions.ts";
 import { afterMyChau, chauPayload } from "./chau.ts";
 import { buzzOfMyHeyThere, heyTherePayload, maySendHeyThere } from "./hey-there.ts";
@@ -33,6 +34,10 @@ export interface Announcer {
    * have missed the hey_there, and can only ask for the key if this nara is on the mesh.
    */
   publishKeyFor(name: string): void;
+  /** Another nara has sent a hey_there. It learns the nickname of this nara only from a newspaper. */
+  neighbourArrived(): void;
+  /** To be called each second. Publishes a newspaper if others lack the nickname, and its pause is over. */
+  shareNickname(nickname: string): void;
   /** @param options `forNow`: the nara goes on, but sends nothing for some time */
   sayChau(options?: { readonly forNow: boolean }): void;
   /** The nara goes on elsewhere, so neither it nor its relay says chau for it any more. */
@@ -71,6 +76,11 @@ const secondEvidenceMs = 35_000;
 const addressSettledMs = 6000;
 /** A nara that becomes the oldest or the youngest, or stops being it, tells others within this time. */
 const badgeCheckPeriodMs = 30_000;
+/**
+ * The pause between a newspaper and the next one that is published for a nickname. All naras with a nickname
+ * publish one for a newcomer, so that pause grows with the crowd. Together they publish at most two a second.
+ */
+const nicknamePauseMs = { least: 5000, perNeighbour: 500 };
 
 const ageBadgesIn = (flair: string): string | undefined => flair.match(/🧓|🐤/gu)?.join();
 
@@ -93,6 +103,10 @@ export function createAnnouncer(
   let cancelAddressChange: Cancel = () => {};
   let omitsChau = false;
   let publishedBadges: string | undefined;
+  /** Undefined until the first newspaper. */
+  let publishedNickname: string | undefined;
+  let lastNewspaperMs = 0;
+  let hasNewcomer = false;
   const keptChau = createKeptChau(nara);
   const mayPublishKey = createRateLimit(clock, 100);
 
@@ -163,6 +177,7 @@ export function createAnnouncer(
   };
 
   const publishNewspaper = (): void => {
+    lastNewspaperMs = clock.monotonicMs();
     const waitMs = breakSilence();
     if (waitMs > 0) {
       nara.after(waitMs, publishNewspaper);
@@ -172,7 +187,10 @@ export function createAnnouncer(
     const status = { ...own.status(), observations: null };
     publishedBadges = ageBadgesIn(status.flair);
     const statusText = newspaperStatusText(status);
-    nara.emit(newspaper, { from: me.name, status, statusText, signature: "" });
+    const sent = nara.emit(newspaper, { from: me.name, status, statusText, signature: "" });
+    if (!sent.ok || !nara.plazaIsOpen()) return;
+    publishedNickname = status.nickname;
+    hasNewcomer = false;
   };
 
   return {
@@ -211,6 +229,17 @@ export function createAnnouncer(
     },
     publishKeyFor(name) {
       if (nara.mesh.address() === "" && mayPublishKey(name, 1)) publishNewspaper();
+    },
+    neighbourArrived() {
+      hasNewcomer = true;
+    },
+    shareNickname(nickname) {
+      if (publishedNickname === undefined || !nara.plazaIsOpen()) return;
+      const isChanged = nickname !== publishedNickname;
+      if (!isChanged && !(hasNewcomer && nickname !== "")) return;
+      const crowd = isChanged ? 0 : state.neighbourhood.all().filter(isOnline).length;
+      const pauseMs = Math.max(nicknamePauseMs.least, crowd * nicknamePauseMs.perNeighbour);
+      if (clock.monotonicMs() - lastNewspaperMs >= pauseMs) publishNewspaper();
     },
     endReadOnly() {
       if (!canSend()) return;

@@ -64,11 +64,13 @@ export interface MessageHandlersParts {
   readonly keptKeys: KeptKeys;
   /** This nara goes on from another device or worker, where it has met most neighbours already. */
   readonly isContinued: boolean;
+  /** A hey_there has just been published. */
+  onArrival(): void;
 }
 
 export function createMessageHandlers(
   state: PresenceState,
-  { howdySender, listening, reports, keptKeys, isContinued }: MessageHandlersParts,
+  { howdySender, listening, reports, keptKeys, isContinued, onArrival }: MessageHandlersParts,
 ): MessageHandlers {
   const { nara, own, neighbourhood, coordinator, startTimeVotes, listener } = state;
   const { me, clock } = nara;
@@ -256,7 +258,9 @@ export function createMessageHandlers(
     if (!isOld && listening.hasMissedMessages()) askLaterAboutRestart(from);
     if (!isOld) newspaperMemory.forget(from);
     if (meshIp !== "" && !isOld && neighbourhood.has(from)) nara.mesh.peers.setProven(from, meshIp);
-    if (isLive) howdySender.answer(from, Number(clock.nowNs() - event.tsNs) / 1_000_000);
+    if (!isLive) return;
+    howdySender.answer(from, Number(clock.nowNs() - event.tsNs) / 1_000_000);
+    onArrival();
   };
 
   const onChau = (event: SyncEventOf<"chau">, arrival: EventArrival): void => {

@@ -13,7 +13,7 @@
  * |---|---|
  * | hey_there | up to 5 s after the plaza opened, and when the mesh address changed |
  * | howdy | up to 6 s after a hey_there of another nara, or up to 26 s if messages arrive late, unless enough others answer |
- * | newspaper | every 30 to 300 s, depending on chattiness |
+ * | newspaper | every 30 to 300 s, depending on chattiness; within seconds if others lack its nickname |
  * | social event as evidence | about every 125 s |
  * | chau | when the nara stops |
  *
@@ -175,6 +175,7 @@ export function createPresence(parts: PresenceParts): Presence {
       reports,
       keptKeys,
       isContinued,
+      onArrival: announcer.neighbourArrived,
     });
     const meetFromEvents = createMeetFromEvents(state, { ...handlers, isContinued });
     const noteRoundTrip: Presence["noteRoundTrip"] = (name, rttMs) => {
@@ -207,6 +208,8 @@ export function createPresence(parts: PresenceParts): Presence {
       nara.keyring.makeRoom((name) => neighbourhood.has(name) || keptKeys.has(name));
       listening.check();
       missingDetector.check();
+      const { nickname, readOnly } = parts.manners();
+      if (!readOnly) announcer.shareNickname(nickname);
       listener.onOwnChange();
     };
 

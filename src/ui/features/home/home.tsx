@@ -5,6 +5,7 @@ import { useViews } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Roster } from "../neighbours/roster.tsx";
 import { createBirthSteps } from "./birth/birth-steps.ts";
+import { CloutCard } from "./clout-card.tsx";
 import { Timeline } from "./diary/timeline.tsx";
 import { Hero } from "./hero.tsx";
 import { HomeNotices } from "./home-notices.tsx";
@@ -30,6 +31,7 @@ export const Home = () => {
     <>
       <Hero birth={birth} />
       <div class="below">
+        <CloutCard />
         <InTurn>
           <HomeNotices />
         </InTurn>

@@ -1,164 +1,108 @@
 /** A sheet with a ladder: the naras in the order of their clout, and what changed it. */
-import { createMemo, createSignal, For, Index, Show } from "solid-js";
+import { For, Show } from "solid-js";
 import { withSign } from "../../../../locales/formats.ts";
-import type { CloutStep, CloutView } from "../../../../nara/view/view.ts";
-import { remembersPostcards } from "../../../../worker/protocol.ts";
+import type { CloutOpinion, CloutStep } from "../../../../nara/view/view.ts";
+import { keepsSocial, remembersPostcards } from "../../../../worker/protocol.ts";
 import { askNara } from "../../../app/ask-nara.ts";
 import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Bar } from "../../../components/bar.tsx";
 import { Face } from "../../../components/creature/face.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
-import { NamesIn, NaraName } from "../../../components/nara-name.tsx";
-import { Segments } from "../../../components/segments.tsx";
+import { NamesIn, NaraName, useNames } from "../../../components/nara-name.tsx";
 import "./clout.css";
-import {
-  fansOf,
-  hasClout,
-  hasGuesses,
-  ignoredTeasesText,
-  type Judge,
-  medalFor,
-  movesOf,
-  ownPlaceText,
-  placesFor,
-  pointsFor,
-  shownSteps,
-  sourceText,
-  tasteText,
-  whenText,
-} from "./ladder.ts";
+
+const maxFans = 3;
 
 export const Clout = () => {
   const { client } = usePage();
   const texts = useTexts("clout");
-  const judges = (["mine", "neighbours"] as const).map((value) => ({
-    value,
-    label: texts.judges[value],
-  }));
-  const [judge, setJudge] = createSignal<Judge>("mine");
-  const clout = askNara("clout", () => ({}), {
+  const ladder = askNara("clout", () => ({}), {
+    again: () => client.view.clout,
     everyMs: 10_000,
     key: "name",
   });
-  const stepsIn = (view: CloutView) => shownSteps(view, client.view.me.name, judge());
-  const hasLadder = (view: CloutView): boolean => hasClout(stepsIn(view).map(pointsFor(judge())));
-  const statusOf = (view: CloutView): string =>
-    client.view.me.booting && !hasLadder(view)
-      ? texts.catchingUp
-      : ownPlaceText(texts, view, client.view.me.name, judge());
+  // Until the nara has asked its neighbours, it knows only a part of the events.
+  const shown = () => (client.view.clout?.isCurrent ? ladder.value() : undefined);
+  const hasClout = () => shown()?.steps.some(({ place }) => place > 0);
+  const fans = () =>
+    (shown()?.opinionsOfMe ?? []).filter(({ points }) => points >= 0.1).slice(0, maxFans);
+  const taste = (): string => {
+    const { personality } = client.view.me;
+    const postcards = remembersPostcards(personality) ? "" : texts.ignoresPostcards;
+    return `${postcards} ${keepsSocial(personality, "tease", "random") ? "" : texts.ignoresTeases}`;
+  };
+  const status = (): string => {
+    if (!client.view.clout?.isCurrent) return texts.catchingUp;
+    return ladder.trouble() ?? (hasClout() === false ? texts.nobodyHasClout : "");
+  };
   return (
     <Dialog id="clout" class="clout" title={texts.title}>
-      <p class="story-line">{texts.introduction}</p>
-      <Segments label={texts.whoseOpinion} options={judges} chosen={judge()} onChoose={setJudge} />
-      <Show when={judge() === "mine"}>
-        <Show when={ignoredTeasesText(texts, client.view.me.personality)}>
-          {(text) => <p class="help">{text()}</p>}
-        </Show>
-        <Show when={!remembersPostcards(client.view.me.personality)}>
-          <p class="help">{texts.ignoresPostcards}</p>
-        </Show>
+      <p class="soft">
+        {texts.introduction} {taste()}
+      </p>
+      <p class="story-line" role="status">
+        {status()}
+      </p>
+      <Show when={hasClout()}>
+        <ol class="ladder">
+          <For each={shown()?.steps}>
+            {(step) => <Step step={step} highest={shown()?.steps[0]?.points ?? 0} />}
+          </For>
+        </ol>
       </Show>
-      <Show when={clout.trouble()}>{(why) => <p class="help trouble">{why()}</p>}</Show>
-      <Show when={clout.value()}>
-        {(found) => (
-          <>
-            <p role="status">{statusOf(found())}</p>
-            <Show when={judge() === "neighbours" && found().opinionsOfMe.length > 0}>
-              <p class="help">{sourceText(texts, found())}</p>
-            </Show>
-            <Show when={hasLadder(found())}>
-              <Ladder steps={stepsIn(found())} judge={judge()} />
-            </Show>
-            <Show when={!found().isRoughGuess}>
-              <Fans clout={found()} />
-            </Show>
-          </>
-        )}
+      <Show when={fans().length > 0}>
+        <h3>{texts.fans}</h3>
+        <ul class="fans">
+          <For each={fans()}>{(fan) => <Fan fan={fan} />}</For>
+        </ul>
       </Show>
     </Dialog>
   );
 };
 
-interface LadderProps {
-  readonly steps: readonly CloutStep[];
-  readonly judge: Judge;
-}
-
-const Ladder = (props: LadderProps) => {
-  const pointsOf = (step: CloutStep): number => pointsFor(props.judge)(step);
-  const places = createMemo(() => placesFor(props.steps, pointsOf));
-  const moves = createMemo(() => movesOf(props.steps));
-  const inOrder = createMemo(() =>
-    [...props.steps].sort(
-      (one, other) => (places().get(one.name) ?? 0) - (places().get(other.name) ?? 0),
-    ),
-  );
-  const highest = (): number => Math.max(...props.steps.map(pointsOf));
-  return (
-    <ol class="ladder">
-      <For each={inOrder()}>
-        {(step) => (
-          <Step
-            step={step}
-            judge={props.judge}
-            place={places().get(step.name) ?? 0}
-            moved={props.judge === "mine" ? (moves().get(step.name) ?? 0) : 0}
-            points={pointsOf(step)}
-            highest={highest()}
-          />
-        )}
-      </For>
-    </ol>
-  );
-};
-
-interface StepProps {
-  readonly step: CloutStep;
-  readonly judge: Judge;
-  readonly place: number;
-  /** Places up in the last hour; negative if it went down. */
-  readonly moved: number;
-  readonly points: number;
-  readonly highest: number;
-}
-
-const Step = (props: StepProps) => {
+/** One nara on the ladder. It opens to show the reasons of my nara. */
+const Step = (props: { readonly step: CloutStep; readonly highest: number }) => {
   const { client } = usePage();
+  const { shownName } = useNames();
   const texts = useTexts("clout");
   const isMine = (): boolean => props.step.name === client.view.me.name;
+  const medal = () => (props.step.points > 0 ? ["🥇", "🥈", "🥉"][props.step.place - 1] : "");
   return (
     <li class="step" data-mine={isMine() ? "" : undefined}>
-      <span class="step-place">{props.place}</span>
+      <span class="step-place">{props.step.place || "–"}</span>
       <details>
         <summary>
-          <span class="step-face">
-            <Face name={props.step.name} size={44} />
-            <span class="medal" aria-hidden="true">
-              {medalFor(props.place, props.points)}
-            </span>
-          </span>
+          <Face name={props.step.name} size={44} />
           <span class="step-name">
-            <NaraName name={props.step.name} />
-            <Show when={isMine()}> {texts.you}</Show>
-            <Show when={props.moved !== 0}>
-              <span class="step-moved" title={texts.moved(props.moved)}>
-                <span aria-hidden="true">{props.moved > 0 ? "▲" : "▼"}</span>
-                <span class="hidden">{texts.moved(props.moved)}</span>
-              </span>
-            </Show>
-            <Show when={props.points > 0}>
-              <Bar percent={(100 * props.points) / props.highest} />
+            <NaraName name={props.step.name} /> {isMine() && texts.you}{" "}
+            <span aria-hidden="true">{medal()}</span>
+            <Show when={props.step.points > 0}>
+              <Bar percent={(100 * props.step.points) / props.highest} />
             </Show>
           </span>
-          <strong>{withSign(props.points)}</strong>
+          <strong>{withSign(props.step.points).replace("+", "")}</strong>
         </summary>
-        <Show when={props.judge === "mine"} fallback={<Opinions opinions={props.step.opinions} />}>
-          <Changes changes={props.step.changes} isMine={isMine()} />
-        </Show>
+        <ul class="changes">
+          <For each={props.step.changes} fallback={<li class="soft">{texts.noChanges}</li>}>
+            {(change) => (
+              <li>
+                <strong>{withSign(change.points)}</strong>
+                <span>
+                  <Link view="event" subject={change.id}>
+                    <NamesIn text={change.text} among={change.names} />
+                  </Link>{" "}
+                  <Show when={change.isMatterOfTaste}>
+                    <span class="soft">{change.points > 0 ? texts.liked : texts.disliked}</span>
+                  </Show>
+                </span>
+              </li>
+            )}
+          </For>
+        </ul>
         <Show when={!isMine()}>
           <Link view="nara" subject={props.step.name}>
-            {texts.visit(props.step.name)}
+            {texts.visit(shownName(props.step.name))}
           </Link>
         </Show>
       </details>
@@ -166,97 +110,18 @@ const Step = (props: StepProps) => {
   );
 };
 
-/** The opinions behind an average. */
-const Opinions = (props: { readonly opinions: CloutStep["opinions"] }) => {
+/** A neighbour, and the clout that it gives my nara. */
+const Fan = (props: { readonly fan: CloutOpinion }) => {
   const texts = useTexts("clout");
   return (
-    <Show when={props.opinions.length > 0} fallback={<p class="soft">{texts.noOpinions}</p>}>
-      <p class="soft">{texts.average}</p>
-      <ul class="changes">
-        <For each={props.opinions}>
-          {(opinion) => (
-            <li>
-              <strong>{withSign(opinion.points)}</strong>
-              <span>
-                <NaraName name={opinion.name} />
-                <Show when={opinion.isGuess}>
-                  <span class="soft"> {texts.guess}</span>
-                </Show>
-              </span>
-            </li>
-          )}
-        </For>
-      </ul>
-    </Show>
+    <li>
+      <Link view="nara" subject={props.fan.name}>
+        <Face name={props.fan.name} size={56} />
+        <NaraName name={props.fan.name} />
+      </Link>
+      <span class="soft">
+        {withSign(props.fan.points)} {props.fan.isGuess && texts.guess}
+      </span>
+    </li>
   );
 };
-
-/** The reasons of my nara. Those of its neighbours are unknown. */
-const Changes = (props: { readonly changes: CloutStep["changes"]; readonly isMine: boolean }) => {
-  const { now } = usePage();
-  const texts = useTexts("clout");
-  const { timeAgo } = useTexts("common");
-  return (
-    <Show when={props.changes.length > 0} fallback={<p class="soft">{texts.noChanges}</p>}>
-      <p class="soft">{texts.changes}</p>
-      <ul class="changes">
-        <For each={props.changes}>
-          {(change) => (
-            <li>
-              <strong>{withSign(change.points)}</strong>
-              <span>
-                <Link view="event" subject={change.id}>
-                  <NamesIn text={change.text} />
-                </Link>
-                <span class="soft">
-                  {" "}
-                  {whenText(texts, change, timeAgo(now(), change.atMs))}{" "}
-                  {tasteText(texts, change, props.isMine)}
-                </span>
-              </span>
-            </li>
-          )}
-        </For>
-      </ul>
-      <Show when={props.changes.some(({ isReport }) => isReport)}>
-        <p class="help">{texts.reportsAddUp}</p>
-      </Show>
-    </Show>
-  );
-};
-
-/** The neighbours that like my nara most and least. */
-const Fans = (props: { readonly clout: CloutView }) => {
-  const texts = useTexts("clout");
-  const fans = createMemo(() => fansOf(props.clout.opinionsOfMe));
-  return (
-    <Show when={fans().length > 0}>
-      <section aria-labelledby="fans-title">
-        <h3 id="fans-title">{hasGuesses(props.clout) ? texts.guessedFans : texts.fans}</h3>
-        <ul class="fans">
-          <Index each={fans()}>
-            {(fan) => <Fan name={fan().name} points={fan().points} label={texts[fan().label]} />}
-          </Index>
-        </ul>
-      </section>
-    </Show>
-  );
-};
-
-interface FanProps {
-  readonly name: string;
-  readonly points: number;
-  readonly label: string;
-}
-
-const Fan = (props: FanProps) => (
-  <li>
-    <Face name={props.name} size={44} />
-    <span>
-      <Link view="nara" subject={props.name}>
-        <NaraName name={props.name} />
-      </Link>{" "}
-      {props.label} ({withSign(props.points)})
-    </span>
-  </li>
-);

@@ -1,0 +1,83 @@
+import { expect, type Page, test } from "@playwright/test";
+import { addressIsAnnounced } from "./support/announced-address.ts";
+import { complaintsOf } from "./support/axe.ts";
+import { navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
+import { listenToPlaza } from "./support/plaza-listener.ts";
+import { startServer } from "./support/server.ts";
+import { findSoul, storeSoul } from "./support/souls.ts";
+
+const residents = 5;
+/** Each resident reports that the nara has left. One report costs at most so much. */
+const maxCostOfLeaving = 0.04;
+
+/** The different contents of the card during this time, in order. */
+const sampleCard = (page: Page, durationMs: number) =>
+  page.evaluate(async (forMs) => {
+    const samples: { points: string; note: string }[] = [];
+    const textOf = (part: string) => document.querySelector(`.clout-card ${part}`)?.textContent;
+    const sample = () => {
+      const [points, note] = [textOf("[data-clout]") ?? "", textOf("[data-change]") ?? ""];
+      const last = samples.at(-1);
+      const isKnown = /\d/.test(points) || last !== undefined;
+      if (isKnown && (last?.points !== points || last.note !== note))
+        samples.push({ points, note });
+    };
+    sample();
+    new MutationObserver(sample).observe(document, {
+      subtree: true,
+      childList: true,
+      characterData: true,
+    });
+    await new Promise((resolve) => setTimeout(resolve, forMs));
+    return samples;
+  }, durationMs);
+
+test("after a reload, the clout changes only by what has really happened", async ({ page }) => {
+  const server = await startServer(
+    "--residents",
+    String(residents),
+    "--calm-residents",
+    "--mesh-host",
+    "127.0.0.1",
+  );
+  const plaza = await listenToPlaza(server.plazaUrl);
+  try {
+    // A reserved nara gives no clout for postcards.
+    const soul = findSoul("guest-1", ({ sociability, chill }) => sociability > 50 && chill < 50);
+    await storeSoul(page, server.url, soul);
+    const name = await visitAfterBirth(page, server.url);
+    const card = page.getByRole("link", { name: /^Clout/ });
+    await expect(card).toHaveText("Clout 0 none yet");
+    await addressIsAnnounced(plaza.messages, name);
+    await openView(page, "/post?text=hello");
+    await page.getByRole("button", { name: "Send" }).click();
+    await navigateTo(page, "Home");
+    await expect(card).toContainText("your postcard");
+    const before = (await card.locator("[data-clout]").textContent()) ?? "";
+
+    await page.reload();
+    const samples = await sampleCard(page, 60_000);
+    const after = samples.at(-1)?.points ?? "";
+    expect(samples).toEqual([
+      { points: before, note: "last known" },
+      {
+        points: after,
+        note: expect.stringMatching(after === before ? "your postcard" : "you were away"),
+      },
+    ]);
+    expect(Number(after)).toBeLessThanOrEqual(Number(before));
+    // Both numbers are rounded to tenths.
+    expect(Number(before) - Number(after)).toBeLessThan(residents * maxCostOfLeaving + 0.11);
+
+    await expect(card).toContainText(`Clout · 1st of ${residents + 1}`);
+    await card.click();
+    const steps = page.getByRole("dialog", { name: "Clout" }).locator("summary");
+    await expect(steps).toHaveCount(residents + 1);
+    await expect(steps.first()).toContainText("(you)");
+    await expect(steps.first().locator("strong")).toHaveText(after);
+    expect(await complaintsOf(page)).toEqual([]);
+  } finally {
+    await plaza.close();
+    await server.stop();
+  }
+});

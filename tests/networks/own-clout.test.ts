@@ -1,0 +1,115 @@
+/** The clout that a person sees changes only when something has happened. */
+import { expect, test } from "vitest";
+import { openManners } from "../../src/nara/identity/manners.ts";
+import type { Nara } from "../../src/nara/nara.ts";
+import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import type { OwnCloutView } from "../../src/nara/view/view.ts";
+import { createNetwork, type Network } from "../support/network.ts";
+
+const neighbourNames = ["bob", "cleo", "dora", "emil", "finn", "gus"];
+
+/** Opens the page of ana. Gives the nara, and all values of its clout. */
+function openPage(
+  network: Network,
+  last?: OwnCloutView,
+  options: Parameters<Network["join"]>[1] = { meshIp: "100.64.0.99" },
+) {
+  const manners = { ...openManners, teasesOthers: false };
+  const ana = network.join("ana", { ...options, manners, isNewborn: last === undefined });
+  const shown: OwnCloutView[] = [];
+  ana.watch(({ clout }) => void (clout && shown.push(clout)));
+  ana.followClout(last);
+  return { ana, shown };
+}
+
+async function close({ clock }: Network, nara: Nara): Promise<void> {
+  void nara.stop();
+  await clock.pass({ seconds: 1 });
+}
+
+/** A village in which a postcard of ana has just come home. */
+async function afterPostcard() {
+  const network = createNetwork({ meshLatencyMs: 20, crypto: createSimulatedCrypto() });
+  const neighbours = neighbourNames.map((name, at) =>
+    network.join(name, { meshIp: `100.64.0.${at + 1}` }),
+  );
+  await network.clock.pass({ minutes: 3 });
+  const { ana, shown } = openPage(network);
+  await network.clock.pass({ minutes: 1 });
+  void ana.sendPostcard("hello");
+  await network.clock.pass({ seconds: 5 });
+  return { network, neighbours, ana, shown, last: shown.at(-1)! };
+}
+
+const numbersOf = (shown: readonly OwnCloutView[]) => [
+  ...new Set(shown.map(({ points }) => points)),
+];
+
+test("a newborn shows 0 at once, and all reports of its postcard count in one step", async () => {
+  const { network, shown, last } = await afterPostcard();
+  expect(shown[0]).toMatchObject({ points: 0, place: 0, isCurrent: true });
+  expect(last).toMatchObject({ place: 1, naras: 7, change: { cause: "postcard" } });
+  expect(last.points).toBeGreaterThan(3);
+  await network.clock.pass({ minutes: 10 });
+  expect(numbersOf(shown)).toEqual([0, last.points]);
+  expect(network.errors).toEqual([]);
+});
+
+test("after a reload, the last value is shown until the nara has it again, less the cost of leaving", async () => {
+  const { network, ana: before, last } = await afterPostcard();
+  await close(network, before);
+  const { ana, shown } = openPage(network, last);
+  expect(shown).toEqual([{ ...last, isCurrent: false }]);
+  await network.clock.pass({ seconds: 15 });
+  const current = ana.view().clout!;
+  expect(current).toMatchObject({ isCurrent: true, place: 1, change: { cause: "leaving" } });
+  expect(last.points - current.points).toBeLessThan(0.04 * neighbourNames.length);
+  await network.clock.pass({ minutes: 10 });
+  expect(numbersOf(shown)).toEqual([last.points, current.points]);
+
+  const ladder = ana.recall.clout();
+  await network.clock.pass({ seconds: 2 });
+  const { points, place, naras } = ana.view().clout!;
+  expect((await ladder).steps).toHaveLength(naras);
+  expect((await ladder).steps.find(({ name }) => name === "ana")).toMatchObject({ points, place });
+});
+
+test("reports still count after their authors have left", async () => {
+  const { network, neighbours, ana: before } = await afterPostcard();
+  await network.clock.pass({ minutes: 10 });
+  const last = before.view().clout!;
+  await close(network, before);
+  for (const nara of neighbours.slice(0, 2)) await close(network, nara);
+  const { ana } = openPage(network, last);
+  await network.clock.pass({ seconds: 15 });
+  expect(ana.view().clout).toMatchObject({
+    isCurrent: true,
+    points: expect.closeTo(last.points, 0),
+  });
+});
+
+test("the last value stays marked while nobody can be asked, and what all have forgotten has faded", async () => {
+  const { network, neighbours, ana: before, last } = await afterPostcard();
+  for (const nara of [before, ...neighbours]) await close(network, nara);
+  const { ana, shown } = openPage(network, last);
+  await network.clock.pass({ minutes: 5 });
+  expect(shown).toEqual([{ ...last, isCurrent: false }]);
+  network.join("hana", { meshIp: "100.64.0.50" });
+  await network.clock.pass({ seconds: 20 });
+  expect(ana.view().clout).toMatchObject({
+    isCurrent: true,
+    points: 0,
+    change: { cause: "fading" },
+  });
+});
+
+test("a nara without a mesh asks on the plaza", async () => {
+  const { network, ana: before, last } = await afterPostcard();
+  await close(network, before);
+  const { ana } = openPage(network, last, {});
+  await network.clock.pass({ seconds: 20 });
+  expect(ana.view().clout).toMatchObject({
+    isCurrent: true,
+    points: expect.closeTo(last.points, 0),
+  });
+});
