@@ -6,6 +6,8 @@ import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.t
 import type { OwnCloutView } from "../../src/nara/view/view.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 
+/** With this seed, ana gives clout for postcards. */
+const seed = "sociable";
 const neighbourNames = ["bob", "cleo", "dora", "emil", "finn", "gus"];
 
 /** Opens the page of ana. Gives the nara, and all values of its clout. */
@@ -15,7 +17,7 @@ function openPage(
   options: Parameters<Network["join"]>[1] = { meshIp: "100.64.0.99" },
 ) {
   const manners = { ...openManners, teasesOthers: false };
-  const ana = network.join("ana", { ...options, manners, isNewborn: last === undefined });
+  const ana = network.join("ana", { ...options, seed, manners, isNewborn: last === undefined });
   const shown: OwnCloutView[] = [];
   ana.watch(({ clout }) => void (clout && shown.push(clout)));
   ana.followClout(last);
