@@ -12,6 +12,7 @@ export const addresses = {
   memoriesOf: "/nara/:subject/memories",
   memories: "/memories",
   event: "/event/:subject",
+  aura: "/aura",
   clout: "/clout",
   post: "/post",
   postcard: "/post/:subject",

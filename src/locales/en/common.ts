@@ -85,6 +85,7 @@ export const titles = {
     memoriesOf: (name) => `Memories of ${name}`,
     memories: () => "All memories",
     event: () => "Event",
+    aura: () => "Aura",
     clout: () => "Clout",
     post: () => "Postcards",
     postcard: () => "Postcard",

@@ -3,6 +3,33 @@
 import { common, dates } from "./common.ts";
 import { timeline } from "./nara.ts";
 
+/** The two colours of my nara. */
+export const aura = {
+  title: "Aura",
+  hues: {
+    rose: "rose",
+    coral: "coral",
+    orange: "orange",
+    gold: "gold",
+    lime: "lime",
+    green: "green",
+    mint: "mint",
+    turquoise: "teal",
+    sky: "azure",
+    blue: "blue",
+    violet: "violet",
+    orchid: "orchid",
+    pink: "pink",
+  },
+  both: (first: string, second: string) => `${first} and ${second}`,
+  primary: (hue: string) =>
+    `Its ${hue} comes from its soul and its name. The body has this colour too. The more outgoing a nara is, the stronger the colour.`,
+  secondary: (hue: string) =>
+    `Its ${hue} comes from its character. Agreeable naras often get a colour close to the first one, and stubborn naras the opposite one.`,
+  shift: (age: string) =>
+    `Both shift a little with age, as if a lamp shone on them: warm like a street light, or cool like the moon. The tint grows for 30 days without a break, and begins anew after each sleep. Yours has been awake for ${age}.`,
+};
+
 /** The animation of a nara's birth. */
 export const birth = {
   steps: {

@@ -15,17 +15,25 @@ import type { Runtime } from "../runtime/runtime.ts";
 import type { TimelineNote } from "../runtime/timeline-note.ts";
 import type { Presence } from "../services/presence/presence.ts";
 import type { KeyConflict } from "../trust/keyring.ts";
-import { isPersonal } from "./personal-entries.ts";
 import { descriptionOf, isReport, lineOf } from "./event-entries.ts";
+import { isPersonal } from "./personal-entries.ts";
 import type { MeView, NeighbourView, PlazaView, TimelineEntry } from "./view.ts";
 import type { NaraView, NaraViewDelta } from "./view-parts.ts";
 import { viewParts } from "./view-parts.ts";
 
 /**
  * Parts of the view for which `nara.ts` provides a function that reads them. They are sent at most
- * twice a second, except `games`, which is sent immediately.
+ * twice a second, except `games` and `clout`, which are sent immediately.
  */
-const providedParts = ["mesh", "postcards", "stash", "checkpoints", "games", "memory"] as const;
+const providedParts = [
+  "mesh",
+  "postcards",
+  "stash",
+  "checkpoints",
+  "games",
+  "clout",
+  "memory",
+] as const;
 type ProvidedPart = (typeof providedParts)[number];
 
 /** `meshChanged()` and so on: this part of the view has changed and must be sent. */
@@ -143,7 +151,8 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
 
   const addEvent = (event: SyncEvent): void => {
     const mayBeOld = event.kind === "social" && isPersonal(lineOf(event, parts().identity.name));
-    if (parts().clock.nowNs() - event.tsNs > (mayBeOld ? maxPersonalAgeNs : maxTimelineAgeNs)) return;
+    if (parts().clock.nowNs() - event.tsNs > (mayBeOld ? maxPersonalAgeNs : maxTimelineAgeNs))
+      return;
     const words = (texts: Texts) => descriptionOf(event, texts);
     const line = { ...lineOf(event, parts().identity.name), ...words(parts().texts()) };
     if (isOldNews(event, line)) return;
@@ -185,6 +194,7 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
     ) as ProvidedPartChanged),
     // Sent immediately, because a person who has just played looks at the score.
     gamesChanged: () => notify({ games: parts().games() }),
+    cloutChanged: () => notify({ clout: parts().clout() }),
     view() {
       const { runtime, presence } = parts();
       return {

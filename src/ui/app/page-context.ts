@@ -12,8 +12,8 @@ import {
 import { createStore } from "solid-js/store";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import { type Creatures, createCreatures } from "../components/creature/creatures.ts";
-import { createInstaller, type Installer } from "../features/home/install/installer.ts";
 import type { Absence } from "../features/home/absence.ts";
+import { createInstaller, type Installer } from "../features/home/install/installer.ts";
 import type { NoteDraft } from "../features/me/notebook/note-draft.ts";
 import { createLandscapeMotion } from "../features/scene/landscape-motion.ts";
 import { createKnownLooks } from "./known-looks.ts";
@@ -74,14 +74,11 @@ export const PageContextProvider = createContext<PageContext>();
 
 export const createPageContext = (host: Connection, catalogue: Catalogue): PageContext => {
   const lastLooks = readLastLooks(window);
-<<<<<<< HEAD
   const flags = createPageFlags(window);
   createEffect(() =>
     document.documentElement.toggleAttribute("data-without-eyes", flags.has("without-eyes")),
   );
-=======
   const client = createNaraClient(host, catalogue.client, createKnownLooks(window));
->>>>>>> 75dda7d2
   return {
     client,
     names: createNames(client),

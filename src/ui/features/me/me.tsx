@@ -4,12 +4,10 @@ import type { ViewName } from "../../../shared/addresses.ts";
 import { Link } from "../../app/navigation.tsx";
 import { Page } from "../../app/page.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
-<<<<<<< HEAD
+
 import { Creature } from "../../components/creature/creature.tsx";
-=======
-import { Avatar } from "../../components/creature/Avatar.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
->>>>>>> 75dda7d2
+
 import { Notice } from "../../components/notice.tsx";
 import { ShareNara } from "../../components/share-nara.tsx";
 import { EmbedOffer } from "../../embed/embed-offer.tsx";

@@ -2,16 +2,15 @@
  * A plant beside my nara grows one step on each new day on which the person comes. It is part of the
  * picture, like a habit, and is stored in this browser only (docs/explanation/living-scene.md).
  */
+import { disc, outlined, shape } from "../../../shared/creature/worn.ts";
 
 export type PlantStage = "seed" | "sprout" | "leaves" | "flower";
 
 export interface Garden {
   /** On the day of a flower, its seed lies there already. */
   readonly stage: PlantStage;
-  /** The emoji of the growing plant. */
-  readonly plant: string;
-  /** The emojis of the latest flowers, the newest last. */
-  readonly flowers: readonly string[];
+  /** The colours of the latest flowers, the newest last. */
+  readonly flowers: readonly FlowerColour[];
 }
 
 interface Growth {
@@ -22,8 +21,9 @@ interface Growth {
 }
 
 const key = "nara-tab:garden";
-const plants = ["🌰", "🌱", "🌿"] as const;
-const flowerKinds = ["🌷", "🌻", "🌹", "🌼", "🌺"] as const;
+const stepsToFlower = 3;
+const flowerColours = ["pink", "yellow", "red", "blue", "violet"] as const;
+type FlowerColour = (typeof flowerColours)[number];
 const maxFlowers = 3;
 
 /** The number of the day in the person's calendar. */
@@ -48,16 +48,46 @@ export const visitGarden = (
 };
 
 const gardenOf = ({ naraId, steps }: Growth): Garden => {
-  const bloomed = Math.floor(steps / plants.length);
-  const age = steps % plants.length;
+  const bloomed = Math.floor(steps / stepsToFlower);
+  const age = steps % stepsToFlower;
   const firstKind = naraId.charCodeAt(naraId.length - 1);
   const flowers = Array.from(
     { length: bloomed },
-    (_, at) => flowerKinds[(firstKind + at) % flowerKinds.length] ?? "",
+    (_, at) => flowerColours[(firstKind + at) % flowerColours.length] ?? "pink",
   );
   return {
     stage: ([bloomed > 0 ? "flower" : "seed", "sprout", "leaves"] as const)[age] ?? "seed",
-    plant: plants[age] ?? "",
     flowers: flowers.slice(-maxFlowers),
   };
 };
+
+const stem = (height: number): string => shape("green", `M-.9 0v${-height}h1.8V0z`);
+const leaves = (y: number): string =>
+  shape("green", `M0 ${y}c-6 1-8-3-8-6 5-1 8 2 8 6zM0 ${y - 1}c0-5 4-8 9-7 0 4-3 8-9 7z`);
+const soil = shape("brown", "M-7 0q7-6 14 0z");
+const seed = [shape("cream", "M0-11c5 4 5 9 0 9s-5-5 0-9z"), soil];
+const plants: Readonly<Record<PlantStage, readonly string[]>> = {
+  seed,
+  sprout: [stem(8), leaves(-7), soil],
+  leaves: [stem(18), leaves(-5), leaves(-14), disc("pink", 0, -21, 2.6), soil],
+  flower: seed,
+};
+
+const flower = (colour: FlowerColour, height: number): readonly string[] => [
+  stem(height),
+  leaves(-2),
+  ...[0, 1, 2, 3, 4].map((petal) => {
+    const angle = petal * 0.4 * Math.PI;
+    return disc(colour, 4 * Math.sin(angle), -height - 4 * Math.cos(angle), 3.1);
+  }),
+  disc("cream", 0, -height, 2.3),
+];
+
+/** SVG in the units of a creature, whose foot is at (0, 0): the flowers on the left, and the plant on the right. */
+export const drawGarden = ({ stage, flowers }: Garden): string =>
+  [
+    ...flowers.map((colour, at) => [-46 - 10 * at, flower(colour, at === 1 ? 13 : 19)] as const),
+    [52, plants[stage]] as const,
+  ]
+    .map(([x, shapes]) => `<g transform="translate(${x}) scale(.8)">${outlined(shapes)}</g>`)
+    .join("");

@@ -6,7 +6,7 @@ import { usePage, useTexts } from "../../app/page-context.ts";
 import { NamesIn } from "../../components/nara-name.tsx";
 import { createReplyOffer, replyTo } from "./reply.ts";
 import { ReplyButton } from "./reply-button.tsx";
-import { type News, quoteOf, sceneOf, sentenceOf } from "./scenes.ts";
+import { type News, sceneOf, sentenceOf } from "./scenes.ts";
 
 /** After this time, the sentence shows how old its news is. */
 const freshMs = 60_000;
@@ -61,8 +61,6 @@ export const Sentence = (props: SentenceProps) => {
       ? texts.offline
       : sentenceOf(texts, shown(), client.view.me.name, isOpening()) || texts.noNews;
   const isOld = (): boolean => !isOffline() && now() - (news()?.atMs ?? now()) > freshMs;
-  /** A joke is always shown. Other words only if there is no room for them in the scene (hill.css). */
-  const quote = (): string => (isOffline() ? "" : quoteOf(shown()));
   const link = () => {
     const one = news();
     if (one === undefined || isOffline()) return undefined;
@@ -108,14 +106,9 @@ export const Sentence = (props: SentenceProps) => {
           {isOld() ? common.timeAgo(now(), news()?.atMs ?? 0) : texts.earlier}
         </span>
       </Show>
-      <div class="quote-and-reply" classList={{ joke: news()?.name === "social tease" }}>
-        <Show when={quote()}>
-          <q dir="auto">{quote()}</q>
-        </Show>
-        <Show when={reply()} keyed>
-          {(offered) => <ReplyButton reply={offered} onSend={onSend} />}
-        </Show>
-      </div>
+      <Show when={reply()} keyed>
+        {(offered) => <ReplyButton reply={offered} onSend={onSend} />}
+      </Show>
     </div>
   );
 };

@@ -81,7 +81,7 @@ export interface StageParts {
 export const bodyRadius = 0.38;
 const popMs = 260;
 /** The least height of the first screen. On a lower stage, all distances are shorter. */
-const fullHeight = 384;
+const fullHeight = 300;
 
 export const createStage = ({
   area,
@@ -254,7 +254,7 @@ export const createStage = ({
       things.replaceChildren();
     },
     setLight(near, isLit) {
-      const [nearest] = [...document.querySelectorAll(".landscape g:has(> .pane)")]
+      const [nearest] = [...document.querySelectorAll(".landscape .house")]
         .filter((house) => house.hasAttribute("data-dark") === isLit)
         .map((house) => ({ house, x: house.getBoundingClientRect().x }))
         .filter(({ x }) => x > 0 && x < area.clientWidth)
