@@ -90,6 +90,7 @@ export const titles: typeof english.titles = {
     memoriesOf: (name) => `Recuerdos de ${name}`,
     memories: () => "Todos los recuerdos",
     event: () => "Evento",
+    aura: () => "Aura",
     clout: () => "Fama",
     post: () => "Postales",
     postcard: () => "Postal",

@@ -74,11 +74,11 @@ export const PageContextProvider = createContext<PageContext>();
 
 export const createPageContext = (host: Connection, catalogue: Catalogue): PageContext => {
   const lastLooks = readLastLooks(window);
-  const client = createNaraClient(host, catalogue.client, createKnownLooks(window));
   const flags = createPageFlags(window);
   createEffect(() =>
     document.documentElement.toggleAttribute("data-without-eyes", flags.has("without-eyes")),
   );
+  const client = createNaraClient(host, catalogue.client, createKnownLooks(window));
   return {
     client,
     names: createNames(client),

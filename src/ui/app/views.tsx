@@ -9,6 +9,7 @@ import {
   type PageName,
   type ViewName,
 } from "../../shared/addresses.ts";
+import { AuraSheet } from "../features/home/aura.tsx";
 import { Home } from "../features/home/home.tsx";
 import { Announcements } from "./announcements.tsx";
 import { InTurn } from "./in-turn.tsx";
@@ -52,6 +53,7 @@ const sheets: Readonly<Record<Exclude<ViewName, PageName>, Sheet>> = {
   game: (props) => <Game name={props.subject} />,
   memoriesOf: (props) => <MemoryBrowser name={props.subject} />,
   memories: () => <MemoryBrowser name="" />,
+  aura: () => <AuraSheet />,
   clout: () => <Clout />,
   event: (props) => <Event id={props.subject} />,
   postcard: (props) => <Postcard id={props.subject} />,

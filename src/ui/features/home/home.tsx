@@ -1,12 +1,16 @@
-/** The home page: my nara in its landscape, and the news below. */
+/** The home page: my nara in its landscape, its aura and clout, and the diary. */
 import { createEffect, onCleanup } from "solid-js";
 import { InTurn } from "../../app/in-turn.tsx";
 import { useViews } from "../../app/navigation.tsx";
 import { usePage } from "../../app/page-context.ts";
+import { AuraCard } from "./aura.tsx";
 import { createBirthSteps } from "./birth/birth-steps.ts";
+import { CloutCard } from "./clout-card.tsx";
 import { Diary } from "./diary/diary.tsx";
 import { Hero } from "./hero.tsx";
-import { HomeNotices } from "./home-notices.tsx";
+import { InstallOffer } from "./install/install-offer.tsx";
+import { PlazaNotice } from "./plaza-notice.tsx";
+import { UndoNotice } from "./undo-notice.tsx";
 
 export const Home = () => {
   const { flags, reducedMotion, startQueue } = usePage();
@@ -29,13 +33,19 @@ export const Home = () => {
       <Hero birth={birth} />
       <div class="below">
         <InTurn>
-          <HomeNotices />
+          <div class="facts">
+            <AuraCard />
+            <CloutCard />
+          </div>
+          <div class="notices">
+            <PlazaNotice />
+            <UndoNotice />
+            <InstallOffer />
+          </div>
         </InTurn>
-        <div class="sections">
-          <InTurn>
-            <Diary />
-          </InTurn>
-        </div>
+        <InTurn>
+          <Diary />
+        </InTurn>
       </div>
     </>
   );
