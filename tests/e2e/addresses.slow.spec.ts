@@ -51,7 +51,7 @@ test("a shared link opens what it names, and the home page is below it", async (
 test("a shared link also shows a nara that is asleep", async ({ page, browser }) => {
   const asleep = await visitAfterBirth(page, server.url);
   // The resident has heard of the nara.
-  await expect(neighbours(page)).toContainText(["said howdy"]);
+  await expect(page.getByRole("region", { name: "Diary" })).toContainText("says howdy");
   await page.close({ runBeforeUnload: true });
   const newcomer = await browser.newPage();
   await newcomer.goto(`${server.url}/embed/${asleep}`);

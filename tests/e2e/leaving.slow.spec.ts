@@ -42,6 +42,7 @@ test("a neighbour whose browser was killed is offline, because its relay publish
   const name = await visit(await connection.newPage(), server.url);
   // Before its tunnel is open, a nara cannot leave a chau with the relay.
   await addressIsAnnounced(broker.published, name);
+  await page.getByRole("link", { name: "Neighbours", exact: true }).click();
   const neighbour = neighbours(page).filter({ hasText: name });
   await expect(neighbour).toHaveCount(1);
   await otherBrowser.kill();

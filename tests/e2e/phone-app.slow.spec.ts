@@ -54,13 +54,14 @@ test(
     await app.goto(`${server.url}/?from=launcher`);
     expect(await naraNameOn(app)).toBe(name);
     await expect(app.getByText("No connection.", { exact: true })).toBeVisible();
+    await app.getByRole("link", { name: "Neighbours", exact: true }).click();
     await expect(app.getByRole("region", { name: /^Your last visit/ })).toContainText(neighbour);
     for (const width of [390, 1280]) {
       await app.setViewportSize({ width, height: 844 });
       await app.screenshot({ path: testInfo.outputPath(`offline-${width}.png`), fullPage: true });
     }
     await app.getByRole("link", { name: neighbour }).click();
-    await expect(app.getByRole("dialog")).toContainText("It was online at your last visit");
+    await expect(app.getByRole("dialog")).toContainText("Your nara knew it at your last visit");
   },
 );
 

@@ -95,7 +95,7 @@ test("a postcard travels through residents and another page, and returns with al
   await expect(album).toContainText(`Stamp from ${bob.name}`);
   expect(await complaintsOf(later)).toEqual([]);
   const download = later.waitForEvent("download");
-  await album.getByRole("button", { name: "Share this postcard as a picture" }).click();
+  await album.getByRole("button", { name: "Share as a picture: Postcard" }).click();
   expect((await download).suggestedFilename()).toBe(`${alice.name}-postcard.png`);
 
   await openView(later, "/memories");
@@ -116,6 +116,6 @@ test("the page says why a postcard cannot be sent", async ({ page }) => {
   await desk.getByLabel("Message").fill("hello?");
   await desk.getByRole("button", { name: "Send" }).click();
   await expect(desk.getByRole("status")).toContainText(/can carry a postcard|could not return/);
-  await expect(desk.getByText("No postcard of yours has returned yet.")).toBeVisible();
+  await expect(home(page)).toHaveCount(0);
   expect(await complaintsOf(page)).toEqual([]);
 });

@@ -2,11 +2,16 @@
 
 import { expect, type Page, test } from "@playwright/test";
 import { scene as sceneTexts } from "../../src/locales/en/scene.ts";
-import type { Souvenir } from "../../src/ui/features/post/album/souvenir.ts";
 import { complaintsOf } from "./support/axe.ts";
-import { firstNeighbourName, neighbourLink, visit } from "./support/nara-page.ts";
+import {
+  firstNeighbourName,
+  navigateTo,
+  neighbourLink,
+  visit,
+  visitAfterBirth,
+} from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
-import { findSoul, storeSoul, storeValue } from "./support/souls.ts";
+import { findSoul, storeSoul } from "./support/souls.ts";
 import { doubleTextSize } from "./support/text-size.ts";
 
 /** Each test has its own, so that it does not meet the nara of another test. */
@@ -61,62 +66,31 @@ async function recordSpeech(page: Page): Promise<() => Promise<string[]>> {
   return () => said.jsonValue();
 }
 
-test("the note about the time away begins on the first screen, and does not scroll the page", async ({
+test("a person who returns sees on the first screen what happened in the meantime", async ({
   page,
 }) => {
   await page.addInitScript(prepareClock);
   await page.addInitScript(markWhenAbsenceIsWatched);
   await visit(page, server.url);
   // A resident teases every newcomer.
-  await expect(page.getByRole("region", { name: "Diary" })).toContainText("teases you", {
-    timeout: 40_000,
-  });
+  const tease = page
+    .getByRole("list", { name: "Latest events" })
+    .getByRole("link", { name: "teases you" })
+    .first();
+  await expect(tease).toBeVisible({ timeout: 40_000 });
+  await expect(tease).not.toContainText("while you were away");
   await expect(page.locator("html")).toHaveAttribute("data-watches-absence");
   await returnAfterHiding(page);
-  const note = page.getByRole("complementary", { name: "While you were away" });
-  await expect(note).toContainText("teased you");
+  await expect(tease).toContainText("while you were away");
   for (const size of [
     { width: 1280, height: 800 },
     { width: 390, height: 844 },
   ]) {
     await page.setViewportSize(size);
-    await expect(note.getByRole("listitem").first()).toBeInViewport({ ratio: 1 });
+    await expect(tease).toBeInViewport({ ratio: 1 });
     expect(await page.evaluate(() => window.scrollY)).toBe(0);
   }
   expect(await complaintsOf(page)).toEqual([]);
-  await note.getByRole("link", { name: "teased you" }).first().click();
-  await expect(page.getByRole("dialog", { name: "What happened" })).toContainText("teases");
-});
-
-test("after an hour, the note comes when the scene shrinks, and the name stays below the houses", async ({
-  page,
-}) => {
-  const endedAtMs = Date.now() - 3_600_000;
-  await storeValue(page, "last visit", { naraId: soul.id, endedAtMs, neighbours: [], news: [] });
-  await page.goto(server.url);
-  const atShrinking = await page.waitForFunction(
-    () =>
-      document.documentElement.hasAttribute("data-returned") && {
-        hasNote: document.querySelector(".while-away") !== null,
-      },
-  );
-  expect(await atShrinking.jsonValue()).toEqual({ hasNote: true });
-  // The tease of the welcome has a quote and a button, which need the most room.
-  const joke = page.locator(".latest", { hasText: "teases you" }).locator("q");
-  await expect(joke).toBeInViewport({ ratio: 1, timeout: 60_000 });
-  for (const size of [
-    { width: 1280, height: 800 },
-    { width: 390, height: 844 },
-  ]) {
-    await page.setViewportSize(size);
-    const housesEnd = await page
-      .locator(".landscape .wall")
-      .evaluateAll((walls) =>
-        Math.max(...walls.map((wall) => wall.getBoundingClientRect().bottom)),
-      );
-    const name = await page.locator(".my-name").boundingBox();
-    expect(name?.y).toBeGreaterThanOrEqual(housesEnd);
-  }
 });
 
 test("when a person returns to a hidden page, the nara greets them, and waves at a resident", async ({
@@ -149,24 +123,9 @@ test("the first screen promises a sprout for tomorrow, and shows it on the next 
   await expect(page.getByText("A sprout!")).toBeInViewport({ ratio: 1 });
 });
 
-test("the post points to the album if only the album has the postcards of earlier visits", async ({
-  page,
-}) => {
-  const aura = { primary: "#aa3366", secondary: "#3366aa" };
-  const personality = { agreeableness: 50, sociability: 50, chill: 50 };
-  const postcard: Souvenir = {
-    ...{ id: "postcard 1", kind: "postcard", text: "hello", atMs: 2000, sentAtMs: 1000, marks: [] },
-    nara: { name: "fox", id: "id", aura, personality },
-  };
-  await storeValue(page, "souvenirs", [postcard]);
-  await page.goto(`${server.url}/post`);
-  await expect(page.getByRole("region", { name: "Returned" })).toContainText(
-    "Your earlier postcards are in your album.",
-  );
-});
-
 test("a postcard that is begun on the page of a neighbour greets it", async ({ page }) => {
-  await visit(page, server.url);
+  await visitAfterBirth(page, server.url);
+  await navigateTo(page, "Neighbours");
   const name = await firstNeighbourName(page);
   await neighbourLink(page, name).click();
   await page.getByRole("dialog").getByRole("link", { name: "Write a postcard" }).click();

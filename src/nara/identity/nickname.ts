@@ -1,6 +1,6 @@
 /**
- * A nickname is free text that a person gives to a nara. Pages show it beside the name, never instead
- * of it, because anybody can choose any nickname.
+ * A nickname is free text that a person gives to a nara. Anybody can choose any nickname, so pages
+ * keep the real name beside it or one tap away.
  */
 
 /** Code points. */

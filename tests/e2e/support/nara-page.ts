@@ -62,8 +62,9 @@ export async function naraNameOn(page: Page): Promise<string> {
   return ((await me.textContent()) ?? "").trim();
 }
 
+/** All neighbours on the page "Neighbours", or the few that stand on the hill of Home. */
 export const neighbours = (page: Page): Locator =>
-  page.getByRole("list", { name: "neighbours" }).getByRole("listitem");
+  page.locator(".neighbour-cards > li, .hill > li");
 
 /** Waits for a neighbour. The order of the list can change, so use {@link neighbourLink} to click on it. */
 export const firstNeighbourName = async (page: Page): Promise<string> =>

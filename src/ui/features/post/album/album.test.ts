@@ -144,7 +144,10 @@ const stampsOf = (timeline: readonly TimelineEntry[], answers: readonly string[]
   const postcards = { ...view.postcards, carriedCards };
   return stampSouvenirs([signedByBob], { ...view, timeline, postcards });
 };
-const told = (one: Souvenir) => [wordsOf(english, one, String).title, wordsOf(english, one, String).text];
+const told = (one: Souvenir) => [
+  wordsOf(english, one, String).title,
+  wordsOf(english, one, String).text,
+];
 
 test("a stamp with which the person has answered is kept with the words of the postcard", () => {
   expect(stampsOf([], ["", "🌙"]).map(told)).toEqual([

@@ -1,0 +1,89 @@
+/** Two people among residents: the page tells them apart, and calls them by their nicknames. */
+import { type Browser, expect, type Page, test } from "@playwright/test";
+import { complaintsOf } from "./support/axe.ts";
+import { navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
+import { startServer, type TestServer } from "./support/server.ts";
+import { findSoul, storeSoul, storeValue } from "./support/souls.ts";
+
+let server: TestServer;
+
+test.beforeEach(async () => {
+  server = await startServer("--residents", "3", "--calm-residents");
+});
+test.afterEach(() => server.stop());
+
+async function moveIn(browser: Browser, name: string, nickname: string): Promise<Page> {
+  const page = await (
+    await browser.newContext({ viewport: { width: 390, height: 844 } })
+  ).newPage();
+  await storeSoul(
+    page,
+    server.url,
+    findSoul(name, ({ chill }) => chill < 50),
+  );
+  await visitAfterBirth(page, server.url);
+  await openView(page, "/settings");
+  await page.getByLabel("Nickname").fill(nickname);
+  await page.getByLabel("Nickname").press("Enter");
+  await page.keyboard.press("Escape");
+  await expect(page).toHaveTitle(`${nickname} · nara`);
+  return page;
+}
+
+const latestEvents = (page: Page) =>
+  page.getByRole("list", { name: "Latest events" }).getByRole("listitem");
+
+test("people come before residents, by their nicknames", async ({ browser }) => {
+  const mochi = await moveIn(browser, "zebra-1", "Mochi");
+  const ben = await moveIn(browser, "zebra-2", "Ben");
+  await navigateTo(ben, "Neighbours");
+  const person = ben.getByRole("region", { name: "People" }).getByRole("link");
+  await expect(person).toHaveText("Mochi zebra-1", { timeout: 60_000 });
+  await expect(ben.getByRole("heading", { level: 2 })).toHaveText(["People", "Residents"]);
+  const residents = ben.getByRole("region", { name: "Residents" });
+  await expect(residents).toContainText("Residents are programs");
+  await expect(residents.getByRole("listitem")).toHaveCount(3);
+  await expect(residents.locator(".person")).toHaveCount(0);
+  expect(await complaintsOf(ben)).toEqual([]);
+
+  await person.click();
+  await expect(ben).toHaveTitle("Mochi · nara");
+  const profile = ben.getByRole("dialog", { name: "Mochi zebra-1" });
+  await profile.getByRole("button", { name: "Tease Mochi" }).click();
+  await expect(profile.getByRole("list", { name: "Lately" })).toContainText("you tease Mochi");
+  expect(await complaintsOf(ben)).toEqual([]);
+
+  const first = latestEvents(mochi).first();
+  await expect(first).toContainText("Ben teases you", { timeout: 60_000 });
+  await expect(first).not.toContainText("its own idea");
+  await expect(latestEvents(mochi)).toHaveCount(3);
+  for (const row of await latestEvents(mochi).all()) {
+    expect((await row.boundingBox())?.height).toBeLessThanOrEqual(56);
+  }
+  await first.getByRole("link").click();
+  await expect(mochi.getByRole("dialog", { name: "Ben zebra-2" })).toBeVisible();
+});
+
+// A nara teases by itself only by chance, so this tease is one that the last visit has stored.
+test("a tease that my nara made by itself is told as its own idea", async ({ page }) => {
+  const soul = findSoul("zebra-1", () => true);
+  await storeSoul(page, server.url, soul);
+  const tease = {
+    ...{
+      id: "1",
+      kind: "social",
+      action: "tease",
+      actor: "zebra-1",
+      target: "fox",
+      about: "zebra-1",
+    },
+    ...{ atMs: Date.now(), icon: "", text: "", detail: "boo", isOwnIdea: true },
+    ...{ signed: true, isEvent: true, isMine: true },
+  };
+  const lastVisit = { naraId: soul.id, endedAtMs: Date.now(), neighbours: [], news: [tease] };
+  await storeValue(page, "last visit", lastVisit);
+  await visitAfterBirth(page, server.url);
+  await expect(page.getByRole("region", { name: "Diary" })).toContainText(
+    "zebra-1 teases fox its own idea: “boo”",
+  );
+});
