@@ -137,7 +137,7 @@ export function drawFace(expression: Expression, eyeX: number, { ink }: Creature
     const y = glintY[shape];
     const glint = y === undefined ? "" : `<circle cx="-1.2" cy="${y}" r="1.45" fill="#fff"/>`;
     const eye = `<g transform="scale(${-side} 1)">${eyeShapes[shape](ink)}</g>${glint}`;
-    const cheek = `<ellipse cx="${side * 5.5}" cy="7.6" rx="4.6" ry="2.8" fill="#ff8fab" opacity="${blush && 0.4 + blush * 0.6}"/>`;
+    const cheek = `<ellipse cx="${side * 5.5}" cy="7.6" rx="4.6" ry="2.8" fill="#ffa3b8" opacity="${blush && 0.65 + blush * 0.35}"/>`;
     const lid = y === undefined ? "" : ' class="eye"';
     return `<g transform="translate(${side * eyeX})">${cheek}<g${lid}>${eye}</g></g>`;
   });

@@ -98,7 +98,7 @@ const PageWithSheet = (props: RouteSectionProps) => {
           {texts.skipToContent}
         </button>
         <header class="bar">
-          <Brand />
+          <p class="brand">nara</p>
           <Link view="about" class="button quiet round" label={titles.views.about()}>
             ?
           </Link>
@@ -124,16 +124,6 @@ const PageWithSheet = (props: RouteSectionProps) => {
     </>
   );
 };
-
-const Brand = () => (
-  <p class="brand">
-    <svg viewBox="0 0 32 32" aria-hidden="true">
-      <path d="M16 4c8 0 11 6 10.500 12.500S22 28 15.500 28 5 23 5.500 15.500 9 4 16 4Z" />
-      <circle cx="12" cy="12" r="3.500" />
-    </svg>
-    nara
-  </p>
-);
 
 /** @param props.fallback is shown until the page is built. */
 export const Views = (props: { readonly fallback: JSX.Element }) => {

@@ -33,7 +33,7 @@ export const Home = () => {
       <Hero birth={birth} />
       <div class="below">
         <InTurn>
-          <div class="facts">
+          <div class="home-facts">
             <AuraCard />
             <CloutCard />
           </div>

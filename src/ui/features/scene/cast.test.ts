@@ -3,7 +3,6 @@ import {
   isFarAway,
   isGoodbyeOfStranger,
   namedOnHill,
-  visitorsAmong,
   withNaras,
   withNarasFirst,
 } from "./cast.ts";
@@ -68,13 +67,4 @@ test("one or two naras in the sentence show their names", () => {
   const toMe = (...actors: string[]) => actors.map((actor) => ({ actor, target: "me" }));
   expect(namedOnHill(hill, toMe("a", "b"))).toEqual(["a", "b"]);
   expect(namedOnHill(hill, toMe("a", "b", "c"))).toEqual([]);
-});
-
-test("a neighbour is only called a visitor if my nara knows all residents", () => {
-  const met = [
-    { name: "resident", isGuide: true },
-    { name: "friend", isGuide: false },
-  ];
-  const among = (guideCount: number) => visitorsAmong(["resident", "friend"], met, guideCount);
-  expect([0, 7, 8].map(among)).toEqual([[], ["friend"], []]);
 });

@@ -1,4 +1,4 @@
-/** Which neighbours stand on the hill, and where. A neighbour keeps its place, except on a phone. */
+/** Which neighbours stand on the hill, and where. Those that act come to the front. */
 import { type News, narasIn } from "./scenes.ts";
 
 export interface PlacedNara {

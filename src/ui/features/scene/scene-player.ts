@@ -27,7 +27,7 @@ export interface ScenePlayerParts {
   /** How many neighbours fit on the stage. */
   places(): number;
   /** Number of places, from place 0, to which acting naras move. Default 0. */
-  actingPlaces?(): number;
+  readonly actingPlaces?: number;
   /** These neighbours stand there also without a scene, if there is room. */
   regulars(): readonly NeighbourView[];
   /** A regular whose scene waits in the queue only appears with this scene. */
@@ -119,7 +119,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     const kept = cast().flatMap(({ name }) => (name === parts.keptName?.() ? name : []));
     const naras = near.flatMap(narasIn).filter((name) => name !== me && neighbour(name));
     const all = withNaras(cast(), [...kept, ...naras], places());
-    setCast(withNarasFirst(all, naras, parts.actingPlaces?.() ?? 0));
+    setCast(withNarasFirst(all, naras, parts.actingPlaces ?? 0));
     // This comes first, because the new sentence may change the size of the stage.
     parts.onScene(crowd);
     const personalityOf = (name: string) => (name === me ? view.me : neighbour(name))?.personality;

@@ -23,9 +23,8 @@ import { type Cue, cueOf } from "./tunes.ts";
 import { createVoice } from "./voice.ts";
 import "./hill.css";
 
-const isPhone = (): boolean => window.innerWidth < 768;
 /** Number of places on the hill (hill.css). */
-const places = (): number => (isPhone() ? 4 : 6);
+const places = (): number => (window.innerWidth < 768 ? 4 : 6);
 
 /** A person that returned longer ago is not greeted. */
 const justReturnedMs = 20_000;
@@ -116,7 +115,7 @@ export const Scene = (props: SceneProps) => {
       neverCovered: bodyOf(me),
     }),
     places,
-    actingPlaces: () => (isPhone() ? 2 : 0),
+    actingPlaces: 2,
     regulars: () =>
       peopleFirst(view.neighbours.filter(({ name, greetedMe }) => greetedMe || isPerson(name))),
     waitsForOwnScene: true,

@@ -11,7 +11,7 @@ import { type NaraView, withDelta } from "../../../nara/view/view-parts.ts";
 import { sampleNews } from "../../testing/sample-news.ts";
 import { sampleView } from "../../testing/sample-view.ts";
 import { createNewsReader, latestNews, newsOf } from "./read-news.ts";
-import { quoteOf, type SceneName, sceneNameOf, scenes, sentenceOf } from "./scenes.ts";
+import { type SceneName, sceneNameOf, scenes, sentenceOf } from "./scenes.ts";
 
 const nowMs = 1e12;
 
@@ -212,21 +212,11 @@ test("three neighbours of one temper greet in different words, and six waves in 
   }
 });
 
-test("jokes, postcards and the news of a zine can be quoted below the sentence", () => {
-  const view = sampleView(8, nowMs);
-  const quoted = playable.filter((name) => {
-    const read = createNewsReader(jokeTexts);
-    read(view, nowMs);
-    return quoteOf(read(withDelta(view, sampleNews(name, view, nowMs)), nowMs)) !== "";
-  });
-  expect(quoted).toEqual(["social tease", "postcard-home", "postcard-passes", "zine"]);
-});
-
-test("a tease from before the first screen opened is quoted with its joke, not its topic", () => {
+test("a tease from before the first screen opened is played with its joke, not its topic", () => {
   const sample = sampleView(8, nowMs);
   const view = withDelta(sample, sampleNews("social tease", sample, nowMs, true));
   const timeline = view.timeline.slice(-1).map((entry) => ({ ...entry, detail: "soup" }));
-  expect(quoteOf(latestNews({ ...view, timeline }, jokeTexts))).toBe(jokeTexts.about.soup);
+  expect(latestNews({ ...view, timeline }, jokeTexts)[0]?.words).toBe(jokeTexts.about.soup);
 });
 
 test.each(["game won", "game lost", "game drawn"] as const)(

@@ -232,7 +232,7 @@ export const createStage = ({
       Object.assign(card.dataset, { caption, stamp });
       const { x, y } = centreOf(reader);
       const left = x - card.offsetWidth / 2;
-      const top = Math.max(y - reader.offsetHeight * bodyRadius - card.offsetHeight, scaled(70));
+      const top = Math.max(y - reader.offsetHeight / 2 - card.offsetHeight, scaled(70));
       popUp(card, { x: left, y: top }, timing, { x: left, y: y - card.offsetHeight / 2 });
     },
     showOnlyAt(timesMs) {

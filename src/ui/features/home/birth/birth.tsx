@@ -26,7 +26,7 @@ export const Birth = (props: { readonly birth: BirthSteps }) => {
           {(_, at) => <i ref={(mote) => placeMote(mote, at())} />}
         </For>
       </div>
-      <p class="story" role="status">
+      <p class="birth-line" role="status">
         <span>{line()}</span>
       </p>
       <button type="button" class="quiet skip" onClick={() => props.birth.skip()}>
