@@ -150,32 +150,22 @@ test.describe("with one resident", () => {
   }) => {
     await visit(page, small.url);
     await openView(page, "/neighbours");
-    // It is the first by its name, and the last of "Online first" when it has left.
-    const leaver = "0-guest";
-    const other = await browser.newPage();
-    await storeSoul(
-      other,
-      small.url,
-      findSoul(leaver, () => true),
-    );
-    await visit(other, small.url);
-    await expect(neighbours(page)).toHaveCount(2);
-    await expect(neighbourLink(page, leaver)).toBeVisible();
-    await other.goto("about:blank");
-    await expect(neighbours(page).last()).toContainText(leaver, { timeout: 90_000 });
-
-    for (const name of [leaver, await firstNeighbourName(page)]) {
-      await neighbourLink(page, name).focus();
-      for (const [order, place] of [
-        ["name", 0],
-        ["online", 1],
-      ] as const) {
-        await page.getByRole("combobox", { name: "Order" }).selectOption(order);
-        await expect(neighbours(page).nth(place)).toContainText(leaver);
-        await expect(neighbourLink(page, name)).toBeFocused();
-      }
+    const guests = new Map<string, Page>();
+    for (const name of ["guest-1", "guest-2"]) {
+      const other = await browser.newPage();
+      await storeSoul(other, small.url, findSoul(name, () => true));
+      await visit(other, small.url);
+      guests.set(name, other);
     }
-    await other.close();
+    const people = page.getByRole("region", { name: "People" }).getByRole("listitem");
+    await expect(people).toHaveCount(2, { timeout: 60_000 });
+    // A nara that has left comes after those that are online.
+    const leaver = await firstNeighbourName(page);
+    await neighbourLink(page, leaver).focus();
+    await guests.get(leaver)?.goto("about:blank");
+    await expect(people.last()).toContainText(leaver, { timeout: 90_000 });
+    await expect(neighbourLink(page, leaver)).toBeFocused();
+    for (const other of guests.values()) await other.close();
   });
 });
 

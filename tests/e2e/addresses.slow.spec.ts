@@ -57,7 +57,7 @@ test("a shared link also shows a nara that is asleep", async ({ page, browser })
   await newcomer.goto(`${server.url}/embed/${asleep}`);
   await expect(newcomer.getByText("asleep")).toBeVisible();
   await newcomer.goto(`${server.url}/nara/${asleep}`);
-  await expect(sheet(newcomer).getByText(`${asleep} is asleep now.`)).toBeVisible();
+  await expect(sheet(newcomer).getByText("It is asleep now.")).toBeVisible();
   await newcomer.close();
 });
 
@@ -66,8 +66,8 @@ test("a link to something unknown says so, whatever its address contains", async
   page.on("pageerror", ({ message }) => errors.push(message));
   await visit(page, server.url);
   for (const [path, text] of [
-    ["/nara/<img src=x onerror=alert(1)>", "has not met a neighbour with this name"],
-    ["/nara/%E0%", "has not met a neighbour with this name"],
+    ["/nara/<img src=x onerror=alert(1)>", "has not met it yet"],
+    ["/nara/%E0%", "has not met it yet"],
     ["/event/unknown", "does not remember this."],
     ["/post/unknown", "does not remember this postcard"],
   ] as const) {

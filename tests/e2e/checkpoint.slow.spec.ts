@@ -30,6 +30,7 @@ const chain = (page: Page): Locator =>
 
 test("seven residents and a page agree on a checkpoint about the page's nara", async ({ page }) => {
   const name = await visitAfterBirth(page, server.url);
+  await page.getByRole("link", { name: "Neighbours", exact: true }).click();
   await expect(neighbours(page)).toHaveCount(7, { timeout: 60_000 });
 
   await openView(page, `/nara/${name}/checkpoints`);

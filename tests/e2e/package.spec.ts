@@ -42,6 +42,7 @@ test("with only PORT set, the installed server brings a postcard home, and stops
   const plaza = await listenToPlaza(`ws://127.0.0.1:${PORT}/mqtt`);
   try {
     await addressIsAnnounced(plaza.messages, await visitAfterBirth(page, url));
+    await page.getByRole("link", { name: "Neighbours", exact: true }).click();
     await expect(neighbours(page)).toHaveCount(7, { timeout: 60_000 });
     await navigateTo(page, "Post");
     await page.getByLabel("Message").fill("greetings from one port");
