@@ -113,11 +113,9 @@ async function openPage({ pageUrl, presences }: Network, profile: BrowserContext
 
 /** Turns on the web API of a page, as a person does. @returns its address */
 async function openWebApi(page: Page): Promise<string> {
-  await openView(page, "/settings/connection");
-  const form = page.getByRole("form", { name: "Web API" });
-  await form.getByRole("checkbox").check();
-  await form.getByRole("button", { name: "Save" }).click();
-  return new URL((await form.locator("code").textContent()) ?? "").origin;
+  await openView(page, "/under-the-hood/connection");
+  await page.getByLabel("Public web API").check();
+  return new URL((await page.locator(".web-api code").textContent()) ?? "").origin;
 }
 
 /** The whole profile closes, so its relay has to say chau. */

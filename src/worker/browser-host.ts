@@ -33,7 +33,9 @@ export type WorkerScope = Pick<WorkerGlobalScope, "addEventListener" | "crypto" 
 export function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
   // Starts to load it early. If this fails, the plaza loads it again and reports the error.
   loadMqttJs().catch(() => {});
-  const { texts, chooseLanguage } = createHostLanguage();
+  const { texts, chooseLanguage } = createHostLanguage((text) =>
+    logToConsole({ level: "warn", service: "host", text }),
+  );
   const shared = { clock: createSystemClock(), random: createSystemRandom(), log: logToConsole };
   logUncaughtErrors(scope, shared.log);
   const stored = createIndexedDbValues(scope.name);

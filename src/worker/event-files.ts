@@ -5,7 +5,7 @@ import { type MemoryOwner, type RestoreReport, restoreMemories } from "../nara/b
 import { errorMessage } from "../nara/base/error-message.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Clock } from "../nara/base/ports.ts";
-import type { Texts } from "../nara/base/texts.ts";
+import { type Texts, withDetail } from "../nara/base/texts.ts";
 import type { SyncEvent } from "../nara/events/sync-event.ts";
 import { chunksOf } from "./stream-chunks.ts";
 
@@ -50,6 +50,6 @@ export async function importEvents(
   try {
     return accept(await restoreMemories(textOf, remember));
   } catch (error) {
-    return refuse(texts.host.importStopped(errorMessage(error)));
+    return refuse(withDetail(texts, texts.host.importStopped, errorMessage(error)));
   }
 }

@@ -8,13 +8,16 @@ export interface HostLanguage {
   chooseLanguage(language: Language): boolean;
 }
 
-export function createHostLanguage(): HostLanguage {
+/** @param logDetail gets the technical details of refusals, which a person does not see */
+export function createHostLanguage(logDetail: (detail: string) => void): HostLanguage {
   let chosen: Language = "en";
+  let texts = { ...textsByLanguage[chosen], logDetail };
   return {
-    texts: () => textsByLanguage[chosen],
+    texts: () => texts,
     chooseLanguage(language) {
       const isChanged = language !== chosen;
       chosen = language;
+      if (isChanged) texts = { ...textsByLanguage[chosen], logDetail };
       return isChanged;
     },
   };

@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import { type Language, textsByLanguage } from "../locales/languages.ts";
 import { maxStringBytes } from "../nara/base/limits.ts";
-import type { Texts } from "../nara/base/texts.ts";
+import { type Texts, withDetail } from "../nara/base/texts.ts";
 import { type CommandName, commands, memoryDump } from "./commands.ts";
 import { earlierLife } from "./moving/earlier-life.ts";
 import type { CommandCall, ToHost } from "./protocol.ts";
@@ -81,7 +81,7 @@ export function parseToHost(
     return {
       type: "bad-command",
       id,
-      why: texts.host.invalidInput(parsed.issues[0].message),
+      why: withDetail(texts, texts.host.invalidInput, parsed.issues[0].message),
     };
   }
   return { type: "command", id, ...({ name, input: parsed.output } as CommandCall) };

@@ -2,7 +2,7 @@
 import { parsePlazaUrl } from "../adapters/plaza/plaza-url.ts";
 import { socketUrl } from "../adapters/server-connection.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
-import type { Texts } from "../nara/base/texts.ts";
+import { type Texts, withDetail } from "../nara/base/texts.ts";
 import { hasServer } from "./static-host.ts";
 
 /** A nara server has a plaza and a relay at these paths. */
@@ -19,7 +19,7 @@ export function checkPlazaUrl(typed: string, pageOrigin: string, texts: Texts): 
   const text = typed.trim();
   if (text === "") return accept("");
   const parsed = parsePlazaUrl(text, ["wss", "ws"]);
-  if (!parsed.ok) return refuse(texts.host.badAddress(parsed.refusal));
+  if (!parsed.ok) return refuse(withDetail(texts, texts.host.badAddress, parsed.refusal));
   const { scheme, host, address } = parsed.value;
   if (text.includes("#")) return refuse(texts.host.hashInAddress(address));
   if (pageOrigin.startsWith("https:") && scheme === "ws" && !isLoopback(host)) {

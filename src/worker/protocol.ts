@@ -46,7 +46,7 @@ export { keepsSocial, remembersPostcards } from "../nara/trust/personality-filte
 export { viewParts, withDelta } from "../nara/view/view-parts.ts";
 export type * from "./commands.ts";
 export type { MemoryChoice } from "./memory-choice.ts";
-export type { Settings } from "./settings.ts";
+export type { SettingChange, Settings } from "./settings.ts";
 export type { HiddenTime } from "./visits.ts";
 
 /** Unix seconds, set by vite.config.ts. There is no such constant in tests. */

@@ -6,7 +6,7 @@
 import * as v from "valibot";
 import { errorMessage } from "../nara/base/error-message.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
-import type { CurrentTexts, Texts } from "../nara/base/texts.ts";
+import { type CurrentTexts, type Texts, withDetail } from "../nara/base/texts.ts";
 import { createValuesInMemory, type KeyValues } from "./key-values.ts";
 import { parseSettings, type Settings } from "./settings.ts";
 
@@ -62,13 +62,15 @@ const replacedSoul = v.object({
 export function createSoulStore(values: KeyValues, texts: CurrentTexts): SoulStore {
   const tryToWrite = async (work: () => Promise<unknown>): Promise<Outcome<undefined>> => {
     const outcome = await attempt(work);
-    return outcome.ok ? accept(undefined) : refuse(texts().host.cannotWrite(outcome.refusal));
+    return outcome.ok
+      ? accept(undefined)
+      : refuse(withDetail(texts(), texts().host.cannotWrite, outcome.refusal));
   };
   return {
     read: async () => {
       const stored = await attempt(() => values.get(soulKey));
       if (!stored.ok) {
-        const why = texts().host.cannotRead(stored.refusal);
+        const why = withDetail(texts(), texts().host.cannotRead, stored.refusal);
         return { is: "unreadable", stored: "", why };
       }
       return readSoul(stored.value, texts());

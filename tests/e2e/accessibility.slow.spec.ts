@@ -101,16 +101,18 @@ test("with text of twice the size, the beliefs about a neighbour fit on a phone"
   page,
 }) => {
   await openWithNeighbours(page);
-  await openView(page, `/nara/${await firstNeighbourName(page)}`);
+  await openView(page, `/under-the-hood/nara?name=${await firstNeighbourName(page)}`);
   await page.setViewportSize({ width: 390, height: 800 });
   const devTools = await page.context().newCDPSession(page);
   await devTools.send("Page.setFontSizes", { fontSizes: { standard: 32 } });
-  const values = page.locator(".belief strong");
+  const values = page.locator(".belief");
   await expect(values).toHaveCount(6);
   for (const value of await values.all()) {
     expect(await value.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
   }
-  expect((await page.getByRole("slider").boundingBox())?.width).toBeGreaterThan(200);
+  expect(await page.getByRole("dialog").evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(
+    0,
+  );
 });
 
 test("the keyboard reaches every control, and a closed dialog returns the focus", async ({

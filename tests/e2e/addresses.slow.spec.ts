@@ -26,8 +26,9 @@ test("Back closes a sheet, Forward opens it again, and Escape closes all sheets"
   await page.goForward();
   await expect(sheet(page)).toHaveAccessibleName(name);
 
-  await sheet(page).getByRole("link", { name: "Checkpoints" }).click();
-  await expect(sheet(page)).toHaveAccessibleName(`Checkpoints of ${name}`);
+  await sheet(page).getByRole("link", { name: "Under the hood" }).click();
+  await expect(sheet(page)).toHaveAccessibleName("Under the hood");
+  await expect(sheet(page).getByLabel("Inspect")).toHaveValue(name);
   await page.keyboard.press("Escape");
   await expect(sheet(page)).toHaveCount(0);
   await expect.poll(() => pathOf(page)).toBe("/");
@@ -68,6 +69,7 @@ test("a link to something unknown says so, whatever its address contains", async
   for (const [path, text] of [
     ["/nara/<img src=x onerror=alert(1)>", "has not met a neighbour with this name"],
     ["/nara/%E0%", "has not met a neighbour with this name"],
+    ["/under-the-hood/unknown?name=<b>", "knows no checkpoint of this nara"],
     ["/event/unknown", "does not remember this."],
     ["/post/unknown", "does not remember this postcard"],
   ] as const) {

@@ -54,15 +54,11 @@ test("axe finds no violation in any page", { tag: "@core" }, async ({ page }) =>
     await navigateTo(page, name);
     await expectNoComplaints(page, name);
   }
-  for (const layout of ["Table", "Map"]) {
-    await page.getByRole("button", { name: layout }).click();
-    await expectNoComplaints(page, layout);
-  }
 });
 
 test("a laptop and a phone show the whole map when it is chosen", async ({ page }) => {
   await openWithNeighbour(page);
-  await navigateTo(page, "Neighbours");
+  await openView(page, addressOf("hood", "table"));
   for (const size of [
     { width: 1280, height: 720 },
     { width: 360, height: 640 },
@@ -82,8 +78,12 @@ test("axe finds no violation in the settings and the sheets of my nara", async (
   await openWithNeighbour(page);
   await checkSheet(page, addressOf("nara", await naraNameOn(page)), /It is .*own nara.*Its life/);
   await closeSheet(page);
-  for (const tab of ["soul", "name", "devices", "flair", "manners", "connection"]) {
-    await checkSheet(page, addressOf("settings", tab));
+  await checkSheet(page, addressOf("settings"));
+  for (const fold of await sheet(page).locator("summary").all()) await fold.click();
+  await expectNoComplaints(page, "all steps of the settings");
+  await closeSheet(page);
+  for (const tab of ["nara", "table", "map", "connection"]) {
+    await checkSheet(page, addressOf("hood", tab));
     await closeSheet(page);
   }
   const views: readonly ViewName[] = ["album", "notebook", "about", "bring", "readers", "postcard"];
@@ -97,36 +97,41 @@ test("axe finds no violation in the sheets that show memories", async ({ page })
   const neighbour = await openWithNeighbour(page);
   // With these teases, there is a ladder of clout.
   const { dump, events } = createMemoryDump(200, neighbour, Date.now());
-  await openView(page, addressOf("settings", "memory"));
-  await sheet(page).getByRole("radio", { name: "Custom number" }).check();
+  await openView(page, addressOf("hood", "memory"));
+  await sheet(page).getByLabel("Size").selectOption("Custom");
   await importMemories(page, dump);
   await expect(sheet(page)).toContainText("200 remembered");
   await expectNoComplaints(page, "memory settings");
   await closeSheet(page);
 
-  await openView(page, addressOf("memories"));
+  await openView(page, addressOf("hood", "events"));
   const search = sheet(page).getByRole("combobox", { name: "Search" });
   // The list renders only its first rows, and the imported events are the oldest.
   await search.fill("citizen-");
   await expect(sheet(page).getByRole("listitem").first()).toContainText("citizen-");
   await expectNoComplaints(page, "memories");
   await search.fill("nobody-at-all");
-  await expect(sheet(page)).toContainText("No memories found.");
+  await expect(sheet(page)).toContainText("No events found.");
   await expectNoComplaints(page, "no memories");
   await closeSheet(page);
 
   await checkSheet(page, addressOf("nara", neighbour), "You two");
-  await sheet(page).getByText("Details", { exact: true }).click();
+  await sheet(page).getByRole("link", { name: "Under the hood" }).click();
   const online = page.getByRole("group").filter({ hasText: /^Online status/ });
-  await online.getByText("Why?").click();
+  await online.getByText("Online status").click();
   await expect(online).toHaveAttribute("open", "");
   await expectNoComplaints(page, "details of a neighbour");
   await closeSheet(page);
 
+  await checkSheet(page, addressOf("event", events[0]?.id), "says hey there");
+  await expect(sheet(page)).not.toContainText("signature");
+  await sheet(page).getByText("Under the hood").click();
+  await expect(sheet(page)).toContainText("signature");
+  await expectNoComplaints(page, "an event under the hood");
+  await closeSheet(page);
+
   for (const [address, text] of [
     [addressOf("clout"), /Your nara (puts|has no opinion of) itself/],
-    [addressOf("event", events[0]?.id), "How your nara knows it"],
-    [addressOf("checkpoints", neighbour), neighbour],
     [addressOf("game", neighbour), "Paper"],
   ] as const) {
     await checkSheet(page, address, text);

@@ -59,15 +59,14 @@ test("a server with a wrong password reports that without the password, and ends
 test("a page with a wrong password shows what is wrong", async ({ page }) => {
   await visitAfterBirth(page, server.url);
   await changePlaza(page, plaza.webSocketUrl.replace("://", `://${user}:barley@`));
-  await expect(page.getByRole("status").getByText("user or password")).toBeVisible();
+  await page.getByRole("link", { name: "Check the connection" }).click();
+  await expect(page.getByRole("dialog").getByText("user or password")).toBeVisible();
 });
 
-/** Changes the plaza in the settings. */
+/** Changes the plaza under the hood. */
 async function changePlaza(page: Page, address: string): Promise<void> {
-  await openView(page, "/settings/connection");
-  const form = page.getByRole("form", { name: "Plaza" });
-  await form.getByLabel("Another plaza").check();
-  await form.getByLabel("Address").fill(address);
-  await form.getByRole("button", { name: "Save" }).click();
+  await openView(page, "/under-the-hood/connection");
+  await page.getByLabel("Another plaza").fill(address);
+  await page.getByRole("button", { name: "Connect", exact: true }).click();
   await page.keyboard.press("Escape");
 }

@@ -24,7 +24,7 @@ test.afterEach(async () => {
   await server.stop();
 });
 
-const dialog = (page: Page): Locator => page.getByRole("dialog", { name: /^Checkpoints of/ });
+const dialog = (page: Page): Locator => page.getByRole("region", { name: "Checkpoints" });
 const chain = (page: Page): Locator =>
   dialog(page).getByRole("list", { name: "Checkpoints, latest first" });
 
@@ -32,7 +32,7 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
   const name = await visitAfterBirth(page, server.url);
   await expect(neighbours(page)).toHaveCount(7, { timeout: 60_000 });
 
-  await openView(page, `/nara/${name}/checkpoints`);
+  await openView(page, "/under-the-hood/nara");
   await expect(
     dialog(page).getByText("Your nara knows no checkpoint of this nara yet."),
   ).toBeVisible();
@@ -47,9 +47,8 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
   await expect(dialog(page).getByText(/^You can ask again in \d+ min/)).toBeVisible();
   await expect(ask).toBeDisabled();
 
-  await chain(page)
-    .getByText(/^Your nara has verified the signatures of \d+ naras that it trusts$/)
-    .click();
+  await chain(page).locator("summary").click();
+  await expect(chain(page)).toContainText(/verified the signatures of \d+ naras that it trusts/);
   const signers = chain(page).getByRole("list", { name: "Signers" }).getByRole("listitem");
   const others = signers.filter({ hasText: "verified" });
   await expect(others.nth(4)).toBeVisible();
@@ -72,8 +71,9 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
   await page.keyboard.press("Escape");
   const [voter = ""] = names;
   await neighbours(page).filter({ hasText: voter }).getByRole("link").first().click();
-  await page.getByRole("dialog").getByRole("link", { name: "Checkpoints" }).click();
-  await expect(dialog(page)).toContainText(`Checkpoints of ${voter}`);
+  await page.getByRole("dialog").getByRole("link", { name: "Under the hood" }).click();
+  await expect(page.getByLabel("Inspect")).toHaveValue(voter);
+  await expect(dialog(page)).toBeVisible();
 });
 
 interface Final {

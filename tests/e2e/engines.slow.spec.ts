@@ -41,16 +41,18 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
       });
 
       await test.step("it is the same after a reload", async () => {
-        await tab.evaluate(`history.replaceState(null, "", "/settings/connection")`);
+        await tab.evaluate(`history.replaceState(null, "", "/under-the-hood/connection")`);
         await tab.reload();
         expect(await nameOfNara(tab)).toBe(me);
       });
 
       await test.step("its worker loads the web API, and still hosts only one nara", async () => {
-        const form = 'form[aria-label="Web API"]';
-        await click(tab, `${form} label`, "Public web API");
-        await click(tab, `${form} button`, "Save");
-        await expect.poll(() => textOf(tab, `${form} code`)).toMatch(/^http/);
+        await click(
+          tab,
+          "dialog label",
+          "Public web API Anybody can read whom it knows and what it remembers",
+        );
+        await expect.poll(() => textOf(tab, ".web-api code")).toMatch(/^http/);
       });
 
       await test.step("a second tab shows the same nara, also when the first one closes", async () => {

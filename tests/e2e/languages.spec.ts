@@ -29,24 +29,21 @@ test.describe("in a Spanish browser", () => {
     const name = await visit(page, server.url);
     await expect(page.locator("html")).toHaveAttribute("lang", "es");
     await expect(page.getByText("Este es tu nara. Tócalo.")).toBeVisible();
-    await page.goto(`${server.url}/memories`);
+    await page.goto(`${server.url}/under-the-hood/events`);
     await expect(page.getByText(`${name} anuncia su llegada`).first()).toBeVisible();
     await visit(page, server.url);
     await page.getByRole("link", { name: "Yo", exact: true }).click();
     await expect(page).toHaveTitle("Yo · nara");
 
-    await page
-      .getByRole("group", { name: "Idioma" })
-      .getByRole("button", { name: "English" })
-      .click();
-    await expect(page.getByRole("button", { name: "English", pressed: true })).toBeVisible();
+    await page.getByRole("link", { name: /^Ajustes/ }).click();
+    await page.getByLabel("Idioma").selectOption("English");
     await expect(page.getByRole("heading", { name: "Settings" })).toBeVisible();
     expect(await naraNameOn(page)).toBe(name);
 
     expect(await visit(page, server.url)).toBe(name);
     await expect(page.locator("html")).toHaveAttribute("lang", "en");
     await expect(page.getByRole("button", { name: `Pat ${name}` })).toBeVisible();
-    await page.goto(`${server.url}/memories`);
+    await page.goto(`${server.url}/under-the-hood/events`);
     await expect(page.getByText(`${name} says hey there`).first()).toBeVisible();
   });
 

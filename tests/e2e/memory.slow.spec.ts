@@ -28,14 +28,14 @@ test.afterEach(async () => {
   await server.stop();
 });
 
-const memories = (page: Page): Locator => page.getByRole("dialog", { name: "All memories" });
-const list = (page: Page): Locator => memories(page).getByRole("region", { name: "Memories" });
+const memories = (page: Page): Locator => page.getByRole("dialog", { name: "Under the hood" });
+const list = (page: Page): Locator =>
+  memories(page).getByRole("region", { name: "Events, newest first" });
 const rows = (page: Page): Locator => list(page).getByRole("listitem");
-const settings = (page: Page): Locator => page.getByRole("dialog", { name: "Settings" });
 
 async function openMemorySettings(page: Page): Promise<Locator> {
-  await openView(page, "/settings/memory");
-  return settings(page).getByRole("tabpanel", { name: "Memory" });
+  await openView(page, "/under-the-hood/memory");
+  return memories(page);
 }
 
 async function importEvents(page: Page, dump: string): Promise<void> {
@@ -52,9 +52,8 @@ async function openWithMemories(
   const neighbour = await firstNeighbourName(page);
   const life = createMemoryDump(length, neighbour, Date.now());
   const panel = await openMemorySettings(page);
-  await panel.getByRole("radio", { name: /^Medium/ }).check();
-  await panel.getByRole("button", { name: "Save" }).click();
-  await expect(panel.getByText("There is room for 80 000 events.")).toBeVisible();
+  await panel.getByLabel("Size").selectOption("medium");
+  await expect(panel.getByText("of 80 000 events")).toBeVisible();
   await page.keyboard.press("Escape");
   await importEvents(page, life.dump);
   const account = `${length / 1000} 000 remembered, 0 known already, 0 rejected.`;
@@ -68,7 +67,7 @@ test("all 20 000 events can be scrolled through without long pauses", async ({ p
   test.setTimeout(360_000);
   const life = await openWithMemories(page, lifetime);
   await page.getByRole("link", { name: "All memories" }).click();
-  await expect(memories(page).getByText(/^20\s\d{3} memories$/)).toBeVisible();
+  await expect(memories(page).getByText(/^20\s\d{3} events$/)).toBeVisible();
   await expect(rows(page).first()).toHaveAttribute("aria-posinset", "1");
   expect(await rows(page).count()).toBeLessThan(60);
 
@@ -120,7 +119,7 @@ test("the list is filtered by kind and by name", async ({ page }) => {
   const box = memories(page).getByRole("combobox", { name: "Search" });
   await box.fill(name);
   await expect(
-    memories(page).getByText(new RegExp(`^${fits(name)} of 3\\s0\\d\\d memories match`)),
+    memories(page).getByText(new RegExp(`^${fits(name)} of 3\\s0\\d\\d events`)),
   ).toBeVisible();
   for (const text of await rows(page).allInnerTexts()) {
     expect(text).toContain(name);
@@ -129,10 +128,12 @@ test("the list is filtered by kind and by name", async ({ page }) => {
   await expect(memories(page).getByText(new RegExp(`^${fits(other)} of`))).toBeVisible();
   await expect(rows(page).first()).toContainText(other);
   await box.fill("nobody-at-all");
-  await expect(memories(page).getByText("No memories found.")).toBeVisible();
+  await expect(memories(page).getByText("No events found.")).toBeVisible();
   await box.fill("");
-  await memories(page).getByRole("button", { name: "All kinds" }).click();
-  await expect(memories(page).getByText(/^3\s0\d\d memories$/)).toBeVisible();
+  await memories(page)
+    .getByRole("button", { pressed: true, name: /^Teases/ })
+    .click();
+  await expect(memories(page).getByText(/^3\s0\d\d events$/)).toBeVisible();
 });
 
 test("an empty list shows the first event that arrives", async ({ page, context }) => {
@@ -141,13 +142,13 @@ test("an empty list shows the first event that arrives", async ({ page, context 
   await plaza.stop();
   await visitAfterBirth(page, alone.url);
   await page.getByRole("link", { name: "All memories" }).click();
-  await expect(memories(page).getByText("No memories found.")).toBeVisible();
+  await expect(memories(page).getByText("No events found.")).toBeVisible();
 
   const sameNara = await context.newPage();
   await visitAfterBirth(sameNara, alone.url);
   await importEvents(sameNara, createMemoryDump(100, "citizen-1", Date.now()).dump);
   await expect(rows(page).first()).toBeVisible();
-  await expect(memories(page).getByText("No memories found.")).toBeHidden();
+  await expect(memories(page).getByText("No events found.")).toBeHidden();
   await alone.stop();
 });
 
@@ -156,10 +157,11 @@ test("an opinion names its witnesses, and the ones that are ignored", async ({ p
   // Before the page has fetched missed events, it only knows from a howdy that the neighbour is online.
   await missedEventsAreFetched(page);
   await neighbours(page).filter({ hasText: neighbour }).getByRole("link").click();
-  const profile = page.getByRole("dialog", { name: neighbour });
-  await expect(profile.getByRole("slider", { name: "look back in time" })).toBeVisible();
+  await page.getByRole("dialog").getByRole("link", { name: "Under the hood" }).click();
+  const profile = memories(page);
+  await expect(profile.getByLabel("Look back to")).toBeVisible();
   const restarts = profile.getByRole("group").filter({ hasText: /^Restarts/ });
-  await restarts.getByText("Why?").click();
+  await restarts.locator("summary").click();
   const said = (name: string) => restarts.getByRole("listitem").filter({ hasText: `${name}: ` });
   await expect(said("citizen-3")).toContainText("citizen-3: 4");
   // The witnesses come from imported memories, so the page has never met them.
@@ -169,10 +171,10 @@ test("an opinion names its witnesses, and the ones that are ignored", async ({ p
   expect.soft(await complaintsOf(page), "why").toEqual([]);
 
   const online = profile.getByRole("group").filter({ hasText: /^Online status/ });
-  await online.getByText("Why?").click();
+  await online.locator("summary").click();
   await expect(online.getByRole("listitem").first()).toContainText("believed");
 
-  await profile.getByRole("link", { name: "Memories" }).click();
+  await profile.getByRole("button", { name: "Events" }).click();
   await expect(memories(page).getByRole("combobox", { name: "Search" })).toHaveValue(neighbour);
   await expect(rows(page).first()).toContainText(neighbour);
 });
@@ -182,18 +184,17 @@ test("a smaller memory forgets events immediately, and counts them by kind and r
 }) => {
   await openWithMemories(page, youth);
   const panel = await openMemorySettings(page);
-  await panel.getByRole("radio", { name: "Custom number" }).check();
-  await panel.getByLabel("Number of events").fill("999");
-  await panel.getByRole("button", { name: "Save" }).click();
-  await expect(panel.getByText("Enter a whole number from 1 000")).toBeVisible();
-  await panel.getByLabel("Number of events").fill("1000");
-  await panel.getByRole("button", { name: "Save" }).click();
-  await expect(panel.getByText("There is room for 1 000 events.")).toBeVisible();
+  await panel.getByLabel("Size").selectOption("Custom");
+  const number = panel.getByLabel("Number of events");
+  await number.fill("999");
+  await expect(panel.locator("input:invalid")).toBeVisible();
+  await number.fill("1000");
+  await number.press("Enter");
   await expect(panel.getByText("1 000 of 1 000 events")).toBeVisible();
   const seen = panel.getByRole("row", { name: /^Sightings/ });
   await expect(seen).toContainText("there was no more room");
   await page.reload();
-  await expect(panel.getByRole("radio", { name: "Custom number" })).toBeChecked();
+  await expect(number).toHaveValue("1000");
 });
 
 test("exported events are imported by another nara, which knows them already the second time", async ({
@@ -205,7 +206,7 @@ test("exported events are imported by another nara, which knows them already the
   // The first events move the buttons below the timeline, so the test waits for them.
   await expect(neighbours(page).first()).toBeVisible();
   await importEvents(page, `${life.dump}no event at all\n`);
-  const panel = settings(page).getByRole("tabpanel", { name: "Memory" });
+  const panel = memories(page);
   await expect(panel.getByText("300 remembered, 0 known already, 1 rejected.")).toBeVisible();
   await expect(panel.getByText("Line 301 is the first one that is not an event.")).toBeVisible();
   const downloading = page.waitForEvent("download");

@@ -78,7 +78,7 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
     // four of its five neighbours, so both pages get them.
     const { dump } = createMemoryDump(40, "citizen-1", Date.now());
     for (const page of [here, there]) {
-      await openView(page, "/settings/memory");
+      await openView(page, "/under-the-hood/memory");
       await importMemories(page, dump);
       // The second page may have fetched them from the first one already.
       await expect(
@@ -100,7 +100,7 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
 
   await test.step("both pages send and receive zines", async () => {
     for (const page of [here, there]) {
-      await openView(page, "/settings/connection");
+      await openView(page, "/under-the-hood/connection");
       for (const way of ["sent", "received"] as const) {
         await expect.poll(() => zines(page, way), { timeout: zineRoundMs }).toBeGreaterThan(0);
       }

@@ -92,7 +92,7 @@ test("an app on an iPhone asks for the code of the nara in Safari, and shows non
   await expect(app.getByText("Your nara is still in Safari.")).toBeVisible();
   await expect(app.getByRole("button", { name: "I have no nara yet" })).toBeInViewport();
   await expect(qrCode(app)).toHaveCount(0);
-  await app.getByLabel("Code").fill(await shownCode(safari));
+  await app.getByLabel("Code", { exact: true }).fill(await shownCode(safari));
   await app.getByRole("button", { name: "Fetch" }).click();
   await app.getByRole("button", { name: `Bring ${name} here` }).click();
   await expect(ownName(app)).toHaveText(name);
@@ -107,7 +107,7 @@ const isAway = (page: Page): Locator =>
   page.getByRole("heading", { name: "Your nara is on another device now" });
 
 async function rememberThousandEvents(page: Page): Promise<void> {
-  await openView(page, "/settings/memory");
+  await openView(page, "/under-the-hood/memory");
   await importMemories(page, createMemoryDump(1000, "citizen-1", Date.now()).dump);
   await expect(page.getByText("1 000 remembered")).toBeVisible();
   await page.keyboard.press("Escape");
@@ -115,8 +115,8 @@ async function rememberThousandEvents(page: Page): Promise<void> {
 
 /** The numbers beside the kinds of memories change while a nara remembers more. */
 async function expectThousandMemories(page: Page): Promise<void> {
-  await openView(page, "/memories");
-  const numbers = page.getByRole("group", { name: "Kinds of memories" }).locator(".count");
+  await openView(page, "/under-the-hood/events");
+  const numbers = page.getByRole("group", { name: "Kinds of events" }).locator("data");
   const total = async () =>
     (await numbers.allTextContents())
       .map((text) => Number(text.replace(/\D/g, "")))
@@ -126,8 +126,8 @@ async function expectThousandMemories(page: Page): Promise<void> {
 }
 
 async function openDevices(page: Page): Promise<void> {
-  await openView(page, "/settings/devices");
-  await page.getByRole("button", { name: "Move to another device" }).click();
+  await openView(page, "/settings");
+  await page.getByText("Move to another device", { exact: true }).click();
 }
 
 /** What the resident believes about a nara. */

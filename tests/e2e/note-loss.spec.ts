@@ -26,11 +26,10 @@ test("the page warns before the only copy leaves for a website or another plaza"
   await expect(warning).toBeVisible();
   await page.keyboard.press("Escape");
 
-  await openView(page, "/settings/connection");
-  const form = page.locator("form:has(.plaza-now)");
-  await form.getByRole("radio").last().check();
+  await openView(page, "/under-the-hood/connection");
+  await expect(page.getByLabel("Another plaza")).toBeVisible();
   await expect(warning).toHaveCount(0);
-  await form.getByRole("textbox").fill("wss://plaza.example/mqtt");
+  await page.getByLabel("Another plaza").fill("wss://plaza.example/mqtt");
   await expect(warning).toBeVisible();
 });
 
@@ -39,8 +38,8 @@ test("a draft can be copied after the nara has moved to another device", async (
   browser,
 }) => {
   await page.keyboard.press("Escape");
-  await openView(page, "/settings/devices");
-  await page.getByRole("button", { name: "Move to another device" }).click();
+  await openView(page, "/settings");
+  await page.getByText("Move to another device", { exact: true }).click();
   await expect(page.getByText("Your notebook has unsaved text")).toBeVisible();
   const code = await page.locator(".moving-code code").textContent();
   const phone = await browser.newPage();

@@ -8,7 +8,7 @@ const server = serverForAllTests("--residents", "1");
 const styleOf = (element: Locator, property: string): Promise<string> =>
   element.evaluate((one, name) => getComputedStyle(one).getPropertyValue(name), property);
 
-test("from right to left, navigation and tabs are mirrored, and nothing scrolls sideways", async ({
+test("from right to left, the navigation is mirrored, and nothing scrolls sideways", async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
@@ -28,9 +28,6 @@ test("from right to left, navigation and tabs are mirrored, and nothing scrolls 
     expect(edges).toEqual([...edges].sort((one, other) => other - one));
     expect(edges.at(-1)).toBeLessThan(width / 4);
   }
-  await openView(page, "/settings/soul");
-  await page.getByRole("tab").first().press("ArrowLeft");
-  await expect(page.getByRole("tab").nth(1)).toBeFocused();
 });
 
 for (const [wish, media] of [
@@ -43,9 +40,9 @@ for (const [wish, media] of [
     await expect(page.locator(".latest")).toBeVisible();
     await page.getByRole("button", { name: /^Pat / }).click();
     await expect(page.locator(".pat-answer span")).toHaveCSS("border-top-style", "solid");
-    await openView(page, "/settings/soul");
-    const chosen = page.getByRole("tab", { selected: true });
-    const other = page.getByRole("tab", { selected: false }).first();
+    await openView(page, "/under-the-hood/nara");
+    const chosen = page.getByRole("button", { name: "Nara", pressed: true });
+    const other = page.getByRole("button", { name: "Events", pressed: false });
     await expect(chosen).toHaveCSS("background-color", /^rgba?\((?!0, 0, 0, 0\))/);
     await expect(chosen).not.toHaveCSS("color", await styleOf(other, "color"));
     await expect(other).toHaveCSS("border-top-color", await styleOf(other, "color"));

@@ -117,7 +117,7 @@ test("an update reloads all tabs, and the nara keeps its memories", { tag: "@cor
   }
   // The neighbour lived on the old server, so the nara has not met it since.
   await page.getByRole("link", { name: "All memories" }).click();
-  const memories = page.getByRole("region", { name: "Memories" });
+  const memories = page.getByRole("region", { name: "Events, newest first" });
   await expect(memories.getByText(update.neighbour).first()).toBeVisible();
   await update.stop();
 });

@@ -97,12 +97,6 @@ test("a postcard travels through residents and another page, and returns with al
   const download = later.waitForEvent("download");
   await album.getByRole("button", { name: "Share this postcard as a picture" }).click();
   expect((await download).suggestedFilename()).toBe(`${alice.name}-postcard.png`);
-
-  await openView(later, "/memories");
-  await later.getByRole("combobox", { name: "Search" }).fill("from the hill");
-  const found = later.getByRole("region", { name: "In the diary and on postcards" });
-  await found.getByRole("link", { name: "Open the postcard “greetings from the hill”" }).click();
-  await expect(later.getByRole("dialog").getByRole("article")).toContainText("from the hill");
 });
 
 test("the page says why a postcard cannot be sent", async ({ page }) => {

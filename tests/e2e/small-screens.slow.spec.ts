@@ -11,17 +11,18 @@ const server = serverForAllTests("--residents", "1");
 
 test.use({ reducedMotion: "no-preference" });
 
-test("no sheet with settings begins above a phone's screen", async ({ page }) => {
-  await page.setViewportSize({ width: 360, height: 640 });
+test("the settings and the inspector fit a narrow phone, also with text of twice the size", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 320, height: 640 });
+  await doubleTextSize(page);
   await visitAfterBirth(page, server.url);
-  await page.getByRole("link", { name: "Me", exact: true }).click();
-  const settings = page.getByRole("region", { name: "Settings" }).getByRole("link");
-  await expect(settings).not.toHaveCount(0);
-  for (const part of await settings.all()) {
-    await part.click();
-    await expect(page.getByRole("tabpanel")).toContainText(/\S/);
-    await expect(page.getByRole("heading", { name: "Settings:" })).toBeInViewport({ ratio: 1 });
-    await page.keyboard.press("Escape");
+  const tabs = ["nara", "events", "table", "map", "connection", "memory"];
+  for (const address of ["/settings", ...tabs.map((tab) => `/under-the-hood/${tab}`)]) {
+    await openView(page, address);
+    const sheet = page.getByRole("dialog");
+    await expect(sheet.getByRole("heading", { level: 2 })).toBeInViewport({ ratio: 1 });
+    expect(await sheet.evaluate((one) => one.scrollWidth - one.clientWidth), address).toBe(0);
   }
 });
 
@@ -48,10 +49,10 @@ test("with text of twice the size, a phone shows the name, the pages and whole t
 
   // Which kinds of events a newborn remembers by itself depends on its personality.
   const { dump } = createMemoryDump(100, "citizen-0", Date.now());
-  await openView(page, "/settings/memory");
+  await openView(page, "/under-the-hood/memory");
   await importMemories(page, dump);
   await expect(page.getByRole("dialog")).toContainText("100 remembered");
-  await openView(page, "/memories");
+  await openView(page, "/under-the-hood/events");
   const kinds = page.locator(".kind-filter");
   await expect(kinds.getByRole("button").nth(2)).toBeVisible();
   expect(await kinds.evaluate((row) => row.scrollWidth - row.clientWidth)).toBe(0);

@@ -40,9 +40,11 @@ async function openNotebook(page: Page): Promise<Locator> {
   return page.getByRole("dialog", { name: "Notebook" });
 }
 
-async function openSoul(page: Page): Promise<Locator> {
-  await openView(page, "/settings/soul");
-  return page.getByRole("dialog", { name: "Settings" });
+async function openSettings(page: Page, step: string): Promise<Locator> {
+  await openView(page, "/settings");
+  const settings = page.getByRole("dialog", { name: "Settings" });
+  await settings.getByText(step, { exact: true }).click();
+  return settings;
 }
 
 const confidants = (notebook: Locator): Locator =>
@@ -71,21 +73,20 @@ test("a soul that is imported in another browser gets its note back", async ({ b
   expect(await complaintsOf(first.page)).toEqual([]);
   await first.page.keyboard.press("Escape");
 
-  const settings = await openSoul(first.page);
-  await settings.getByRole("button", { name: "Show" }).click();
-  const soul = await settings.locator(".soul-text code").textContent();
+  await openView(first.page, "/under-the-hood/nara");
+  await first.page.getByRole("button", { name: "Show" }).click();
+  const soul = await first.page.locator("code.soul").textContent();
   await first.context.close();
 
   const second = await profileIn(browser);
   expect(second.name).not.toBe(first.name);
   await (await openNotebook(second.page)).getByLabel("Your note").fill("a draft of another nara");
   await second.page.keyboard.press("Escape");
-  const newSettings = await openSoul(second.page);
-  await newSettings.getByRole("button", { name: "Import another soul…" }).click();
+  const newSettings = await openSettings(second.page, "Restore a backup");
   await newSettings.getByLabel("Or its text").fill(soul ?? "");
   await newSettings.getByRole("button", { name: "Check" }).click();
   await expect(newSettings.getByText("Your notebook has unsaved text")).toBeVisible();
-  await newSettings.getByRole("button", { name: `Import ${first.name}` }).click();
+  await newSettings.getByRole("button", { name: `Restore ${first.name}` }).click();
   await expect.poll(() => naraNameOn(second.page)).toBe(first.name);
   await expect(newSettings).toHaveCount(0);
 
@@ -122,8 +123,7 @@ test("a soul that is imported in another browser gets its note back", async ({ b
   });
 
   await test.step("the page warns about the only copy before the nara gets a new name", async () => {
-    await openView(second.page, "/settings/name");
-    const form = second.page.locator("form", { hasText: "Start over under a new name" });
+    const form = await openSettings(second.page, "Start over");
     await form.getByLabel("New name").fill("quiet-fern");
     await form.getByRole("button", { name: "Preview" }).click();
     await expect(form.getByText("may have the only copy of your note")).toBeVisible();

@@ -19,7 +19,7 @@ import { createWelcome, welcomeMs } from "../../src/server/residents/welcome.ts"
 import { createNewsReader } from "../../src/ui/features/scene/read-news.ts";
 import { createSceneQueue } from "../../src/ui/features/scene/scene-queue.ts";
 import { type News, sceneOf } from "../../src/ui/features/scene/scenes.ts";
-import { askWithJokes } from "../../src/ui/features/under-the-hood/events/ask-with-jokes.ts";
+import { askWithJokes } from "../../src/ui/features/under-the-hood/events/memory-search.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 
 function openServer(names = ["ana", "bob", "cleo"], isQuiet = () => false) {

@@ -63,12 +63,6 @@ export const common = {
     UNKNOWN: "It was online when your nara lost its connection.",
     "": "Other naras mentioned it.",
   },
-  plaza: {
-    connected: "Connected",
-    switchedOff: "Off the plaza",
-    connecting: "Connecting…",
-    reconnecting: "Reconnecting…",
-  },
 };
 
 /** Dates and times of day. */
@@ -80,10 +74,7 @@ export const titles = {
     home: () => "nara",
     neighbours: () => "Neighbours",
     nara: (name) => name,
-    checkpoints: (name) => `Checkpoints of ${name}`,
     game: (name) => `Game with ${name}`,
-    memoriesOf: (name) => `Memories of ${name}`,
-    memories: () => "All memories",
     event: () => "Event",
     clout: () => "Clout",
     post: () => "Postcards",

@@ -89,15 +89,13 @@ const { duration } = common;
 /** Notices about the connection, the clock, a replaced nara, a new version, and the time away. */
 export const notices = {
   notUpToDate: (why: string) => `This page is not up to date. ${why}`,
-  offThePlaza: "Your nara is not on the plaza.",
+  switchedOff: "Your nara stays away from the others.",
   noConnection: "No connection.",
-  noConnectionBecause: (reason: string) => `No connection: ${reason}.`,
-  offlineOnPurpose: "You chose this in the settings.",
+  offlineOnPurpose: "You chose this under the hood.",
   nextTryIn: (offlineMs: number, waitMs: number) =>
     `Offline for ${duration(offlineMs)}. Next try in ${duration(waitMs)}.`,
   nextTryNow: (offlineMs: number) => `Offline for ${duration(offlineMs)}. Next try now.`,
-  changePlazaChoice: "Change this",
-  chooseAnotherPlaza: "Choose another plaza",
+  checkConnection: "Check the connection",
   /** @param skewMs negative if the clock of this device is behind */
   wrongClock: (skewMs: number) =>
     `The clock of this device is ${duration(Math.abs(skewMs))} ${skewMs > 0 ? "ahead of" : "behind"} the clocks of the neighbours. Please set the clock, because neighbours reject messages with a wrong time.`,
@@ -136,21 +134,13 @@ export const install = {
   offer: "Put your nara on the home screen?",
   install: "Install",
   decline: "No, thanks",
-  /** @param label marks the name of a page or a button */
-  howToOnIos: <Part>(label: (text: string) => Part) => [
-    "To put your nara on the home screen, tap Share, then “Add to Home Screen”. The new app asks for a code: copy it here from ",
-    label("Me"),
-    ", ",
-    label("Devices"),
-    ", ",
-    label("Move to another device"),
-    ".",
-  ],
+  howToOnIos:
+    "To put your nara on the home screen, tap Share, then “Add to Home Screen”. The new app asks for a code: copy it here from Me › Settings › Move to another device.",
 };
 
-/** The notice that reminds a person to save the soul. */
+/** The notice that reminds a person to save a backup. */
 export const soulReminder = {
   warning: "If you stay away, the browser may delete your nara.",
-  save: "Save its secret key",
+  save: "Save a backup",
   notNow: "Not now",
 };

@@ -2,37 +2,22 @@
 
 /** The page about my nara. */
 export const me = {
-  moodAndUptime: (mood: string, uptime: string) => `${mood}, awake ${uptime}`,
-  aboutBarrio: "Its neighbourhood follows from how fast its neighbours answer, so it may change.",
-  itsLife: "Its life",
-  belongings: "What it keeps",
-  album: "Album",
-  albumContents: "postcards, stamps, games, checkpoints",
-  clout: "Clout",
-  checkpoints: "Checkpoints",
-  voting: "vote in progress",
-  notebook: "Notebook",
-  noteInDanger: "not safe now",
-  noteKeptBy: (confidants: number) => `kept by ${confidants}`,
-  memories: "All memories",
-  settings: "Settings",
-  backup: "Backup",
-  backupContents: "secret key",
-  name: "Name",
-  devices: "Devices",
-  manners: "Behaviour",
-  connection: "Connection",
-  memory: "Memory",
-  language: "Language",
-  languageNotStored:
-    "This browser does not let the page store your choice. Change the language of the browser instead.",
+  character: (traits: readonly string[], mood: string) => `${traits.join(", ")}; now ${mood}`,
+  places: {
+    nara: { label: "Its life", meaning: "Its days and its friends" },
+    album: { label: "Album", meaning: "Postcards, stamps and games" },
+    notebook: { label: "Notebook", meaning: "A secret that friends keep for you" },
+    settings: { label: "Settings", meaning: "Nickname, language, backup" },
+    about: { label: "Help", meaning: "What is a nara?" },
+    hood: { label: "Under the hood", meaning: "For the curious" },
+  },
+  noteInDanger: "Your note is not safe now",
 };
 
 /** The note and the friends that keep it. */
 export const notebook = {
   title: "Notebook",
-  introduction:
-    "Your friends keep this note for you. It is encrypted with your soul, so they cannot read it. It is not stored in this browser. With your soul you can read it anywhere. It is lost if all these friends stop while your nara is away, for example when their server restarts.",
+  introduction: "Friends of your nara keep this note for you. Only you can read it.",
   note: "Your note",
   tooLong: (bytes: number) => `The note is ${bytes === 1 ? "1 byte" : `${bytes} bytes`} too long.`,
   notSaved: "Not saved yet.",
@@ -61,26 +46,17 @@ export const notebook = {
   earlierFound: "An earlier note was found",
   earlierIsNotKept: "Use it or copy it. Otherwise it may be lost when you close the page.",
   useEarlier: "Use this note",
-  friendsTitle: "Friends who keep it",
-  friendsCount: (count: number, wanted: number) => `${count} of ${wanted}`,
-  friendsList: "Friends who keep the note",
-  noFriends: "None at the moment.",
-  confirmed: (ago: string) => `confirmed ${ago}`,
-  keptForOthers: (owners: number, room: number) => {
-    if (owners === 0) return `Your nara keeps no notes of others. It has room for ${room}.`;
-    const notes = owners === 1 ? "the note of 1 other" : `the notes of ${owners} others`;
-    return `Your nara keeps ${notes}, which only the owner can read. It has room for ${room}.`;
-  },
+  friendsTitle: "Friends who keep the note",
+  howSafe:
+    "The note is not stored in this browser. It is lost if all these friends stop while your nara is away, for example when their server restarts.",
+  keptForOthers: (owners: number) =>
+    owners === 0
+      ? ""
+      : `Your nara keeps ${owners === 1 ? "a note" : `${owners} notes`} for others, too.`,
 };
 
 /** Moving a nara between devices, and the pages that are shown while it is somewhere else. */
 export const moving = {
-  introduction: <Part>(name: Part) => [
-    name,
-    " lives on one device at a time: the one where you opened it last. When it moves, its memories and souvenirs move too.",
-  ],
-  moveAway: "Move to another device",
-  bringHere: "Bring a nara here",
   code: {
     label: "Code",
     invalid: "A code has 20 letters and digits.",
@@ -95,18 +71,12 @@ export const moving = {
       command,
       ". On the phone, open the address that it prints.",
     ],
-    scanThere: "Scan this code with the camera of the other device.",
+    scanThere:
+      "Scan this code with the other device. Your nara moves there with its memories and souvenirs.",
     packing: "Packing…",
     newCode: "Show a new code",
-    typeThere: <Part>(italic: (words: string) => Part, isSecondWay: boolean) => [
-      `${isSecondWay ? "Or open" : "Open"} this page on the other device, choose `,
-      italic("Me"),
-      ", ",
-      italic("Devices"),
-      ", ",
-      italic("Bring a nara here"),
-      ", and type this code:",
-    ],
+    typeThere: (isSecondWay: boolean) =>
+      `${isSecondWay ? "Or open" : "Open"} this page on the other device, choose Me › Settings › Bring a nara here, and type this code:`,
     warning:
       "The code works once, for five minutes. Show it to nobody else, because anybody who has it gets your nara.",
     enterCode:
@@ -117,15 +87,8 @@ export const moving = {
   },
   here: {
     title: "Bring your nara here",
-    scanThere: <Part>(italic: (words: string) => Part) => [
-      "On the other device, open ",
-      italic("Me"),
-      ", ",
-      italic("Devices"),
-      ", ",
-      italic("Move to another device"),
-      ", and scan this code there.",
-    ],
+    scanThere:
+      "On the other device, open Me › Settings › Move to another device, and scan this code there.",
     typeThere: "Or type this code there:",
     enterCode: "If the other device shows a code, scan or enter it here.",
     fetch: "Fetch",
@@ -135,22 +98,13 @@ export const moving = {
   },
   arrived: {
     title: "Arriving nara",
-    ready: <Part>(name: Part) => [
-      name,
-      " is ready to move here. Accept it only if you started this move yourself, on your other device.",
-    ],
-    plaza: <Part>(url: Part) => ["It meets others on the plaza ", url, "."],
-    replaces: <Part>(italic: (words: string) => Part, name: Part) => [
-      "It replaces ",
-      name,
-      ". You can undo this for a day (",
-      italic("Me"),
-      ", ",
-      italic("Name"),
-      ").",
-    ],
-    accept: <Part>(name: Part) => ["Bring ", name, " here"],
-    done: <Part>(name: Part) => [name, " lives here now. Its memories and souvenirs came with it."],
+    ready: (name: string) =>
+      `${name} is ready to move here. Accept it only if you started this move yourself, on your other device.`,
+    plaza: <Part>(url: Part) => ["It meets its neighbours at ", url, "."],
+    replaces: (name: string) =>
+      `It replaces ${name}. For a day, you can undo this in the settings.`,
+    accept: (name: string) => `Bring ${name} here`,
+    done: (name: string) => `${name} lives here now. Its memories and souvenirs came with it.`,
     close: "OK",
     souvenirsNotStored: "Its souvenirs could not be stored here. They are still there.",
   },
@@ -158,38 +112,27 @@ export const moving = {
   kept: {
     title: "Keep this creature",
     nothingThere: "The creature did not arrive. Choose “Keep this creature” on the website again.",
-    ready: <Part>(name: Part) => [
-      name,
-      " can live on this page from now on. Keep it only if you chose “Keep this creature” on a website yourself. It keeps its name, so that website can still recognise it.",
-    ],
-    accept: <Part>(name: Part) => ["Keep ", name],
+    ready: (name: string) =>
+      `${name} can live on this page from now on. Keep it only if you chose “Keep this creature” on a website yourself. It keeps its name, so that website can still recognise it.`,
+    accept: (name: string) => `Keep ${name}`,
   },
   startAnew: "Start with a new nara",
   noNara: {
     introduction:
       "A nara is a small creature that lives in your browser. While this page is open, it meets others.",
     noneYet: "I have no nara yet",
-    stillInSafari: <Part>(italic: (words: string) => Part) => [
-      "Your nara is still in Safari. Open it there, choose ",
-      italic("Me"),
-      ", ",
-      italic("Devices"),
-      ", ",
-      italic("Move to another device"),
-      ", and copy the code below the QR code. Then paste it here.",
-    ],
+    stillInSafari:
+      "Your nara is still in Safari. Open it there, choose Me › Settings › Move to another device, and copy the code below the QR code. Then paste it here.",
   },
   otherDevice: {
     title: "Your nara is on another device now",
-    explanation: <Part>(name: Part) => [
-      name,
-      " lives on the device where you opened it last. When you bring it back, it stops there.",
-    ],
+    explanation: (name: string) =>
+      `${name} lives on the device where you opened it last. When you bring it back, it stops there.`,
     withMemories: "Bring it back with its memories",
     withoutMemories: "Bring it back without new memories",
   },
   otherTab: {
-    title: <Part>(name: Part) => [name, " runs in another tab"],
+    title: (name: string) => `${name} runs in another tab`,
     explanation:
       "Your nara can run in one tab only. It continues here when you close the other tab.",
   },
@@ -199,23 +142,34 @@ export const moving = {
 export const meetingPlace = {
   noConnection: "The server cannot be reached. Check the connection, and try again.",
   notSupported:
-    "The server of this page cannot pass on naras. Save the secret key (soul) of your nara as a file, and import it on the other device (Me, Backup).",
+    "The server of this page cannot pass on naras. Save a backup in the settings, and restore it on the other device.",
   codeUsed: "This code was used already. Take a new one.",
   tooManyFromNetwork: "Too many naras moved from this network. Try again in a few minutes.",
   tooManyNow: "Too many naras are moving at the moment. Try again in a few minutes.",
 };
 
-/** Explains nara to somebody who has never heard of it. */
+/** The help. It explains nara to somebody who has never heard of it. */
 export const about = {
-  whatItIs: <Part>(nara: Part) => [
-    "This is a ",
-    nara,
-    ", a small creature with a soul of its own. It lives in this page, and nobody else has this one. It goes to the plaza, says howdy, meets naras on other machines, and remembers what it hears, hazily.",
+  whatItIs:
+    "A nara is a small creature that lives in this page. Nobody else has this one. It meets other naras, teases them, carries their postcards, and remembers what it hears, hazily.",
+  questions: [
+    {
+      question: "What do I have to do?",
+      answer:
+        "Nothing. It has ideas of its own, and it cannot starve. Touch it, give it a nickname, wave at a neighbour, or send a postcard.",
+    },
+    {
+      question: "Are the neighbours people?",
+      answer:
+        "Some are the naras of people like you. Their names stand on a filled label, and they come first. The others are residents. Residents are programs: no person is behind what they say.",
+    },
+    {
+      question: "What if I close the page?",
+      answer:
+        "Your nara sleeps until you come back. Then the neighbours tell it what it has missed. It lives only in this browser, so save a backup in the settings.",
+    },
   ],
-  howItLives: <Part>(chau: Part) => [
-    "You need not do anything. It lives while the page is open. When you close the page, it says ",
-    chau,
-    ", keeps its soul, and forgets the rest until the others tell it again.",
-  ],
+  cannotInstall:
+    "This page cannot be installed as an app, because its address does not begin with https. Ask its operator for such an address.",
   bringNara: "I already have a nara",
 };

@@ -171,7 +171,7 @@ const ends = { won: "you won", lost: "it won", drawn: "a draw", forfeited: "it g
 
 /** Why a nara does not do what its owner wants. */
 export const refusals = {
-  readOnly: "Your nara only listens. You can change this in the settings, under Behaviour.",
+  readOnly: "Your nara only listens. You can change this in Me › Under the hood › Connection.",
   notConnected: "Your nara is not connected. Try again in a minute.",
   saidSame: "Your nara has just said the same. Try again later.",
   notSent: "Your nara could not send it. Try again later.",
@@ -187,11 +187,9 @@ export const refusals = {
   emptyPostcard: "The postcard is empty. Write a message first.",
   longPostcard: (most: number, over: number) =>
     `A postcard holds ${most} characters. Shorten your message by ${over}.`,
-  noWayHome: (untranslatedDetail: string) =>
-    `Nobody could bring it home: ${untranslatedDetail || "Other naras cannot call yours."}`,
+  noWayHome: "The postcard could not return to your nara now. Try again in a minute.",
   noCarrier: "No neighbour can carry a postcard now. Try again in a minute.",
-  notTaken: (name: string, untranslatedDetail: string) =>
-    `${name} did not take the postcard (${untranslatedDetail}). Try again in a minute.`,
+  notTaken: (name: string) => `${name} did not take the postcard. Try again in a minute.`,
   forgottenPostcard: "Your nara has forgotten this postcard. Choose another one.",
 
   unknownPlayer: (name: string) => `Wait until your nara has met ${name}.`,
@@ -226,8 +224,7 @@ export const refusals = {
 /** Why the host of a nara does not carry out a command of a page. */
 export const host = {
   error: "An error occurred. The browser's console has the details. Please try again.",
-  invalidInput: (untranslatedDetail: string) =>
-    `This is not possible: ${untranslatedDetail}. Change it and try again.`,
+  invalidInput: "This is not valid, or too large. Change it and try again.",
   starting: "Your nara is starting. Please wait.",
   noNara: "There is no nara yet. Import a soul or create a new nara first.",
   useOtherTab: (name: string) => `${name} runs in another tab. Use that tab, or close it.`,
@@ -252,26 +249,23 @@ export const host = {
   badParcel:
     "What arrived is not a nara, or this version of the page is older than the other one. Reload both pages and try again with a new code.",
 
-  cannotRead: (untranslatedDetail: string) =>
-    `The storage of this browser cannot be read: ${untranslatedDetail}.`,
-  cannotWrite: (untranslatedDetail: string) =>
-    `The storage of this browser cannot be written: ${untranslatedDetail}. Free some space and try again.`,
+  cannotRead: "The storage of this browser cannot be read. Load the page again.",
+  cannotWrite: "The storage of this browser cannot be written. Free some space and try again.",
   lostSoul: "The storage of this browser lost a soul that was just written. Load the page again.",
   notASoul: "The stored value is not a soul with a name.",
-  importStopped: (untranslatedDetail: string) =>
-    `The import stopped before the end of the file: ${untranslatedDetail}. Please try again.`,
+  importStopped: "The import stopped before the end of the file. Please try again.",
   outboxFull: (most: number) =>
     `There is no connection, and ${most} postcards wait already. Try again later.`,
   noOutbox: "There is no connection, and this browser cannot keep the postcard. Try again later.",
 
-  badAddress: (untranslatedDetail: string) => untranslatedDetail,
+  badAddress: "This is not the address of a plaza. Enter one like wss://plaza.example:9001/mqtt.",
   hashInAddress: (address: string) =>
     `The address "${address}" must not contain "#". Remove that part.`,
   insecureAddress: (address: string) =>
     `This page uses https, so the address "${address}" must begin with wss://.`,
 };
 
-/** Why a nara is not connected to the plaza or to the mesh. The page shows these after other words. */
+/** Why a nara is not connected to the plaza or to the mesh. Only the inspector and logs show these. */
 export const unreachable = {
   offPlaza: "you chose not to use the plaza",
   /** @param code CONNACK return code of MQTT 3.1.1 (§3.2.2.3) */

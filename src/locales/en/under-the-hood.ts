@@ -1,51 +1,83 @@
 /** The inspector: events, beliefs, checkpoints, badges, connection and memory. */
 
 import type { DropReason } from "../../nara/base/drops.ts";
-import type { EventKindName } from "../../nara/events/event-kinds.ts";
 import type { FiguresView } from "../../nara/view/view.ts";
 import { withThinSpaces } from "../formats.ts";
 import { common, dates } from "./common.ts";
-import { kindNames } from "./nara.ts";
 
-const memories = (count: number): string =>
-  count === 1 ? "1 memory" : `${withThinSpaces(count)} memories`;
+/** The frame of the inspector, one nara, and the table. */
+export const hood = {
+  tabs: {
+    nara: "Nara",
+    events: "Events",
+    table: "Table",
+    map: "Map",
+    connection: "Connection",
+    memory: "Memory",
+  },
+  inspected: "Inspect",
+  you: "(yours)",
+  character: "Character",
+  traits: {
+    agreeableness: "Agreeableness",
+    sociability: "Sociability",
+    chill: "Chill",
+    chattiness: "Chattiness",
+  },
+  keys: "Keys",
+  publicKey: "Public key",
+  id: "Id",
+  version: "Version",
+  keyConflicts: "Rejected uses of this name with another key",
+  soul: "Soul (secret key)",
+  show: "Show",
+  hide: "Hide",
+  soulWarning: "Anybody who has it can act as your nara.",
+  unknown: "unknown",
+  table: "Table of neighbours",
+  noNeighbours: "Your nara knows no neighbours yet.",
+  columns: {
+    name: "Name",
+    status: "Status",
+    lastSeen: "Last seen",
+    firstSeen: "First seen",
+    restarts: "Restarts",
+    mood: "Mood",
+    barrio: "Barrio",
+  },
+};
+
+export const map = {
+  measuring: "Your nara is still measuring how far away its neighbours are.",
+  help: "The nearer a neighbour is, the faster a message reaches it.",
+  arrows: "The arrows show the way of your last postcard.",
+  list: "Neighbours, the nearest first",
+  neighbour: "Neighbour",
+  roundTrip: "Round trip",
+};
+
+const events = (count: number): string =>
+  count === 1 ? "1 event" : `${withThinSpaces(count)} events`;
 
 /** The list of all remembered events. */
-export const memoryBrowser = {
-  title: "All memories",
+export const eventList = {
+  search: "Search for a name or a word",
+  kinds: "Kinds of events",
   loading: "Loading…",
-  total: memories,
-  matching: (count: number, all: number) =>
-    `${withThinSpaces(count)} of ${memories(all)} ${count === 1 ? "matches" : "match"}`,
-  showNewer: "Show newer ones",
-  tryAgain: "Try again",
-  search: "Search",
-  searchHint: "A name or a word",
-  nothingFound: "No memories found.",
-  withOthers: (matching: string, count: number) =>
-    `${matching}. ${count === 1 ? "1 other result" : `${count} other results`}.`,
-  onlyOthers: (count: number) => (count === 1 ? "1 result" : `${count} results`),
-  /** These words find lines of the diary that do not contain them. */
-  searchWords: { game: "games", trend: "trends", postcard: "postcards" },
-  inDiary: "In the diary and on postcards",
-  inMemory: "In your nara's memory",
-  postcardUnderWay: "your postcard is under way",
-  openPostcard: <Part>(message: string, hidden: (words: string) => Part) => [
-    "Open the postcard",
-    hidden(` “${message}”`),
-  ],
-  list: "Memories, newest first",
+  total: events,
+  matching: (count: number, all: number) => `${withThinSpaces(count)} of ${events(all)}`,
+  refresh: "Refresh",
+  nothingFound: "No events found.",
+  list: "Events, newest first",
   tooLong: "The list is too long to show the rest. Choose a kind or a name.",
-  kinds: "Kinds of memories",
-  allKinds: "All kinds",
 };
 
 /** The sheet with one event. */
 export const event = {
   title: "What happened",
   notFound: "Your nara does not remember this. If a neighbour tells it, you will see it here.",
-  visit: <Part>(name: Part) => ["Visit ", name],
-  originTitle: "How your nara knows it",
+  visit: (name: string) => `Visit ${name}`,
+  unsigned: "not signed",
   signedBy: (author: string) => `It really comes from ${author}: your nara has checked that.`,
   signedBySeveral: "Several naras agree on it: your nara has checked that.",
   notSigned: "It is only a rumour.",
@@ -61,32 +93,32 @@ export const event = {
     import: "It comes from a file or another device.",
   },
   noEffects: "This event changes none of its opinions.",
-  effectsTitle: "What your nara thinks now",
-  thoughts: {
-    isOnline: (name: string) => `${name} is online.`,
-    isAway: (name: string) => `${name} is away.`,
-    firstSeen: (name: string, ago: string) => `${name} was first seen ${ago}.`,
-    wokeUp: (name: string, ago: string) => `${name} last woke up ${ago}.`,
-    thinksMoreOf: (name: string) => `Your nara thinks a little more of ${name}.`,
-    thinksLessOf: (name: string) => `Your nara thinks a little less of ${name}.`,
-  },
-  details: "Details",
-  id: "Id",
   source: "The event with its signature, as naras send it:",
 };
 
 /** The opinions of the nara, and how much each event counts for them. */
 export const opinions = {
+  title: "What your nara believes",
+  moment: "Look back to",
+  moments: {
+    now: "now",
+    hour: "an hour ago",
+    sixHours: "6 hours ago",
+    day: "a day ago",
+    week: "a week ago",
+  },
+  eventsAloneSay: (value: string) =>
+    `The events alone say ${value}. Newspapers and howdys count too, but are not listed.`,
+  noReasons: "Your nara remembers no event about this.",
+  unlisted: (count: number) => `Not listed: ${events(count)}, older or replaced.`,
   beliefs: {
     online: "Online status",
     "start-time": "First seen",
     restarts: "Restarts",
     "last-restart": "Last restart",
     uptime: "Time awake",
-    clout: "How much your nara likes it",
+    clout: "Clout",
   },
-  /** One event is only a part of the clout. */
-  cloutOfEvent: "clout from this event",
   status: {
     kept: "believed",
     outlier: "too different",
@@ -110,7 +142,7 @@ const naras = (count: number): string => (count === 1 ? "1 nara" : `${common.cou
 
 /** Checkpoints, and the votes that lead to them. */
 export const checkpoints = {
-  title: <Part>(name: Part) => ["Checkpoints of ", name],
+  title: "Checkpoints",
   introduction:
     "In a checkpoint, at least five naras confirm how often another one restarted and how long it was awake.",
   /** "7 restarts, awake for 21 days in total, first seen on 4 March 2026". */
@@ -122,14 +154,10 @@ export const checkpoints = {
         : `awake for ${common.duration(uptimeS * 1000)} in total`,
       firstSeenAtMs === 0 ? "first day unknown" : `first seen on ${dates.date(firstSeenAtMs)}`,
     ].join(", "),
-  ballotTitle: "Vote about your nara",
-  noBallot:
-    "There was no vote since your nara started. Six neighbours must be online, and five of them must agree.",
   ask: "Ask for a checkpoint",
   nextVoteIn: (minutes: number) => `You can ask again in ${minutes} min.`,
   firstVoteWithin: (minutes: number) =>
     `Your nara has just started. It will be ready to ask in ${minutes} min at the latest. Often it is ready much sooner.`,
-  asked: "You asked your neighbours to vote.",
   proposed: (figures: string) => `Your nara proposed: ${figures}.`,
   firstRound: (votes: number, expected: number) => `${votes} of ${expected} have voted.`,
   secondRound: (votes: number, expected: number) =>
@@ -139,17 +167,14 @@ export const checkpoints = {
   agreedOtherwise: (count: number) =>
     `${naras(count)} agreed with each other, on other figures than those of your nara.`,
   failed: (why: string) => `There is no new checkpoint: ${why}.`,
-  progress: "Votes",
   voteList: "Votes about your nara",
   agrees: "agrees",
   doesNotCount: "does not know the first day, so its vote does not count",
   disagrees: (figures: string) => `disagrees: ${figures}`,
-  ownVotesTitle: "Votes of your nara",
   ownVoteFor: (ago: string, round: number, figures: string) =>
     `${ago}, round ${round}: your nara agreed: ${figures}`,
   ownVoteAgainst: (ago: string, round: number, figures: string) =>
     `${ago}, round ${round}: your nara disagreed: ${figures}`,
-  chainTitle: "Checkpoints",
   noCheckpoints: "Your nara knows no checkpoint of this nara yet.",
   chainList: "Checkpoints, latest first",
   signedBy: (count: number) =>
@@ -161,12 +186,11 @@ export const checkpoints = {
   unknownSigner: "Unknown nara",
   signerIsSubject: "the nara itself",
   signerVerified: "verified",
-  you: "(your nara)",
 };
 
 /** What each emoji in a flair means (docs/reference/protocol/identity.md §4; docs/reference/differences.md). */
 export const flair = {
-  legend: "Meaning of the badges",
+  title: "Badges",
   marks: {
     "🧑‍🚀": "has the name of its machine",
     "🍓": "lives on a Raspberry Pi",
@@ -192,82 +216,64 @@ export const flair = {
   liking: "what it likes",
 };
 
-/** The settings for the plaza, the mesh and the web API, and the rejected messages. */
-export const connection = {
+export const plaza = {
+  title: "Plaza",
+  introduction: "Where naras talk in public. All naras on it receive every message.",
+  connecting: "Connecting…",
+  connectedFor: (duration: string) => `Connected for ${duration}`,
+  notConnected: (reason: string) => `Not connected: ${reason}.`,
+  another: "Another plaza",
+  addressHint: "An MQTT broker at wss://… or ws://…, or nothing for the plaza of this page.",
+  connect: "Connect",
+  warning:
+    "Your nara keeps its soul, but forgets its memories. Its note stays with its friends on the old plaza.",
+};
+
+export const mesh = {
+  title: "Mesh",
+  introduction:
+    "Where naras call each other directly, to exchange zines, memories and postcards. A relay accepts the calls for your nara.",
   address: "Address",
-  plaza: {
-    title: "Plaza",
-    introduction: <Part>(strong: (words: string) => Part) => [
-      "The ",
-      strong("plaza"),
-      " is where naras talk in public. All naras on it receive every message.",
-    ],
-    connectedFor: (duration: string) => `Connected for ${duration}`,
-    notConnected: (reason: string) => `Not connected: ${reason}.`,
-    ofThisPage: "Plaza of this page",
-    another: "Another plaza",
-    addressHint: "An MQTT broker with WebSocket. The address begins with wss:// or ws://.",
-    warning:
-      "Your nara keeps its soul, but forgets its memories. Its note stays with its friends on the old plaza.",
-    saved: "Saved. Your nara connects to this plaza now.",
+  peers: "Naras it can call",
+  zinesSent: "Zines sent",
+  zinesReceived: "Zines received",
+  missing: {
+    calls: "Other naras cannot call it.",
+    zines: "It exchanges no news.",
+    memories: "It does not fetch events that it missed.",
+    messages: "It sends no messages to single naras.",
+    plaza: "It does not use the plaza.",
   },
-  badUrl: {
-    empty: "Enter the address of the plaza.",
-    unreadable: "This is not an address. Enter one like wss://plaza.example:9001/mqtt.",
-    plainMqtt:
-      "A page can reach a broker only over WebSocket. Ask its operator for the wss:// or ws:// address.",
-    otherProtocol: "The address must begin with wss:// or ws://.",
-  },
-  mesh: {
-    title: "Mesh",
-    introduction: <Part>(strong: (words: string) => Part) => [
-      "On the ",
-      strong("mesh"),
-      ", naras call each other directly, for example to exchange news, memories and postcards. A relay accepts the calls for your nara.",
-    ],
-    noAddress: "none",
-    canCall: "Can call",
-    neighbours: (count: number) =>
-      count === 1 ? "1 neighbour" : `${withThinSpaces(count)} neighbours`,
-    newsSent: "News sent",
-    newsReceived: "News received",
-    /** Follows the number of news. */
-    lastNews: (ago: string) => `, last one ${ago}`,
-    missingTitle: "At the moment:",
-    missing: {
-      calls: "Other naras cannot call it.",
-      zines: "It exchanges no news.",
-      memories: "It does not fetch events that it missed.",
-      messages: "It sends no messages to single naras.",
-      plaza: "It does not use the plaza.",
-    },
-    transportsTitle: "Connections",
-    transports: {
-      auto: "Automatic: both, or only the plaza while others cannot call your nara",
-      hybrid: "Both: the plaza and direct calls",
-      mqtt: "Only the plaza",
-      gossip: "Only direct calls",
-    },
-  },
-  webApi: {
-    title: "Web API",
-    label: "Public web API",
-    meaning:
-      "anybody can read which naras yours knows and what it remembers, for example with a dashboard",
-    notOpenYet: "It opens when other naras can call yours.",
-    openAt: <Part>(url: Part) => ["Open at ", url],
-  },
-  rejected: {
-    title: "Rejected messages",
-    introduction:
-      "Your nara checks every message, and rejects those that are invalid or not useful. This table counts messages that look broken or forged.",
-    none: "No message was rejected yet.",
-    reason: "Reason",
-    messages: "Messages",
+  transport: "Use",
+  transports: {
+    auto: "What works",
+    hybrid: "Plaza and mesh",
+    mqtt: "Only the plaza",
+    gossip: "Only the mesh",
   },
 };
 
+export const privacy = {
+  title: "What others learn",
+  readOnly: { label: "Only listen", meaning: "It says chau, and then nothing more" },
+  stealth: {
+    label: "Private",
+    meaning: "It tells nothing about its machine, mood, memory or place",
+  },
+  webApi: {
+    label: "Public web API",
+    meaning: "Anybody can read whom it knows and what it remembers",
+  },
+  notOpenYet: "The web API opens when other naras can call yours.",
+  openAt: <Part>(url: Part) => ["Open at ", url],
+};
+
 export const drops = {
+  title: "Rejected messages",
+  introduction: "Your nara checks every message. These looked broken or forged.",
+  none: "None yet.",
+  reason: "Reason",
+  count: "Number",
   /** Why a nara drops a message or an event. The server's log shows them too, after other words. */
   meanings: {
     retained: "the broker had stored it, but naras never store messages at the broker",
@@ -318,69 +324,39 @@ export const drops = {
   } satisfies Record<DropReason, string>,
 };
 
-const events = (count: number): string =>
-  count === 1 ? "1 event" : `${withThinSpaces(count)} events`;
-
-/** The settings of the memory. */
 export const memory = {
-  kind: (kind: EventKindName) => kindNames[kind],
+  title: "Remembered events",
   introduction:
-    "Your nara forgets all events when you close the page, and the least important ones when its memory is full. You can export events to a file.",
-  fullness: <Part>(held: Part, capacity: number) => [held, ` of ${events(capacity)}`],
-  notSigned: (count: number) => `${withThinSpaces(count)} of them not signed`,
-  size: {
-    title: "Size",
-    automatic: "Automatic",
-    automaticMode: {
-      short: "small here",
-      medium: "medium here",
-      hog: "large here",
-      custom: "custom here",
-    },
-    modes: {
-      short: "Small: 20 000 events, about 12 MB",
-      medium: "Medium: 80 000 events, about 50 MB",
-      hog: "Large: 320 000 events, about 200 MB",
-      custom: "Custom number",
-    },
-    number: "Number of events",
-    numberHint: "One event needs about 600 bytes.",
-    badNumber: (least: number, most: number) =>
-      `Enter a whole number from ${withThinSpaces(least)} to ${withThinSpaces(most)}.`,
-    saved: (capacity: number) => `Saved. There is room for ${events(capacity)}.`,
+    "Your nara forgets all events when you close the page, and the least important ones when its memory is full. One event needs about 600 bytes.",
+  fullness: (held: number, capacity: number, unsigned: number) =>
+    `${withThinSpaces(held)} of ${events(capacity)}, ${withThinSpaces(unsigned)} not signed`,
+  size: "Size",
+  modes: {
+    auto: "Automatic",
+    short: "Small (12 MB)",
+    medium: "Medium (50 MB)",
+    hog: "Large (200 MB)",
+    custom: "Custom",
   },
-  forgotten: {
-    title: "Forgotten events",
-    none: "None yet.",
-    total: (count: number) => `${events(count)} since your nara started.`,
-    kindColumn: "Kind",
-    keptColumn: "Kept",
-    forgottenColumn: "Forgotten",
-    reasons: {
-      capacity: "there was no more room",
-      compaction: "the same nara reported enough about it",
-      removed: "its nara was forgotten",
-    },
+  number: "Number of events",
+  kindColumn: "Kind",
+  keptColumn: "Kept",
+  forgottenColumn: "Forgotten",
+  reasons: {
+    capacity: "there was no more room",
+    compaction: "the same nara reported enough about it",
+    removed: "its nara was forgotten",
   },
   file: {
     title: "Export and import",
     introduction: "The file has one event in each line. An import adds only events that are valid.",
     export: "Export memories",
     exported: (count: number, file: string) =>
-      `${events(count)} ${count === 1 ? "is" : "are"} in the file ${file}, in your downloads.`,
+      `${file}, with ${events(count)}, is in your downloads.`,
     import: "Import memories",
     importing: "Importing…",
-    imported: <Part>(
-      strong: (words: string) => Part,
-      remembered: number,
-      known: number,
-      rejected: number,
-    ) => [
-      strong(`${withThinSpaces(remembered)} remembered`),
-      `, ${withThinSpaces(known)} known already, ${withThinSpaces(rejected)} rejected.`,
-    ],
-    reasonColumn: "Reason",
-    eventsColumn: "Events",
+    imported: (remembered: number, known: number, rejected: number) =>
+      `${withThinSpaces(remembered)} remembered, ${withThinSpaces(known)} known already, ${withThinSpaces(rejected)} rejected.`,
     firstBadLine: (line: number) => `Line ${line} is the first one that is not an event.`,
   },
 };
@@ -389,77 +365,8 @@ const neighbours = (count: number): string => (count === 1 ? "1 neighbour" : `${
 
 /** Fetching the events that the nara missed. */
 export const recovery = {
-  starting: "Fetching memories…",
-  waiting: (events: number) => `Fetching memories: ${withThinSpaces(events)} so far, next try soon`,
-  progress: (events: number, wanted: number, sources: number) =>
-    `Fetching memories: ${withThinSpaces(events)} of ${withThinSpaces(wanted)} events from ${neighbours(sources)}`,
+  progress: (count: number) => `Fetching memories: ${withThinSpaces(count)} so far…`,
   nothingMissed: "No neighbour had events that your nara missed.",
-  fetched: (events: number, sources: number) =>
-    `Your nara fetched ${withThinSpaces(events)} missed ${events === 1 ? "event" : "events"} from ${neighbours(sources)}.`,
-};
-
-export const network = {
-  table: "Table of neighbours",
-  columns: {
-    name: "Name",
-    status: "Status",
-    lastSeen: "Last seen",
-    mood: "Mood",
-    age: "Age",
-    restarts: "Restarts",
-  },
-  unknown: "unknown",
-  measuring: "Your nara is still measuring how far away its neighbours are.",
-  you: "your nara",
-  mapList: "Neighbours, the nearest first",
-  estimated: (roundTrip: string) => `about ${roundTrip}`,
-  mapHelp: "The nearer a neighbour is, the faster a message reaches it.",
-  mapLine: "The arrows show the way of your last postcard.",
-};
-
-export const facts = {
-  details: "Details",
-  traits: {
-    agreeableness: "Agreeableness",
-    sociability: "Sociability",
-    chill: "Chill",
-    chattiness: "Chattiness",
-  },
-  lastSeen: "Last seen",
-  memory: "Memory",
-  version: "Version",
-  publicKey: "Public key",
-  id: "Id",
-  unknown: "unknown",
-};
-
-export const beliefs = {
-  believes: "What your nara believes",
-  believed: "Your nara looks back",
-  moment: "Slide to look back in time",
-  moments: {
-    now: "now",
-    hour: "an hour ago",
-    sixHours: "6 hours ago",
-    day: "a day ago",
-    week: "a week ago",
-  },
-  why: "Why?",
-  noReasons:
-    "No remembered event says this. It may come from a newspaper, a howdy or a forgotten event.",
-  noCloutReasons: "Your nara remembers nothing that changes this.",
-  nothingFromThen: "Your nara remembers no event about this nara from that time.",
-  noReasonsThen: "Your nara remembers no event from that time that proves this.",
-  whyUnknown:
-    "Your nara has no report about this that it can trust. It learns this from neighbours that it has known for a while.",
-  replacedReasons: (count: number) =>
-    `Newer or better proven events replaced ${count === 1 ? "1 event" : `${count} events`}.`,
-  eventsAloneSay: <Part>(value: Part) => [
-    "These events alone say ",
-    value,
-    ". Newspapers and howdys count too, but are not in this list.",
-  ],
-  reasons: "Reasons",
-  olderReasons: (count: number) => `There are ${count} older events.`,
-  reasonWhen: (ago: string, isSigned: boolean) => (isSigned ? ago : `${ago}, not signed`),
+  fetched: (count: number, sources: number) =>
+    `Your nara fetched ${withThinSpaces(count)} missed ${count === 1 ? "event" : "events"} from ${neighbours(sources)}.`,
 };

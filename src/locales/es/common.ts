@@ -47,7 +47,7 @@ export const common: typeof english.common = {
       "tímido",
       "buena compañía",
       "sociable",
-      "el alma de la plaza",
+      "el alma de la fiesta",
     ]),
     fifthOf(chill, ["un torbellino", "inquieto", "estable", "tranquilo", "imperturbable"]),
   ],
@@ -70,12 +70,6 @@ export const common: typeof english.common = {
     UNKNOWN: "Estaba en línea cuando tu nara perdió la conexión.",
     "": "Otros naras lo mencionaron.",
   },
-  plaza: {
-    connected: "Conectado",
-    switchedOff: "Fuera de la plaza",
-    connecting: "Conectando…",
-    reconnecting: "Reconectando…",
-  },
 };
 
 export const dates: typeof english.dates = { ...dateFormats("es", "es") };
@@ -85,10 +79,7 @@ export const titles: typeof english.titles = {
     home: () => "nara",
     neighbours: () => "Vecinos",
     nara: (name) => name,
-    checkpoints: (name) => `Actas de ${name}`,
     game: (name) => `Partida con ${name}`,
-    memoriesOf: (name) => `Recuerdos de ${name}`,
-    memories: () => "Todos los recuerdos",
     event: () => "Evento",
     clout: () => "Fama",
     post: () => "Postales",

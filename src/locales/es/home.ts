@@ -73,15 +73,13 @@ const { duration } = common;
 
 export const notices: typeof english.notices = {
   notUpToDate: (why) => `Esta página no está al día. ${why}`,
-  offThePlaza: "Tu nara no está en la plaza.",
+  switchedOff: "Tu nara se mantiene apartado de los demás.",
   noConnection: "Sin conexión.",
-  noConnectionBecause: (reason) => `Sin conexión: ${reason}.`,
-  offlineOnPurpose: "Lo elegiste en los ajustes.",
+  offlineOnPurpose: "Lo elegiste bajo el capó.",
   nextTryIn: (offlineMs, waitMs) =>
     `Sin conexión desde hace ${duration(offlineMs)}. Próximo intento en ${duration(waitMs)}.`,
   nextTryNow: (offlineMs) => `Sin conexión desde hace ${duration(offlineMs)}. Reintentando ahora.`,
-  changePlazaChoice: "Cambiarlo",
-  chooseAnotherPlaza: "Elegir otra plaza",
+  checkConnection: "Revisar la conexión",
   wrongClock: (skewMs) =>
     `El reloj de este dispositivo va ${duration(Math.abs(skewMs))} ${skewMs > 0 ? "adelantado" : "atrasado"} respecto a los de los vecinos. Ponlo en hora, porque los vecinos rechazan los mensajes con una hora equivocada.`,
   replaced: (present, former) => ["Ahora vive aquí ", present, ", en lugar de ", former, "."],
@@ -113,19 +111,12 @@ export const install: typeof english.install = {
   offer: "¿Quieres tener a tu nara en la pantalla de inicio?",
   install: "Instalar",
   decline: "No, gracias",
-  howToOnIos: (label) => [
-    "Para tener a tu nara en la pantalla de inicio, toca Compartir y luego “Añadir a pantalla de inicio”. La nueva app pide un código: cópialo aquí, en ",
-    label("Yo"),
-    ", ",
-    label("Dispositivos"),
-    ", ",
-    label("Mudar a otro dispositivo"),
-    ".",
-  ],
+  howToOnIos:
+    "Para tener a tu nara en la pantalla de inicio, toca Compartir y luego “Añadir a pantalla de inicio”. La nueva app pide un código: cópialo aquí, en Yo › Ajustes › Mudar a otro dispositivo.",
 };
 
 export const soulReminder: typeof english.soulReminder = {
   warning: "Si tardas en volver, el navegador puede borrar a tu nara.",
-  save: "Guardar su clave secreta",
+  save: "Guardar una copia",
   notNow: "Ahora no",
 };

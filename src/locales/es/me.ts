@@ -1,36 +1,21 @@
 import type * as english from "../en/me.ts";
 
 export const me: typeof english.me = {
-  moodAndUptime: (mood, uptime) => `${mood}, despierto desde hace ${uptime}`,
-  aboutBarrio: "Su barrio depende de lo rápido que responden sus vecinos, así que puede cambiar.",
-  itsLife: "Su vida",
-  belongings: "Lo que guarda",
-  album: "Álbum",
-  albumContents: "postales, sellos, partidas, actas",
-  clout: "Fama",
-  checkpoints: "Actas",
-  voting: "votación en curso",
-  notebook: "Cuaderno",
-  noteInDanger: "no está a salvo",
-  noteKeptBy: (confidants) => (confidants === 1 ? "lo guarda 1" : `lo guardan ${confidants}`),
-  memories: "Todos los recuerdos",
-  settings: "Ajustes",
-  backup: "Copia de seguridad",
-  backupContents: "clave secreta",
-  name: "Nombre",
-  devices: "Dispositivos",
-  manners: "Conducta",
-  connection: "Conexión",
-  memory: "Memoria",
-  language: "Idioma",
-  languageNotStored:
-    "Este navegador no deja que la página guarde tu elección. Cambia el idioma del navegador.",
+  character: (traits, mood) => `${traits.join(", ")}; ahora ${mood}`,
+  places: {
+    nara: { label: "Su vida", meaning: "Sus días y sus amigos" },
+    album: { label: "Álbum", meaning: "Postales, sellos y partidas" },
+    notebook: { label: "Cuaderno", meaning: "Un secreto que te guardan tus amigos" },
+    settings: { label: "Ajustes", meaning: "Apodo, idioma, copia de seguridad" },
+    about: { label: "Ayuda", meaning: "¿Qué es un nara?" },
+    hood: { label: "Bajo el capó", meaning: "Para curiosos" },
+  },
+  noteInDanger: "Tu nota no está a salvo ahora",
 };
 
 export const notebook: typeof english.notebook = {
   title: "Cuaderno",
-  introduction:
-    "Tus amigos te guardan esta nota. Está cifrada con tu alma, así que no pueden leerla. No se guarda en este navegador. Con tu alma puedes leerla en cualquier parte. Se pierde si todos estos amigos se detienen mientras tu nara no está, por ejemplo cuando su servidor se reinicia.",
+  introduction: "Los amigos de tu nara te guardan esta nota. Solo tú puedes leerla.",
   note: "Tu nota",
   tooLong: (bytes) => `A la nota le ${bytes === 1 ? "sobra 1 byte" : `sobran ${bytes} bytes`}.`,
   notSaved: "Aún sin guardar.",
@@ -59,25 +44,16 @@ export const notebook: typeof english.notebook = {
   earlierFound: "Se encontró una nota anterior",
   earlierIsNotKept: "Úsala o cópiala. Si no, podría perderse cuando cierres la página.",
   useEarlier: "Usar esta nota",
-  friendsTitle: "Amigos que la guardan",
-  friendsCount: (count, wanted) => `${count} de ${wanted}`,
-  friendsList: "Amigos que guardan la nota",
-  noFriends: "Ninguno en este momento.",
-  confirmed: (ago) => `confirmó ${ago}`,
-  keptForOthers: (owners, room) => {
-    if (owners === 0) return `Tu nara no guarda notas de otros. Tiene espacio para ${room}.`;
-    const notes = owners === 1 ? "la nota de otro nara" : `las notas de otros ${owners} naras`;
-    return `Tu nara guarda ${notes}, que solo su dueño puede leer. Tiene espacio para ${room}.`;
-  },
+  friendsTitle: "Amigos que guardan la nota",
+  howSafe:
+    "La nota no se guarda en este navegador. Se pierde si todos estos amigos se detienen mientras tu nara no está, por ejemplo cuando su servidor se reinicia.",
+  keptForOthers: (owners) =>
+    owners === 0
+      ? ""
+      : `Tu nara también guarda ${owners === 1 ? "una nota" : `${owners} notas`} de otros.`,
 };
 
 export const moving: typeof english.moving = {
-  introduction: (name) => [
-    name,
-    " vive en un solo dispositivo a la vez: el último en el que lo abriste. Cuando se muda, se lleva sus recuerdos y sus souvenirs.",
-  ],
-  moveAway: "Mudar a otro dispositivo",
-  bringHere: "Traer un nara aquí",
   code: {
     label: "Código",
     invalid: "Un código tiene 20 letras y cifras.",
@@ -92,18 +68,12 @@ export const moving: typeof english.moving = {
       command,
       ". En el teléfono, abre la dirección que muestra.",
     ],
-    scanThere: "Escanea este código con la cámara del otro dispositivo.",
+    scanThere:
+      "Escanea este código con el otro dispositivo. Tu nara se muda allí con sus recuerdos y sus souvenirs.",
     packing: "Haciendo las maletas…",
     newCode: "Mostrar un código nuevo",
-    typeThere: (italic, isSecondWay) => [
-      `${isSecondWay ? "O abre" : "Abre"} esta página en el otro dispositivo, elige `,
-      italic("Yo"),
-      ", ",
-      italic("Dispositivos"),
-      ", ",
-      italic("Traer un nara aquí"),
-      " y escribe este código:",
-    ],
+    typeThere: (isSecondWay) =>
+      `${isSecondWay ? "O abre" : "Abre"} esta página en el otro dispositivo, elige Yo › Ajustes › Traer un nara aquí y escribe este código:`,
     warning:
       "El código sirve una vez, durante cinco minutos. No se lo muestres a nadie más, porque quien lo tenga se queda con tu nara.",
     enterCode:
@@ -114,15 +84,8 @@ export const moving: typeof english.moving = {
   },
   here: {
     title: "Trae aquí a tu nara",
-    scanThere: (italic) => [
-      "En el otro dispositivo, abre ",
-      italic("Yo"),
-      ", ",
-      italic("Dispositivos"),
-      ", ",
-      italic("Mudar a otro dispositivo"),
-      " y escanea allí este código.",
-    ],
+    scanThere:
+      "En el otro dispositivo, abre Yo › Ajustes › Mudar a otro dispositivo y escanea allí este código.",
     typeThere: "O escribe allí este código:",
     enterCode: "Si el otro dispositivo muestra un código, escanéalo o escríbelo aquí.",
     fetch: "Traer",
@@ -132,60 +95,39 @@ export const moving: typeof english.moving = {
   },
   arrived: {
     title: "Nara que llega",
-    ready: (name) => [
-      name,
-      " está listo para mudarse aquí. Acéptalo solo si tú iniciaste esta mudanza en tu otro dispositivo.",
-    ],
-    plaza: (url) => ["Se encuentra con otros en la plaza ", url, "."],
-    replaces: (italic, name) => [
-      "Reemplaza a ",
-      name,
-      ". Puedes deshacerlo durante un día (",
-      italic("Yo"),
-      ", ",
-      italic("Nombre"),
-      ").",
-    ],
-    accept: (name) => ["Traer aquí a ", name],
-    done: (name) => [name, " ya vive aquí. Se trajo sus recuerdos y sus souvenirs."],
+    ready: (name) =>
+      `${name} está listo para mudarse aquí. Acéptalo solo si tú iniciaste esta mudanza en tu otro dispositivo.`,
+    plaza: (url) => ["Se encuentra con sus vecinos en ", url, "."],
+    replaces: (name) => `Reemplaza a ${name}. Durante un día puedes deshacerlo en los ajustes.`,
+    accept: (name) => `Traer aquí a ${name}`,
+    done: (name) => `${name} ya vive aquí. Se trajo sus recuerdos y sus souvenirs.`,
     close: "Aceptar",
     souvenirsNotStored: "Sus souvenirs no se pudieron guardar aquí. Siguen en el otro dispositivo.",
   },
   kept: {
     title: "Quédate con esta criatura",
     nothingThere: "La criatura no llegó. Vuelve a elegir «Quedármela» en el sitio web.",
-    ready: (name) => [
-      name,
-      " puede vivir en esta página desde ahora. Quédatela solo si tú elegiste «Quedármela» en un sitio web. Conserva su nombre, así que ese sitio aún puede reconocerla.",
-    ],
-    accept: (name) => ["Quedarme con ", name],
+    ready: (name) =>
+      `${name} puede vivir en esta página desde ahora. Quédatela solo si tú elegiste «Quedármela» en un sitio web. Conserva su nombre, así que ese sitio aún puede reconocerla.`,
+    accept: (name) => `Quedarme con ${name}`,
   },
   startAnew: "Empezar con un nara nuevo",
   noNara: {
     introduction:
       "Un nara es una pequeña criatura que vive en tu navegador. Mientras esta página está abierta, conoce a otros.",
     noneYet: "Todavía no tengo un nara",
-    stillInSafari: (italic) => [
-      "Tu nara sigue en Safari. Ábrelo allí, elige ",
-      italic("Yo"),
-      ", ",
-      italic("Dispositivos"),
-      ", ",
-      italic("Mudar a otro dispositivo"),
-      " y copia el código que hay debajo del QR. Luego pégalo aquí.",
-    ],
+    stillInSafari:
+      "Tu nara sigue en Safari. Ábrelo allí, elige Yo › Ajustes › Mudar a otro dispositivo y copia el código que hay debajo del QR. Luego pégalo aquí.",
   },
   otherDevice: {
     title: "Tu nara está ahora en otro dispositivo",
-    explanation: (name) => [
-      name,
-      " vive en el último dispositivo en el que lo abriste. Cuando lo traes de vuelta, allí se detiene.",
-    ],
+    explanation: (name) =>
+      `${name} vive en el último dispositivo en el que lo abriste. Cuando lo traes de vuelta, allí se detiene.`,
     withMemories: "Traerlo con sus recuerdos",
     withoutMemories: "Traerlo sin los recuerdos nuevos",
   },
   otherTab: {
-    title: (name) => [name, " está en otra pestaña"],
+    title: (name) => `${name} está en otra pestaña`,
     explanation: "Tu nara solo puede estar en una pestaña. Seguirá aquí cuando cierres la otra.",
   },
 };
@@ -193,7 +135,7 @@ export const moving: typeof english.moving = {
 export const meetingPlace: typeof english.meetingPlace = {
   noConnection: "No se puede llegar al servidor. Revisa la conexión y vuelve a intentarlo.",
   notSupported:
-    "El servidor de esta página no puede trasladar naras. Guarda la clave secreta (alma) de tu nara como archivo e impórtala en el otro dispositivo (Yo, Copia de seguridad).",
+    "El servidor de esta página no puede trasladar naras. Guarda una copia en los ajustes y restáurala en el otro dispositivo.",
   codeUsed: "Este código ya se usó. Usa uno nuevo.",
   tooManyFromNetwork:
     "Se han mudado demasiados naras desde esta red. Vuelve a intentarlo en unos minutos.",
@@ -201,15 +143,26 @@ export const meetingPlace: typeof english.meetingPlace = {
 };
 
 export const about: typeof english.about = {
-  whatItIs: (nara) => [
-    "Esto es un ",
-    nara,
-    ", una pequeña criatura con alma propia. Vive en esta página, y nadie más tiene a este. Va a la plaza, dice hola, conoce a naras de otras máquinas y recuerda lo que oye, vagamente.",
+  whatItIs:
+    "Un nara es una pequeña criatura que vive en esta página. Nadie más tiene a este. Conoce a otros naras, les hace bromas, lleva sus postales y recuerda lo que oye, vagamente.",
+  questions: [
+    {
+      question: "¿Qué tengo que hacer?",
+      answer:
+        "Nada. Tiene sus propias ideas y no pasa hambre. Tócalo, ponle un apodo, saluda a un vecino o envía una postal.",
+    },
+    {
+      question: "¿Los vecinos son personas?",
+      answer:
+        "Algunos son los naras de personas como tú. Su nombre aparece en una etiqueta de color, y van primero. Los demás son residentes. Los residentes son programas: no hay ninguna persona detrás de lo que dicen.",
+    },
+    {
+      question: "¿Y si cierro la página?",
+      answer:
+        "Tu nara duerme hasta que vuelvas. Entonces los vecinos le cuentan lo que se perdió. Solo vive en este navegador, así que guarda una copia en los ajustes.",
+    },
   ],
-  howItLives: (chau) => [
-    "No tienes que hacer nada. Vive mientras la página está abierta. Cuando la cierras, dice ",
-    chau,
-    ", conserva su alma y olvida el resto hasta que los demás se lo vuelven a contar.",
-  ],
+  cannotInstall:
+    "Esta página no se puede instalar como aplicación, porque su dirección no empieza por https. Pide una dirección así a quien la administra.",
   bringNara: "Ya tengo un nara",
 };

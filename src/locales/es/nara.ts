@@ -154,7 +154,7 @@ const handNames = { rock: "piedra", paper: "papel", scissors: "tijera" };
 const ends = { won: "ganaste", lost: "ganó él", drawn: "empate", forfeited: "se rindió" };
 
 export const refusals: typeof english.refusals = {
-  readOnly: "Tu nara solo escucha. Puedes cambiarlo en los ajustes, en Conducta.",
+  readOnly: "Tu nara solo escucha. Puedes cambiarlo en Yo › Bajo el capó › Conexión.",
   notConnected: "Tu nara no está conectado. Inténtalo de nuevo en un minuto.",
   saidSame: "Tu nara acaba de decir lo mismo. Inténtalo más tarde.",
   notSent: "Tu nara no pudo enviarlo. Inténtalo más tarde.",
@@ -171,7 +171,7 @@ export const refusals: typeof english.refusals = {
   emptyPostcard: "La postal está vacía. Escribe primero un mensaje.",
   longPostcard: (most, over) =>
     `En una postal caben ${most} caracteres. Quita ${over} de tu mensaje.`,
-  noWayHome: () => "Nadie podría traerla de vuelta: los otros naras no pueden llamar al tuyo.",
+  noWayHome: "Ahora la postal no podría volver a tu nara. Inténtalo de nuevo en un minuto.",
   noCarrier: "Ahora ningún vecino puede llevar una postal. Inténtalo de nuevo en un minuto.",
   notTaken: (name) => `${name} no aceptó la postal. Inténtalo de nuevo en un minuto.`,
   forgottenPostcard: "Tu nara ha olvidado esta postal. Elige otra.",
@@ -205,7 +205,7 @@ export const refusals: typeof english.refusals = {
 
 export const host: typeof english.host = {
   error: "Hubo un error. Los detalles están en la consola del navegador. Inténtalo de nuevo.",
-  invalidInput: () =>
+  invalidInput:
     "No es posible: lo que indicaste no es válido o es demasiado grande. Cámbialo e inténtalo de nuevo.",
   starting: "Tu nara está arrancando. Espera un momento.",
   noNara: "Aún no hay ningún nara. Importa un alma o crea un nara nuevo.",
@@ -231,19 +231,18 @@ export const host: typeof english.host = {
   badParcel:
     "Lo que llegó no es un nara, o esta versión de la página es más antigua que la otra. Recarga ambas páginas e inténtalo con un código nuevo.",
 
-  cannotRead: () => "No se puede leer el almacenamiento de este navegador.",
-  cannotWrite: () =>
+  cannotRead: "No se puede leer el almacenamiento de este navegador.",
+  cannotWrite:
     "No se puede escribir en el almacenamiento de este navegador. Libera espacio e inténtalo de nuevo.",
   lostSoul:
     "El almacenamiento de este navegador perdió un alma recién guardada. Recarga la página.",
   notASoul: "Lo que está guardado no es un alma con nombre.",
-  importStopped: () => "La importación se detuvo antes del final del archivo. Inténtalo de nuevo.",
+  importStopped: "La importación se detuvo antes del final del archivo. Inténtalo de nuevo.",
   outboxFull: (most) =>
     `No hay conexión, y ya hay ${most} postales esperando. Inténtalo más tarde.`,
   noOutbox: "No hay conexión, y este navegador no puede guardar la postal. Inténtalo más tarde.",
 
-  badAddress: () =>
-    "Esta no es la dirección de una plaza. Revisa también el usuario y la contraseña.",
+  badAddress: "Esta no es la dirección de una plaza. Revisa también el usuario y la contraseña.",
   hashInAddress: (address) => `La dirección «${address}» no puede contener «#». Quita esa parte.`,
   insecureAddress: (address) =>
     `Esta página usa https, así que la dirección «${address}» debe empezar con wss://.`,

@@ -2,30 +2,33 @@ import type * as english from "../en/settings.ts";
 
 export const settings: typeof english.settings = {
   title: "Ajustes",
-  tabs: {
-    soul: "Copia de seguridad",
-    name: "Nombre",
-    devices: "Dispositivos",
-    flair: "Insignias",
-    manners: "Conducta",
-    connection: "Conexión",
-    memory: "Memoria",
-  },
-  cannotInstall:
-    "Tu navegador no puede instalar esta página como aplicación, porque su dirección no empieza por https. Pide una dirección así a quien administra este servidor.",
+  nickname: "Apodo",
+  nicknameHint: "Todos lo ven en lugar del nombre.",
   saved: "Guardado.",
-  aboutBadges: (strong) => [
-    "Todos los vecinos ven las ",
-    strong("insignias"),
-    " de tu nara. Cambian solas.",
-  ],
-  noBadges: "Todavía no tiene insignias.",
+  manners: "Lo que hace por su cuenta",
+  teasesOthers: { label: "Hacer bromas" },
+  followsTrends: { label: "Seguir modas" },
+  quietHours: { label: "Horas de silencio", meaning: "Sin bromas ni modas nuevas" },
+  fromMinute: "Desde",
+  toMinute: "Hasta",
+  sameTimes: "Elige dos horas distintas.",
+  thisDevice: "En este dispositivo",
+  language: "Idioma",
+  languageNotStored: "Este navegador no puede guardar tu elección. Cambia el idioma del navegador.",
+  "without-eyes": { label: "Sin ojos", meaning: "Como los primeros naras" },
+  sound: { label: "Sonidos suaves" },
+  vibration: { label: "Vibración" },
+  keeping: "Conserva a tu nara",
+  whyBackup:
+    "Solo vive en este navegador, así que guarda una copia. No le muestres el archivo a nadie: quien lo tenga puede ser tu nara.",
+  saveBackup: "Guardar una copia",
+  restore: "Restaurar una copia",
+  moveAway: "Mudar a otro dispositivo",
+  bringHere: "Traer un nara aquí",
+  startOver: "Empezar de cero",
 };
 
 export const name: typeof english.name = {
-  nickname: "Apodo",
-  nicknameHint: (most) => `Los demás lo ven junto al nombre. Hasta ${most} caracteres, o nada.`,
-  nicknameSaved: "Guardado. Tus vecinos lo verán en cinco minutos como mucho.",
   tooLong: (most) => `Usa ${most} caracteres como máximo.`,
   badName: {
     empty: "Escribe un nombre.",
@@ -34,112 +37,45 @@ export const name: typeof english.name = {
     hyphenFirst: "Empieza con una letra o una cifra.",
     otherCharacters: "Usa solo a–z, 0–9 y guiones (-).",
   },
-  startOver: "Empezar de cero con otro nombre",
   whatChanges:
-    "El cuerpo y el carácter de un nara dependen de su nombre. Con otro nombre, el tuyo tendrá otro cuerpo, otro carácter y otra clave. Para los demás será un desconocido, y nadie podrá leer la nota que guardan sus amigos.",
+    "Con otro nombre, tu nara tendrá otro cuerpo y otro carácter. Para los demás será un desconocido, y nadie podrá leer ya su nota.",
   newName: "Nombre nuevo",
   newNameHint: "Usa minúsculas, cifras y guiones, como en oso-ruidoso-189.",
   preview: "Vista previa",
-  startOverAs: (name) => ["Empezar de cero como ", name],
+  startOverAs: (name) => `Empezar de cero como ${name}`,
   undoHint:
     "Puedes deshacerlo durante un día, pero los recuerdos se pierden. El álbum se conserva.",
-  before: "Ahora",
-  after: "Después",
   replacedNaras: "Naras reemplazados",
   aboutReplaced:
     "Durante un día puedes recuperar a un nara que se reemplazó aquí, pero sin sus recuerdos. Si ahora vive en otro dispositivo, allí se detiene.",
-  bringBack: (name) => ["Recuperar a ", name],
+  bringBack: (name) => `Recuperar a ${name}`,
   replacedWhen: (ago) => `reemplazado ${ago}`,
 };
 
-export const manners: typeof english.manners = {
-  title: "Conducta",
-  switches: {
-    readOnly: {
-      label: "Solo escuchar",
-      meaning: "tu nara dice chau y luego oye a los demás sin decir nada",
-    },
-    stealth: {
-      label: "Privado",
-      meaning:
-        "los demás conocen su nombre y su aspecto, pero nada de su máquina, su ánimo, su memoria ni su lugar",
-    },
-    teasesOthers: {
-      label: "Hacer bromas",
-      meaning: "sin esto, tu nara solo hace bromas cuando se lo pides",
-    },
-    followsTrends: {
-      label: "Seguir modas",
-      meaning: "sin esto, tu nara no empieza ni sigue ninguna moda nueva",
-    },
-  },
-  quietHours: {
-    label: "Horas de silencio",
-    meaning: "sin bromas, sin modas nuevas y con las noticias justas",
-  },
-  from: "Desde",
-  to: "Hasta",
-  sameTimes: "Elige dos horas distintas.",
-  timesHint: "Cada día, según el reloj de este dispositivo.",
-};
-
-export const sound: typeof english.sound = {
-  title: "En este dispositivo",
-  sound: "Sonidos suaves",
-  vibration: "Vibración",
-  help: "Cuando tocas a tu nara, y cuando un vecino lo saluda o le hace una broma. Los cambios se aplican al instante.",
-};
-
-export const soul: typeof english.soul = {
-  introduction: (strong, name) => [
-    "La ",
-    strong("clave secreta (alma)"),
-    " de ",
-    name,
-    " solo está en este navegador, así que guarda una copia en un lugar seguro. No se la muestres a nadie, porque quien la tenga puede hacerse pasar por tu nara.",
-  ],
-  saveAsFile: "Guardar como archivo",
-  copy: "Copiar",
-  show: "Mostrar",
-  hide: "Ocultar",
-  publicKey: "Clave pública",
-  id: "Id",
-  bond: "Nombre y alma",
-  validBond: "El alma se creó para este nombre",
-  brokenBond: "El alma se creó para otro nombre",
-  importAnother: "Importar otra alma…",
-  copied:
-    "Copiada. Pégala en un lugar seguro y luego copia otra cosa, para que no quede en el portapapeles.",
-  cannotCopy: "Este navegador no permite copiar. Muestra el alma y cópiala tú.",
+export const backup: typeof english.backup = {
   downloaded: (file) => `${file} está en tus descargas.`,
-  importing: {
-    title: "Importar un alma",
-    file: "Archivo del alma",
-    pasted: "O su texto",
-    name: "Nombre",
-    nameHint: "Déjalo vacío para usar el nombre con el que nació el alma.",
-    check: "Comprobar",
-    tooLarge: "Este archivo es demasiado grande para un alma. Elige otro.",
-    nothingChosen: "Elige el archivo de un alma o pega su texto.",
-    found: "Alma para importar",
-    whose: (name) => ["Este es ", name],
-    validBond: "El nombre y el alma se corresponden.",
-    brokenBond: "Esta alma se creó para otro nombre, así que los demás verían la insignia 👤.",
-    same: "Este es tu nara actual. No hay nada que importar.",
-    replaces: (name) => ["Esto reemplaza a ", name, "."],
-    wayBack:
-      "Puedes recuperarlo durante un día, pero sin sus recuerdos. Guarda antes su alma por si lo quieres más adelante.",
-    savePresent: (name) => ["Guardar el alma de ", name],
-    confirm: (name) => ["Importar a ", name],
-  },
-  unreadable: {
-    title: "No se puede leer la clave secreta (alma) de tu nara",
-    nothingChanges: "Nada cambia hasta que importes un alma o crees un nara nuevo.",
-    stored: "Texto guardado",
-    importTitle: "Importa una copia",
-    createTitle: "O crea un nara nuevo",
-    warning: "Esto sobrescribe el texto guardado. Cópialo antes por si lo necesitas.",
-    create: "Crear un nara nuevo…",
-    confirm: "Sobrescribir y crear",
-  },
+  file: "Archivo de la copia",
+  pasted: "O su texto",
+  name: "Nombre",
+  nameHint: "Déjalo vacío para usar el nombre con el que nació.",
+  check: "Comprobar",
+  tooLarge: "Este archivo es demasiado grande para ser una copia. Elige otro.",
+  nothingChosen: "Elige el archivo de una copia o pega su texto.",
+  whose: (name) => `Este es ${name}.`,
+  brokenBond: "Antes tenía otro nombre, así que quizá los demás no lo reconozcan.",
+  same: "Este es tu nara actual. No hay nada que restaurar.",
+  replaces: (name) =>
+    `Esto reemplaza a ${name}. Puedes recuperarlo durante un día, pero sin sus recuerdos. Después, solo con su copia.`,
+  savePresent: (name) => `Guardar una copia de ${name}`,
+  confirm: (name) => `Restaurar a ${name}`,
+};
+
+export const unreadable: typeof english.unreadable = {
+  title: "No se puede leer tu nara guardado",
+  nothingChanges: "Nada cambia hasta que restaures una copia o crees un nara nuevo.",
+  stored: "Texto guardado",
+  importTitle: "Restaura una copia",
+  createTitle: "O crea un nara nuevo",
+  warning: "Esto sobrescribe el texto guardado. Cópialo antes por si lo necesitas.",
+  confirm: "Sobrescribir y crear",
 };

@@ -1,38 +1,77 @@
 import type * as english from "../en/under-the-hood.ts";
 import { withThinSpaces } from "../formats.ts";
 import { common, dates } from "./common.ts";
-import { kindNames } from "./nara.ts";
 
-export const memoryBrowser: typeof english.memoryBrowser = {
-  title: "Todos los recuerdos",
+export const hood: typeof english.hood = {
+  tabs: {
+    nara: "Nara",
+    events: "Eventos",
+    table: "Tabla",
+    map: "Mapa",
+    connection: "Conexión",
+    memory: "Memoria",
+  },
+  inspected: "Inspeccionar",
+  you: "(el tuyo)",
+  character: "Carácter",
+  traits: {
+    agreeableness: "Amabilidad",
+    sociability: "Sociabilidad",
+    chill: "Calma",
+    chattiness: "Locuacidad",
+  },
+  keys: "Claves",
+  publicKey: "Clave pública",
+  id: "Id",
+  version: "Versión",
+  keyConflicts: "Usos rechazados de este nombre con otra clave",
+  soul: "Alma (clave secreta)",
+  show: "Mostrar",
+  hide: "Ocultar",
+  soulWarning: "Quien la tenga puede hacerse pasar por tu nara.",
+  unknown: "no se sabe",
+  table: "Tabla de vecinos",
+  noNeighbours: "Tu nara aún no conoce a ningún vecino.",
+  columns: {
+    name: "Nombre",
+    status: "Estado",
+    lastSeen: "Última vez",
+    firstSeen: "Primera vez",
+    restarts: "Reinicios",
+    mood: "Ánimo",
+    barrio: "Barrio",
+  },
+};
+
+export const map: typeof english.map = {
+  measuring: "Tu nara aún está midiendo a qué distancia están sus vecinos.",
+  help: "Cuanto más cerca está un vecino, antes le llega un mensaje.",
+  arrows: "Las flechas muestran el camino de tu última postal.",
+  list: "Vecinos, primero el más cercano",
+  neighbour: "Vecino",
+  roundTrip: "Ida y vuelta",
+};
+
+const events = (count: number): string =>
+  count === 1 ? "1 evento" : `${withThinSpaces(count)} eventos`;
+
+export const eventList: typeof english.eventList = {
+  search: "Buscar un nombre o una palabra",
+  kinds: "Tipos de eventos",
   loading: "Cargando…",
-  total: (count) => (count === 1 ? "1 recuerdo" : `${withThinSpaces(count)} recuerdos`),
-  matching: (count, all) =>
-    `${count === 1 ? "Coincide" : "Coinciden"} ${withThinSpaces(count)} de ${withThinSpaces(all)} ${all === 1 ? "recuerdo" : "recuerdos"}`,
-  showNewer: "Mostrar los nuevos",
-  tryAgain: "Reintentar",
-  search: "Buscar",
-  searchHint: "Nombre o palabra",
-  nothingFound: "No se encontraron recuerdos.",
-  withOthers: (matching, count) =>
-    `${matching}. ${count === 1 ? "1 resultado más" : `${count} resultados más`}.`,
-  onlyOthers: (count) => (count === 1 ? "1 resultado" : `${count} resultados`),
-  searchWords: { game: "partidas juegos", trend: "modas", postcard: "postales" },
-  inDiary: "En el diario y en las postales",
-  inMemory: "En la memoria de tu nara",
-  postcardUnderWay: "tu postal está en camino",
-  openPostcard: (message, hidden) => ["Abrir la postal", hidden(` «${message}»`)],
-  list: "Recuerdos, primero los más recientes",
+  total: events,
+  matching: (count, all) => `${withThinSpaces(count)} de ${events(all)}`,
+  refresh: "Actualizar",
+  nothingFound: "No se encontraron eventos.",
+  list: "Eventos, primero los más recientes",
   tooLong: "La lista es demasiado larga para mostrar el resto. Elige un tipo o un nombre.",
-  kinds: "Tipos de recuerdos",
-  allKinds: "Todos los tipos",
 };
 
 export const event: typeof english.event = {
   title: "Qué pasó",
   notFound: "Tu nara no recuerda esto. Si un vecino lo cuenta, lo verás aquí.",
-  visit: (name) => ["Visitar a ", name],
-  originTitle: "Cómo lo sabe tu nara",
+  visit: (name) => `Visitar a ${name}`,
+  unsigned: "sin firma",
   signedBy: (author) => `De verdad viene de ${author}: tu nara lo comprobó.`,
   signedBySeveral: "Varios naras están de acuerdo: tu nara lo comprobó.",
   notSigned: "Es solo un rumor.",
@@ -48,30 +87,31 @@ export const event: typeof english.event = {
     import: "Viene de un archivo o de otro dispositivo.",
   },
   noEffects: "Este evento no cambia ninguna de sus opiniones.",
-  effectsTitle: "Qué piensa ahora tu nara",
-  thoughts: {
-    isOnline: (name) => `${name} está en línea.`,
-    isAway: (name) => `${name} no está.`,
-    firstSeen: (name, ago) => `A ${name} lo vieron por primera vez ${ago}.`,
-    wokeUp: (name, ago) => `${name} se despertó por última vez ${ago}.`,
-    thinksMoreOf: (name) => `Tu nara respeta un poco más a ${name}.`,
-    thinksLessOf: (name) => `Tu nara respeta un poco menos a ${name}.`,
-  },
-  details: "Detalles",
-  id: "Id",
   source: "El evento con su firma, tal como lo envían los naras:",
 };
 
 export const opinions: typeof english.opinions = {
+  title: "Lo que cree tu nara",
+  moment: "Momento",
+  moments: {
+    now: "ahora",
+    hour: "hace una hora",
+    sixHours: "hace 6 horas",
+    day: "hace un día",
+    week: "hace una semana",
+  },
+  eventsAloneSay: (value) =>
+    `Los eventos solos dicen ${value}. Los periódicos y los holas también cuentan, pero no aparecen aquí.`,
+  noReasons: "Tu nara no recuerda ningún evento sobre esto.",
+  unlisted: (count) => `No aparecen: ${events(count)}, antiguos o reemplazados.`,
   beliefs: {
     online: "Estado de conexión",
     "start-time": "Visto por primera vez",
     restarts: "Reinicios",
     "last-restart": "Último reinicio",
     uptime: "Tiempo despierto",
-    clout: "Cuánto le gusta a tu nara",
+    clout: "Fama",
   },
-  cloutOfEvent: "fama por este evento",
   status: {
     kept: "se lo cree",
     outlier: "demasiado distinto",
@@ -94,7 +134,7 @@ export const opinions: typeof english.opinions = {
 const naras = (count: number): string => (count === 1 ? "1 nara" : `${common.count(count)} naras`);
 
 export const checkpoints: typeof english.checkpoints = {
-  title: (name) => ["Actas de ", name],
+  title: "Actas",
   introduction:
     "En un acta, al menos cinco naras confirman cuántas veces se reinició otro y cuánto tiempo estuvo despierto.",
   figures: ({ restarts, uptimeS, firstSeenAtMs }) =>
@@ -107,14 +147,10 @@ export const checkpoints: typeof english.checkpoints = {
         ? "primer día desconocido"
         : `visto por primera vez el ${dates.date(firstSeenAtMs)}`,
     ].join(", "),
-  ballotTitle: "Votación sobre tu nara",
-  noBallot:
-    "No hubo ninguna votación desde que tu nara empezó. Debe haber seis vecinos en línea, y cinco deben estar de acuerdo.",
   ask: "Pedir un acta",
   nextVoteIn: (minutes) => `Puedes pedir otra en ${minutes} min.`,
   firstVoteWithin: (minutes) =>
     `Tu nara acaba de empezar. Podrá pedirla en ${minutes} min como máximo, y a menudo mucho antes.`,
-  asked: "Pediste a tus vecinos que voten.",
   proposed: (figures) => `Tu nara propuso: ${figures}.`,
   firstRound: (votes, expected) => `Votos: ${votes} de ${expected}.`,
   secondRound: (votes, expected) =>
@@ -124,17 +160,14 @@ export const checkpoints: typeof english.checkpoints = {
   agreedOtherwise: (count) =>
     `${naras(count)} coincidieron entre sí, en cifras distintas de las de tu nara.`,
   failed: (why) => `No hay acta nueva: ${why}.`,
-  progress: "Votos",
   voteList: "Votos sobre tu nara",
   agrees: "está de acuerdo",
   doesNotCount: "no conoce el primer día, así que su voto no cuenta",
   disagrees: (figures) => `no está de acuerdo: ${figures}`,
-  ownVotesTitle: "Votos de tu nara",
   ownVoteFor: (ago, round, figures) =>
     `${ago}, ronda ${round}: tu nara estuvo de acuerdo: ${figures}`,
   ownVoteAgainst: (ago, round, figures) =>
     `${ago}, ronda ${round}: tu nara no estuvo de acuerdo: ${figures}`,
-  chainTitle: "Actas",
   noCheckpoints: "Tu nara aún no conoce actas de este nara.",
   chainList: "Actas, la más reciente primero",
   signedBy: (count) => `Tu nara verificó las firmas de ${naras(count)} de su confianza`,
@@ -145,11 +178,10 @@ export const checkpoints: typeof english.checkpoints = {
   unknownSigner: "Nara desconocido",
   signerIsSubject: "el propio nara",
   signerVerified: "verificado",
-  you: "(tu nara)",
 };
 
 export const flair: typeof english.flair = {
-  legend: "Significado de las insignias",
+  title: "Insignias",
   marks: {
     "🧑‍🚀": "tiene el nombre de su máquina",
     "🍓": "vive en una Raspberry Pi",
@@ -175,79 +207,65 @@ export const flair: typeof english.flair = {
   liking: "lo que le gusta",
 };
 
-export const connection: typeof english.connection = {
+export const plaza: typeof english.plaza = {
+  title: "Plaza",
+  introduction:
+    "Donde los naras hablan en público. Todos los que están en ella reciben cada mensaje.",
+  connecting: "Conectando…",
+  connectedFor: (duration) => `Conectado desde hace ${duration}`,
+  notConnected: (reason) => `Sin conexión: ${reason}.`,
+  another: "Otra plaza",
+  addressHint: "Un bróker MQTT en wss://… o ws://…, o nada para usar la plaza de esta página.",
+  connect: "Conectar",
+  warning:
+    "Tu nara conserva su alma, pero olvida sus recuerdos. Su nota se queda con sus amigos de la plaza anterior.",
+};
+
+export const mesh: typeof english.mesh = {
+  title: "Malla",
+  introduction:
+    "Donde los naras se llaman directamente, para intercambiar fanzines, recuerdos y postales. Un repetidor recibe las llamadas para tu nara.",
   address: "Dirección",
-  plaza: {
-    title: "Plaza",
-    introduction: (strong) => [
-      "La ",
-      strong("plaza"),
-      " es donde los naras hablan en público. Todos los que están en ella reciben cada mensaje.",
-    ],
-    connectedFor: (duration) => `Conectado desde hace ${duration}`,
-    notConnected: (reason) => `Sin conexión: ${reason}.`,
-    ofThisPage: "La plaza de esta página",
-    another: "Otra plaza",
-    addressHint: "Un bróker MQTT con WebSocket. La dirección empieza por wss:// o ws://.",
-    warning:
-      "Tu nara conserva su alma, pero olvida sus recuerdos. Su nota se queda con sus amigos de la plaza anterior.",
-    saved: "Guardado. Tu nara se conecta ahora a esta plaza.",
+  peers: "Naras a su alcance",
+  zinesSent: "Fanzines enviados",
+  zinesReceived: "Fanzines recibidos",
+  missing: {
+    calls: "Otros naras no pueden llamarlo.",
+    zines: "No intercambia noticias.",
+    memories: "No recupera los eventos que se perdió.",
+    messages: "No envía mensajes a naras concretos.",
+    plaza: "No usa la plaza.",
   },
-  badUrl: {
-    empty: "Escribe la dirección de la plaza.",
-    unreadable: "Esto no es una dirección. Escribe una como wss://plaza.example:9001/mqtt.",
-    plainMqtt:
-      "Una página solo puede llegar a un bróker por WebSocket. Pide la dirección wss:// o ws:// a quien lo administra.",
-    otherProtocol: "La dirección debe empezar por wss:// o ws://.",
-  },
-  mesh: {
-    title: "Malla",
-    introduction: (strong) => [
-      "En la ",
-      strong("malla"),
-      ", los naras se llaman directamente, por ejemplo para intercambiar noticias, recuerdos y postales. Un repetidor recibe las llamadas para tu nara.",
-    ],
-    noAddress: "ninguna",
-    canCall: "Puede llamar a",
-    neighbours: (count) => (count === 1 ? "1 vecino" : `${withThinSpaces(count)} vecinos`),
-    newsSent: "Noticias enviadas",
-    newsReceived: "Noticias recibidas",
-    lastNews: (ago) => `, la última ${ago}`,
-    missingTitle: "En este momento:",
-    missing: {
-      calls: "Otros naras no pueden llamarlo.",
-      zines: "No intercambia noticias.",
-      memories: "No recupera los eventos que se perdió.",
-      messages: "No envía mensajes a naras concretos.",
-      plaza: "No usa la plaza.",
-    },
-    transportsTitle: "Conexiones",
-    transports: {
-      auto: "Automático: ambas, o solo la plaza mientras no puedan llamar a tu nara",
-      hybrid: "Ambas: la plaza y las llamadas directas",
-      mqtt: "Solo la plaza",
-      gossip: "Solo llamadas directas",
-    },
-  },
-  webApi: {
-    title: "API web",
-    label: "API web pública",
-    meaning:
-      "cualquiera puede leer a qué naras conoce el tuyo y qué recuerda, por ejemplo con un panel",
-    notOpenYet: "Se abre cuando otros naras puedan llamar al tuyo.",
-    openAt: (url) => ["Abierta en ", url],
-  },
-  rejected: {
-    title: "Mensajes rechazados",
-    introduction:
-      "Tu nara comprueba cada mensaje y rechaza los que no son válidos o no sirven. Esta tabla cuenta los que parecen dañados o falsificados.",
-    none: "Todavía no se ha rechazado ningún mensaje.",
-    reason: "Motivo",
-    messages: "Mensajes",
+  transport: "Usar",
+  transports: {
+    auto: "Lo que funcione",
+    hybrid: "Plaza y malla",
+    mqtt: "Solo la plaza",
+    gossip: "Solo la malla",
   },
 };
 
+export const privacy: typeof english.privacy = {
+  title: "Lo que saben los demás",
+  readOnly: { label: "Solo escuchar", meaning: "Dice chau, y luego nada más" },
+  stealth: {
+    label: "Privado",
+    meaning: "No cuenta nada de su máquina, su ánimo, su memoria ni su lugar",
+  },
+  webApi: {
+    label: "API web pública",
+    meaning: "Cualquiera puede leer a quién conoce y qué recuerda",
+  },
+  notOpenYet: "La API web se abre cuando otros naras puedan llamar al tuyo.",
+  openAt: (url) => ["Abierta en ", url],
+};
+
 export const drops: typeof english.drops = {
+  title: "Mensajes rechazados",
+  introduction: "Tu nara comprueba cada mensaje. Estos parecían dañados o falsificados.",
+  none: "Ninguno todavía.",
+  reason: "Motivo",
+  count: "Cantidad",
   meanings: {
     retained: "el bróker lo tenía guardado, pero los naras nunca guardan mensajes en el bróker",
     too_large: "es más grande que cualquier mensaje de un nara",
@@ -297,63 +315,38 @@ export const drops: typeof english.drops = {
   },
 };
 
-const events = (count: number): string =>
-  count === 1 ? "1 evento" : `${withThinSpaces(count)} eventos`;
-
 export const memory: typeof english.memory = {
-  kind: (kind) => kindNames[kind],
+  title: "Eventos recordados",
   introduction:
-    "Tu nara olvida todos los eventos cuando cierras la página, y los menos importantes cuando se llena su memoria. Puedes exportar los eventos a un archivo.",
-  fullness: (held, capacity) => [held, ` de ${events(capacity)}`],
-  notSigned: (count) => `${withThinSpaces(count)} de ellos sin firmar`,
-  size: {
-    title: "Tamaño",
-    automatic: "Automático",
-    automaticMode: {
-      short: "aquí, pequeña",
-      medium: "aquí, mediana",
-      hog: "aquí, grande",
-      custom: "aquí, a medida",
-    },
-    modes: {
-      short: "Pequeña: 20 000 eventos, unos 12 MB",
-      medium: "Mediana: 80 000 eventos, unos 50 MB",
-      hog: "Grande: 320 000 eventos, unos 200 MB",
-      custom: "Otra cantidad",
-    },
-    number: "Cantidad de eventos",
-    numberHint: "Un evento ocupa unos 600 bytes.",
-    badNumber: (least, most) =>
-      `Escribe un número entero entre ${withThinSpaces(least)} y ${withThinSpaces(most)}.`,
-    saved: (capacity) => `Guardado. Hay espacio para ${events(capacity)}.`,
+    "Tu nara olvida todos los eventos cuando cierras la página, y los menos importantes cuando se llena su memoria. Un evento ocupa unos 600 bytes.",
+  fullness: (held, capacity, unsigned) =>
+    `${withThinSpaces(held)} de ${events(capacity)}, ${withThinSpaces(unsigned)} sin firmar`,
+  size: "Tamaño",
+  modes: {
+    auto: "Automático",
+    short: "Pequeña (12 MB)",
+    medium: "Mediana (50 MB)",
+    hog: "Grande (200 MB)",
+    custom: "A medida",
   },
-  forgotten: {
-    title: "Eventos olvidados",
-    none: "Ninguno todavía.",
-    total: (count) => `${events(count)} desde que tu nara se inició.`,
-    kindColumn: "Tipo",
-    keptColumn: "Guardados",
-    forgottenColumn: "Olvidados",
-    reasons: {
-      capacity: "no quedaba espacio",
-      compaction: "el mismo nara ya había contado bastante sobre eso",
-      removed: "su nara fue olvidado",
-    },
+  number: "Cantidad de eventos",
+  kindColumn: "Tipo",
+  keptColumn: "Guardados",
+  forgottenColumn: "Olvidados",
+  reasons: {
+    capacity: "no quedaba espacio",
+    compaction: "el mismo nara ya había contado bastante",
+    removed: "su nara fue olvidado",
   },
   file: {
     title: "Exportar e importar",
-    introduction:
-      "El archivo tiene un evento en cada línea. Al importar solo se añaden los eventos válidos.",
+    introduction: "El archivo tiene un evento en cada línea. Solo se importan los eventos válidos.",
     export: "Exportar recuerdos",
-    exported: (count, file) => `El archivo ${file}, con ${events(count)}, está en tus descargas.`,
+    exported: (count, file) => `${file}, con ${events(count)}, está en tus descargas.`,
     import: "Importar recuerdos",
     importing: "Importando…",
-    imported: (strong, remembered, known, rejected) => [
-      strong(`Recordados: ${withThinSpaces(remembered)}`),
-      `, ya conocidos: ${withThinSpaces(known)}, rechazados: ${withThinSpaces(rejected)}.`,
-    ],
-    reasonColumn: "Motivo",
-    eventsColumn: "Eventos",
+    imported: (remembered, known, rejected) =>
+      `Recordados: ${withThinSpaces(remembered)}, ya conocidos: ${withThinSpaces(known)}, rechazados: ${withThinSpaces(rejected)}.`,
     firstBadLine: (line) => `La línea ${line} es la primera que no es un evento.`,
   },
 };
@@ -361,79 +354,7 @@ export const memory: typeof english.memory = {
 const neighbours = (count: number): string => (count === 1 ? "1 vecino" : `${count} vecinos`);
 
 export const recovery: typeof english.recovery = {
-  starting: "Recuperando recuerdos…",
-  waiting: (events) =>
-    `Recuperando recuerdos: ${withThinSpaces(events)} por ahora, pronto habrá otro intento`,
-  progress: (events, wanted, sources) =>
-    `Recuperando recuerdos: ${withThinSpaces(events)} de ${withThinSpaces(wanted)} eventos, de ${neighbours(sources)}`,
+  progress: (count) => `Recuperando recuerdos: ${withThinSpaces(count)} por ahora…`,
   nothingMissed: "Ningún vecino tenía eventos que le faltaran a tu nara.",
-  fetched: (events, sources) =>
-    `Tu nara recuperó ${withThinSpaces(events)} ${events === 1 ? "evento" : "eventos"} de ${neighbours(sources)}.`,
-};
-
-export const network: typeof english.network = {
-  table: "Tabla de vecinos",
-  columns: {
-    name: "Nombre",
-    status: "Estado",
-    lastSeen: "Visto",
-    mood: "Ánimo",
-    age: "Edad",
-    restarts: "Reinicios",
-  },
-  unknown: "no se sabe",
-  measuring: "Tu nara aún está midiendo a qué distancia están sus vecinos.",
-  you: "tu nara",
-  mapList: "Vecinos, el más cercano primero",
-  estimated: (roundTrip) => `aprox. ${roundTrip}`,
-  mapHelp: "Cuanto más cerca está un vecino, antes le llega un mensaje.",
-  mapLine: "Las flechas muestran el camino de tu última postal.",
-};
-
-export const facts: typeof english.facts = {
-  details: "Detalles",
-  traits: {
-    agreeableness: "Amabilidad",
-    sociability: "Sociabilidad",
-    chill: "Calma",
-    chattiness: "Locuacidad",
-  },
-  lastSeen: "Visto por última vez",
-  memory: "Memoria",
-  version: "Versión",
-  publicKey: "Clave pública",
-  id: "Id",
-  unknown: "no se sabe",
-};
-
-export const beliefs: typeof english.beliefs = {
-  believes: "Lo que cree tu nara",
-  believed: "Tu nara mira atrás",
-  moment: "Desliza para ver el pasado",
-  moments: {
-    now: "ahora",
-    hour: "hace una hora",
-    sixHours: "hace 6 horas",
-    day: "hace un día",
-    week: "hace una semana",
-  },
-  why: "¿Por qué?",
-  noReasons:
-    "Ningún evento recordado lo dice. Puede venir de un periódico, de un hola o de un evento olvidado.",
-  noCloutReasons: "Tu nara no recuerda nada que lo cambie.",
-  nothingFromThen: "Tu nara no recuerda ningún evento sobre este nara de ese momento.",
-  noReasonsThen: "Tu nara no recuerda ningún evento de ese momento que lo pruebe.",
-  whyUnknown:
-    "Tu nara no tiene ningún informe confiable sobre esto. Lo aprende de los vecinos que conoce desde hace un tiempo.",
-  replacedReasons: (count) =>
-    `Eventos más recientes o mejor probados reemplazaron ${count === 1 ? "1 evento" : `${count} eventos`}.`,
-  eventsAloneSay: (value) => [
-    "Estos eventos por sí solos dicen ",
-    value,
-    ". Los periódicos y los holas también cuentan, pero no están en esta lista.",
-  ],
-  reasons: "Razones",
-  olderReasons: (count) =>
-    count === 1 ? "Hay 1 evento más antiguo." : `Hay ${count} eventos más antiguos.`,
-  reasonWhen: (ago, isSigned) => (isSigned ? ago : `${ago}, sin firma`),
+  fetched: (count, sources) => `Tu nara recuperó ${events(count)} de ${neighbours(sources)}.`,
 };

@@ -39,11 +39,11 @@ test("the page is served at /, and browsers must always ask for a new version", 
 });
 
 test("every view of the page has an address, with a title for link previews", async () => {
-  const response = await get("/nara/a-fox/checkpoints");
+  const response = await get("/nara/a-fox/game");
   expect(response.status).toBe(200);
   expect(await response.text()).toContain("<title>Checkpoints of a-fox</title>");
   const etag = response.headers.get("etag") ?? "";
-  const again = await get("/nara/a-fox/checkpoints", { headers: { "if-none-match": etag } });
+  const again = await get("/nara/a-fox/game", { headers: { "if-none-match": etag } });
   expect(again.status).toBe(304);
 });
 

@@ -53,6 +53,9 @@ export const Link = (props: LinkProps) => {
 
 export type HoodTab = "nara" | "events" | "table" | "map" | "connection" | "memory";
 
+/** The query of an address of the inspector. */
+export const nameSearch = (name: string): string => name && `?name=${encodeURIComponent(name)}`;
+
 interface HoodLinkProps {
   /** By default the part about one nara. */
   readonly tab?: HoodTab;
@@ -68,7 +71,7 @@ export const HoodLink = (props: HoodLinkProps) => (
   <Link
     view="hood"
     subject={props.tab ?? "nara"}
-    search={props.name ? `?name=${encodeURIComponent(props.name)}` : ""}
+    search={nameSearch(props.name ?? "")}
     class={props.class ?? "hood-link"}
   >
     {props.children ?? useTexts("titles").views.hood()}
@@ -84,7 +87,7 @@ export const useView = (): Accessor<View> => {
 export interface Views {
   open(view: ViewName, subject?: string, search?: string): void;
   /** Shows another tab of the present sheet. */
-  replace(view: ViewName, subject?: string): void;
+  replace(view: ViewName, subject?: string, search?: string): void;
   /** Closes all sheets. */
   closeSheets(): void;
   isSheetOpen(): boolean;
@@ -99,8 +102,8 @@ export const useViews = (): Views => {
         scroll: isPage(view),
         state: { sheets: isPage(view) ? 0 : sheetsOpen() + 1 },
       }),
-    replace: (view, subject) =>
-      navigate(addressOf(view, subject), {
+    replace: (view, subject, search = "") =>
+      navigate(addressOf(view, subject) + search, {
         replace: true,
         scroll: false,
         state: { sheets: sheetsOpen() },
@@ -114,7 +117,7 @@ export const useViews = (): Views => {
 export const putPageBelowSheet = (): void => {
   const { history, location } = window;
   const address = isBehindHash ? location.hash.slice(1) : location.pathname.slice(basePath.length);
-  const view = viewAt(address)?.name ?? "home";
+  const view = viewAt(address.split("?")[0] ?? "")?.name ?? "home";
   if (isPage(view) || sheetsOpen() > 0) return;
   const sheet = location.href;
   history.replaceState({ sheets: 0 }, "", homeHref);

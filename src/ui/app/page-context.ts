@@ -15,7 +15,7 @@ import {
 } from "../components/creature/avatar-renderer.ts";
 import { createInstaller, type Installer } from "../features/home/install/installer.ts";
 import type { Absence } from "../features/home/last-visit/absence.ts";
-import type { NoteDraft } from "../features/me/notebook/note-draft.ts";
+import type { NoteDraft } from "../features/me/notebook/note-status.ts";
 import { createLandscapeMotion } from "../features/scene/landscape-motion.ts";
 import { createKnownLooks } from "./known-looks.ts";
 import { type LastLooks, readLastLooks } from "./last-looks.ts";

@@ -18,12 +18,11 @@ import { NavigationBar } from "./navigation-bar.tsx";
 import { usePage, useTexts } from "./page-context.ts";
 
 const About = loadLater((views) => views.About);
-const Checkpoints = loadLater((views) => views.Checkpoints);
 const Clout = loadLater((views) => views.Clout);
 const Event = loadLater((views) => views.Event);
 const Game = loadLater((views) => views.Game);
 const Me = loadLater((views) => views.Me);
-const MemoryBrowser = loadLater((views) => views.MemoryBrowser);
+const Hood = loadLater((views) => views.Hood);
 const Neighbours = loadLater((views) => views.Neighbours);
 const Notebook = loadLater((views) => views.Notebook);
 const Postcard = loadLater((views) => views.Postcard);
@@ -48,10 +47,7 @@ const pages: Readonly<Record<PageName, Component>> = {
 
 const sheets: Readonly<Record<Exclude<ViewName, PageName>, Sheet>> = {
   nara: (props) => <Profile name={props.subject} />,
-  checkpoints: (props) => <Checkpoints name={props.subject} />,
   game: (props) => <Game name={props.subject} />,
-  memoriesOf: (props) => <MemoryBrowser name={props.subject} />,
-  memories: () => <MemoryBrowser name="" />,
   clout: () => <Clout />,
   event: (props) => <Event id={props.subject} />,
   postcard: (props) => <Postcard id={props.subject} />,
@@ -60,8 +56,8 @@ const sheets: Readonly<Record<Exclude<ViewName, PageName>, Sheet>> = {
   bring: () => <BringHere />,
   keep: () => <BringHere isKeptGuest />,
   readers: (props) => <MeetReaders website={props.subject} />,
-  settings: (props) => <Settings tab={props.subject} />,
-  hood: () => <MemoryBrowser name="" />,
+  settings: () => <Settings />,
+  hood: (props) => <Hood tab={props.subject} />,
   about: () => <About />,
 };
 

@@ -1,7 +1,6 @@
 /** Shows the answer to a command beside the button that sent it. */
 import { createEffect, createSignal } from "solid-js";
 import type { Outcome } from "../../nara/base/outcome.ts";
-import { useTexts } from "../app/page-context.ts";
 
 export interface CommandAnswer {
   readonly busy: () => boolean;
@@ -56,16 +55,6 @@ export const createAnswer = (): CommandAnswer => {
     show,
   };
 };
-
-/** The button that saves a form, and the answer beside it. */
-export const SaveButton = (props: { readonly answer: CommandAnswer }) => (
-  <>
-    <button type="submit" class="primary" disabled={props.answer.busy()}>
-      {useTexts("common").save}
-    </button>
-    <Answer answer={props.answer} />
-  </>
-);
 
 export const Answer = (props: { readonly answer: CommandAnswer }) => {
   let line!: HTMLParagraphElement;

@@ -4,8 +4,6 @@ import { For } from "solid-js";
 interface Segment<Value extends string> {
   readonly value: Value;
   readonly label: string;
-  /** The language of the label, if it may differ from that of the page. */
-  readonly lang?: string;
 }
 
 interface SegmentsProps<Value extends string> {
@@ -20,10 +18,9 @@ export const Segments = <Value extends string>(props: SegmentsProps<Value>) => (
   <fieldset class="segments">
     <legend class="hidden">{props.label}</legend>
     <For each={props.options}>
-      {({ value, label, lang }) => (
+      {({ value, label }) => (
         <button
           type="button"
-          lang={lang}
           aria-pressed={props.chosen === value}
           onClick={() => props.onChoose(value)}
         >

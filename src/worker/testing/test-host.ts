@@ -61,7 +61,7 @@ export function createTestHost(
   onClose: () => void = () => {},
 ): ConnectableTestHost {
   let closed = 0;
-  const language = createHostLanguage();
+  const language = createHostLanguage(() => {});
   const host = createHost({
     ...language,
     workerName: ownWorker,

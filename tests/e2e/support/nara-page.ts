@@ -50,7 +50,7 @@ export const importMemories = (page: Page, dump: string): Promise<void> =>
 
 /** Waits until the nara has fetched missed events. It begins 30 s after its start. */
 export async function missedEventsAreFetched(page: Page): Promise<void> {
-  await openView(page, "/settings/connection");
+  await openView(page, "/under-the-hood/connection");
   await expect(page.getByText(/fetched .* missed events?/)).toBeVisible({ timeout: 120_000 });
   await page.keyboard.press("Escape");
 }

@@ -18,7 +18,7 @@ import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Crypto, KeyPair } from "../../base/ports.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
-import { english, type Texts } from "../../base/texts.ts";
+import { english, type Texts, withDetail } from "../../base/texts.ts";
 import { decodeBase64 } from "../../codec/base64.ts";
 import { social } from "../../events/social.ts";
 import type { Stamp } from "../../events/stamps.ts";
@@ -219,7 +219,9 @@ export function createPostcards(parts: PostcardsParts): Postcards {
       const message = text.trim();
       const why = whyInvalidMessage(message, texts);
       if (why !== undefined) return refuse(why);
-      if (mesh.address() === "") return refuse(texts.refusals.noWayHome(mesh.trouble()));
+      if (mesh.address() === "") {
+        return refuse(withDetail(texts, texts.refusals.noWayHome, mesh.trouble()));
+      }
       const card = newPostcard(me, message, clock.nowNs());
       const next = nextCarriers(nara, card);
       if (next.length === 0) return refuse(texts.refusals.noCarrier);
@@ -238,7 +240,8 @@ export function createPostcards(parts: PostcardsParts): Postcards {
       else if (!mayTravel) journeys.forget(card.id);
       onChange();
       if (result.ok || mayTravel || history.isHome(card.id)) return accept(card);
-      return refuse(texts.refusals.notTaken(result.refusal.name, result.refusal.why));
+      const { name, why: detail } = result.refusal;
+      return refuse(withDetail(texts, texts.refusals.notTaken(name), detail));
     };
 
     const answer: Postcards["answer"] = async (id, stamp) => {

@@ -1,6 +1,6 @@
 /** Warns about a lost connection, a note that nobody keeps, and a wrong clock. */
 import { createMemo, Show } from "solid-js";
-import { Link } from "../../app/navigation.tsx";
+import { HoodLink } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { isLeftOnPurpose } from "../../components/left-on-purpose.ts";
 import { Notice } from "../../components/notice.tsx";
@@ -14,11 +14,6 @@ export const PlazaNotice = () => {
     const { plaza } = client.view;
     return plaza.state === "offline" ? plaza : undefined;
   });
-  /** Tells the reason only for a plaza that the person chose, whose address or password may be wrong. */
-  const noConnection = (): string =>
-    client.settings().plazaUrl === ""
-      ? texts.noConnection
-      : texts.noConnectionBecause(offline()?.reason ?? "");
   const skew = (): string | undefined => clockSkewText(texts, client.view.clockSkewMs);
   return (
     <>
@@ -29,7 +24,7 @@ export const PlazaNotice = () => {
         </Show>
         <Show when={offline()}>
           <Notice icon="🌫️">
-            {isLeftOnPurpose(offline()) ? texts.offThePlaza : noConnection()}
+            {isLeftOnPurpose(offline()) ? texts.switchedOff : texts.noConnection}
           </Notice>
         </Show>
         <Show when={skew()}>{(line) => <Notice icon="🕰️">{line()}</Notice>}</Show>
@@ -39,9 +34,9 @@ export const PlazaNotice = () => {
           <p class="notice-more">
             {offlineText(texts, now(), plaza())}{" "}
             <Show when={isLeftOnPurpose(offline()) || client.settings().plazaUrl !== ""}>
-              <Link view="settings" subject="connection" class="link">
-                {isLeftOnPurpose(offline()) ? texts.changePlazaChoice : texts.chooseAnotherPlaza}
-              </Link>
+              <HoodLink tab="connection" class="link">
+                {texts.checkConnection}
+              </HoodLink>
             </Show>
           </p>
         )}

@@ -27,7 +27,7 @@ export const UndoNotice = () => {
       {(nara) => (
         <Notice icon="↩️">
           {texts.replaced(<bdi>{client.view.me.name}</bdi>, <bdi>{nara().name}</bdi>)}{" "}
-          <Link view="settings" subject="name" class="link">
+          <Link view="settings" class="link">
             {texts.bringBack(<bdi>{nara().name}</bdi>)}
           </Link>{" "}
           <button type="button" onClick={() => close(nara().replacedAtMs)}>

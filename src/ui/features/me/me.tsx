@@ -1,128 +1,105 @@
-/** The page about my nara: what it is like, what it keeps, and its settings. */
+/** The page about my nara, with the ways to all that belongs to it; and the help. */
 import { For, Show } from "solid-js";
-import type { ViewName } from "../../../shared/addresses.ts";
+import { buzzLevel } from "../../../locales/formats.ts";
 import { Link } from "../../app/navigation.tsx";
-import { Page } from "../../app/page.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Avatar } from "../../components/creature/Avatar.tsx";
+import { Dialog } from "../../components/dialog.tsx";
 import { Notice } from "../../components/notice.tsx";
 import { ShareNara } from "../../components/share-nara.tsx";
-import { ShownNickname } from "../../components/shown-nickname.tsx";
 import { EmbedOffer } from "../../embed/embed-offer.tsx";
 import { HowToInstall } from "../home/install/how-to-install.tsx";
-import { ItsLife } from "../neighbours/profile/its-life.tsx";
-import "./me.css";
-import { buzzLevel } from "../../../locales/formats.ts";
-import { LanguageChoice } from "./language-choice.tsx";
 import { isNoteInDanger } from "./notebook/guard-note.ts";
-import { noteStatus, plazaStatus } from "./statuses.ts";
-import { Traits } from "./traits.tsx";
+import "./me.css";
 
-interface Place {
-  readonly view: ViewName;
-  readonly subject?: string;
-  readonly label: string;
-  readonly status?: () => string;
-}
+/** The views that Me leads to, with the paths of their pictures, 24 units wide and high. */
+const pictures = {
+  nara: "M12 20C2 13 3 5.500 8 5.500c2 0 3.300 1 4 2.500.7-1.500 2-2.500 4-2.500 5 0 6 7.500-4 14.500Z",
+  album: "M4 5h16v14H4zM4 16l5-5 4 4 2.500-2.500L20 17M15.500 9h.01",
+  notebook: "M6 4h13v16H6zM4 8h4M4 12h4M4 16h4M11.500 9h4",
+  settings:
+    "M4 8h9M17 8h3M4 16h3M11 16h9M13 8a2 2 0 1 0 4 0 2 2 0 1 0-4 0M7 16a2 2 0 1 0 4 0 2 2 0 1 0-4 0",
+  about: "M8.500 9a3.500 3.500 0 1 1 5.500 2.900c-1.200.8-2 1.400-2 2.800M12 18.500h.01",
+  hood: "M4.500 10.500a6 6 0 1 0 12 0 6 6 0 1 0-12 0M15 15l5 5",
+};
 
 export const Me = () => {
-  const { client, installer, now } = usePage();
+  const { client, installer } = usePage();
   const texts = useTexts("me");
   const common = useTexts("common");
   const { me, stash } = client.view;
-  const belongings: readonly Place[] = [
-    { view: "album", label: texts.album, status: () => texts.albumContents },
-    { view: "clout", label: texts.clout },
-    {
-      view: "checkpoints",
-      subject: me.name,
-      label: texts.checkpoints,
-      status: () => (client.view.checkpoints.ballot?.outcome === null ? texts.voting : ""),
-    },
-    {
-      view: "notebook",
-      label: texts.notebook,
-      status: () => (stash.savedAtMs > 0 ? noteStatus(texts, stash, isNoteInDanger(stash)) : ""),
-    },
-    {
-      view: "memories",
-      label: texts.memories,
-      status: () => common.count(client.view.memory.held),
-    },
-  ];
-  const settings: readonly Place[] = [
-    { view: "settings", subject: "soul", label: texts.backup, status: () => texts.backupContents },
-    { view: "settings", subject: "name", label: texts.name },
-    { view: "settings", subject: "devices", label: texts.devices },
-    { view: "settings", subject: "manners", label: texts.manners },
-    {
-      view: "settings",
-      subject: "connection",
-      label: texts.connection,
-      status: () => plazaStatus(common, client.view.plaza),
-    },
-    { view: "settings", subject: "memory", label: texts.memory },
-  ];
+  const nickname = (): string => client.settings().manners.nickname;
   return (
-    <Page
-      class="me"
-      title={
-        <>
-          <bdi data-me>{me.name}</bdi>
-          <ShownNickname nickname={client.settings().manners.nickname} />
-        </>
-      }
-    >
-      <div class="profile-top">
-        <div class="pane" data-online="ONLINE">
-          <Avatar looks={me} size={168} live />
-        </div>
-        <div>
-          <p class="character">{common.character(me.personality).join(", ")}</p>
-          <p>
-            {texts.moodAndUptime(
-              common.buzz[buzzLevel(me.buzz)],
-              common.duration(now() - me.lastStartAtMs),
-            )}
-          </p>
-          <Traits />
-          <Show when={me.barrio.name !== "" && !me.booting}>
-            <p class="soft">{texts.aboutBarrio}</p>
+    <section class="view me" aria-labelledby="page-title">
+      <header>
+        <Avatar looks={me} size={240} live />
+        <h1 id="page-title">
+          <Show when={nickname()}>
+            <bdi>{nickname()}</bdi>{" "}
           </Show>
-          <div class="buttons">
-            {/* The first one, because it stays in its place when it opens. */}
-            <EmbedOffer name={me.name} />
-            <ShareNara name={me.name} />
-          </div>
+          <bdi data-me>{me.name}</bdi>
+        </h1>
+        <p class="story-line">
+          {texts.character(common.character(me.personality), common.buzz[buzzLevel(me.buzz)])}
+        </p>
+        <div class="buttons">
+          <ShareNara name={me.name} />
+          <EmbedOffer name={me.name} />
         </div>
+      </header>
+      <div class="stack">
+        <ul class="places">
+          <For each={Object.keys(pictures) as (keyof typeof pictures)[]}>
+            {(view) => (
+              <li>
+                <Link view={view} subject={view === "hood" ? "nara" : me.name}>
+                  <svg viewBox="0 0 24 24" aria-hidden="true">
+                    <path d={pictures[view]} />
+                  </svg>
+                  <span>
+                    {texts.places[view].label}{" "}
+                    <Show
+                      when={view === "notebook" && isNoteInDanger(stash)}
+                      fallback={<small>{texts.places[view].meaning}</small>}
+                    >
+                      <small class="trouble">{texts.noteInDanger}</small>
+                    </Show>
+                  </span>
+                </Link>
+              </li>
+            )}
+          </For>
+        </ul>
+        <Show when={installer.way() !== "no"}>
+          <Notice icon="📲">
+            <HowToInstall />
+          </Notice>
+        </Show>
       </div>
-      <ItsLife name={me.name} heading={<h2>{texts.itsLife}</h2>} />
-      <Places title={texts.belongings} places={belongings} />
-      <Places title={texts.settings} places={settings} />
-      <LanguageChoice />
-      <Show when={installer.way() !== "no"}>
-        <Notice icon="📲">
-          <HowToInstall />
-        </Notice>
-      </Show>
-    </Page>
+    </section>
   );
 };
 
-const Places = (props: { readonly title: string; readonly places: readonly Place[] }) => (
-  <section aria-label={props.title}>
-    <h2>{props.title}</h2>
-    <ul class="places">
-      <For each={props.places}>
-        {({ view, subject, label, status }) => (
-          <li>
-            <Link view={view} subject={subject}>
-              <span>{label}</span>
-              <Show when={status?.()}>{(text) => <span class="soft">{text()}</span>}</Show>
-            </Link>
-          </li>
+/** Explains nara to somebody who has never heard of it. */
+export const About = () => {
+  const texts = useTexts("about");
+  return (
+    <Dialog id="about" title={useTexts("titles").views.about()}>
+      <p class="story-line">{texts.whatItIs}</p>
+      <For each={texts.questions}>
+        {({ question, answer }) => (
+          <section class="field">
+            <h3>{question}</h3>
+            <p>{answer}</p>
+          </section>
         )}
       </For>
-    </ul>
-  </section>
-);
+      <Show when={!window.isSecureContext}>
+        <p class="help">{texts.cannotInstall}</p>
+      </Show>
+      <Link view="bring" class="link">
+        {texts.bringNara}
+      </Link>
+    </Dialog>
+  );
+};

@@ -1,6 +1,6 @@
 /** What is special about my nara, in a few words each. */
 import { Show } from "solid-js";
-import { Link } from "../../app/navigation.tsx";
+import { HoodLink } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { shownFlair } from "../under-the-hood/badges/shown-flair.ts";
 
@@ -13,10 +13,10 @@ export const Traits = () => {
     <ul class="chips" aria-label={texts.traits}>
       <Show when={me.flair !== ""}>
         <li>
-          <Link view="settings" subject="flair" class="chip">
+          <HoodLink class="chip">
             <span class="hidden">{texts.badges} </span>
             <span class="flair">{shownFlair(me)}</span>
-          </Link>
+          </HoodLink>
         </li>
       </Show>
       {/* It changes several times in the first minutes, while the nara finds its place on the map. */}

@@ -1,118 +1,182 @@
-/**
- * The settings dialog, with one tab for each group of settings. On a phone it shows only the chosen
- * group, because the page "Me" lists them all.
- */
-
-import { type Component, createMemo, For, Show } from "solid-js";
+/** The everyday settings, on one page. Rare steps are folded. Technical settings are under the hood. */
+import { useSearchParams } from "@solidjs/router";
+import { createEffect, createMemo, createSignal, For, on, Show } from "solid-js";
+import { languages } from "../../../locales/catalogue.ts";
+import type { Language } from "../../../locales/languages.ts";
+import { maxNicknameCharacters } from "../../../worker/protocol.ts";
 import { useViews } from "../../app/navigation.tsx";
-import { useTexts } from "../../app/page-context.ts";
+import { usePage, useTexts } from "../../app/page-context.ts";
+import { storeLanguage } from "../../app/page-language.ts";
+import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Dialog } from "../../components/dialog.tsx";
-import { Notice } from "../../components/notice.tsx";
-import { Flair } from "../under-the-hood/badges/flair.tsx";
-import { Mesh } from "../under-the-hood/connection/mesh.tsx";
-import { PlazaChoice } from "../under-the-hood/connection/plaza-choice.tsx";
-import { PublicWebApi } from "../under-the-hood/connection/public-web-api.tsx";
-import { RejectedMessages } from "../under-the-hood/connection/rejected-messages.tsx";
-import { Memory } from "../under-the-hood/memory/memory.tsx";
-import { Manners } from "./manners.tsx";
-import { Name } from "./name.tsx";
-import "./settings.css";
-import { Devices } from "../me/moving/devices.tsx";
-import { Soul } from "./soul.tsx";
-import { Sound } from "./sound.tsx";
+import { createSettingChanges, Fold, Select, TextField, Toggle } from "../../components/fields.tsx";
+import { BringHere } from "../me/moving/bring-here.tsx";
+import { MoveAway } from "../me/moving/move-away.tsx";
+import { ImportSoul, saveBackup } from "./backup.tsx";
+import { formatMinute, parseMinute } from "./clock-time.ts";
+import { ReplacedNaras, StartOver } from "./start-over.tsx";
 
-const BehaviourSettings = () => (
-  <>
-    <Manners />
-    <hr />
-    <Sound />
-  </>
-);
-
-const ConnectionSettings = () => (
-  <>
-    <PlazaChoice />
-    <hr />
-    <Mesh />
-    <PublicWebApi />
-    <hr />
-    <RejectedMessages />
-  </>
-);
-
-const tabs = [
-  { id: "soul", Content: Soul },
-  { id: "name", Content: Name },
-  { id: "devices", Content: Devices },
-  { id: "flair", Content: Flair },
-  { id: "manners", Content: BehaviourSettings },
-  { id: "connection", Content: ConnectionSettings },
-  { id: "memory", Content: Memory },
-] as const satisfies readonly { readonly id: string; readonly Content: Component }[];
-
-/** @param props.tab the first tab is shown if no tab has this id. */
-export const Settings = (props: { readonly tab: string }) => {
-  const views = useViews();
+/** With `?backup` in the address, the button for the backup has the focus. */
+export const Settings = () => {
+  const page = usePage();
   const texts = useTexts("settings");
-  let list!: HTMLDivElement;
-  const shown = createMemo(() => tabs.find(({ id }) => id === props.tab) ?? tabs[0]);
-  const select = (id: string): void => views.replace("settings", id);
-  const onKey = (event: KeyboardEvent): void => {
-    const at = tabs.indexOf(shown());
-    const right = document.dir === "rtl" ? -1 : 1;
-    const to = { ArrowRight: at + right, ArrowLeft: at - right, Home: 0, End: tabs.length - 1 }[
-      event.key
-    ];
-    const next = to === undefined ? undefined : tabs[(to + tabs.length) % tabs.length];
-    if (next === undefined) return;
-    event.preventDefault();
-    select(next.id);
-    list.querySelector<HTMLElement>(`#tab-${next.id}`)?.focus();
-  };
+  const { open } = useViews();
+  const [search] = useSearchParams();
+  const backup = createAnswer();
   return (
-    <Dialog
-      id="settings"
-      class="settings"
-      title={
-        <>
-          {texts.title}
-          <span class="shown-part">: {texts.tabs[shown().id]}</span>
-        </>
-      }
-    >
-      <Show when={!window.isSecureContext}>
-        <Notice icon="🔓">{texts.cannotInstall}</Notice>
-      </Show>
-      <div class="tabs" role="tablist" aria-label={texts.title} onKeyDown={onKey} ref={list}>
-        <For each={tabs}>
-          {({ id }) => (
+    <Dialog id="settings" class="settings" title={texts.title}>
+      <ReplacedNaras onDone={() => open("home")} />
+      <Nickname />
+      <Manners />
+      <ThisDevice />
+      <section class="group">
+        <h3>{texts.keeping}</h3>
+        <div class="stack">
+          <p class="help">{texts.whyBackup}</p>
+          <div class="buttons">
             <button
               type="button"
-              role="tab"
-              id={`tab-${id}`}
-              aria-selected={shown().id === id}
-              aria-controls={shown().id === id ? `panel-${id}` : undefined}
-              tabindex={shown().id === id ? 0 : -1}
-              onClick={() => select(id)}
+              class="primary"
+              autofocus={search.backup !== undefined}
+              onClick={() => void saveBackup(page, backup)}
             >
-              {texts.tabs[id]}
+              {texts.saveBackup}
             </button>
+            <Answer answer={backup} />
+          </div>
+        </div>
+        <Fold title={texts.restore}>
+          <ImportSoul presentName={page.client.view.me.name} onDone={() => open("home")} />
+        </Fold>
+        <Fold title={texts.moveAway}>
+          <MoveAway />
+        </Fold>
+        <Fold title={texts.bringHere}>
+          <BringHere />
+        </Fold>
+        <Fold title={texts.startOver}>
+          <StartOver />
+        </Fold>
+      </section>
+    </Dialog>
+  );
+};
+
+const Nickname = () => {
+  const { client } = usePage();
+  const texts = useTexts("settings");
+  const { tooLong } = useTexts("name");
+  const { answer, changeManners } = createSettingChanges();
+  const saved = createMemo(() => client.settings().manners.nickname);
+  const [typed, setTyped] = createSignal(saved());
+  const isTooLong = (): boolean => [...typed().trim()].length > maxNicknameCharacters;
+  // A nara that comes back brings its own nickname.
+  createEffect(on(saved, setTyped));
+  const submit = async (event: SubmitEvent): Promise<void> => {
+    event.preventDefault();
+    if (isTooLong() || !(await changeManners({ nickname: typed() }))) return;
+    setTyped(saved());
+    answer.show(texts.saved);
+  };
+  return (
+    <form onSubmit={submit}>
+      <TextField
+        label={texts.nickname}
+        value={typed()}
+        onInput={setTyped}
+        hint={texts.nicknameHint}
+        trouble={isTooLong() ? tooLong(maxNicknameCharacters) : undefined}
+      >
+        <button type="submit">{useTexts("common").save}</button>
+      </TextField>
+      <Answer answer={answer} />
+    </form>
+  );
+};
+
+/** The first suggestion for quiet hours. */
+const night = { fromMinute: 22 * 60, toMinute: 7 * 60 };
+
+const Manners = () => {
+  const { client } = usePage();
+  const texts = useTexts("settings");
+  const { answer, changeManners } = createSettingChanges();
+  const manners = () => client.settings().manners;
+  let hours = manners().quietHours ?? night;
+  const changeTime = (end: keyof typeof night, typed: string): void => {
+    hours = { ...hours, [end]: parseMinute(typed) ?? hours[end] };
+    if (hours.fromMinute === hours.toMinute) answer.show(texts.sameTimes);
+    else void changeManners({ quietHours: hours });
+  };
+  const toggleQuietHours = (isOn: boolean) => {
+    hours = night;
+    return changeManners({ quietHours: isOn ? hours : null });
+  };
+  return (
+    <section class="group">
+      <h3>{texts.manners}</h3>
+      <For each={["teasesOthers", "followsTrends"] as const}>
+        {(manner) => (
+          <Toggle
+            {...texts[manner]}
+            isOn={manners()[manner]}
+            onChange={(isOn) => changeManners({ [manner]: isOn })}
+          />
+        )}
+      </For>
+      <Toggle
+        {...texts.quietHours}
+        isOn={manners().quietHours !== null}
+        onChange={toggleQuietHours}
+      />
+      <Show when={manners().quietHours !== null}>
+        <For each={["fromMinute", "toMinute"] as const}>
+          {(end) => (
+            <label class="setting">
+              <span>{texts[end]}</span>
+              <input
+                type="time"
+                value={formatMinute(hours[end])}
+                onChange={({ currentTarget }) => changeTime(end, currentTarget.value)}
+              />
+            </label>
           )}
         </For>
-      </div>
-      <Show when={shown()} keyed>
-        {({ id, Content }) => (
-          <div
-            class="settings-panel"
-            role="tabpanel"
-            id={`panel-${id}`}
-            aria-labelledby={`tab-${id}`}
-            tabindex="0"
-          >
-            <Content />
-          </div>
-        )}
       </Show>
-    </Dialog>
+      <Answer answer={answer} />
+    </section>
+  );
+};
+
+/** These belong to the browser, and do not move with the nara. */
+const ThisDevice = () => {
+  const { flags, catalogue } = usePage();
+  const texts = useTexts("settings");
+  const answer = createAnswer();
+  const offered = (["without-eyes", "sound", "vibration"] as const).filter(
+    (flag) => flag !== "vibration" || "vibrate" in navigator,
+  );
+  /** A page has one language as long as it is open (docs/explanation/texts.md). */
+  const chooseLanguage = (chosen: Language): void => {
+    if (storeLanguage(window, chosen)) location.reload();
+    else answer.show(texts.languageNotStored);
+  };
+  return (
+    <section class="group">
+      <h3>{texts.thisDevice}</h3>
+      <Select
+        label={texts.language}
+        values={Object.keys(languages) as Language[]}
+        labelOf={(language) => languages[language].name}
+        chosen={catalogue.language}
+        onChoose={chooseLanguage}
+      />
+      <For each={offered}>
+        {(flag) => (
+          <Toggle {...texts[flag]} isOn={flags.has(flag)} onChange={(on) => flags.set(flag, on)} />
+        )}
+      </For>
+      <Answer answer={answer} />
+    </section>
   );
 };

@@ -8,7 +8,7 @@ export const SoulReminder = (props: { readonly onClose: () => void }) => {
   const { open } = useViews();
   const texts = useTexts("soulReminder");
   const save = (): void => {
-    open("settings", "soul");
+    open("settings", "", "?backup");
     props.onClose();
   };
   return (

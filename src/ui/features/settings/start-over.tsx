@@ -1,33 +1,32 @@
-/** Starts over under a new name. The body, the character and the key follow from the name, so all change. */
-import { createSignal, Show } from "solid-js";
+/** Starts over under a new name, and offers the way back to naras that were replaced in the last day. */
+import { createSignal, For, onMount, Show } from "solid-js";
 import type { CommandResults } from "../../../worker/protocol.ts";
 import { useViews } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
+import { Avatar } from "../../components/creature/Avatar.tsx";
+import { TextField } from "../../components/fields.tsx";
 import { NoteLossWarning } from "../me/notebook/note-loss-warning.tsx";
-import { BeforeAndAfter } from "./before-and-after.tsx";
-import { FieldHelp } from "./field-help.tsx";
+import { fetchReplacedNaras } from "./fetch-replaced-naras.ts";
 import { nameError } from "./name-error.ts";
 
+/** The body, the character and the key follow from the name, so all of them change. */
 export const StartOver = () => {
   const { client, flags } = usePage();
   const { open } = useViews();
   const texts = useTexts("name");
   const [name, setName] = createSignal("");
-  const [hasTriedToSend, setHasTriedToSend] = createSignal(false);
+  const [trouble, setTrouble] = createSignal<string>();
   const [next, setNext] = createSignal<CommandResults["preview-rename"]>();
   const answer = createAnswer();
-  const trouble = (): string | undefined =>
-    hasTriedToSend() ? nameError(texts, name()) : undefined;
-
   const edit = (typed: string): void => {
     setName(typed);
+    setTrouble(undefined);
     setNext(undefined);
   };
   const preview = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
-    setHasTriedToSend(true);
-    if (nameError(texts, name()) !== undefined) return;
+    if (setTrouble(nameError(texts, name())) !== undefined) return;
     const result = await answer.waitFor(client.ask("preview-rename", { name: name() }));
     if (result.ok) setNext(result.value);
   };
@@ -39,49 +38,69 @@ export const StartOver = () => {
     flags.set("soul-reminder-closed", false);
     open("home");
   };
-
   return (
-    <form onSubmit={preview} novalidate>
-      <h3>{texts.startOver}</h3>
+    <form onSubmit={preview}>
       <p>{texts.whatChanges}</p>
-      <label for="new-name">{texts.newName}</label>
-      <div class="field-row">
-        <input
-          id="new-name"
-          value={name()}
-          maxlength="80"
-          autocomplete="off"
-          autocapitalize="none"
-          spellcheck={false}
-          aria-invalid={trouble() !== undefined}
-          aria-describedby="new-name-help"
-          onInput={({ currentTarget }) => edit(currentTarget.value)}
-        />
-        <button type="submit" disabled={answer.busy()}>
-          {texts.preview}
-        </button>
-      </div>
-      <FieldHelp id="new-name-help" trouble={trouble()} hint={texts.newNameHint} />
+      <TextField
+        label={texts.newName}
+        value={name()}
+        onInput={edit}
+        hint={texts.newNameHint}
+        trouble={trouble()}
+      >
+        <button type="submit">{texts.preview}</button>
+      </TextField>
       <Show when={next()}>
         {(after) => (
-          <>
-            <BeforeAndAfter before={client.view.me} after={after()} />
+          <div class="found" ref={(box) => onMount(() => box.scrollIntoView({ block: "nearest" }))}>
+            <Avatar looks={{ ...after(), buzz: 0 }} size={112} />
+            <p>{texts.undoHint}</p>
             <NoteLossWarning />
-            <p class="buttons">
-              <button
-                type="button"
-                class="danger"
-                disabled={answer.busy() || after().same}
-                onClick={() => void startOver()}
-              >
-                {texts.startOverAs(<bdi>{after().name}</bdi>)}
-              </button>
-            </p>
-            <p class="help">{texts.undoHint}</p>
-          </>
+            <button
+              type="button"
+              class="danger"
+              disabled={answer.busy() || after().same}
+              onClick={startOver}
+            >
+              {texts.startOverAs(after().name)}
+            </button>
+          </div>
         )}
       </Show>
       <Answer answer={answer} />
     </form>
+  );
+};
+
+export const ReplacedNaras = (props: { readonly onDone?: () => void }) => {
+  const { client, now } = usePage();
+  const texts = useTexts("name");
+  const { timeAgo } = useTexts("common");
+  const replaced = fetchReplacedNaras(client);
+  const answer = createAnswer();
+  const bringBack = async (id: string): Promise<void> => {
+    if ((await answer.waitFor(client.ask("bring-back-replaced", { id }))).ok) props.onDone?.();
+  };
+  return (
+    <Show when={replaced()?.length}>
+      <section class="found" aria-label={texts.replacedNaras}>
+        <p>{texts.aboutReplaced}</p>
+        <NoteLossWarning />
+        <For each={replaced()}>
+          {(nara) => (
+            <p class="replaced">
+              <Avatar looks={{ ...nara, buzz: 0 }} size={48} asleep />
+              <span>
+                <button type="button" disabled={answer.busy()} onClick={() => bringBack(nara.id)}>
+                  {texts.bringBack(nara.name)}
+                </button>
+                <small>{texts.replacedWhen(timeAgo(now(), nara.replacedAtMs))}</small>
+              </span>
+            </p>
+          )}
+        </For>
+        <Answer answer={answer} />
+      </section>
+    </Show>
   );
 };

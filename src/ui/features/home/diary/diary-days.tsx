@@ -57,7 +57,7 @@ export const DiaryDays = () => {
         )}
       </For>
       <p class="remembered">
-        <Link view="memories" class="button">
+        <Link view="hood" subject="events" class="button">
           {texts.allMemories}
         </Link>
       </p>

@@ -13,11 +13,7 @@ export const HowToInstall = () => {
           {texts.install}
         </button>
       </Match>
-      <Match when={installer.way() === "ios"}>
-        {texts.howToOnIos((label) => (
-          <i>{label}</i>
-        ))}
-      </Match>
+      <Match when={installer.way() === "ios"}>{texts.howToOnIos}</Match>
     </Switch>
   );
 };

@@ -3,7 +3,6 @@ import { createResource, createSignal, Show } from "solid-js";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Answer, createAnswer } from "../../../components/answer.tsx";
 import { Avatar } from "../../../components/creature/Avatar.tsx";
-import { italic } from "../../../components/emphasis.tsx";
 import { addressOfFrame } from "../../../embed/embed-line.ts";
 import { followNews } from "../../../embed/follow-news.ts";
 import { openAlbum } from "../../post/album/album.ts";
@@ -70,38 +69,26 @@ export const ArrivedNara = (props: ArrivedNaraProps) => {
               when={!isDone()}
               fallback={
                 <>
-                  <p role="status">{texts.arrived.done(<bdi>{nara().name}</bdi>)}</p>
+                  <p role="status">{texts.arrived.done(nara().name)}</p>
                   <Show when={props.onDone}>
-                    {(onDone) => (
-                      <p class="buttons">
-                        <button type="button" class="primary" onClick={() => onDone()()}>
-                          {texts.arrived.close}
-                        </button>
-                      </p>
-                    )}
+                    <button type="button" class="primary" onClick={() => props.onDone?.()}>
+                      {texts.arrived.close}
+                    </button>
                   </Show>
                 </>
               }
             >
-              <p>
-                {question.ready(
-                  <strong>
-                    <bdi>{nara().name}</bdi>
-                  </strong>,
-                )}
-              </p>
+              <p>{question.ready(nara().name)}</p>
               <Show when={nara().plazaUrl}>
                 {(url) => <p>{texts.arrived.plaza(<code>{url()}</code>)}</p>}
               </Show>
               <Show when={replacedName()}>
-                <p>{texts.arrived.replaces(italic, <bdi>{replacedName()}</bdi>)}</p>
+                <p>{texts.arrived.replaces(replacedName())}</p>
                 <NoteLossWarning />
               </Show>
-              <p class="buttons">
-                <GuardedButton isBusy={answer.busy()} onClick={() => void accept()}>
-                  {question.accept(<bdi>{nara().name}</bdi>)}
-                </GuardedButton>
-              </p>
+              <GuardedButton isBusy={answer.busy()} onClick={() => void accept()}>
+                {question.accept(nara().name)}
+              </GuardedButton>
             </Show>
           </section>
         )}

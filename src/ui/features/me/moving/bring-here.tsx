@@ -1,14 +1,14 @@
 /** Receives a nara from another device, which scans the code shown here, or shows one itself. */
 import { createSignal, Match, onCleanup, onMount, Show, Switch } from "solid-js";
 import { newMovingCode, readMovingCode } from "../../../../worker/moving/moving-code.ts";
+import { useViews } from "../../../app/navigation.tsx";
 import { useTexts } from "../../../app/page-context.ts";
 import { Answer, createAnswer } from "../../../components/answer.tsx";
-import { italic } from "../../../components/emphasis.tsx";
+import { Dialog } from "../../../components/dialog.tsx";
 import { ArrivedNara, type ArrivedParcel } from "./arrived-nara.tsx";
-import { CodeForm } from "./code-form.tsx";
-import { EnterOrShowCode } from "./enter-or-show-code.tsx";
+import { CodeForm, EnterOrShowCode, ShownCode } from "./codes.tsx";
 import { waitForParcel } from "./meeting-place.ts";
-import { ShownCode } from "./shown-code.tsx";
+import { takeCodeFromAddress } from "./moving-link.ts";
 
 interface BringHereProps {
   /** The end of the link that opened this view, with its code. */
@@ -59,7 +59,7 @@ export const BringHere = (props: BringHereProps) => {
 
   const ShowCode = () => (
     <>
-      <p>{texts.here.scanThere(italic)}</p>
+      <p>{texts.here.scanThere}</p>
       <ShownCode code={shownCode} scanned={shownCode}>
         {texts.here.typeThere}
       </ShownCode>
@@ -95,5 +95,20 @@ export const BringHere = (props: BringHereProps) => {
     >
       {(arrived) => <ArrivedNara {...arrived()} isKeptGuest={isKeptGuest} onDone={props.onDone} />}
     </Show>
+  );
+};
+
+/** Brings a nara here from another device or a website. If a link opened the page, its code is used immediately. */
+export const BringHereSheet = (props: { readonly isKeptGuest?: boolean }) => {
+  const { closeSheets } = useViews();
+  const texts = useTexts("moving");
+  return (
+    <Dialog id="bring-here" title={props.isKeptGuest ? texts.kept.title : texts.here.title}>
+      <BringHere
+        code={takeCodeFromAddress()}
+        isKeptGuest={props.isKeptGuest}
+        onDone={closeSheets}
+      />
+    </Dialog>
   );
 };

@@ -6,7 +6,7 @@ import { createVirtualClock } from "../../../../nara/testing/virtual-clock.ts";
 import { sourceOfAddress } from "../../../../server/entry/sources.ts";
 import { createMeetingPlaces } from "../../../../server/web/meeting-places.ts";
 import { newMovingCode } from "../../../../worker/moving/moving-code.ts";
-import { leaveParcel, waitForParcel } from "./meeting-place.ts";
+import { isOnlyOnThisComputer, leaveParcel, waitForParcel } from "./meeting-place.ts";
 
 const parcel = new Blob(["an encrypted nara"]);
 const open = new AbortController().signal;
@@ -61,4 +61,11 @@ test("without a connection the page says so, and a closed view stops asking", as
   expect(await leaveParcel(texts, newMovingCode(), parcel)).toMatchObject({ refusal });
   expect(await waitForParcel(texts, newMovingCode(), open)).toMatchObject({ refusal });
   expect(await waitForParcel(texts, newMovingCode(), AbortSignal.abort())).toBeUndefined();
+});
+
+test("a phone cannot open addresses that mean the device itself", () => {
+  for (const host of ["127.0.0.1", "localhost", "nara.localhost", "[::1]"])
+    expect([host, isOnlyOnThisComputer(host)]).toEqual([host, true]);
+  for (const host of ["192.168.1.20", "nara.example", "127.example", "mylocalhost"])
+    expect([host, isOnlyOnThisComputer(host)]).toEqual([host, false]);
 });

@@ -1,5 +1,4 @@
 /** Leaves an encrypted nara at the server of this page, and fetches it there (src/server/web/meeting-places.ts). */
-
 import type { Catalogue } from "../../../../locales/catalogue.ts";
 import type { Outcome } from "../../../../nara/base/outcome.ts";
 import { meetingPlaceOf } from "../../../../worker/moving/moving-secrets.ts";
@@ -54,3 +53,7 @@ const request = (code: string, options: RequestInit): Promise<Response | undefin
     ...options,
     cache: "no-store",
   }).catch(() => undefined);
+
+/** Whether a host name means the device itself. On another device it leads nowhere. */
+export const isOnlyOnThisComputer = (hostname: string): boolean =>
+  /^(127\.[\d.]+|\[::1\]|(.+\.)?localhost)$/.test(hostname);

@@ -3,15 +3,12 @@ import { createSignal, onCleanup, onMount, Show } from "solid-js";
 import { newMovingCode } from "../../../../worker/moving/moving-code.ts";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Answer, createAnswer } from "../../../components/answer.tsx";
-import { italic } from "../../../components/emphasis.tsx";
 import { Notice } from "../../../components/notice.tsx";
 import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
-import { CodeForm } from "./code-form.tsx";
-import { EnterOrShowCode } from "./enter-or-show-code.tsx";
+import { CodeForm, EnterOrShowCode, ShownCode } from "./codes.tsx";
+import { isOnlyOnThisComputer } from "./meeting-place.ts";
 import { linkWithCode } from "./moving-link.ts";
 import { sendNara } from "./send-nara.ts";
-import { ShownCode } from "./shown-code.tsx";
-import { isOnlyOnThisComputer } from "./this-computer.ts";
 
 /** The server keeps a nara for five minutes (`movingLimits.keptMs`). */
 const codeLastsMs = 5 * 60_000;
@@ -66,7 +63,7 @@ export const MoveAway = () => {
             code={present()}
             scanned={canPhoneOpenLink ? linkWithCode("bring", present()) : undefined}
           >
-            {texts.away.typeThere(italic, canPhoneOpenLink)}
+            {texts.away.typeThere(canPhoneOpenLink)}
           </ShownCode>
         )}
       </Show>

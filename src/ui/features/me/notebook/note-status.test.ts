@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { notebook as texts } from "../../../../locales/en/me.ts";
-import { excessBytes, noteSafety } from "./note-status.ts";
+import { excessBytes, noteSafety, updatedDraft } from "./note-status.ts";
 
 const friends = (count: number) =>
   Array.from({ length: count }, (_, at) => ({ name: `friend-${at}`, keptAtMs: 1 }));
@@ -33,9 +33,9 @@ test("without a connection, nobody is asked for the note", () => {
 });
 
 test("notes of others are counted", () => {
-  expect(texts.keptForOthers(0, 5)).toContain("no notes of others");
-  expect(texts.keptForOthers(1, 5)).toContain("the note of 1 other,");
-  expect(texts.keptForOthers(4, 5)).toContain("the notes of 4 others");
+  expect(texts.keptForOthers(0)).toBe("");
+  expect(texts.keptForOthers(1)).toContain("keeps a note");
+  expect(texts.keptForOthers(4)).toContain("keeps 4 notes");
 });
 
 test("the size of a note is counted in UTF-8 bytes", () => {
@@ -45,4 +45,20 @@ test("the size of a note is counted in UTF-8 bytes", () => {
 
 test("without a connection, the note is not called safe", () => {
   expect(noteSafety(texts, kept(3), true)).toContain("cannot reach");
+});
+
+const draft = { text: "milk", basedOn: "" };
+
+test("a note that arrives while the person types is put above the draft, once", () => {
+  const both = updatedDraft(draft, "water the fern", "");
+  expect(both?.text).toBe("water the fern\n\nmilk");
+  expect(updatedDraft(both, "water the fern", "")).toEqual(both);
+});
+
+test("the draft ends when it is saved", () => {
+  expect(updatedDraft(draft, "milk", "milk")).toBeUndefined();
+});
+
+test("typing during a save does not repeat the saved text", () => {
+  expect(updatedDraft(draft, "mil", "mil")).toEqual({ text: "milk", basedOn: "mil" });
 });

@@ -1,5 +1,4 @@
-/** Whether the note is safe, and whether it fits. */
-
+/** Whether the note is safe, whether it fits, and what becomes of text that is not saved yet. */
 import type { Catalogue } from "../../../../locales/catalogue.ts";
 import type { StashView } from "../../../../nara/view/view.ts";
 
@@ -24,3 +23,26 @@ export function noteSafety(
 /** How many UTF-8 bytes the text is too long; 0 if it fits. */
 export const excessBytes = (text: string, most: number): number =>
   Math.max(0, new TextEncoder().encode(text).length - most);
+
+/** Text in the notebook that is not saved yet. */
+export interface NoteDraft {
+  readonly text: string;
+  /** The saved text that the person saw while typing. */
+  readonly basedOn: string;
+}
+
+/**
+ * The draft after the saved text was read again. A note can come back from friends, or from another tab, while
+ * the person types. It is put above the draft, because saving would otherwise replace a text that nobody has seen.
+ *
+ * @param sentText what this notebook has saved last
+ */
+export function updatedDraft(
+  draft: NoteDraft | undefined,
+  savedText: string,
+  sentText: string,
+): NoteDraft | undefined {
+  if (draft === undefined || draft.text === savedText) return undefined;
+  const isSeen = ["", draft.basedOn, sentText].includes(savedText);
+  return { text: isSeen ? draft.text : `${savedText}\n\n${draft.text}`, basedOn: savedText };
+}

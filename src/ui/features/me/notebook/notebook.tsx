@@ -3,15 +3,15 @@ import { createEffect, createSignal, For, on, Show } from "solid-js";
 import { longestNoteBytes } from "../../../../worker/protocol.ts";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Answer, createAnswer } from "../../../components/answer.tsx";
+import { Face } from "../../../components/creature/face.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
 import { isCutOff } from "../../../components/shown-online.ts";
 import { isNoteInDanger } from "./guard-note.ts";
-import { updatedDraft } from "./note-draft.ts";
-import { excessBytes, noteSafety } from "./note-status.ts";
+import { excessBytes, noteSafety, updatedDraft } from "./note-status.ts";
 import "./notebook.css";
 
 export const Notebook = () => {
-  const { client, now, noteDraft } = usePage();
+  const { client, noteDraft } = usePage();
   const texts = useTexts("notebook");
   const common = useTexts("common");
   const stash = client.view.stash;
@@ -69,7 +69,7 @@ export const Notebook = () => {
   return (
     <Dialog id="notebook" class="notebook" title={texts.title}>
       <p class="story-line">{texts.introduction}</p>
-      <form class="page" onSubmit={save}>
+      <form onSubmit={save}>
         <label for="note-text">{texts.note}</label>
         <textarea
           id="note-text"
@@ -79,7 +79,7 @@ export const Notebook = () => {
           aria-describedby="note-safety"
           onInput={({ currentTarget }) => edit(currentTarget.value)}
         />
-        <div class="page-foot">
+        <div class="buttons">
           <p
             id="note-safety"
             class="help"
@@ -103,42 +103,36 @@ export const Notebook = () => {
               {texts.discard}
             </button>
           </Show>
+          <Answer answer={answer} />
         </div>
-        <Answer answer={answer} />
       </form>
       <Show when={earlier()}>
         {(text) => (
-          <section class="earlier" aria-labelledby="earlier-title">
+          <section class="found" aria-labelledby="earlier-title">
             <h3 id="earlier-title">{texts.earlierFound}</h3>
             <p class="earlier-text">{text()}</p>
             <p class="help">{texts.earlierIsNotKept}</p>
-            <button type="button" class="quiet" onClick={() => edit(text())}>
+            <button type="button" onClick={() => edit(text())}>
               {texts.useEarlier}
             </button>
           </section>
         )}
       </Show>
-      <section aria-labelledby="confidants-title">
-        <h3 id="confidants-title">
-          {texts.friendsTitle}{" "}
-          <span class="count">{texts.friendsCount(stash.confidants.length, stash.wanted)}</span>
-        </h3>
-        <Show when={stash.confidants.length > 0} fallback={<p class="help">{texts.noFriends}</p>}>
-          <ul class="confidants" aria-label={texts.friendsList}>
-            <For each={stash.confidants}>
-              {(friend) => (
-                <li class="chip">
-                  <bdi>{friend.name}</bdi>
-                  <span class="soft">
-                    {" "}
-                    {friend.keptAtMs > 0 && texts.confirmed(common.timeAgo(now(), friend.keptAtMs))}
-                  </span>
-                </li>
-              )}
-            </For>
-          </ul>
-        </Show>
-        <p class="help keeping">{texts.keptForOthers(stash.keeping.owners, stash.keeping.room)}</p>
+      <section class="stack">
+        <h3>{texts.friendsTitle}</h3>
+        <ul class="buttons" aria-label={texts.friendsTitle}>
+          <For each={stash.confidants}>
+            {({ name }) => (
+              <li class="confidant">
+                <Face name={name} size={40} />
+                <bdi>{name}</bdi>
+              </li>
+            )}
+          </For>
+        </ul>
+        <p class="help">
+          {texts.howSafe} {texts.keptForOthers(stash.keeping.owners)}
+        </p>
       </section>
     </Dialog>
   );

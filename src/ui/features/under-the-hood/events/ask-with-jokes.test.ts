@@ -7,7 +7,7 @@ import { createLedger } from "../../../../nara/ledger/ledger.ts";
 import { addEvent } from "../../../../nara/testing/add-event.ts";
 import { memoryPage } from "../../../../nara/view/memory-pages.ts";
 import { withJoke } from "../../../components/with-joke.ts";
-import { askWithJokes } from "./ask-with-jokes.ts";
+import { askWithJokes } from "./memory-search.ts";
 
 const ledger = createLedger({ capacity: 1000 });
 for (let at = 1n; at <= 200n; at++) {

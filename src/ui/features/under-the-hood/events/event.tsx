@@ -1,34 +1,29 @@
-/** A sheet with one event: what happened, who says so, and what follows from it. */
-
+/** A sheet that says what happened. Where the event comes from and what follows from it is folded. */
 import { For, Show } from "solid-js";
-import type { EventEffect, EventView } from "../../../../nara/view/view.ts";
+import type { EventView } from "../../../../nara/view/view.ts";
 import { askNara } from "../../../app/ask-nara.ts";
 import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Face } from "../../../components/creature/face.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
+import { Fold } from "../../../components/fields.tsx";
 import { Time } from "../../../components/time.tsx";
 import { withJoke } from "../../../components/with-joke.ts";
-import { valueText } from "../beliefs/opinion-values.ts";
-import "./event.css";
+import { Status } from "../beliefs.tsx";
+import { valueText } from "../opinion-values.ts";
+import { Trouble } from "../parts.tsx";
 import { arrivalText, proofText } from "./event-origin.ts";
-import { thoughtsOf } from "./event-thoughts.ts";
 
 /** @param props.id any text, because it comes from the address. */
 export const Event = (props: { readonly id: string }) => {
   const texts = useTexts("event");
-  const event = askNara("event", () => ({ id: props.id }), {
-    // The nara may have learned something.
-    everyMs: 5000,
-  });
+  // The nara may have learned something.
+  const event = askNara("event", () => ({ id: props.id }), { everyMs: 5000 });
   return (
-    <Dialog id="event" class="event" title={texts.title}>
-      <Show when={event.trouble()}>{(why) => <p class="help trouble">{why()}</p>}</Show>
+    <Dialog id="event" title={texts.title}>
+      <Trouble why={event.trouble()} />
       <Show when={event.value() === null}>
-        <p class="empty">
-          <span aria-hidden="true">🕸️</span>
-          {texts.notFound}
-        </p>
+        <p class="empty">{texts.notFound}</p>
       </Show>
       <Show when={event.value()}>{(found) => <EventContent event={found()} />}</Show>
     </Dialog>
@@ -36,100 +31,58 @@ export const Event = (props: { readonly id: string }) => {
 };
 
 const EventContent = (props: { readonly event: EventView }) => {
-  const { client, now } = usePage();
-  const texts = useTexts("event");
-  const jokes = useTexts("jokes");
-  const { timeAgo } = useTexts("common");
-  const { dateAndTime } = useTexts("dates");
-  const thoughts = () =>
-    thoughtsOf(texts, props.event.effects, client.view.me.name, (atMs) => timeAgo(now(), atMs));
+  const { now, catalogue } = usePage();
+  const { event: texts, common, dates, jokes, opinions, titles } = catalogue;
+  /** The nara that the event is about, and the one to which that nara did something. */
+  const naras = (): readonly string[] => {
+    const { kind, about, target = "" } = props.event;
+    return [...new Set([about, kind === "social" ? target : ""])].filter((name) => name !== "");
+  };
   return (
     <>
-      <article class="event-story" aria-labelledby="event-text">
-        <Face name={props.event.about} size={96} />
-        <div>
-          <p id="event-text" class="event-text">
-            <span aria-hidden="true">{props.event.icon}</span> <bdi>{props.event.text}</bdi>
-          </p>
-          <Show when={props.event.detail !== ""}>
-            <p class="entry-detail">
-              <bdi>{withJoke(jokes, props.event)}</bdi>
-            </p>
-          </Show>
-          <p class="soft">
-            {timeAgo(now(), props.event.atMs)},{" "}
-            <Time atMs={props.event.atMs}>{dateAndTime(props.event.atMs)}</Time>
-          </p>
-        </div>
-      </article>
-      <For each={narasToVisit(props.event)}>
-        {(name) => (
-          <p>
-            <Link view="nara" subject={name} class="button">
-              {texts.visit(<bdi>{name}</bdi>)}
-            </Link>
-          </p>
-        )}
-      </For>
-      <section aria-labelledby="event-proof-title">
-        <h3 id="event-proof-title">{texts.originTitle}</h3>
-        <p>
-          {proofText(texts, props.event)} {arrivalText(texts, props.event.arrival)}
+      <article class="event-story">
+        <p class="buttons">
+          <For each={naras()}>
+            {(name) => (
+              <Link view="nara" subject={name} label={texts.visit(name)}>
+                <Face name={name} size={96} />
+              </Link>
+            )}
+          </For>
         </p>
-      </section>
-      <Show when={thoughts().length > 0 || props.event.effects.length === 0}>
-        <section aria-labelledby="event-effects-title">
-          <h3 id="event-effects-title">{texts.effectsTitle}</h3>
-          <p>{thoughts().join(" ") || texts.noEffects}</p>
-        </section>
-      </Show>
-      <details class="event-source">
-        <summary class="button">{texts.details}</summary>
-        <Show when={props.event.effects.length > 0}>
-          <ul class="effects">
-            <For each={props.event.effects}>{(effect) => <Effect effect={effect} />}</For>
+        <h3>
+          <span aria-hidden="true">{props.event.icon}</span> <bdi>{props.event.text}</bdi>
+        </h3>
+        <p class="story-line">
+          <bdi>{withJoke(jokes, props.event)}</bdi>
+        </p>
+        <p class="help">
+          <Time atMs={props.event.atMs}>{dates.dateAndTime(props.event.atMs)}</Time>
+          {props.event.signed || ` · ${texts.notSigned}`}
+        </p>
+      </article>
+      <div class="group">
+        <Fold title={titles.views.hood()}>
+          <p>
+            {proofText(texts, props.event)} {arrivalText(texts, props.event.arrival)}
+          </p>
+          <ul class="rows">
+            <For each={props.event.effects} fallback={<li>{texts.noEffects}</li>}>
+              {(effect) => (
+                <li>
+                  <bdi>{effect.about}</bdi> · {opinions.beliefs[effect.belief]}:{" "}
+                  <strong>{valueText(opinions, common, effect.belief, effect.value, now())}</strong>{" "}
+                  <Status status={effect.status} />
+                </li>
+              )}
+            </For>
           </ul>
-        </Show>
-        <dl class="facts">
-          <div>
-            <dt>{texts.id}</dt>
-            <dd>
-              <code>{props.event.id}</code>
-            </dd>
-          </div>
-        </dl>
-        <p class="help">{texts.source}</p>
-        <pre tabindex="0">
-          <code>{props.event.source}</code>
-        </pre>
-      </details>
+          <p class="help">{texts.source}</p>
+          <pre>
+            <code>{props.event.source}</code>
+          </pre>
+        </Fold>
+      </div>
     </>
-  );
-};
-
-/** The nara that the event is about, and the one to which that nara did something. */
-const narasToVisit = ({ kind, about, target = "" }: EventView): readonly string[] =>
-  [...new Set([about, kind === "social" ? target : ""])].filter((name) => name !== "");
-
-const Effect = (props: { readonly effect: EventEffect }) => {
-  const { now } = usePage();
-  const opinions = useTexts("opinions");
-  const common = useTexts("common");
-  const label = (): string =>
-    props.effect.belief === "clout"
-      ? opinions.cloutOfEvent
-      : opinions.beliefs[props.effect.belief].toLowerCase();
-  return (
-    <li>
-      <span>
-        <bdi>{props.effect.about}</bdi>, {label()}:{" "}
-        <strong>
-          {valueText(opinions, common, props.effect.belief, props.effect.value, now())}
-        </strong>
-      </span>
-      <span class="badge status" title={opinions.statusMeaning[props.effect.status]}>
-        {opinions.status[props.effect.status]}
-      </span>
-    </li>
   );
 };

@@ -1,15 +1,16 @@
 /** The results of one search in the remembered events. They are loaded page by page, as needed. */
 import { batch, createSignal } from "solid-js";
+import type { Catalogue } from "../../../../locales/catalogue.ts";
+import { hasWords } from "../../../../nara/base/has-words.ts";
 import type { Outcome } from "../../../../nara/base/outcome.ts";
 import type { MemoryPage, MemoryQuery, TimelineEntry } from "../../../../nara/view/view.ts";
+import { keyedJokes } from "../../../components/with-joke.ts";
 
 export interface MemorySearch {
   /** Number of events that match the filter; undefined until the first answer. */
   readonly total: () => number | undefined;
   /** Undefined if it is not loaded yet. */
   at(index: number): TimelineEntry | undefined;
-  /** Whether an event with this id is among those loaded so far. */
-  has(id: string): boolean;
   /** Number of events loaded so far, from the newest on. */
   readonly loaded: () => number;
   /** Why loading failed. The next call of `loadTo` tries again. */
@@ -28,7 +29,6 @@ export const createMemorySearch = (
   filter: MemoryFilter,
 ): MemorySearch => {
   const entries: TimelineEntry[] = [];
-  const ids = new Set<string>();
   const [loaded, setLoaded] = createSignal(0);
   const [total, setTotal] = createSignal<number>();
   const [trouble, setTrouble] = createSignal<string>();
@@ -46,7 +46,6 @@ export const createMemorySearch = (
     }
     const page = result.value;
     entries.push(...page.entries);
-    for (const { id } of page.entries) ids.add(id);
     cursor = page.cursor;
     isComplete = cursor === "";
     batch(() => {
@@ -62,7 +61,6 @@ export const createMemorySearch = (
     loaded,
     trouble,
     at: (index) => (index < loaded() ? entries[index] : undefined),
-    has: (id) => loaded() > 0 && ids.has(id),
     async loadTo(index) {
       lastWanted = Math.max(lastWanted, index);
       if (isLoading) return;
@@ -72,3 +70,18 @@ export const createMemorySearch = (
     },
   };
 };
+
+/** The nara only knows the key of a joke. The joke that people read is a text of the page. */
+
+export type AskForPage = (query: MemoryQuery) => Promise<Outcome<MemoryPage>>;
+
+/** Adds the keys of the jokes that contain the words to each query for words. */
+export const askWithJokes =
+  (jokes: Catalogue["jokes"], ask: AskForPage): AskForPage =>
+  (query) => {
+    if (query.words === "") return ask(query);
+    const jokeKeys = keyedJokes(jokes)
+      .filter(([, joke]) => hasWords(joke, query.words))
+      .map(([key]) => key);
+    return ask({ ...query, jokeKeys });
+  };

@@ -1,6 +1,6 @@
 /**
  * A list of any length that renders only the visible rows. All rows have the height `--row`
- * (memory-browser.css), so the position of each row is known without measuring it.
+ * (hood.css), so the position of each row is known without measuring it.
  */
 import {
   createEffect,
@@ -27,7 +27,7 @@ interface VirtualListProps {
 }
 
 export const VirtualList = (props: VirtualListProps) => {
-  const texts = useTexts("memoryBrowser");
+  const texts = useTexts("eventList");
   let scroller!: HTMLElement;
   let sampleRow!: HTMLDivElement;
   const [topPx, setTopPx] = createSignal(0);
@@ -87,12 +87,11 @@ export const VirtualList = (props: VirtualListProps) => {
       onFocusIn={({ target }) => setFocused(rowOf(target))}
       onFocusOut={() => setFocused(-1)}
     >
-      <div class="virtual-list-sample" aria-hidden="true" ref={sampleRow} />
-      <ul class="virtual-list-rows" style={{ height: `${shown() * rowPx()}px` }}>
+      <div aria-hidden="true" ref={sampleRow} />
+      <ul style={{ height: `${shown() * rowPx()}px` }}>
         <For each={rows()}>
           {(index) => (
             <li
-              class="virtual-list-row"
               data-row={index}
               aria-posinset={index + 1}
               aria-setsize={props.total}

@@ -1,0 +1,126 @@
+/** Parts of forms. Switches and lists apply at once, and then show what is really in effect. */
+import { createSignal, createUniqueId, For, type JSX, Show } from "solid-js";
+import type { SettingChange, Settings } from "../../worker/protocol.ts";
+import { usePage } from "../app/page-context.ts";
+import { createAnswer } from "./answer.tsx";
+
+/** Changes settings of the nara one after the other, so that a change never undoes an earlier one. */
+export function createSettingChanges() {
+  const { client } = usePage();
+  const answer = createAnswer();
+  let latest = Promise.resolve(true);
+  const inTurn = (next: () => SettingChange): Promise<boolean> => {
+    latest = latest.then(
+      async () => (await answer.waitFor(client.ask("change-setting", next()))).ok,
+    );
+    return latest;
+  };
+  /** Both functions resolve with false after a refusal, which `answer` shows. */
+  return {
+    answer,
+    change: (change: SettingChange) => inTurn(() => change),
+    changeManners: (some: Partial<Settings["manners"]>) =>
+      inTurn(() => ({ setting: "manners", value: { ...client.settings().manners, ...some } })),
+  };
+}
+
+interface ToggleProps {
+  readonly label: string;
+  readonly meaning?: string;
+  readonly isOn: boolean;
+  readonly onChange: (isOn: boolean) => unknown;
+}
+
+export const Toggle = (props: ToggleProps) => (
+  <label class="setting">
+    <span>
+      {props.label} <small>{props.meaning}</small>
+    </span>
+    <input
+      type="checkbox"
+      checked={props.isOn}
+      onChange={async ({ currentTarget }) => {
+        await props.onChange(currentTarget.checked);
+        currentTarget.checked = props.isOn;
+      }}
+    />
+  </label>
+);
+
+interface SelectProps<Value extends string> {
+  readonly label: string;
+  readonly values: readonly Value[];
+  readonly labelOf: (value: Value) => string;
+  readonly chosen: Value;
+  readonly onChoose: (value: Value) => unknown;
+}
+
+export const Select = <Value extends string>(props: SelectProps<Value>) => (
+  <label class="setting">
+    <span>{props.label}</span>
+    <select
+      onChange={async ({ currentTarget }) => {
+        await props.onChoose(currentTarget.value as Value);
+        currentTarget.value = props.chosen;
+      }}
+    >
+      <For each={props.values}>
+        {(value) => (
+          <option value={value} selected={value === props.chosen}>
+            {props.labelOf(value)}
+          </option>
+        )}
+      </For>
+    </select>
+  </label>
+);
+
+interface TextFieldProps {
+  readonly label: string;
+  readonly value: string;
+  readonly onInput: (value: string) => void;
+  readonly hint?: string;
+  /** What is wrong with the value. It replaces the hint. */
+  readonly trouble?: string | undefined;
+  /** Buttons beside the field. */
+  readonly children?: JSX.Element;
+}
+
+export const TextField = (props: TextFieldProps) => {
+  const id = createUniqueId();
+  return (
+    <div class="field">
+      <label for={id}>{props.label}</label>
+      <div class="field-row">
+        <input
+          id={id}
+          value={props.value}
+          maxlength="2000"
+          autocomplete="off"
+          autocapitalize="none"
+          spellcheck={false}
+          aria-invalid={props.trouble !== undefined}
+          aria-describedby={`${id}-help`}
+          onInput={({ currentTarget }) => props.onInput(currentTarget.value)}
+        />
+        {props.children}
+      </div>
+      <p id={`${id}-help`} class="help" classList={{ trouble: !!props.trouble }} aria-live="polite">
+        {props.trouble ?? props.hint}
+      </p>
+    </div>
+  );
+};
+
+/** A row that opens. Its content exists only while it is open, so it may begin work when it appears. */
+export const Fold = (props: { readonly title: JSX.Element; readonly children: JSX.Element }) => {
+  const [isOpen, setOpen] = createSignal(false);
+  return (
+    <details class="fold" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>{props.title}</summary>
+      <Show when={isOpen()}>
+        <div class="stack">{props.children}</div>
+      </Show>
+    </details>
+  );
+};

@@ -1,0 +1,97 @@
+/** A backup is a file with the soul of a nara. Restoring one first shows whose it is, and warns. */
+import { createSignal, Show } from "solid-js";
+import type { CommandResults } from "../../../worker/protocol.ts";
+import { type PageContext, usePage, useTexts } from "../../app/page-context.ts";
+import { Answer, type CommandAnswer, createAnswer } from "../../components/answer.tsx";
+import { Avatar } from "../../components/creature/Avatar.tsx";
+import { TextField } from "../../components/fields.tsx";
+import { Notice } from "../../components/notice.tsx";
+import { NoteLossWarning } from "../me/notebook/note-loss-warning.tsx";
+import { downloadFile } from "./download-file.ts";
+import { largestSoulFileBytes, readSoulFile, soulFileName } from "./soul-file.ts";
+
+export async function saveBackup(page: PageContext, answer: CommandAnswer): Promise<void> {
+  const exported = await answer.waitFor(page.client.ask("export-soul", {}));
+  if (!exported.ok) return;
+  const file = soulFileName(exported.value.name);
+  downloadFile(file, new Blob([`${exported.value.soul}\n`], { type: "text/plain" }));
+  page.flags.set("soul-reminder-closed", true);
+  answer.show(page.catalogue.backup.downloaded(file));
+}
+
+interface ImportSoulProps {
+  /** Name of the nara that the import replaces; "" for none. */
+  readonly presentName: string;
+  readonly onDone?: () => void;
+}
+
+export const ImportSoul = (props: ImportSoulProps) => {
+  const page = usePage();
+  const texts = useTexts("backup");
+  const [entered, setEntered] = createSignal({ soul: "", name: "" });
+  const [found, setFound] = createSignal<CommandResults["inspect-soul"]>();
+  const answer = createAnswer();
+  const edit = (some: Partial<ReturnType<typeof entered>>): void => {
+    setEntered({ ...entered(), ...some });
+    setFound(undefined);
+  };
+  const inspect = async (event?: SubmitEvent): Promise<void> => {
+    event?.preventDefault();
+    if (entered().soul.trim() === "") return answer.show(texts.nothingChosen);
+    const result = await answer.waitFor(page.client.ask("inspect-soul", entered()));
+    if (result.ok) setFound(result.value);
+  };
+  const readFile = async (file: File | undefined): Promise<void> => {
+    if (file === undefined) return;
+    if (file.size > largestSoulFileBytes) return answer.show(texts.tooLarge);
+    edit(readSoulFile(file.name, await file.text()));
+    await inspect();
+  };
+  const restore = async (): Promise<void> => {
+    if ((await answer.waitFor(page.client.ask("import-soul", entered()))).ok) props.onDone?.();
+  };
+  return (
+    <form onSubmit={inspect}>
+      <label for="soul-file">{texts.file}</label>
+      <input
+        id="soul-file"
+        type="file"
+        accept=".txt,text/plain"
+        onChange={({ currentTarget }) => void readFile(currentTarget.files?.[0])}
+      />
+      <TextField label={texts.pasted} value={entered().soul} onInput={(soul) => edit({ soul })} />
+      <TextField
+        label={texts.name}
+        hint={texts.nameHint}
+        value={entered().name}
+        onInput={(name) => edit({ name })}
+      >
+        <button type="submit">{texts.check}</button>
+      </TextField>
+      <Show when={found()}>
+        {(nara) => (
+          <div class="found">
+            <Avatar looks={{ ...nara(), buzz: 0 }} size={112} />
+            <p role="status">
+              {nara().same ? texts.same : texts.whose(nara().name)}{" "}
+              {nara().bondValid || texts.brokenBond}
+            </p>
+            <Show when={!nara().same}>
+              <Show when={props.presentName !== ""}>
+                <Notice icon="⚠">{texts.replaces(props.presentName)}</Notice>
+                <NoteLossWarning />
+                <button type="button" class="primary" onClick={() => void saveBackup(page, answer)}>
+                  {texts.savePresent(props.presentName)}
+                </button>
+              </Show>
+              <button type="button" class="danger" disabled={answer.busy()} onClick={restore}>
+                {texts.confirm(nara().name)}
+              </button>
+            </Show>
+          </div>
+        )}
+      </Show>
+      <Answer answer={answer} />
+    </form>
+  );
+};

@@ -1,0 +1,135 @@
+/** How the nara is connected, what it tells others, and which messages it has rejected. */
+import { createSignal, For, Show } from "solid-js";
+import { transportChoices } from "../../../worker/protocol.ts";
+import { usePage, useTexts } from "../../app/page-context.ts";
+import { Answer } from "../../components/answer.tsx";
+import { createSettingChanges, Select, TextField, Toggle } from "../../components/fields.tsx";
+import { offlineText } from "../home/plaza-warnings.ts";
+import { NoteLossWarning } from "../me/notebook/note-loss-warning.tsx";
+import { recoveryText, webApiUrl } from "./mesh-words.ts";
+import { DropTable, Fact, Section } from "./parts.tsx";
+
+export const Connection = () => {
+  const { client } = usePage();
+  const texts = useTexts("drops");
+  return (
+    <>
+      <Plaza />
+      <Mesh />
+      <Privacy />
+      <Section title={texts.title} help={texts.introduction}>
+        <Show when={client.view.drops.length > 0} fallback={<p>{texts.none}</p>}>
+          <DropTable drops={client.view.drops} />
+        </Show>
+      </Section>
+    </>
+  );
+};
+
+/** A nara forgets its memories on another plaza, so this setting waits for a button. */
+const Plaza = () => {
+  const { client, now, catalogue } = usePage();
+  const { plaza: texts, common, notices } = catalogue;
+  const { answer, change } = createSettingChanges();
+  const [url, setUrl] = createSignal(client.settings().plazaUrl);
+  const state = (): string => {
+    const { plaza } = client.view;
+    if (plaza.state === "open") return texts.connectedFor(common.duration(now() - plaza.sinceMs));
+    if (plaza.state === "connecting") return texts.connecting;
+    return `${texts.notConnected(plaza.reason)} ${offlineText(notices, now(), plaza)}`;
+  };
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    void change({ setting: "plazaUrl", value: url() });
+  };
+  return (
+    <Section title={texts.title} help={texts.introduction}>
+      <p data-plaza={client.view.plaza.state}>
+        <code>{client.view.plaza.address}</code> · {state()}
+      </p>
+      <form onSubmit={submit}>
+        <TextField label={texts.another} hint={texts.addressHint} value={url()} onInput={setUrl}>
+          <button type="submit">{texts.connect}</button>
+        </TextField>
+        <Show when={url().trim() !== client.settings().plazaUrl}>
+          <p>{texts.warning}</p>
+          <NoteLossWarning />
+        </Show>
+        <Answer answer={answer} />
+      </form>
+    </Section>
+  );
+};
+
+const Mesh = () => {
+  const { client, now, catalogue } = usePage();
+  const { mesh: texts, common, recovery } = catalogue;
+  const { answer, change } = createSettingChanges();
+  const { mesh } = client.view;
+  const last = (atMs: number) => atMs > 0 && <small>{common.timeAgo(now(), atMs)}</small>;
+  return (
+    <Section title={texts.title} help={texts.introduction}>
+      <dl class="facts">
+        <Fact name={texts.address}>
+          <code>{mesh.address || "–"}</code> <small>{mesh.trouble}</small>
+        </Fact>
+        <Fact name={texts.peers}>{common.count(mesh.peers)}</Fact>
+        <Fact name={texts.zinesSent}>
+          <span data-zines-sent={mesh.zines.sent}>{common.count(mesh.zines.sent)}</span>
+          {last(mesh.zines.lastSentAtMs)}
+        </Fact>
+        <Fact name={texts.zinesReceived}>
+          <span data-zines-received={mesh.zines.received}>{common.count(mesh.zines.received)}</span>
+          {last(mesh.zines.lastReceivedAtMs)}
+        </Fact>
+      </dl>
+      <p>
+        {recoveryText(recovery, mesh)}{" "}
+        {mesh.missing.map((ability) => texts.missing[ability]).join(" ")}
+      </p>
+      <div class="group">
+        <Select
+          label={texts.transport}
+          values={transportChoices}
+          labelOf={(choice) => texts.transports[choice]}
+          chosen={client.settings().transport}
+          onChoose={(value) => change({ setting: "transport", value })}
+        />
+      </div>
+      <Answer answer={answer} />
+    </Section>
+  );
+};
+
+const Privacy = () => {
+  const { client } = usePage();
+  const texts = useTexts("privacy");
+  const { answer, change, changeManners } = createSettingChanges();
+  const { mesh } = client.view;
+  return (
+    <Section title={texts.title}>
+      <div class="group">
+        <For each={["readOnly", "stealth"] as const}>
+          {(manner) => (
+            <Toggle
+              {...texts[manner]}
+              isOn={client.settings().manners[manner]}
+              onChange={(isOn) => changeManners({ [manner]: isOn })}
+            />
+          )}
+        </For>
+        <Toggle
+          {...texts.webApi}
+          isOn={client.settings().publicWebApi}
+          onChange={(value) => change({ setting: "publicWebApi", value })}
+        />
+      </div>
+      <Show when={mesh.isWebApiOn}>
+        <p class="web-api">
+          {mesh.address ? texts.openAt(<code>{webApiUrl(mesh.address)}</code>) : texts.notOpenYet}
+        </p>
+      </Show>
+      <Answer answer={answer} />
+    </Section>
+  );
+};

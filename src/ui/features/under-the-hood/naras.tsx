@@ -1,0 +1,164 @@
+/** All that my nara knows about one nara, which may be itself; and all neighbours as a table. */
+import { createMemo, createSignal, For, Show } from "solid-js";
+import { buzzLevel } from "../../../locales/formats.ts";
+import type { MeView, NeighbourView } from "../../../nara/view/view.ts";
+import { HoodLink, nameSearch, useViews } from "../../app/navigation.tsx";
+import { usePage, useTexts } from "../../app/page-context.ts";
+import { Answer, createAnswer } from "../../components/answer.tsx";
+import { Bar } from "../../components/bar.tsx";
+import { CopyButton } from "../../components/copy-button.tsx";
+import { Face } from "../../components/creature/face.tsx";
+import { Select } from "../../components/fields.tsx";
+import { shownOnline } from "../../components/shown-online.ts";
+import { legendOf } from "./badges/flair-meanings.ts";
+import { shownFlair } from "./badges/shown-flair.ts";
+import { Beliefs } from "./beliefs.tsx";
+import { Checkpoints } from "./checkpoints.tsx";
+import { Fact, Section, Table } from "./parts.tsx";
+
+/** @param props.name "" for my own nara. Events can also tell of a nara that is no neighbour. */
+export const OneNara = (props: { readonly name: string }) => {
+  const { me, neighbours } = usePage().client.view;
+  const { replace } = useViews();
+  const texts = useTexts("hood");
+  const name = (): string => props.name || me.name;
+  const neighbour = () => neighbours.find((one) => one.name === name());
+  const names = () => [...new Set([me.name, ...neighbours.map((one) => one.name).sort(), name()])];
+  return (
+    <>
+      <div class="inspected">
+        <Face name={name()} size={56} />
+        <Select
+          label={texts.inspected}
+          values={names()}
+          labelOf={(one) => (one === me.name ? `${one} ${texts.you}` : one)}
+          chosen={name()}
+          onChoose={(chosen) => replace("hood", "nara", nameSearch(chosen))}
+        />
+      </div>
+      <Show when={name()} keyed>
+        {(shown) => (
+          <>
+            <Beliefs name={shown} neighbour={neighbour()} />
+            <Show when={shown === me.name ? me : neighbour()}>
+              {(nara) => <Details nara={nara()} />}
+            </Show>
+            <Checkpoints name={shown} />
+          </>
+        )}
+      </Show>
+    </>
+  );
+};
+
+/** What a nara tells about itself. */
+const Details = (props: { readonly nara: MeView | NeighbourView }) => {
+  const texts = useTexts("hood");
+  const flair = useTexts("flair");
+  const common = useTexts("common");
+  const neighbour = () => ("version" in props.nara ? props.nara : undefined);
+  const traits = () => ({ ...props.nara.personality, chattiness: props.nara.chattiness });
+  const badges = () => legendOf(flair, common, { ...props.nara, flair: shownFlair(props.nara) });
+  return (
+    <>
+      {/* The flair comes with the same messages as the character. */}
+      <Show when={props.nara.flair !== ""}>
+        <Section title={texts.character}>
+          <dl class="facts">
+            <For each={Object.keys(texts.traits) as (keyof typeof texts.traits)[]}>
+              {(trait) => (
+                <Fact name={texts.traits[trait]}>
+                  {traits()[trait]} <Bar percent={traits()[trait]} />
+                </Fact>
+              )}
+            </For>
+          </dl>
+        </Section>
+        <Section title={flair.title}>
+          <ul class="rows">
+            <For each={badges()}>{({ mark, meaning }) => <li>{`${mark} ${meaning}`}</li>}</For>
+          </ul>
+        </Section>
+      </Show>
+      <Section title={texts.keys}>
+        <dl class="facts wide">
+          <Fact name={texts.publicKey}>
+            <code>{props.nara.publicKey || texts.unknown}</code>
+          </Fact>
+          <Fact name={texts.id}>
+            <code>{props.nara.id || texts.unknown}</code>
+          </Fact>
+          <Show when={neighbour()} fallback={<Soul />}>
+            {(one) => (
+              <>
+                <Fact name={texts.version}>{one().version || texts.unknown}</Fact>
+                <Fact name={texts.tabs.memory}>{one().memoryMode || texts.unknown}</Fact>
+                <Fact name={texts.keyConflicts}>{one().keyConflicts}</Fact>
+              </>
+            )}
+          </Show>
+        </dl>
+      </Section>
+    </>
+  );
+};
+
+/** The secret key of my nara. It is fetched only when the person wants to see it. */
+const Soul = () => {
+  const { client } = usePage();
+  const texts = useTexts("hood");
+  const [soul, setSoul] = createSignal("");
+  const answer = createAnswer();
+  const toggle = async (): Promise<void> => {
+    const result = soul() ? undefined : await answer.waitFor(client.ask("export-soul", {}));
+    setSoul(result?.ok ? result.value.soul : "");
+  };
+  return (
+    <Fact name={texts.soul}>
+      <button type="button" class="link" onClick={toggle}>
+        {soul() ? texts.hide : texts.show}
+      </button>{" "}
+      <Show when={soul()}>
+        <code class="soul">{soul()}</code> <CopyButton text={soul()} />
+        <small>{texts.soulWarning}</small>
+      </Show>
+      <Answer answer={answer} />
+    </Fact>
+  );
+};
+
+/** A nara in a table, as a link to all that is known about it. */
+export const Named = (props: { readonly name: string }) => (
+  <HoodLink name={props.name} class="named">
+    <Face name={props.name} size={28} />
+    <bdi>{props.name}</bdi>
+  </HoodLink>
+);
+
+/** Sorted by name, so that no row moves while somebody reads it. */
+export const NeighbourTable = () => {
+  const { client, now } = usePage();
+  const { columns, table, unknown, noNeighbours } = useTexts("hood");
+  const common = useTexts("common");
+  const ago = (atMs: number): string => (atMs > 0 ? common.timeAgo(now(), atMs) : unknown);
+  const sorted = createMemo(() =>
+    client.view.neighbours.toSorted((one, other) => (one.name < other.name ? -1 : 1)),
+  );
+  return (
+    <Show when={sorted().length > 0} fallback={<p class="empty">{noNeighbours}</p>}>
+      <Table
+        label={table}
+        items={sorted()}
+        columns={[
+          [columns.name, ({ name }) => <Named name={name} />],
+          [columns.status, (one) => common.online[shownOnline(one, client.view)]],
+          [columns.lastSeen, (one) => ago(one.lastSeenAtMs)],
+          [columns.firstSeen, (one) => ago(one.firstSeenAtMs)],
+          [columns.restarts, (one) => one.restarts],
+          [columns.mood, (one) => common.buzz[buzzLevel(one.buzz)]],
+          [columns.barrio, ({ barrio }) => `${barrio.emoji} ${barrio.name}`],
+        ]}
+      />
+    </Show>
+  );
+};

@@ -1,0 +1,48 @@
+/** The everyday settings. */
+import { readFile } from "node:fs/promises";
+import { expect, test } from "@playwright/test";
+import { naraNameOn, openView, visitAfterBirth } from "./support/nara-page.ts";
+import { serverForAllTests } from "./support/shared-server.ts";
+
+const server = serverForAllTests("--residents", "0");
+
+test("the settings have at most 200 words, and their switches apply at once", async ({ page }) => {
+  await visitAfterBirth(page, server.url);
+  await openView(page, "/settings");
+  const settings = page.getByRole("dialog", { name: "Settings" });
+  await settings.getByLabel("Tease others").uncheck();
+  await settings.getByLabel("Without eyes").check();
+  await settings.getByLabel("Quiet hours").check();
+  await expect(settings.getByLabel("From")).toHaveValue("22:00");
+  expect((await settings.textContent()).split(/\s+/).length).toBeLessThanOrEqual(200);
+
+  await page.reload();
+  await expect(settings.getByLabel("Tease others")).not.toBeChecked();
+  await expect(settings.getByLabel("Without eyes")).toBeChecked();
+  await expect(settings.getByLabel("Quiet hours")).toBeChecked();
+});
+
+test("a backup brings a nara back after its person has started over", async ({ page }) => {
+  const name = await visitAfterBirth(page, server.url);
+  await openView(page, "/settings?backup");
+  await expect(page.getByRole("button", { name: "Save a backup" })).toBeFocused();
+  const downloading = page.waitForEvent("download");
+  await page.keyboard.press("Enter");
+  const backup = await downloading;
+
+  await page.getByText("Start over").click();
+  await page.getByLabel("New name").fill("quiet-fern");
+  await page.getByRole("button", { name: "Preview" }).click();
+  await page.getByRole("button", { name: "Start over as quiet-fern" }).click();
+  await page.getByRole("link", { name: `Bring back ${name}` }).click();
+  await expect(page.getByRole("button", { name: `Bring back ${name}` })).toBeVisible();
+
+  await page.getByText("Restore a backup").click();
+  await page.getByLabel("Backup file").setInputFiles({
+    name: backup.suggestedFilename(),
+    mimeType: "text/plain",
+    buffer: await readFile(await backup.path()),
+  });
+  await page.getByRole("button", { name: `Restore ${name}` }).click();
+  await expect.poll(() => naraNameOn(page)).toBe(name);
+});
