@@ -69,7 +69,7 @@ test("an import needs a file and a running nara", async () => {
   for (const noFile of ["text", null, { size: 1 }]) {
     const dump = noFile as Blob;
     expect(await ask(host, page, "import-events", { dump })).toMatchObject({
-      refusal: expect.stringContaining("a file with memories"),
+      refusal: expect.stringContaining("This is not valid"),
     });
   }
   const unreadable = createTestHost(createProfile({ soul: "garbage" }));
@@ -89,7 +89,7 @@ test("an import ends when another nara replaces the present one", async () => {
     ask(host, page, "start-anew", {}),
   ]);
   expect(result).toMatchObject({
-    refusal: expect.stringContaining("another nara runs now"),
+    refusal: expect.stringContaining("The import stopped"),
   });
   expect(host.naras.running().map(({ memories }) => memories)).toEqual([[]]);
 });

@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import { english, withDetail } from "../nara/base/texts.ts";
+import { createHostLanguage } from "./host-language.ts";
 import type { Language } from "../locales/languages.ts";
 import {
   ask,
@@ -42,4 +44,13 @@ test("after a page in another language has come, the other pages get a new state
   await host.pass(20);
   expect(stateOf(second)?.status).toBe("running");
   expect(first.received.slice(before).map(({ type }) => type)).toEqual(["state"]);
+});
+
+test("a person reads a refusal without its detail, which the log and the library keep", () => {
+  const logged: string[] = [];
+  const texts = createHostLanguage((text) => logged.push(text)).texts();
+  const sentence = "bob did not take the postcard. Try again in a minute.";
+  expect(withDetail(texts, texts.refusals.notTaken("bob"), "server returned 400")).toBe(sentence);
+  expect(logged).toEqual([`${sentence} (server returned 400)`]);
+  expect(withDetail(english, sentence, "server returned 400")).toBe(logged[0]);
 });

@@ -184,12 +184,12 @@ test("no nara runs if the storage cannot be read or written, and the page learns
   const page = await visit(host);
   expect(stateOf(page)).toMatchObject({
     status: "soul-unreadable",
-    why: expect.stringContaining("quota exceeded"),
+    why: expect.stringContaining("cannot be read"),
   });
   expect(await ask(host, page, "start-anew", {})).toEqual({
     ok: false,
     refusal:
-      "The storage of this browser cannot be written: quota exceeded. Free some space and try again.",
+      "The storage of this browser cannot be written. Free some space and try again.",
   });
   expect(host.naras.all).toEqual([]);
 });
@@ -325,7 +325,7 @@ test("the nara keeps its name if the new one cannot be stored", async () => {
   const page = await visit(host);
   profile.values.failWith("disk full");
   expect(await ask(host, page, "rename", { name: "fox" })).toMatchObject({
-    refusal: expect.stringContaining("disk full"),
+    refusal: expect.stringContaining("cannot be written"),
   });
   expect(host.naras.running()).toHaveLength(1);
   expect(host.naras.first().calls).toEqual(["start"]);

@@ -50,7 +50,7 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
         await click(
           tab,
           "dialog label",
-          "Public web API Anybody can read whom it knows and what it remembers",
+          "Public web API",
         );
         await expect.poll(() => textOf(tab, ".web-api code")).toMatch(/^http/);
       });

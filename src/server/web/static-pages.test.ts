@@ -41,7 +41,7 @@ test("the page is served at /, and browsers must always ask for a new version", 
 test("every view of the page has an address, with a title for link previews", async () => {
   const response = await get("/nara/a-fox/game");
   expect(response.status).toBe(200);
-  expect(await response.text()).toContain("<title>Checkpoints of a-fox</title>");
+  expect(await response.text()).toContain("<title>Game with a-fox</title>");
   const etag = response.headers.get("etag") ?? "";
   const again = await get("/nara/a-fox/game", { headers: { "if-none-match": etag } });
   expect(again.status).toBe(304);

@@ -7,7 +7,7 @@ test("the text about a lost connection says since when, and when the next try is
   expect(offlineText(texts, 1_090_000, plaza)).toBe("Offline for 1 min. Next try in 10 s.");
   expect(offlineText(texts, 1_100_000, plaza)).toBe("Offline for 1 min. Next try now.");
   expect(offlineText(texts, 1_100_000, { ...plaza, nextTryAtMs: 0 })).toBe(
-    "You chose this in the settings.",
+    "You chose this under the hood.",
   );
 });
 

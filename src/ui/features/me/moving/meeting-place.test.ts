@@ -47,7 +47,7 @@ test("a parcel arrives, although the other device began to wait before it was le
 });
 
 test("a server that only has files cannot pass on naras, and the page says so", async () => {
-  const refusal = expect.stringContaining("Save the secret key");
+  const refusal = expect.stringContaining("Save a backup");
   for (const status of [200, 404, 405]) {
     serve(async () => new Response("<p>A page</p>", { status }));
     expect(await leaveParcel(texts, newMovingCode(), parcel)).toMatchObject({ refusal });
