@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import type { Language } from "../locales/languages.ts";
 import { english, withDetail } from "../nara/base/texts.ts";
 import { createHostLanguage } from "./host-language.ts";
-import type { Language } from "../locales/languages.ts";
 import {
   ask,
   createTestHost,

@@ -188,8 +188,7 @@ test("no nara runs if the storage cannot be read or written, and the page learns
   });
   expect(await ask(host, page, "start-anew", {})).toEqual({
     ok: false,
-    refusal:
-      "The storage of this browser cannot be written. Free some space and try again.",
+    refusal: "The storage of this browser cannot be written. Free some space and try again.",
   });
   expect(host.naras.all).toEqual([]);
 });

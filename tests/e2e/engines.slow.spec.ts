@@ -47,11 +47,7 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
       });
 
       await test.step("its worker loads the web API, and still hosts only one nara", async () => {
-        await click(
-          tab,
-          "dialog label",
-          "Public web API",
-        );
+        await click(tab, "dialog label", "Public web API");
         await expect.poll(() => textOf(tab, ".web-api code")).toMatch(/^http/);
       });
 

@@ -66,7 +66,7 @@ test("all 20 000 events can be scrolled through without long pauses", async ({ p
   // It draws hundreds of frames, which takes two minutes on two slow cores.
   test.setTimeout(360_000);
   const life = await openWithMemories(page, lifetime);
-  await page.getByRole("link", { name: "All memories" }).click();
+  await openView(page, "/under-the-hood/events");
   await expect(memories(page).getByText(/^20\s\d{3} events$/)).toBeVisible();
   await expect(rows(page).first()).toHaveAttribute("aria-posinset", "1");
   expect(await rows(page).count()).toBeLessThan(60);
@@ -92,15 +92,13 @@ test("all 20 000 events can be scrolled through without long pauses", async ({ p
 
 test("the keyboard jumps to the end of a long list and back", async ({ page }) => {
   const life = await openWithMemories(page, lifetime);
-  await page.getByRole("link", { name: "All memories" }).click();
+  await openView(page, "/under-the-hood/events");
   await expect(rows(page).first()).toBeVisible();
   await list(page).focus();
   await page.keyboard.press("End");
   await expect(rows(page).last()).toContainText(`${life.events[0]!.emitter} says hey there`);
   await page.keyboard.press("Home");
   await expect(rows(page).first()).toHaveAttribute("aria-posinset", "1");
-  await page.keyboard.press("Escape");
-  await expect(page.getByRole("link", { name: "All memories" })).toBeFocused();
 });
 
 test("the list is filtered by kind and by name", async ({ page }) => {
@@ -112,7 +110,7 @@ test("the list is filtered by kind and by name", async ({ page }) => {
         event.kind === "social" &&
         (event.payload.actor.includes(one) || event.payload.target.includes(one)),
     ).length;
-  await page.getByRole("link", { name: "All memories" }).click();
+  await openView(page, "/under-the-hood/events");
   const pill = memories(page).getByRole("button", { name: /^Teases, waves and post/ });
   await pill.click();
   await expect(pill).toHaveAttribute("aria-pressed", "true");
@@ -141,7 +139,7 @@ test("an empty list shows the first event that arrives", async ({ page, context 
   const alone = await startServer("--plaza", plaza.url, "--residents", "0");
   await plaza.stop();
   await visitAfterBirth(page, alone.url);
-  await page.getByRole("link", { name: "All memories" }).click();
+  await openView(page, "/under-the-hood/events");
   await expect(memories(page).getByText("No events found.")).toBeVisible();
 
   const sameNara = await context.newPage();

@@ -88,7 +88,7 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
     }
     const page = await moveIn(browser, "guest-3");
     await missedEventsAreFetched(page);
-    await page.getByRole("link", { name: "All memories" }).click();
+    await openView(page, "/under-the-hood/events");
     const memories = page.getByRole("dialog");
     // The list renders only its first rows, so the test searches for the whole text.
     for (const text of [`${me} teases ${you}`, "citizen-7 says hey there"]) {

@@ -116,7 +116,7 @@ test("an update reloads all tabs, and the nara keeps its memories", { tag: "@cor
     expect(await naraNameOn(tab)).toBe(name);
   }
   // The neighbour lived on the old server, so the nara has not met it since.
-  await page.getByRole("link", { name: "All memories" }).click();
+  await openView(page, "/under-the-hood/events");
   const memories = page.getByRole("region", { name: "Events, newest first" });
   await expect(memories.getByText(update.neighbour).first()).toBeVisible();
   await update.stop();

@@ -14,7 +14,7 @@ test("the settings have at most 200 words, and their switches apply at once", as
   await settings.getByLabel("Without eyes").check();
   await settings.getByLabel("Quiet hours").check();
   await expect(settings.getByLabel("From")).toHaveValue("22:00");
-  expect((await settings.textContent()).split(/\s+/).length).toBeLessThanOrEqual(200);
+  expect((await settings.allInnerTexts()).join().split(/\s+/).length).toBeLessThanOrEqual(200);
 
   await page.reload();
   await expect(settings.getByLabel("Tease others")).not.toBeChecked();

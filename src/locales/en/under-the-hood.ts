@@ -16,7 +16,6 @@ export const hood = {
     memory: "Memory",
   },
   inspected: "Inspect",
-  you: "(yours)",
   character: "Character",
   traits: {
     agreeableness: "Agreeableness",

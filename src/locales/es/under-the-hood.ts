@@ -12,7 +12,6 @@ export const hood: typeof english.hood = {
     memory: "Memoria",
   },
   inspected: "Inspeccionar",
-  you: "(el tuyo)",
   character: "Carácter",
   traits: {
     agreeableness: "Amabilidad",

@@ -148,6 +148,8 @@ export interface TimelineEntry {
   readonly actor?: string;
   /** The nara to which it was done. Only events have it. */
   readonly target?: string;
+  /** Only teases have it: the nara teased by itself, and its person did not ask for it. */
+  readonly isOwnIdea?: boolean;
   /** Only games have it: my nara has begun the game, so its owner has chosen the hand. */
   readonly isChallenger?: boolean;
   /** Only checkpoints have it: how long the voters say that the nara was awake in total. */
@@ -257,33 +259,6 @@ export interface MemoryPage {
   readonly cursor: string;
   /** Number of matching events on all pages. */
   readonly total: number;
-}
-
-/** Asks what happened between two visits of a person. */
-export interface AwayQuery {
-  readonly myName: string;
-  readonly fromMs: number;
-  readonly toMs: number;
-  /** The neighbours that the nara knew at `fromMs`. */
-  readonly before: readonly NaraBefore[];
-  /** Events that the person saw before. Their time can be after `fromMs`, because clocks differ. */
-  readonly seenIds?: readonly string[];
-}
-
-export interface NaraBefore {
-  readonly name: string;
-  readonly isOnline: boolean;
-}
-
-/** One line about the time in which a person was away. */
-export interface AwayLine {
-  /** `village`: its jokes and stories. `neighbours`: who came or left. `passing`: it changed nothing. */
-  readonly topic: "me" | "village" | "neighbours" | "passing";
-  /** The latest event that it is about. */
-  readonly eventId: string;
-  readonly icon: string;
-  readonly text: string;
-  readonly detail: string;
 }
 
 /** How far away a neighbour is. */

@@ -1,10 +1,12 @@
 /** The page about my nara, with the ways to all that belongs to it; and the help. */
+
 import { For, Show } from "solid-js";
 import { buzzLevel } from "../../../locales/formats.ts";
 import { Link } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
-import { Avatar } from "../../components/creature/Avatar.tsx";
+import { Creature } from "../../components/creature/creature.tsx";
 import { Dialog } from "../../components/dialog.tsx";
+import { NaraName } from "../../components/nara-name.tsx";
 import { Notice } from "../../components/notice.tsx";
 import { ShareNara } from "../../components/share-nara.tsx";
 import { EmbedOffer } from "../../embed/embed-offer.tsx";
@@ -28,16 +30,12 @@ export const Me = () => {
   const texts = useTexts("me");
   const common = useTexts("common");
   const { me, stash } = client.view;
-  const nickname = (): string => client.settings().manners.nickname;
   return (
     <section class="view me" aria-labelledby="page-title">
       <header>
-        <Avatar looks={me} size={240} live />
+        <Creature looks={me} />
         <h1 id="page-title">
-          <Show when={nickname()}>
-            <bdi>{nickname()}</bdi>{" "}
-          </Show>
-          <bdi data-me>{me.name}</bdi>
+          <NaraName name={me.name} withRealName />
         </h1>
         <p class="story-line">
           {texts.character(common.character(me.personality), common.buzz[buzzLevel(me.buzz)])}

@@ -4,9 +4,9 @@ import { createMemo, For, Show } from "solid-js";
 import type { NeighbourView } from "../../../nara/view/view.ts";
 import { Link } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
-import { Avatar } from "../../components/creature/Avatar.tsx";
+import { Creature } from "../../components/creature/creature.tsx";
 import { hiddenWords } from "../../components/hidden-words.tsx";
-import { ShownNickname } from "../../components/shown-nickname.tsx";
+import { NaraName } from "../../components/nara-name.tsx";
 import { isCutOff, shownOnline } from "../../components/shown-online.ts";
 import { firstMarks, flairForCard } from "../under-the-hood/badges/shown-flair.ts";
 import { sortNeighbours } from "../under-the-hood/network/sort-neighbours.ts";
@@ -55,12 +55,7 @@ const NeighbourCard = (props: { readonly neighbour: NeighbourView }) => {
   return (
     <li class="window" data-online={online()} ref={card}>
       <div class="pane">
-        <Avatar
-          looks={neighbour}
-          size={104}
-          asleep={online() !== "ONLINE"}
-          pointerArea={() => card}
-        />
+        <Creature looks={neighbour} asleep={online() !== "ONLINE"} />
         <Show when={neighbour.barrio.emoji !== ""}>
           <span class="barrio-sign" title={texts.barrioTooltip(neighbour.barrio.name)}>
             <span class="hidden">{texts.barrio(neighbour.barrio.name)} </span>
@@ -77,9 +72,8 @@ const NeighbourCard = (props: { readonly neighbour: NeighbourView }) => {
         </p>
         <h3>
           <Link view="nara" subject={neighbour.name} class="stretched">
-            <bdi>{neighbour.name}</bdi>
+            <NaraName name={neighbour.name} withRealName />
           </Link>
-          <ShownNickname nickname={neighbour.nickname} />
         </h3>
         <p class="state">
           <OnlineStatus online={online()} />

@@ -3,7 +3,7 @@ import { createSignal, Show } from "solid-js";
 import type { CommandResults } from "../../../worker/protocol.ts";
 import { type PageContext, usePage, useTexts } from "../../app/page-context.ts";
 import { Answer, type CommandAnswer, createAnswer } from "../../components/answer.tsx";
-import { Avatar } from "../../components/creature/Avatar.tsx";
+import { Creature } from "../../components/creature/creature.tsx";
 import { TextField } from "../../components/fields.tsx";
 import { Notice } from "../../components/notice.tsx";
 import { NoteLossWarning } from "../me/notebook/note-loss-warning.tsx";
@@ -71,7 +71,7 @@ export const ImportSoul = (props: ImportSoulProps) => {
       <Show when={found()}>
         {(nara) => (
           <div class="found">
-            <Avatar looks={{ ...nara(), buzz: 0 }} size={112} />
+            <Creature looks={nara()} />
             <p role="status">
               {nara().same ? texts.same : texts.whose(nara().name)}{" "}
               {nara().bondValid || texts.brokenBond}

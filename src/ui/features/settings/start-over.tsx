@@ -4,7 +4,7 @@ import type { CommandResults } from "../../../worker/protocol.ts";
 import { useViews } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
-import { Avatar } from "../../components/creature/Avatar.tsx";
+import { Creature } from "../../components/creature/creature.tsx";
 import { TextField } from "../../components/fields.tsx";
 import { NoteLossWarning } from "../me/notebook/note-loss-warning.tsx";
 import { fetchReplacedNaras } from "./fetch-replaced-naras.ts";
@@ -53,7 +53,7 @@ export const StartOver = () => {
       <Show when={next()}>
         {(after) => (
           <div class="found" ref={(box) => onMount(() => box.scrollIntoView({ block: "nearest" }))}>
-            <Avatar looks={{ ...after(), buzz: 0 }} size={112} />
+            <Creature looks={after()} />
             <p>{texts.undoHint}</p>
             <NoteLossWarning />
             <button
@@ -89,7 +89,7 @@ export const ReplacedNaras = (props: { readonly onDone?: () => void }) => {
         <For each={replaced()}>
           {(nara) => (
             <p class="replaced">
-              <Avatar looks={{ ...nara, buzz: 0 }} size={48} asleep />
+              <Creature looks={nara} asleep />
               <span>
                 <button type="button" disabled={answer.busy()} onClick={() => bringBack(nara.id)}>
                   {texts.bringBack(nara.name)}

@@ -1,4 +1,5 @@
 /** All that my nara knows about one nara, which may be itself; and all neighbours as a table. */
+
 import { createMemo, createSignal, For, Show } from "solid-js";
 import { buzzLevel } from "../../../locales/formats.ts";
 import type { MeView, NeighbourView } from "../../../nara/view/view.ts";
@@ -7,8 +8,9 @@ import { usePage, useTexts } from "../../app/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Bar } from "../../components/bar.tsx";
 import { CopyButton } from "../../components/copy-button.tsx";
-import { Face } from "../../components/creature/face.tsx";
+import { Face } from "../../components/creature/creature.tsx";
 import { Select } from "../../components/fields.tsx";
+import { NaraName } from "../../components/nara-name.tsx";
 import { shownOnline } from "../../components/shown-online.ts";
 import { legendOf } from "./badges/flair-meanings.ts";
 import { shownFlair } from "./badges/shown-flair.ts";
@@ -19,11 +21,14 @@ import { Fact, Section, Table } from "./parts.tsx";
 /** @param props.name "" for my own nara. Events can also tell of a nara that is no neighbour. */
 export const OneNara = (props: { readonly name: string }) => {
   const { me, neighbours } = usePage().client.view;
+  const { peopleFirst, nicknameOf } = usePage().names;
   const { replace } = useViews();
   const texts = useTexts("hood");
   const name = (): string => props.name || me.name;
   const neighbour = () => neighbours.find((one) => one.name === name());
-  const names = () => [...new Set([me.name, ...neighbours.map((one) => one.name).sort(), name()])];
+  const names = () => [
+    ...new Set([me.name, ...peopleFirst(neighbours.map((one) => one.name).sort()), name()]),
+  ];
   return (
     <>
       <div class="inspected">
@@ -31,7 +36,7 @@ export const OneNara = (props: { readonly name: string }) => {
         <Select
           label={texts.inspected}
           values={names()}
-          labelOf={(one) => (one === me.name ? `${one} ${texts.you}` : one)}
+          labelOf={(one) => (nicknameOf(one) ? `${nicknameOf(one)} (${one})` : one)}
           chosen={name()}
           onChoose={(chosen) => replace("hood", "nara", nameSearch(chosen))}
         />
@@ -131,18 +136,20 @@ const Soul = () => {
 export const Named = (props: { readonly name: string }) => (
   <HoodLink name={props.name} class="named">
     <Face name={props.name} size={28} />
-    <bdi>{props.name}</bdi>
+    <NaraName name={props.name} withRealName />
   </HoodLink>
 );
 
-/** Sorted by name, so that no row moves while somebody reads it. */
+/** People first, and then by name, so that no row moves while somebody reads it. */
 export const NeighbourTable = () => {
-  const { client, now } = usePage();
+  const { client, now, names } = usePage();
   const { columns, table, unknown, noNeighbours } = useTexts("hood");
   const common = useTexts("common");
   const ago = (atMs: number): string => (atMs > 0 ? common.timeAgo(now(), atMs) : unknown);
   const sorted = createMemo(() =>
-    client.view.neighbours.toSorted((one, other) => (one.name < other.name ? -1 : 1)),
+    names.peopleFirst(
+      client.view.neighbours.toSorted((one, other) => (one.name < other.name ? -1 : 1)),
+    ),
   );
   return (
     <Show when={sorted().length > 0} fallback={<p class="empty">{noNeighbours}</p>}>

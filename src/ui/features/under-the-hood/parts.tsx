@@ -1,8 +1,10 @@
 /** The few shapes that the whole inspector is made of. */
+
 import { createUniqueId, For, type JSX, Show } from "solid-js";
 import type { DropCount, TimelineEntry } from "../../../nara/view/view.ts";
 import { Link } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
+import { NamesIn } from "../../components/nara-name.tsx";
 import { Time } from "../../components/time.tsx";
 import { withJoke } from "../../components/with-joke.ts";
 import "./hood.css";
@@ -92,7 +94,7 @@ export const EventRow = (props: {
   return (
     <Link view="event" subject={props.entry.id} class="event-row">
       <span aria-hidden="true">{props.entry.icon}</span>
-      <bdi>{props.entry.text}</bdi>
+      <NamesIn text={props.entry.text} />
       <small>
         {props.children}
         <Time atMs={props.entry.atMs}>{catalogue.common.timeAgo(now(), props.entry.atMs)}</Time>

@@ -1,10 +1,12 @@
 /** A dialog with one private note, which friends keep encrypted, and a list of these friends. */
+
 import { createEffect, createSignal, For, on, Show } from "solid-js";
 import { longestNoteBytes } from "../../../../worker/protocol.ts";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Answer, createAnswer } from "../../../components/answer.tsx";
-import { Face } from "../../../components/creature/face.tsx";
+import { Face } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
+import { NaraName } from "../../../components/nara-name.tsx";
 import { isCutOff } from "../../../components/shown-online.ts";
 import { isNoteInDanger } from "./guard-note.ts";
 import { excessBytes, noteSafety, updatedDraft } from "./note-status.ts";
@@ -125,7 +127,7 @@ export const Notebook = () => {
             {({ name }) => (
               <li class="confidant">
                 <Face name={name} size={40} />
-                <bdi>{name}</bdi>
+                <NaraName name={name} />
               </li>
             )}
           </For>

@@ -2,10 +2,10 @@
 
 import { HoodLink, Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
-import { Avatar } from "../../../components/creature/Avatar.tsx";
+import { Creature } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
+import { NaraName } from "../../../components/nara-name.tsx";
 import { ShareNara } from "../../../components/share-nara.tsx";
-import { ShownNickname } from "../../../components/shown-nickname.tsx";
 import { EmbedOffer } from "../../../embed/embed-offer.tsx";
 import { ItsLife } from "./its-life.tsx";
 
@@ -18,10 +18,10 @@ export const OwnProfile = () => {
     <Dialog id="profile" class="profile" title={<bdi>{me.name}</bdi>}>
       <div class="portrait">
         <div class="pane" data-online="ONLINE">
-          <Avatar looks={me} size={256} live />
+          <Creature looks={me} />
         </div>
         <div>
-          <ShownNickname nickname={client.settings().manners.nickname} />
+          <NaraName name={me.name} />
           <p class="character">{texts.character(me.personality)}</p>
           <p>
             <Link view="me">{texts.ownNara}</Link>

@@ -6,12 +6,11 @@ import type { AcquaintanceView, NeighbourView } from "../../../../nara/view/view
 import { askNara } from "../../../app/ask-nara.ts";
 import { HoodLink, Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
-import { Avatar } from "../../../components/creature/Avatar.tsx";
-import type { AvatarHandle } from "../../../components/creature/avatar-renderer.ts";
+import { Creature } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
+import { NaraName } from "../../../components/nara-name.tsx";
 import { Notice } from "../../../components/notice.tsx";
 import { ShareNara } from "../../../components/share-nara.tsx";
-import { ShownNickname } from "../../../components/shown-nickname.tsx";
 import { shownOnline } from "../../../components/shown-online.ts";
 import { EmbedOffer } from "../../../embed/embed-offer.tsx";
 import { souvenirsOf } from "../../post/album/souvenir.ts";
@@ -72,7 +71,8 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
   const texts = useTexts("profile");
   const life = useTexts("life");
   const common = useTexts("common");
-  let portrait: AvatarHandle | undefined;
+  const { creatures } = usePage();
+  let portrait!: HTMLDivElement;
   const neighbour = (): NeighbourView => props.neighbour;
   const [elsewhere] = createResource(
     () => !isCharacterKnown(neighbour()) && neighbour().name,
@@ -97,20 +97,12 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
   };
   return (
     <Dialog id="profile" class="profile" title={<bdi>{neighbour().name}</bdi>}>
-      <div class="portrait">
+      <div class="portrait" ref={portrait}>
         <div class="pane" data-online={online()}>
-          <Avatar
-            looks={looks()}
-            size={256}
-            live
-            asleep={online() !== "ONLINE"}
-            onHandle={(handle) => {
-              portrait = handle;
-            }}
-          />
+          <Creature looks={looks()} asleep={online() !== "ONLINE"} />
         </div>
         <div>
-          <ShownNickname nickname={neighbour().nickname} />
+          <NaraName name={neighbour().name} />
           <p class="character">
             {isCharacterKnown(looks())
               ? texts.character(looks().personality)
@@ -131,7 +123,7 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
         name={neighbour().name}
         isOnline={online() === "ONLINE"}
         mayTeaseAtMs={neighbour().ownerMayTeaseAtMs}
-        onReceived={() => portrait?.pat()}
+        onReceived={() => creatures.in(portrait)?.pat()}
       />
       <WhatIsThis />
       <Show when={neighbour().keyConflicts > 0}>

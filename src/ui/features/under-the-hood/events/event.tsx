@@ -1,12 +1,14 @@
 /** A sheet that says what happened. Where the event comes from and what follows from it is folded. */
+
 import { For, Show } from "solid-js";
 import type { EventView } from "../../../../nara/view/view.ts";
 import { askNara } from "../../../app/ask-nara.ts";
 import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
-import { Face } from "../../../components/creature/face.tsx";
+import { Face } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
 import { Fold } from "../../../components/fields.tsx";
+import { NamesIn } from "../../../components/nara-name.tsx";
 import { Time } from "../../../components/time.tsx";
 import { withJoke } from "../../../components/with-joke.ts";
 import { Status } from "../beliefs.tsx";
@@ -51,7 +53,8 @@ const EventContent = (props: { readonly event: EventView }) => {
           </For>
         </p>
         <h3>
-          <span aria-hidden="true">{props.event.icon}</span> <bdi>{props.event.text}</bdi>
+          <span aria-hidden="true">{props.event.icon}</span>{" "}
+          <NamesIn text={props.event.text} among={naras()} />
         </h3>
         <p class="story-line">
           <bdi>{withJoke(jokes, props.event)}</bdi>

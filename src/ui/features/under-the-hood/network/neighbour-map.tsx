@@ -1,9 +1,11 @@
 /** A map by round-trip time, with my nara in the middle, and the way of the last postcard. */
+
 import { createMemo, For, Show } from "solid-js";
 import type { DistanceView } from "../../../../nara/view/view.ts";
 import { askNara } from "../../../app/ask-nara.ts";
 import { usePage, useTexts } from "../../../app/page-context.ts";
-import { Face } from "../../../components/creature/face.tsx";
+import { Face } from "../../../components/creature/creature.tsx";
+import { NaraName } from "../../../components/nara-name.tsx";
 import { Named } from "../naras.tsx";
 import { Table, Trouble } from "../parts.tsx";
 import { arrowsAlong, circlesMs, mapPlaces, middle, radiusOf } from "./map-places.ts";
@@ -55,7 +57,9 @@ export const NeighbourMap = () => {
                 style={{ "--x": places().get(name)?.x, "--y": places().get(name)?.y }}
               >
                 <Face name={name} size={name === me.name ? 72 : 40} />
-                <bdi>{name}</bdi>
+                <small>
+                  <NaraName name={name} />
+                </small>
               </span>
             )}
           </For>
