@@ -78,7 +78,7 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
     // four of its five neighbours, so both pages get them.
     const { dump } = createMemoryDump(40, "citizen-1", Date.now());
     for (const page of [here, there]) {
-      await openView(page, "/settings/memory");
+      await openView(page, "/under-the-hood/memory");
       await importMemories(page, dump);
       // The second page may have fetched them from the first one already.
       await expect(
@@ -88,7 +88,7 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
     }
     const page = await moveIn(browser, "guest-3");
     await missedEventsAreFetched(page);
-    await page.getByRole("link", { name: "All memories" }).click();
+    await openView(page, "/under-the-hood/events");
     const memories = page.getByRole("dialog");
     // The list renders only its first rows, so the test searches for the whole text.
     for (const text of [`${me} teases ${you}`, "citizen-7 says hey there"]) {
@@ -100,7 +100,7 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
 
   await test.step("both pages send and receive zines", async () => {
     for (const page of [here, there]) {
-      await openView(page, "/settings/connection");
+      await openView(page, "/under-the-hood/connection");
       for (const way of ["sent", "received"] as const) {
         await expect.poll(() => zines(page, way), { timeout: zineRoundMs }).toBeGreaterThan(0);
       }

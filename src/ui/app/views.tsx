@@ -19,12 +19,11 @@ import { NavigationBar } from "./navigation-bar.tsx";
 import { usePage, useTexts } from "./page-context.ts";
 
 const About = loadLater((views) => views.About);
-const Checkpoints = loadLater((views) => views.Checkpoints);
 const Clout = loadLater((views) => views.Clout);
 const Event = loadLater((views) => views.Event);
 const Game = loadLater((views) => views.Game);
 const Me = loadLater((views) => views.Me);
-const MemoryBrowser = loadLater((views) => views.MemoryBrowser);
+const Hood = loadLater((views) => views.Hood);
 const Neighbours = loadLater((views) => views.Neighbours);
 const Notebook = loadLater((views) => views.Notebook);
 const Postcard = loadLater((views) => views.Postcard);
@@ -49,10 +48,7 @@ const pages: Readonly<Record<PageName, Component>> = {
 
 const sheets: Readonly<Record<Exclude<ViewName, PageName>, Sheet>> = {
   nara: (props) => <Profile name={props.subject} />,
-  checkpoints: (props) => <Checkpoints name={props.subject} />,
   game: (props) => <Game name={props.subject} />,
-  memoriesOf: (props) => <MemoryBrowser name={props.subject} />,
-  memories: () => <MemoryBrowser name="" />,
   aura: () => <AuraSheet />,
   clout: () => <Clout />,
   event: (props) => <Event id={props.subject} />,
@@ -62,8 +58,8 @@ const sheets: Readonly<Record<Exclude<ViewName, PageName>, Sheet>> = {
   bring: () => <BringHere />,
   keep: () => <BringHere isKeptGuest />,
   readers: (props) => <MeetReaders website={props.subject} />,
-  settings: (props) => <Settings tab={props.subject} />,
-  hood: () => <MemoryBrowser name="" />,
+  settings: () => <Settings />,
+  hood: (props) => <Hood tab={props.subject} />,
   about: () => <About />,
 };
 

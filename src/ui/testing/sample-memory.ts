@@ -82,7 +82,7 @@ const sampleAt = (at: number, names: readonly string[]) => {
       "checkpoint",
       "📸",
       `5 naras agreed how long ${one} has been awake`,
-      "checkpoint: 7 restarts, 12 h awake",
+      "7 restarts, 12 h awake",
     ],
   ] as const;
   const [kind, icon, text, detail] = kinds[(at * 5 + (at >> 3)) % kinds.length] ?? kinds[0];

@@ -6,7 +6,7 @@ import { createVirtualClock } from "../../../../nara/testing/virtual-clock.ts";
 import { sourceOfAddress } from "../../../../server/entry/sources.ts";
 import { createMeetingPlaces } from "../../../../server/web/meeting-places.ts";
 import { newMovingCode } from "../../../../worker/moving/moving-code.ts";
-import { leaveParcel, waitForParcel } from "./meeting-place.ts";
+import { isOnlyOnThisComputer, leaveParcel, waitForParcel } from "./meeting-place.ts";
 
 const parcel = new Blob(["an encrypted nara"]);
 const open = new AbortController().signal;
@@ -47,7 +47,7 @@ test("a parcel arrives, although the other device began to wait before it was le
 });
 
 test("a server that only has files cannot pass on naras, and the page says so", async () => {
-  const refusal = expect.stringContaining("Save the secret key");
+  const refusal = expect.stringContaining("Save a backup");
   for (const status of [200, 404, 405]) {
     serve(async () => new Response("<p>A page</p>", { status }));
     expect(await leaveParcel(texts, newMovingCode(), parcel)).toMatchObject({ refusal });
@@ -61,4 +61,11 @@ test("without a connection the page says so, and a closed view stops asking", as
   expect(await leaveParcel(texts, newMovingCode(), parcel)).toMatchObject({ refusal });
   expect(await waitForParcel(texts, newMovingCode(), open)).toMatchObject({ refusal });
   expect(await waitForParcel(texts, newMovingCode(), AbortSignal.abort())).toBeUndefined();
+});
+
+test("a phone cannot open addresses that mean the device itself", () => {
+  for (const host of ["127.0.0.1", "localhost", "nara.localhost", "[::1]"])
+    expect([host, isOnlyOnThisComputer(host)]).toEqual([host, true]);
+  for (const host of ["192.168.1.20", "nara.example", "127.example", "mylocalhost"])
+    expect([host, isOnlyOnThisComputer(host)]).toEqual([host, false]);
 });
