@@ -37,7 +37,7 @@ test("a page plays rock-paper-scissors with a resident, by keyboard alone", asyn
   expect(await complaintsOf(page)).toEqual([]);
   await page.keyboard.press("Escape");
   await page.keyboard.press("Escape");
-  await expect(timeline(page).filter({ hasText: "played rock-paper-scissors" })).toHaveCount(1);
+  await expect(timeline(page).filter({ hasText: "a game with" })).toHaveCount(1);
   await openView(page, "/album");
   await expect(page.getByRole("dialog", { name: "Album" })).toContainText("Game with");
 });

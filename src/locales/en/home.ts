@@ -90,17 +90,7 @@ export const diary = {
   postcardFrom: (name: string) => `a postcard from ${name}`,
   /** A game of the album reads like one that the nara remembers. */
   game: timeline.game,
-  notSigned: "not signed",
-  notSignedMeaning: "Another nara told it. Its author did not sign it.",
-  times: (count: number) => `${count} times`,
-  profile: <Part>(name: string, hidden: (words: string) => Part) => [
-    "Profile",
-    hidden(` of ${name}`),
-  ],
-  more: <Part>(entry: string, hidden: (words: string) => Part) => [
-    "More",
-    hidden(` about “${entry}”`),
-  ],
+  gameWith: (name: string) => `a game with ${name}`,
 };
 
 const { duration } = common;

@@ -83,11 +83,7 @@ export const diary: typeof english.diary = {
   postcardHome: "volvió tu postal",
   postcardFrom: (name) => `una postal de ${name}`,
   game: timeline.game,
-  notSigned: "sin firma",
-  notSignedMeaning: "Lo contó otro nara. Su autor no lo firmó.",
-  times: (count) => `${count} veces`,
-  profile: (name, hidden) => ["Perfil", hidden(` de ${name}`)],
-  more: (entry, hidden) => ["Más", hidden(` sobre «${entry}»`)],
+  gameWith: (name) => `una partida con ${name}`,
 };
 
 const { duration } = common;

@@ -74,7 +74,7 @@ test("the howdys of residents are one story, and a person has its own", () => {
   );
   expect(told(howdys)).toEqual([
     "ben says howdy / and waves",
-    "two neighbours say howdy / fox, owl",
+    "two neighbours say howdy / fox and owl",
   ]);
 });
 
@@ -85,7 +85,7 @@ test("events of the protocol have no story", () => {
 
 test("games and postcards are told once, whether the nara or only the album remembers them", () => {
   const words = {
-    text: "you and owl played rock-paper-scissors",
+    text: "a game with owl",
     detail: "you showed rock, it showed scissors: you won",
   };
   const game = entry(1, {

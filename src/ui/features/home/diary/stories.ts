@@ -44,7 +44,7 @@ export const storiesOf = (catalogue: Catalogue, sources: StorySources): readonly
   const all = [
     ...ownStories(catalogue, sources),
     ...sources.timeline.flatMap((entry) => storyOf(catalogue, entry, sources) ?? []),
-    ...presenceStories(catalogue.diary, sources),
+    ...presenceStories(catalogue, sources),
   ].sort((one, other) => one.atMs - other.atMs);
   return [...new Map(all.map((story) => [story.id, story])).values()].sort(
     (one, other) => other.atMs - one.atMs,
@@ -72,7 +72,9 @@ function storyOf(
   { myName, kindOf }: StorySources,
 ): Story | undefined {
   const { id, kind, atMs, action, about, actor = "", target = "", text, detail } = entry;
-  if (kind === "game") return gameStory(about, entry, entry.isChallenger === true);
+  if (kind === "game") {
+    return gameStory(texts, about, entry, entry.isChallenger || kindOf(about) === "person");
+  }
   if (kind === "trend") {
     const naras = [myName, about];
     const link = { view: "me" } as const;
@@ -102,14 +104,15 @@ function storyOf(
 }
 
 const gameStory = (
+  texts: Catalogue["diary"],
   opponent: string,
-  { atMs, text, detail }: Pick<TimelineEntry, "atMs" | "text" | "detail">,
+  { atMs, detail }: Pick<TimelineEntry, "atMs" | "detail">,
   isByPerson: boolean,
 ): Story => ({
   id: `game ${opponent} ${isByPerson} ${dayOf(atMs)}`,
   atMs,
   naras: [opponent],
-  text,
+  text: texts.gameWith(opponent),
   detail,
   link: { view: "game", subject: opponent },
   isAboutMe: true,
@@ -154,14 +157,14 @@ function ownStories(catalogue: Catalogue, sources: StorySources): readonly Story
       const game = playedGameOf(souvenir);
       if (game === undefined) return [];
       const words = texts.game(game.name, game.mine, game.theirs, game.outcome);
-      return gameStory(game.name, { ...words, atMs: souvenir.atMs }, true);
+      return gameStory(texts, game.name, { ...words, atMs: souvenir.atMs }, true);
     }),
   ];
 }
 
 /** Who greeted, came or left. Each person has a row. What all others did on one day is one row. */
 function presenceStories(
-  texts: Catalogue["diary"],
+  { diary: texts, common }: Catalogue,
   { timeline, myName, kindOf }: StorySources,
 ): readonly Story[] {
   const groups = new Map<string, Story>();
@@ -177,7 +180,7 @@ function presenceStories(
       naras,
       ...(naras.length === 1
         ? { text: one(about), detail, link: { view: "nara", subject: about } }
-        : { text: many(naras.length), detail: naras.join(", "), link: { view: "neighbours" } }),
+        : { text: many(naras.length), detail: common.listNames(naras), link: { view: "neighbours" } }),
       isAboutMe: false,
       isByPerson,
     });
