@@ -56,6 +56,13 @@ test("after a reload, the clout changes only by what has really happened", async
     const before = (await card.locator("[data-clout]").textContent()) ?? "";
 
     await page.reload();
+    await expect(card.locator("[data-clout]")).toHaveText(before);
+    // In Chromium, the nara outlives a quick reload. After a slow one, it starts without memories.
+    await page.goto("about:blank");
+    await expect
+      .poll(() => plaza.messages().some(({ topic }) => topic.endsWith("/chau")))
+      .toBe(true);
+    await page.goto(server.url);
     const samples = await sampleCard(page, 60_000);
     const after = samples.at(-1)?.points ?? "";
     expect(samples).toEqual([

@@ -69,7 +69,7 @@ test("after a reload, the last value is shown until the nara has it again, less 
   await network.clock.pass({ minutes: 10 });
   expect(numbersOf(shown)).toEqual([last.points, current.points]);
 
-  const ladder = ana.recall.clout();
+  const ladder = ana.recall.details.clout();
   await network.clock.pass({ seconds: 2 });
   const { points, place, naras } = ana.view().clout!;
   expect((await ladder).steps).toHaveLength(naras);
