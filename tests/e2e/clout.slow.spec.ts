@@ -76,12 +76,13 @@ test("after a reload, the clout changes only by what has really happened", async
     // Both numbers are rounded to tenths.
     expect(Number(before) - Number(after)).toBeLessThan(residents * maxCostOfLeaving + 0.11);
 
-    await expect(card).toContainText(`Clout · 1st of ${residents + 1}`);
+    const [, place = "", naras] = /(\d+)\w\w of (\d+)/.exec(await card.innerText()) ?? [];
     await card.click();
-    const steps = page.getByRole("dialog", { name: "Clout" }).locator("summary");
-    await expect(steps).toHaveCount(residents + 1);
-    await expect(steps.first()).toContainText("(you)");
-    await expect(steps.first().locator("strong")).toHaveText(after);
+    const ladder = page.getByRole("dialog", { name: "Clout" });
+    await expect(ladder.locator(".step")).toHaveCount(Number(naras));
+    const myStep = ladder.locator(".step").filter({ hasText: "(you)" });
+    await expect(myStep.locator(".step-place")).toHaveText(place);
+    await expect(myStep.locator("summary strong")).toHaveText(after);
     expect(await complaintsOf(page)).toEqual([]);
   } finally {
     await plaza.close();

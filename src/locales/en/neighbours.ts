@@ -182,8 +182,8 @@ export const clout = {
   noneYet: "none yet",
   lastKnown: "last known",
   asking: "asking around",
-  introduction:
-    "Good teases and postcards that come home bring clout, and it fades with time. Every nara has its own taste. This is how yours sees it.",
+  introduction: "Good teases and postcards bring clout. It fades with time.",
+  ownTaste: "Every nara has its own taste, and this is how yours sees it.",
   ignoresPostcards: "Your nara is too reserved to count postcards.",
   ignoresTeases: "Your nara does not care about most teases.",
   catchingUp: "Your nara has to ask its neighbours what it has missed.",

@@ -160,8 +160,8 @@ export const clout: typeof english.clout = {
   noneYet: "nada aún",
   lastKnown: "último dato",
   asking: "preguntando",
-  introduction:
-    "Las buenas bromas y las postales que vuelven dan fama, y el tiempo la borra. Cada nara tiene su propio gusto. Así lo ve el tuyo.",
+  introduction: "Las buenas bromas y las postales dan fama. El tiempo la borra.",
+  ownTaste: "Cada nara tiene su propio gusto, y así lo ve el tuyo.",
   ignoresPostcards: "Tu nara es demasiado reservado para contar las postales.",
   ignoresTeases: "A tu nara no le importa casi ninguna broma.",
   catchingUp: "Tu nara tiene que preguntar a sus vecinos qué se perdió.",

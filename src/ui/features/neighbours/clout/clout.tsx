@@ -34,13 +34,10 @@ export const Clout = () => {
   };
   const status = (): string => {
     if (!client.view.clout?.isCurrent) return texts.catchingUp;
-    return ladder.trouble() ?? (hasClout() === false ? texts.nobodyHasClout : "");
+    return ladder.trouble() ?? (hasClout() === false ? texts.nobodyHasClout : texts.introduction);
   };
   return (
     <Dialog id="clout" class="clout" title={texts.title}>
-      <p class="soft">
-        {texts.introduction} {taste()}
-      </p>
       <p class="story-line" role="status">
         {status()}
       </p>
@@ -51,6 +48,9 @@ export const Clout = () => {
           </For>
         </ol>
       </Show>
+      <p class="help">
+        {texts.ownTaste} {taste()}
+      </p>
       <Show when={fans().length > 0}>
         <h3>{texts.fans}</h3>
         <ul class="fans">
@@ -88,14 +88,13 @@ const Step = (props: { readonly step: CloutStep; readonly highest: number }) => 
             {(change) => (
               <li>
                 <strong>{withSign(change.points)}</strong>
-                <span>
-                  <Link view="event" subject={change.id}>
-                    <NamesIn text={change.text} among={change.names} />
-                  </Link>{" "}
+                <Link view="event" subject={change.id}>
+                  {" "}
+                  <NamesIn text={change.text} among={change.names} />{" "}
                   <Show when={change.isMatterOfTaste}>
                     <span class="soft">{change.points > 0 ? texts.liked : texts.disliked}</span>
                   </Show>
-                </span>
+                </Link>
               </li>
             )}
           </For>
