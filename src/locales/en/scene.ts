@@ -46,10 +46,8 @@ export const scene = {
   replySent: "Sent",
   /** After a sentence that is shown for the second time. */
   earlier: "a moment ago",
-  /** Below the name of a neighbour that is no resident. */
-  visitor: "visitor",
   /** It fits into one line on a phone. */
-  trendExplanation: (emoji: string) => `${emoji} is a trend. Naras copy each other.`,
+  trendExplanation: "That hat is a trend. Naras copy each other.",
   hill: "On the hill",
   onHill: (name: string) => `${name}, on the hill`,
   /** At most ten words, in the present tense. */

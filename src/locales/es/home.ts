@@ -2,6 +2,32 @@ import type * as english from "../en/home.ts";
 import { common, dates } from "./common.ts";
 import { timeline } from "./nara.ts";
 
+export const aura: typeof english.aura = {
+  title: "Aura",
+  hues: {
+    rose: "carmín",
+    coral: "coral",
+    orange: "naranja",
+    gold: "oro",
+    lime: "lima",
+    green: "verde",
+    mint: "menta",
+    turquoise: "turquesa",
+    sky: "celeste",
+    blue: "azul",
+    violet: "violeta",
+    orchid: "orquídea",
+    pink: "rosa",
+  },
+  both: (first, second) => `${first} y ${second}`,
+  primary: (hue) =>
+    `Su color ${hue} viene de su alma y de su nombre. El cuerpo también lo tiene. Cuanto más sociable es un nara, más intenso es el color.`,
+  secondary: (hue) =>
+    `Su color ${hue} viene de su carácter. A los naras amables les suele tocar un color cercano al primero, y a los tercos, el opuesto.`,
+  shift: (age) =>
+    `Los dos cambian un poco con la edad, como si los alumbrara una lámpara: cálida como una farola, o fría como la luna. El tinte crece durante 30 días seguidos, y empieza de nuevo después de dormir. El tuyo lleva despierto ${age}.`,
+};
+
 export const birth: typeof english.birth = {
   steps: {
     stirring: "en algún lugar está naciendo un nara…",

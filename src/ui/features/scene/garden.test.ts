@@ -17,7 +17,7 @@ test("the last three flowers stay, and all are different", () => {
   const page = openBrowser();
   const gardens = Array.from({ length: 13 }, (_, day) => visitGarden(page, "id", day));
   expect(gardens[2]?.flowers).toEqual([]);
-  expect(gardens[3]).toMatchObject({ plant: "🌰", flowers: [expect.any(String)] });
+  expect(gardens[3]).toMatchObject({ stage: "flower", flowers: [expect.any(String)] });
   expect(new Set(gardens[12]?.flowers).size).toBe(3);
 });
 

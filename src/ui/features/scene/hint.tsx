@@ -1,75 +1,78 @@
 /**
- * The line below the sentence. It invites a new person to touch their nara. After that, it says what the
- * plant beside my nara does tomorrow. Once, it explains what a trend is.
+ * The garden, and the hints that stand below the name for a while, one after the other. The first invites a new
+ * person to touch their nara. The next says what the plant does tomorrow. Once, one explains what a trend is.
  */
-import { createEffect, createMemo, createSignal, onCleanup, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, Match, onCleanup, Show, Switch } from "solid-js";
 import { Link } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
-import { dayOf, visitGarden } from "./garden.ts";
+import { dayOf, drawGarden, visitGarden } from "./garden.ts";
 
+/** How long each hint stays. The invitation ends earlier with a touch. */
+const hintLastsMs = { invitation: 40_000, plant: 20_000, trend: 10_000 };
 /** Long enough to read the invitation. Later visits do not show it. */
 const readAfterMs = 10_000;
-/** After this time, the invitation ends even without a touch. */
-const invitesForMs = 40_000;
 
 interface HintProps {
   /** The person has not touched the nara yet. */
   readonly isNew: boolean;
-  /** The emoji of a trend that somebody on the hill wears; "" for none. */
-  readonly trendEmoji: string;
+  /** Somebody on the hill wears a trend. */
+  readonly isTrendInSight: boolean;
 }
 
 export const Hint = (props: HintProps) => {
   const { client, flags, now } = usePage();
   const texts = useTexts("scene");
-  const [isInviting, setInviting] = createSignal(true);
-  const timers = [
-    window.setTimeout(() => flags.set("introduced", true), readAfterMs),
-    window.setTimeout(() => setInviting(false), invitesForMs),
-  ];
-  onCleanup(() => {
-    for (const timer of timers) window.clearTimeout(timer);
-  });
-  const [isExplained, setExplained] = createSignal(flags.has("trend-explained"));
-  const explainsTrend = createMemo(
-    () => !isInviting() && !isExplained() && props.trendEmoji !== "",
-  );
-  createEffect(() => {
-    if (!explainsTrend()) return;
-    const timer = window.setTimeout(() => {
-      // Nobody has read it in a hidden page, so the next visit shows it again.
-      flags.set("trend-explained", document.visibilityState === "visible");
-      setExplained(true);
-    }, readAfterMs);
-    onCleanup(() => window.clearTimeout(timer));
-  });
   const day = createMemo(() => dayOf(now()));
   const garden = createMemo(() => visitGarden(window, client.view.me.id, day()));
-  const plant = (
-    <Show when={garden()}>
-      {(today) => (
-        <>
-          <p class="garden" aria-hidden="true">
-            <span class="flowers">{today().flowers.join("")}</span>
-            <span>{today().plant}</span>
-          </p>
-          <p class="hint">
-            {explainsTrend()
-              ? texts.trendExplanation(props.trendEmoji)
-              : texts.tomorrow[today().stage]}
-          </p>
-        </>
-      )}
-    </Show>
-  );
+  const [past, setPast] = createSignal<readonly string[]>([]);
+  const hint = createMemo(() => {
+    const isDue = {
+      invitation: props.isNew,
+      plant: garden() !== undefined,
+      trend: props.isTrendInSight && !flags.has("trend-explained"),
+    };
+    const names = ["invitation", "plant", "trend"] as const;
+    return names.find((name) => isDue[name] && !past().includes(name));
+  });
+  const after = (ms: number, task: () => void): void => {
+    const timer = window.setTimeout(task, ms);
+    onCleanup(() => window.clearTimeout(timer));
+  };
+  after(readAfterMs, () => flags.set("introduced", true));
+  createEffect(() => {
+    const name = hint();
+    if (name === undefined) return;
+    after(hintLastsMs[name], () => {
+      setPast([...past(), name]);
+      // Nobody has read it in a hidden page, so the next visit shows it again.
+      if (name === "trend") flags.set("trend-explained", !document.hidden);
+    });
+  });
   return (
-    <Show when={props.isNew && isInviting()} fallback={plant}>
-      <p class="hint">
-        {texts.introduction}{" "}
-        <Link view="about" class="link">
-          {texts.whatIsNara}
-        </Link>
-      </p>
-    </Show>
+    <>
+      <Show when={garden()}>
+        {(today) => (
+          <svg
+            class="garden"
+            viewBox="-84 -32 168 34"
+            aria-hidden="true"
+            innerHTML={drawGarden(today())}
+          />
+        )}
+      </Show>
+      <Switch>
+        <Match when={hint() === "invitation"}>
+          <p class="hint">
+            {texts.introduction} <Link view="about">{texts.whatIsNara}</Link>
+          </p>
+        </Match>
+        <Match when={hint() === "plant" && garden()}>
+          {(today) => <p class="hint">{texts.tomorrow[today().stage]}</p>}
+        </Match>
+        <Match when={hint() === "trend"}>
+          <p class="hint">{texts.trendExplanation}</p>
+        </Match>
+      </Switch>
+    </>
   );
 };

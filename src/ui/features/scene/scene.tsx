@@ -7,8 +7,8 @@ import { type Mood, temperOf } from "../../../shared/creature/face.ts";
 import { Link } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Creature } from "../../components/creature/creature.tsx";
-import { useNames } from "../../components/nara-name.tsx";
-import { namedOnHill, visitorsAmong } from "./cast.ts";
+import { NaraName, useNames } from "../../components/nara-name.tsx";
+import { namedOnHill } from "./cast.ts";
 import { habitAt, habitLastsMs, habitPauseMs, playHabit } from "./habits.ts";
 import { Hint } from "./hint.tsx";
 import type { LinePicker } from "./line-picker.ts";
@@ -23,9 +23,8 @@ import { type Cue, cueOf } from "./tunes.ts";
 import { createVoice } from "./voice.ts";
 import "./hill.css";
 
-const isPhone = (): boolean => window.innerWidth < 768;
 /** Number of places on the hill (hill.css). */
-const places = (): number => (isPhone() ? 4 : 6);
+const places = (): number => (window.innerWidth < 768 ? 4 : 6);
 
 /** A person that returned longer ago is not greeted. */
 const justReturnedMs = 20_000;
@@ -39,6 +38,7 @@ interface SceneProps {
 
 export const Scene = (props: SceneProps) => {
   const { absence, client, flags, now } = usePage();
+  const { isPerson, peopleFirst, shownName } = useNames();
   const texts = useTexts("scene");
   const { spoken } = texts;
   const { view } = client;
@@ -115,13 +115,13 @@ export const Scene = (props: SceneProps) => {
       neverCovered: bodyOf(me),
     }),
     places,
-    actingPlaces: () => (isPhone() ? 2 : 0),
-    regulars: () => view.neighbours.filter(({ greetedMe }) => greetedMe),
+    actingPlaces: 2,
+    regulars: () =>
+      peopleFirst(view.neighbours.filter(({ name, greetedMe }) => greetedMe || isPerson(name))),
     waitsForOwnScene: true,
-    // One visitor stays on the hill when it is full, because it may be a friend of the person.
-    keptName: (): string => visitors()[0] ?? "",
+    // One person stays on the hill when it is full, and comes there without a greeting.
+    keptName: (): string => onHill().find(isPerson) ?? "",
     isAwaited,
-    // Unlike `visitors`, this is also true if residents cannot be recognised.
     mayBePerson: isPerson,
     onScene,
     idleAnimation: {
@@ -132,20 +132,19 @@ export const Scene = (props: SceneProps) => {
     },
   });
   const onHill = createMemo(() => cast().map(({ name }) => name));
-  const visitors = createMemo(() => visitorsAmong(onHill(), view.neighbours, view.me.guideCount));
   const named = createMemo(() => namedOnHill(onHill(), newsInSentence()));
-  const trendEmoji = (): string =>
-    [view.me, ...onHill().map(neighbour)].find((one) => one?.trendEmoji)?.trendEmoji ?? "";
+  const isTrendInSight = (): boolean =>
+    [view.me, ...onHill().map(neighbour)].some((one) => one?.trendEmoji);
 
   return (
     <>
+      <Hint isNew={isNew()} isTrendInSight={isTrendInSight()} />
       <Sentence
         played={lastScene()}
         lastAboutMe={lastSceneAboutMe()}
         onReply={(name) => (repliedTo = name)}
         onNewsChange={setNewsInSentence}
       />
-      <Hint isNew={isNew()} trendEmoji={trendEmoji()} />
       <Show when={props.area.querySelector<HTMLElement>(".pat")}>
         {(button) => <Touch area={props.area} button={button()} onTouch={onTouch} />}
       </Show>
@@ -159,15 +158,12 @@ export const Scene = (props: SceneProps) => {
                   data-place={place}
                   classList={{ named: named().includes(name) }}
                 >
-                  <Link view="nara" subject={name} label={texts.onHill(name)}>
+                  <Link view="nara" subject={name} label={texts.onHill(shownName(name))}>
                     <span class="figure">
                       <Creature looks={looks()} />
-                    </span>
-                    <span class="name-tag" aria-hidden="true">
-                      {name}
-                      <Show when={visitors().includes(name)}>
-                        <small>{texts.visitor}</small>
-                      </Show>
+                      <span class="name-tag" aria-hidden="true">
+                        <NaraName name={name} />
+                      </span>
                     </span>
                   </Link>
                 </li>
