@@ -12,9 +12,9 @@ import { Creature } from "../../components/creature/creature.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { ShareNara } from "../../components/share-nara.tsx";
 import { isCutOff, shownOnline } from "../../components/shown-online.ts";
-import { sortNeighbours } from "../under-the-hood/network/sort-neighbours.ts";
 import { keepFocus } from "./keep-focus.ts";
 import { OnlineStatus } from "./online-status.tsx";
+import { sortNeighbours } from "./sort-neighbours.ts";
 import "./neighbours.css";
 
 /** Fewer neighbours can be found without a search. */

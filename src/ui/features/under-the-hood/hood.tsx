@@ -10,7 +10,7 @@ import { Connection } from "./connection.tsx";
 import { EventList } from "./events/event-list.tsx";
 import { Memory } from "./memory.tsx";
 import { NeighbourTable, OneNara } from "./naras.tsx";
-import { NeighbourMap } from "./network/neighbour-map.tsx";
+import { NeighbourMap } from "./neighbour-map.tsx";
 
 /** `name` is the nara that the address names; "" for none. It can be any text. */
 const tabs: Readonly<Record<HoodTab, Component<{ readonly name: string }>>> = {

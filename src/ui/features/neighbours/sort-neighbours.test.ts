@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sampleNeighbour } from "../../../testing/sample-view.ts";
+import { sampleNeighbour } from "../../testing/sample-view.ts";
 import { sortNeighbours } from "./sort-neighbours.ts";
 
 test("online neighbours come first, offline ones last", () => {

@@ -1,14 +1,14 @@
 /** A map by round-trip time, with my nara in the middle, and the way of the last postcard. */
 
 import { createMemo, For, Show } from "solid-js";
-import type { DistanceView } from "../../../../nara/view/view.ts";
-import { askNara } from "../../../app/ask-nara.ts";
-import { usePage, useTexts } from "../../../app/page-context.ts";
-import { Face } from "../../../components/creature/creature.tsx";
-import { NaraName } from "../../../components/nara-name.tsx";
-import { Named } from "../naras.tsx";
-import { Table, Trouble } from "../parts.tsx";
+import type { DistanceView } from "../../../nara/view/view.ts";
+import { askNara } from "../../app/ask-nara.ts";
+import { usePage, useTexts } from "../../app/page-context.ts";
+import { Face } from "../../components/creature/creature.tsx";
+import { NaraName } from "../../components/nara-name.tsx";
 import { arrowsAlong, circlesMs, mapPlaces, middle, radiusOf } from "./map-places.ts";
+import { Named } from "./naras.tsx";
+import { Table, Trouble } from "./parts.tsx";
 
 /** More would cover each other. The table below the map has all. */
 const maxNaras = 12;

@@ -1,7 +1,7 @@
 /** Where naras stand on the map: nearer neighbours are nearer to the middle, where my nara is. */
 
-import type { DistanceView } from "../../../../nara/view/view.ts";
-import { clamp } from "../../../../shared/clamp.ts";
+import type { DistanceView } from "../../../nara/view/view.ts";
+import { clamp } from "../../../shared/clamp.ts";
 
 /** In hundredths of the side of the map. */
 export interface MapPlace {

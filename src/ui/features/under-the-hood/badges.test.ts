@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { common as commonTexts } from "../../../../locales/en/common.ts";
-import { flair as flairTexts } from "../../../../locales/en/under-the-hood.ts";
-import { legendOf } from "./flair-meanings.ts";
+import { common as commonTexts } from "../../../locales/en/common.ts";
+import { flair as flairTexts } from "../../../locales/en/under-the-hood.ts";
+import { legendOf, shownFlair } from "./badges.ts";
 
 const meaningsIn = (flair: string, trend = "", trendEmoji = "") =>
   legendOf(flairTexts, commonTexts, { name: "ann", flair, trend, trendEmoji }).map(
@@ -39,4 +39,25 @@ test("an empty flair has no explanations, and a very long one has a limited numb
       trendEmoji: "",
     }).map(({ mark }) => mark),
   ).toEqual(["🍕", "🍔🍦"]);
+});
+
+test("a nara is not shown as the oldest and the youngest at once", () => {
+  expect(shownFlair({ flair: "🐚🧓👑🐦👶", restarts: 0 })).toBe("🐚🧓👶");
+  expect(shownFlair({ flair: "🐚🧓👑🐤🐦", restarts: 0 })).toBe("🐚");
+  expect(shownFlair({ flair: "🐚🧓👑", restarts: 0 })).toBe("🐚🧓👑");
+});
+
+test("the badge for the most restarts needs a restart", () => {
+  expect(shownFlair({ flair: "🐚🔁", restarts: 0 })).toBe("🐚");
+  expect(shownFlair({ flair: "🐚🔁", restarts: 1 })).toBe("🐚🔁");
+});
+
+test("a nara that has left has no badges about the present", () => {
+  expect(shownFlair({ flair: "🐚🐤👶📡", restarts: 0, online: "OFFLINE" })).toBe("🐚👶");
+  expect(shownFlair({ flair: "🐚🐤👶📡", restarts: 0, online: "ONLINE" })).toBe("🐚🐤👶📡");
+});
+
+test("a nara whose age is known does not wonder about it", () => {
+  expect(shownFlair({ flair: "🐚🤔", restarts: 0, firstSeenAtMs: 1 })).toBe("🐚");
+  expect(shownFlair({ flair: "🐚🤔", restarts: 0, firstSeenAtMs: 0 })).toBe("🐚🤔");
 });

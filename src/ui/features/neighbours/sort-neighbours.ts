@@ -1,4 +1,4 @@
-import type { NeighbourView } from "../../../../nara/view/view.ts";
+import type { NeighbourView } from "../../../nara/view/view.ts";
 
 /**
  * Online neighbours first, then missing, not seen yet, offline. Online ones are sorted by their start,
