@@ -102,10 +102,6 @@ export const firstScreen = {
   pages: { home: "Home", neighbours: "Neighbours", post: "Post", me: "Me" },
   yourNara: "Your nara",
   pat: (name: string) => `Pat ${name}`,
-  traits: "About your nara",
-  badges: "Badges",
-  barrio: (name: string) => `${name} neighbourhood`,
-  invalidBond: "its soul was made for another name",
 };
 
 /** Why the page gets no answer from its nara. */

@@ -105,10 +105,6 @@ export const firstScreen: typeof english.firstScreen = {
   pages: { home: "Inicio", neighbours: "Vecinos", post: "Correo", me: "Yo" },
   yourNara: "Tu nara",
   pat: (name) => `Acariciar a ${name}`,
-  traits: "Sobre tu nara",
-  badges: "Insignias",
-  barrio: (name) => `barrio ${name}`,
-  invalidBond: "su alma se hizo para otro nombre",
 };
 
 export const client: typeof english.client = {
