@@ -123,7 +123,7 @@ test("a soul that is imported in another browser gets its note back", async ({ b
   });
 
   await test.step("the page warns about the only copy before the nara gets a new name", async () => {
-    const form = await openSettings(second.page, "Start over");
+    const form = (await openSettings(second.page, "Start over")).locator("details[open]");
     await form.getByLabel("New name").fill("quiet-fern");
     await form.getByRole("button", { name: "Preview" }).click();
     await expect(form.getByText("may have the only copy of your note")).toBeVisible();
