@@ -155,7 +155,11 @@ test.describe("with one resident", () => {
     const guests = new Map<string, Page>();
     for (const name of ["guest-1", "guest-2"]) {
       const other = await browser.newPage();
-      await storeSoul(other, small.url, findSoul(name, () => true));
+      await storeSoul(
+        other,
+        small.url,
+        findSoul(name, () => true),
+      );
       await visit(other, small.url);
       guests.set(name, other);
     }

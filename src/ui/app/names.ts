@@ -6,7 +6,8 @@
  */
 import { createMemo } from "solid-js";
 import type { NeighbourView } from "../../nara/view/view.ts";
-import type { NaraClient } from "./nara-client.ts";
+import type { NaraView } from "../../nara/view/view-parts.ts";
+import type { Settings } from "../../worker/protocol.ts";
 
 /**
  * | kind | how the page knows |
@@ -18,7 +19,7 @@ import type { NaraClient } from "./nara-client.ts";
  */
 export type NaraKind = "me" | "person" | "resident" | "unknown";
 
-export interface Names {
+export interface NaraNames {
   /** The nickname, or the real name if there is none. "Ben (noisy-bear-189)" if "Ben" is ambiguous. */
   shownName(name: string): string;
   /** "" for none. Never show it without the real name beside it. */
@@ -47,7 +48,7 @@ export const kindOfNeighbour = (one: Pick<NeighbourView, "isGuide" | "flair">): 
   return one.flair.includes(browserBadge) ? "person" : "resident";
 };
 
-export const createNames = (client: Pick<NaraClient, "host" | "view" | "settings">): Names => {
+export const createNames = (client: { readonly view: NaraView; host(): { readonly status: string }; settings(): Settings }): NaraNames => {
   const naras = createMemo<readonly Named[]>(
     (before) => {
       if (client.host().status !== "running") return before;

@@ -18,13 +18,13 @@ import type { NoteDraft } from "../features/me/notebook/note-status.ts";
 import { createLandscapeMotion } from "../features/scene/landscape-motion.ts";
 import { createKnownLooks } from "./known-looks.ts";
 import { type LastLooks, readLastLooks } from "./last-looks.ts";
-import { createNames, type Names } from "./names.ts";
+import { createNames, type NaraNames } from "./names.ts";
 import { type Connection, createNaraClient, type NaraClient } from "./nara-client.ts";
 import { betweenFrames, createStartQueue, type StartQueue } from "./start-queue.ts";
 
 export interface PageContext {
   readonly client: NaraClient;
-  readonly names: Names;
+  readonly names: NaraNames;
   readonly catalogue: Catalogue;
   readonly creatures: Creatures;
   readonly startQueue: StartQueue;

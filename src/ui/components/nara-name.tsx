@@ -1,9 +1,9 @@
 /** Shows the names of naras: nickname first, and people different from residents (app/names.ts). */
 import { Show } from "solid-js";
-import type { Names } from "../app/names.ts";
+import type { NaraNames } from "../app/names.ts";
 import { usePage } from "../app/page-context.ts";
 
-export const useNames = (): Names => usePage().names;
+export const useNames = (): NaraNames => usePage().names;
 
 /** The name of one nara. That of another person's nara is a filled pill. */
 export const NaraName = (props: { readonly name: string; readonly withRealName?: boolean }) => {

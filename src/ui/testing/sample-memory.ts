@@ -78,12 +78,7 @@ const sampleAt = (at: number, names: readonly string[]) => {
     ["hey-there", "👋", `${one} says hey there`, "one more chair"],
     ["seen", "👀", `${one} came across ${other}`, "between the lines of a zine"],
     ["chau", "👋", `${one} says chau`, "see you later"],
-    [
-      "checkpoint",
-      "📸",
-      `5 naras agreed how long ${one} has been awake`,
-      "7 restarts, 12 h awake",
-    ],
+    ["checkpoint", "📸", `5 naras agreed how long ${one} has been awake`, "7 restarts, 12 h awake"],
   ] as const;
   const [kind, icon, text, detail] = kinds[(at * 5 + (at >> 3)) % kinds.length] ?? kinds[0];
   return [kind, one, icon, text, detail] as const;

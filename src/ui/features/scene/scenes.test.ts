@@ -130,7 +130,7 @@ test("a neighbour that answers my postcard with a stamp is shown", () => {
 test("Spanish sentences have their own grammar for my nara", () => {
   const sentence = (type: string, actor: string, target: string, reason: string): string => {
     const news = newsOfSocial({ type, actor, target, reason });
-    return sentenceOf(spanish, news ? [news] : [], "me");
+    return sentenceOf(spanish, news ? [{ ...news, isOwnIdea: false }] : [], "me");
   };
   expect(sentence("tease", "fox", "me", "random")).toBe("fox te hace una broma");
   expect(sentence("tease", "me", "fox", "random")).toBe("le haces una broma a fox");
@@ -230,3 +230,13 @@ test.each(["game won", "game lost", "game drawn"] as const)(
     }
   },
 );
+
+test("a tease that my nara made by itself is its own idea, and not mine", () => {
+  const tease = {
+    ...{ name: "social tease" as const, atMs: 0, isMine: true, eventId: "", words: "", icon: "" },
+    ...{ actor: "me", target: "fox" },
+  } as const;
+  expect(sentenceOf(spanish, [{ ...tease, isOwnIdea: true }], "me")).toBe(
+    "me le hace una broma a fox, por su cuenta",
+  );
+});

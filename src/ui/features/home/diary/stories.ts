@@ -180,7 +180,11 @@ function presenceStories(
       naras,
       ...(naras.length === 1
         ? { text: one(about), detail, link: { view: "nara", subject: about } }
-        : { text: many(naras.length), detail: common.listNames(naras), link: { view: "neighbours" } }),
+        : {
+            text: many(naras.length),
+            detail: common.listNames(naras),
+            link: { view: "neighbours" },
+          }),
       isAboutMe: false,
       isByPerson,
     });

@@ -95,7 +95,7 @@ test("stored games and checkpoints are shown in the language of the page", async
   await album.add([checkpointSouvenir({ ...checkpoint!, figures }, view), game(1)]);
   const kept = await album.read();
   expect(kept.map((one) => wordsOf(spanish, one, String).text)).toEqual([
-    "Los vecinos confirman: 1 reinicio, despierto 1 min en total, primer día desconocido.",
+    "Los vecinos confirman: despierto durante 1 min.",
     "tu piedra aplasta la tijera de bob. bien jugado; quiere la revancha.",
   ]);
   expect(kept.map((one) => wordsOf(spanish, one, String).title)).toEqual([
