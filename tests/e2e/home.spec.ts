@@ -1,0 +1,85 @@
+/** The first screen, and the creature on it. */
+import { expect, type Locator, test } from "@playwright/test";
+import { complaintsOf } from "./support/axe.ts";
+import { openView, visitAfterBirth } from "./support/nara-page.ts";
+import { serverForAllTests } from "./support/shared-server.ts";
+
+const server = serverForAllTests("--residents", "3");
+
+const boxOf = async (part: Locator) => {
+  const { x, y, width, height } = (await part.boundingBox())!;
+  return { left: x, top: y, right: x + width, bottom: y + height };
+};
+
+for (const viewport of [
+  { width: 390, height: 844 },
+  { width: 1280, height: 800 },
+]) {
+  test(`at ${viewport.width} px, Home shows the scene, aura, clout, three events and the offer to install`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    await page.addInitScript(() => {
+      // Private windows of Chromium install no apps.
+      addEventListener("load", () => dispatchEvent(new Event("beforeinstallprompt")));
+    });
+    await visitAfterBirth(page, server.url);
+    await page.reload();
+    const events = page.locator(".latest-events").getByRole("listitem");
+    await expect(events).toHaveCount(3, { timeout: 60_000 });
+    const parts = [
+      page.getByRole("button", { name: /^Pat / }),
+      page.getByRole("heading", { level: 1 }),
+      page.getByRole("link", { name: /^Aura \w+/ }),
+      page.getByRole("link", { name: /^Clout/ }),
+      page.locator(".install-offer"),
+      page.locator(".latest-events"),
+      page.getByRole("navigation"),
+    ];
+    for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 });
+    const boxes = await Promise.all(parts.map(boxOf));
+    const overlaps = boxes.flatMap((one, at) =>
+      boxes
+        .slice(at + 1)
+        .filter(({ left, right }) => left < one.right && one.left < right)
+        .filter(({ top, bottom }) => top < one.bottom && one.top < bottom),
+    );
+    expect(overlaps).toEqual([]);
+    const tags = await page
+      .locator(".name-tag")
+      .evaluateAll((all) => all.map((tag) => tag.getBoundingClientRect().toJSON()));
+    expect(tags.filter(({ left, right }) => left < 0 || right > viewport.width)).toEqual([]);
+
+    await page.getByRole("link", { name: /^Aura/ }).click();
+    await expect(page.getByRole("dialog")).toContainText(/its soul.*with age/);
+    expect(await complaintsOf(page)).toEqual([]);
+  });
+}
+
+test.describe("with animations", () => {
+  test.use({ reducedMotion: "no-preference" });
+
+  test("my nara blinks, follows the pointer, likes a pat, and can do without eyes", async ({
+    page,
+  }) => {
+    await visitAfterBirth(page, server.url);
+    // On this page, no scene changes its mood.
+    await page.getByRole("link", { name: "Me", exact: true }).click();
+    const creature = page.locator("main .creature").first();
+    const gaze = creature.locator(".gaze");
+    await page.waitForFunction(() => document.querySelector("main .eye[transform^=scale]"));
+    await page.mouse.move(1, 300);
+    await expect(gaze).toHaveAttribute("transform", /^translate\(-[1-9]/);
+    await page.mouse.move(1279, 300);
+    await expect(gaze).toHaveAttribute("transform", /^translate\([1-9]/);
+    await creature.click();
+    await expect(creature).toHaveAttribute("data-mood", /happy|laughing/);
+
+    await openView(page, "/settings");
+    await page.getByLabel("Without eyes").check();
+    await expect(gaze).toBeHidden();
+    await page.reload();
+    await expect(page.locator(".creature .body").first()).toBeVisible();
+    await expect(page.locator(".gaze:visible")).toHaveCount(0);
+  });
+});
