@@ -48,7 +48,11 @@ export const kindOfNeighbour = (one: Pick<NeighbourView, "isGuide" | "flair">): 
   return one.flair.includes(browserBadge) ? "person" : "resident";
 };
 
-export const createNames = (client: { readonly view: NaraView; host(): { readonly status: string }; settings(): Settings }): NaraNames => {
+export const createNames = (client: {
+  readonly view: NaraView;
+  host(): { readonly status: string };
+  settings(): Settings;
+}): NaraNames => {
   const naras = createMemo<readonly Named[]>(
     (before) => {
       if (client.host().status !== "running") return before;
