@@ -31,7 +31,10 @@ if (address === undefined) {
   throw new Error("Start the server with `npm start`, and give the address of its page.");
 }
 const browser = await chromium.launch({ executablePath: ensureChromium() });
-writeFileSync(join("public", "nara.svg"), `${cropped(84).replace(/<circle [^>]*r="58"[^>]*>/g, "")}\n`);
+writeFileSync(
+  join("public", "nara.svg"),
+  `${cropped(84).replace(/<circle [^>]*r="58"[^>]*>/g, "")}\n`,
+);
 await drawIcon("icon-192.png", 192, cropped(104));
 await drawIcon("icon-512.png", 512, cropped(104));
 // The launcher may cut off everything outside a circle of 80 % of the width. The creature is inside.
