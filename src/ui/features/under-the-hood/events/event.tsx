@@ -33,12 +33,18 @@ export const Event = (props: { readonly id: string }) => {
 };
 
 const EventContent = (props: { readonly event: EventView }) => {
-  const { now, catalogue } = usePage();
+  const { now, catalogue, names } = usePage();
   const { event: texts, common, dates, jokes, opinions, titles } = catalogue;
   /** The nara that the event is about, and the one to which that nara did something. */
   const naras = (): readonly string[] => {
     const { kind, about, target = "" } = props.event;
     return [...new Set([about, kind === "social" ? target : ""])].filter((name) => name !== "");
+  };
+  /** Residents have only their own ideas, so that is not worth a word. */
+  const detail = (): string => {
+    const joke = withJoke(jokes, props.event);
+    const isOwnIdea = props.event.isOwnIdea && names.kindOf(props.event.about) !== "resident";
+    return isOwnIdea ? catalogue.diary.ownIdea(joke) : joke;
   };
   return (
     <>
@@ -57,7 +63,7 @@ const EventContent = (props: { readonly event: EventView }) => {
           <NamesIn text={props.event.text} among={naras()} />
         </h3>
         <p class="story-line">
-          <bdi>{withJoke(jokes, props.event)}</bdi>
+          <bdi>{detail()}</bdi>
         </p>
         <p class="help">
           <Time atMs={props.event.atMs}>{dates.dateAndTime(props.event.atMs)}</Time>
