@@ -76,7 +76,7 @@ test("after a reload, the clout changes only by what has really happened", async
     // Both numbers are rounded to tenths.
     expect(Number(before) - Number(after)).toBeLessThan(residents * maxCostOfLeaving + 0.11);
 
-    const [, place = "", naras] = /(\d+)\w\w of (\d+)/.exec(await card.innerText()) ?? [];
+    const [, place = "", naras] = /(\d+)\w\w of (\d+)/.exec((await card.textContent()) ?? "") ?? [];
     await card.click();
     const ladder = page.getByRole("dialog", { name: "Clout" });
     await expect(ladder.locator(".step")).toHaveCount(Number(naras));
