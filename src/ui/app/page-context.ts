@@ -18,11 +18,13 @@ import type { NoteDraft } from "../features/me/notebook/note-draft.ts";
 import { createLandscapeMotion } from "../features/scene/landscape-motion.ts";
 import { createKnownLooks } from "./known-looks.ts";
 import { type LastLooks, readLastLooks } from "./last-looks.ts";
+import { createNames, type Names } from "./names.ts";
 import { type Connection, createNaraClient, type NaraClient } from "./nara-client.ts";
 import { betweenFrames, createStartQueue, type StartQueue } from "./start-queue.ts";
 
 export interface PageContext {
   readonly client: NaraClient;
+  readonly names: Names;
   readonly catalogue: Catalogue;
   readonly creatures: Creatures;
   readonly startQueue: StartQueue;
@@ -76,8 +78,10 @@ export const createPageContext = (host: Connection, catalogue: Catalogue): PageC
   createEffect(() =>
     document.documentElement.toggleAttribute("data-without-eyes", flags.has("without-eyes")),
   );
+  const client = createNaraClient(host, catalogue.client, createKnownLooks(window));
   return {
-    client: createNaraClient(host, catalogue.client, createKnownLooks(window)),
+    client,
+    names: createNames(client),
     catalogue,
     creatures: createCreatures(window, createLandscapeMotion(document)),
     // Only the first visit may wait. Later visits show the stored colours immediately.

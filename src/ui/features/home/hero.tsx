@@ -5,7 +5,6 @@ import type { Mood } from "../../../shared/creature/face.ts";
 import { InTurn } from "../../app/in-turn.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Creature } from "../../components/creature/creature.tsx";
-import { ShownNickname } from "../../components/shown-nickname.tsx";
 import { Traits } from "../me/traits.tsx";
 import { Scene } from "../scene/scene.tsx";
 import { Birth } from "./birth/birth.tsx";
@@ -39,7 +38,7 @@ export const Hero = (props: { readonly birth: BirthSteps }) => {
             </For>
           </Show>
         </h1>
-        <ShownNickname nickname={client.settings().manners.nickname} />
+        <bdi class="real-name">{client.settings().manners.nickname}</bdi>
         {/* After the avatar, which the scene needs. */}
         <InTurn isFirst>
           <Show when={isBeingBorn()} fallback={<Scene area={hero} onMood={setMood} />}>

@@ -8,9 +8,9 @@ import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Creature } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
+import { NaraName } from "../../../components/nara-name.tsx";
 import { Notice } from "../../../components/notice.tsx";
 import { ShareNara } from "../../../components/share-nara.tsx";
-import { ShownNickname } from "../../../components/shown-nickname.tsx";
 import { shownOnline } from "../../../components/shown-online.ts";
 import { EmbedOffer } from "../../../embed/embed-offer.tsx";
 import { souvenirsOf } from "../../post/album/souvenir.ts";
@@ -105,7 +105,7 @@ const NeighbourProfile = (props: { readonly neighbour: NeighbourView }) => {
           <Creature looks={looks()} asleep={online() !== "ONLINE"} />
         </div>
         <div>
-          <ShownNickname nickname={neighbour().nickname} />
+          <NaraName name={neighbour().name} />
           <p class="character">
             {isCharacterKnown(looks())
               ? texts.character(looks().personality)
