@@ -3,9 +3,30 @@
 /** Frames on other websites. `/embed.js` contains these texts in all languages, so they must stay few. */
 export const embed = {
   villageTitle: "Naras who read this website",
-  notMet: (name: string) => `Nobody here has met ${name} yet.`,
+};
+
+/** The frame and the picture of one nara. */
+export const frame = {
+  notMet: "Nobody here has met it yet.",
   asleep: "asleep",
+  visit: "Visit",
+  touch: (name: string) => `Pat ${name}`,
   unnamedTarget: "my friend",
+  /** What it says when a reader touches it in its sleep, by its temper. */
+  stirring: {
+    calm: ["mm. five more years.", "i was a hill just now.", "stay. it is warm here."],
+    shy: ["…is somebody there?", "i am not here. i am a pillow.", "oh. that was nice."],
+    proud: ["i am not asleep. i am thinking.", "do you have an appointment?", "you may go on."],
+    lively: ["hee hee… the moon tickles", "i am up! i am… zzz", "wait, i was winning!"],
+  },
+  patted: {
+    calm: ["mm. good hand.", "no hurry."],
+    shy: ["oh! hello.", "nobody saw that, right?"],
+    proud: ["a little to the left.", "i allow it."],
+    lively: ["again! again!", "a reader! for me!"],
+  },
+  /** A nara that nobody has met is shown as an egg. */
+  egg: ["knock knock?", "not yet.", "who is out there?"],
 };
 
 /** The readers of a website as naras. */
@@ -29,15 +50,16 @@ export const village = {
   othersHidden: (name: string) => `The others are hidden. You are ${name}`,
   showOthers: "Show the others",
   hideOthers: "Hide the others",
+  sayHello: "Say hello",
   wave: "Wave",
   tease: "Tease",
   play: { rock: "Play rock", paper: "Play paper", scissors: "Play scissors" },
   back: "Back",
   whatIsThis: "What is this?",
   explanation: <Part>(name: Part) => [
-    "Everybody who reads this website now is a small creature here, called a nara. Two more always live here. You are ",
+    "Everybody who reads this website now is a small creature here, called a nara. Two more are programs that live here. You are ",
     name,
-    ". Tap the others to wave, tease or play.",
+    ".",
   ],
   keepExplanation:
     "If you keep your creature, it moves to a page of its own and meets others there.",

@@ -2,9 +2,35 @@ import type * as english from "../en/embed.ts";
 
 export const embed: typeof english.embed = {
   villageTitle: "Naras que leen este sitio",
-  notMet: (name) => `Aquí nadie conoce a ${name} todavía.`,
+};
+
+export const frame: typeof english.frame = {
+  notMet: "Aquí nadie lo conoce todavía.",
   asleep: "dormido",
+  visit: "Visitar",
+  touch: (name) => `Acariciar a ${name}`,
   unnamedTarget: "mi amigo",
+  stirring: {
+    calm: [
+      "mm. cinco años más.",
+      "hace un momento era una colina.",
+      "quédate. aquí hace calorcito.",
+    ],
+    shy: ["…¿hay alguien?", "no estoy. soy una almohada.", "oh. eso me gustó."],
+    proud: ["no duermo. pienso.", "¿tienes cita?", "puedes seguir."],
+    lively: [
+      "ji ji… la luna hace cosquillas",
+      "¡ya me levanto! ya me… zzz",
+      "¡espera, iba ganando!",
+    ],
+  },
+  patted: {
+    calm: ["mm. buena mano.", "sin prisa."],
+    shy: ["¡oh! hola.", "nadie lo vio, ¿verdad?"],
+    proud: ["un poco a la izquierda.", "lo permito."],
+    lively: ["¡otra vez! ¡otra vez!", "¡una visita! ¡para mí!"],
+  },
+  egg: ["¿toc, toc?", "todavía no.", "¿quién anda ahí?"],
 };
 
 export const village: typeof english.village = {
@@ -26,19 +52,20 @@ export const village: typeof english.village = {
   othersHidden: (name) => `El resto está oculto. Tú eres ${name}`,
   showOthers: "Ver al resto",
   hideOthers: "Ocultar al resto",
+  sayHello: "Di hola",
   wave: "Saludar",
   tease: "Broma",
   play: { rock: "Sacar piedra", paper: "Sacar papel", scissors: "Sacar tijera" },
   back: "Volver",
   whatIsThis: "¿Qué es esto?",
   explanation: (name) => [
-    "Aquí, cada persona que lee este sitio ahora es una pequeña criatura, un nara. Otros dos viven aquí. Tú eres ",
+    "Aquí, cada persona que lee este sitio ahora es una pequeña criatura, un nara. Otros dos son programas que viven aquí. Tú eres ",
     name,
-    ". Toca a los demás para saludar, bromear o jugar.",
+    ".",
   ],
   keepExplanation:
     "Si te quedas con tu criatura, se muda a una página propia y allí conoce a otras.",
-  keep: "Quedármela",
+  keep: "Quedarme la criatura",
   bringOwn: "Traer mi nara",
   continueInWindow: (name) => `Sigue en la ventana nueva. Hasta entonces, ${name} se queda aquí.`,
   guestMoved: (name) => `${name} ya vive en tu propia página. Aquí eres una criatura nueva.`,

@@ -56,8 +56,8 @@ test("a picture is drawn once a minute, for both formats", async () => {
 });
 
 test("all unknown naras share one picture", async () => {
-  const { ask, drawn } = stage();
-  const names = ["bob", "__proto__", "%E0%", "%3Cscript%3E", "a%2Fb", "..."];
+  const { ask, drawn } = stage({ faceless: { aura: { primary: "", secondary: "" } } });
+  const names = ["bob", "faceless", "__proto__", "%E0%", "%3Cscript%3E", "a%2Fb", "..."];
   for (const name of names) expect((await ask(`${name}.png`))?.status).toBe(404);
   expect(drawn).toEqual(["Who is this?"]);
 });

@@ -3,19 +3,18 @@
  *
  * | request | answer |
  * |---|---|
- * | `GET /card/NAME.png` | 200 and the picture; 404 and a general picture if no resident knows the nara |
+ * | `GET /card/NAME.png` | 200 and the picture; 404 and a general picture if the looks of the nara are unknown |
  * | `GET /card/NAME.svg` | the same picture in an SVG, for websites that accept only these |
  *
  * If too many pictures must be drawn, the answer is the last picture, or 429 if there is none.
  */
 import { common as commonTexts } from "../../locales/en/common.ts";
-import { embed as embedTexts } from "../../locales/en/embed.ts";
+import { frame as frameTexts } from "../../locales/en/embed.ts";
 import { buzzLevel } from "../../locales/formats.ts";
 import { setNewest } from "../../nara/base/bounded-map.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { decodeSubject } from "../../shared/addresses.ts";
 import { escapeHtml } from "../../shared/escape-html.ts";
-import { defaultAura } from "../../shared/tokens.ts";
 import type { NetworkSource } from "../entry/sources.ts";
 import { cardLimits } from "../limits.ts";
 import { createSharedBudgets } from "../relay/budgets.ts";
@@ -68,7 +67,8 @@ export function createCards(parts: CardsParts): Cards {
       clock.monotonicMs() - picture.drawnAtMs < cardLimits.keptMs;
     const ofName = pictures.get(name);
     if (ofName !== undefined && isFresh(ofName)) return ofName;
-    const nara = findNara(name);
+    const found = findNara(name);
+    const nara = found?.aura.primary ? found : undefined;
     const key = nara === undefined ? "" : name;
     const kept = pictures.get(key);
     if (kept !== undefined && isFresh(kept)) return kept;
@@ -122,17 +122,12 @@ const cardOf = (nara: EmbeddedNara): Card => ({
   looks: nara,
   isAsleep: !nara.isOnline,
   title: nara.name,
-  caption: nara.isOnline ? commonTexts.buzz[buzzLevel(nara.buzz)] : embedTexts.asleep,
+  caption: nara.isOnline ? commonTexts.buzz[buzzLevel(nara.buzz)] : frameTexts.asleep,
 });
 
 const cardOfUnknown: Card = {
-  looks: {
-    name: "unknown",
-    id: "",
-    aura: defaultAura,
-    personality: { agreeableness: 50, sociability: 50, chill: 50 },
-  },
-  isAsleep: true,
+  looks: undefined,
+  isAsleep: false,
   title: "Who is this?",
   caption: "Nobody here has met this nara yet.",
 };

@@ -2,7 +2,7 @@ import { createCanvas, loadImage } from "@napi-rs/canvas";
 import { expect, test } from "vitest";
 import { type Card, cardPixels, loadCardDrawing } from "./draw-card.ts";
 
-const card: Card = {
+const card = {
   looks: {
     name: "alice",
     id: "",
@@ -12,7 +12,7 @@ const card: Card = {
   isAsleep: false,
   title: "alice",
   caption: "quiet",
-};
+} satisfies Card;
 
 const { width, height } = cardPixels;
 
@@ -27,7 +27,7 @@ async function pixelsOf(png: Uint8Array) {
 test("the creature has the colour of its aura, and the corners are transparent", async () => {
   const draw = await loadCardDrawing();
   const pixelAt = await pixelsOf(await draw(card));
-  const [red = 0, green = 0, blue = 0] = pixelAt(width / 2, 220);
+  const [red = 0, green = 0, blue = 0] = pixelAt(width / 2, 280);
   expect(green).toBeGreaterThan(red + 40);
   expect(blue).toBeGreaterThan(red + 40);
   expect(pixelAt(0, 0)).toEqual([0, 0, 0, 0]);

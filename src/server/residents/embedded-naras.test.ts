@@ -92,6 +92,24 @@ test("an embedded nara is asleep after a restart, and damaged lines of the file 
   expect(logged).toEqual([`${path} has damaged lines, which are ignored (2)`]);
 });
 
+test("a nara keeps its looks if its first reader comes after a restart", async () => {
+  let lines: readonly string[] = [];
+  const file: LineFile = {
+    read: (parse) => lines.flatMap((line) => parse(line) ?? []),
+    write: async (written) => {
+      lines = written;
+    },
+  };
+  const network = createNetwork();
+  const known = knownTo([network.join("alice")], file);
+  const carol = network.join("carol");
+  await network.clock.advance(60_000);
+  const { id, aura, personality } = carol.view().me;
+  await Promise.all([carol.stop(), network.clock.advance(3 * 3_600_000)]);
+  await known.write();
+  expect(knownTo([], file).find("carol")).toMatchObject({ id, aura, personality, isOnline: false });
+});
+
 test("a nara keeps its looks while the residents have only its hey_there", async () => {
   const network = createNetwork();
   const alice = network.join("alice");

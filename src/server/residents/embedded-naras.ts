@@ -15,19 +15,19 @@ import type { LineFile } from "./line-file.ts";
 export type { EmbeddedNara } from "../../nara/view/view.ts";
 
 /** The part of a resident that is asked. */
-export type AskedResident = Pick<Nara, "name" | "neighbour" | "runtime" | "me">;
+export type AskedResident = Pick<Nara, "name" | "neighbour" | "neighbours" | "runtime" | "me">;
 
 export interface EmbeddedNaras {
   /** Asks this resident from now on. */
   add(resident: AskedResident): void;
   /**
    * Asks the resident that has seen the nara last. If all have forgotten it, it is asleep and looks as it
-   * did when it was last found. Undefined if none has met it.
+   * did when it was last found or written. Undefined if none has met it.
    *
    * @param name any text.
    */
   find(name: string): EmbeddedNara | undefined;
-  /** Writes the looks of the naras that were found into the file, if there is one. Never rejects. */
+  /** Remembers the looks of all neighbours, and writes them into the file, if there is one. Never rejects. */
   write(): Promise<void>;
 }
 
@@ -39,6 +39,8 @@ export function createEmbeddedNaras(file?: LineFile): EmbeddedNaras {
   /** Each with the last actions of all naras that it remembers. */
   const residents = new Map<AskedResident, LastActions>();
   const lastFound = new Map<string, EmbeddedNara>();
+  /** Naras that no website has asked for yet. They have their own room, so they never displace the others. */
+  const lastMet = new Map<string, EmbeddedNara>();
   const remember = (nara: EmbeddedNara): void =>
     setNewest(lastFound, nara.name, nara, maxRememberedNaras);
   for (const looks of file?.read(readLooks) ?? []) {
@@ -46,13 +48,14 @@ export function createEmbeddedNaras(file?: LineFile): EmbeddedNaras {
   }
 
   const askResidents = (name: string): EmbeddedNara | undefined => {
-    const [latest] = [...residents]
+    const [latest, ...others] = [...residents]
       .flatMap(([resident, lastActions]) => {
         const neighbour = resident.neighbour(name);
         return neighbour?.isMet ? [{ neighbour, lastActions }] : [];
       })
-      .sort((one, other) => lastSeenS(other.neighbour) - lastSeenS(one.neighbour));
-    if (latest !== undefined) return describeNeighbour(latest.neighbour, latest.lastActions);
+      .sort((one, other) => lastSeenS(other.neighbour) - lastSeenS(one.neighbour))
+      .map(({ neighbour, lastActions }) => describeNeighbour(neighbour, lastActions));
+    if (latest !== undefined) return others.reduce(withEarlierLooks, latest);
     // Nobody else has met a resident that lives alone.
     for (const [resident, lastActions] of residents) {
       if (resident.name === name) return describeResident(resident, lastActions);
@@ -60,27 +63,40 @@ export function createEmbeddedNaras(file?: LineFile): EmbeddedNaras {
     return undefined;
   };
 
+  const lookUp = (name: string): EmbeddedNara | undefined => {
+    const [known, earlier] = [askResidents(name), lastFound.get(name) ?? lastMet.get(name)];
+    if (earlier === undefined) return known;
+    return known === undefined ? { ...earlier, isOnline: false } : withEarlierLooks(known, earlier);
+  };
+
   return {
     add: (resident) => void residents.set(resident, followLastActions(resident.runtime.ledger)),
     find(name) {
-      const nara = withEarlierLooks(askResidents(name), lastFound.get(name));
+      const nara = lookUp(name);
       if (nara !== undefined) remember(nara);
       return nara;
     },
-    write: async () =>
-      file?.write([...lastFound.values()].map((nara) => JSON.stringify(looksOf(nara)))),
+    async write() {
+      const neighbours = [...residents.keys()].flatMap((resident) => resident.neighbours());
+      for (const name of new Set(neighbours.map(({ name }) => name))) {
+        const nara = lookUp(name);
+        if (!nara?.aura.primary) continue;
+        if (lastFound.has(name)) lastFound.set(name, nara);
+        else setNewest(lastMet, name, nara, maxRememberedNaras);
+      }
+      // If the next start has no room for all, it keeps the last lines.
+      const onlyMet = [...lastMet.values()].filter(({ name }) => !lastFound.has(name));
+      const naras = [...onlyMet, ...lastFound.values()];
+      await file?.write(naras.map((nara) => JSON.stringify(looksOf(nara))));
+    },
   };
 }
 
-/** Residents that have restarted may know only the hey_there of a nara, which contains no looks. */
-function withEarlierLooks(
-  known: EmbeddedNara | undefined,
-  earlier: EmbeddedNara | undefined,
-): EmbeddedNara | undefined {
-  if (earlier === undefined) return known;
-  if (known === undefined) return { ...earlier, isOnline: false };
-  const lacksLooks = known.aura.primary === "" && known.publicKey === earlier.publicKey;
-  return lacksLooks ? { ...known, ...looksOf(earlier) } : known;
+/** Residents that have restarted may know only the hey_there of a nara, which contains no looks. The shape follows from the id. */
+function withEarlierLooks(known: EmbeddedNara, earlier: EmbeddedNara): EmbeddedNara {
+  if (known.publicKey !== earlier.publicKey) return known;
+  const looks = looksOf(known.aura.primary === "" ? earlier : known);
+  return { ...known, ...looks, id: known.id || earlier.id };
 }
 
 const lastSeenS = ({ life }: Neighbour): number => life.lastSeenS;

@@ -62,8 +62,6 @@ export type PageFlag =
   | "guest-kept"
   /** In the village of a website, only the own nara is drawn. */
   | "others-hidden"
-  /** The reader of a website has chosen a nara, and needs no hint any more. */
-  | "nara-chosen"
   /** The person wants to hear or feel their nara. */
   | "sound"
   | "vibration"

@@ -7,7 +7,7 @@ import { hasServer } from "../../worker/static-host.ts";
 import { usePage, useTexts } from "../app/page-context.ts";
 import { CopyButton } from "../components/copy-button.tsx";
 import { addressOfFrame, embedLine, villageLine } from "./embed-line.ts";
-import { withLanguage } from "./frame-language.ts";
+import { withLanguage } from "./host-page.ts";
 
 export const EmbedOffer = (props: { readonly name: string }) => {
   const { language } = usePage().catalogue;

@@ -1,61 +1,70 @@
 /**
  * Shows one nara inside a frame on any website. It has no worker, no storage and no origin. It follows
- * the news of the server, and tells the host page only its height (docs/explanation/embedding.md).
+ * the news of the server, and tells the host page only its height and these news (docs/explanation/embedding.md).
  */
-import type { Catalogue } from "../../locales/catalogue.ts";
-import { common as commonTexts } from "../../locales/en/common.ts";
-import { common } from "../../locales/es/common.ts";
+import { common as commonEn } from "../../locales/en/common.ts";
+import { frame as frameEn } from "../../locales/en/embed.ts";
+import { common as commonEs } from "../../locales/es/common.ts";
+import { frame as frameEs } from "../../locales/es/embed.ts";
 import { buzzLevel } from "../../locales/formats.ts";
-import type { Language } from "../../locales/languages.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import type { EmbeddedNara, LastAction } from "../../nara/view/view.ts";
 import { addressOf, decodeSubject } from "../../shared/addresses.ts";
 import { temperOf } from "../../shared/creature/face.ts";
+import { eggSvg, scenerySvg } from "../../shared/creature/scenery.ts";
+import { defaultAura } from "../../shared/tokens.ts";
 import { applyAura } from "../app/apply-aura.ts";
 import creatureStyles from "../components/creature/creature.css?inline";
 import { createCreatures } from "../components/creature/creatures.ts";
+import { wave } from "../features/scene/movements.ts";
 import { outdatedAfterMs } from "../features/scene/scene-queue.ts";
 import { createStage } from "../features/scene/stage.ts";
 import thingStyles from "../features/scene/things.css?inline";
 import { wordsOf } from "./action-words.ts";
 import { followNews } from "./follow-news.ts";
-import { embedTextsIn, languageOfFrame } from "./frame-language.ts";
-import { followHostPage, tellHostPage } from "./host-page.ts";
-import { observeLeastHeight } from "./least-height.ts";
+import { followHostPage, languageOfFrame, observeLeastHeight, tellHostPage } from "./host-page.ts";
 import { ownPartLastsMs, playOwnPart } from "./own-part.ts";
 
-const commonTextsIn: Readonly<Record<Language, Catalogue["common"]>> = {
-  en: commonTexts,
-  es: common,
-};
+/** How long it answers a touch. */
+const answerMs = 2800;
 
+const find = <Found extends HTMLElement>(selector: string) =>
+  document.querySelector(selector) as Found;
 const language = languageOfFrame(window);
-const texts = embedTextsIn[language];
-const moods = commonTextsIn[language].buzz;
+const texts = { en: frameEn, es: frameEs }[language];
+const moods = { en: commonEn, es: commonEs }[language].buzz;
 const name = decodeSubject(location.pathname.split("/").at(-1) ?? "");
-const link = find<HTMLAnchorElement>("a");
-const body = find<HTMLElement>(".creature");
+const isReducedMotion = matchMedia("(prefers-reduced-motion: reduce)").matches;
+const [main, button, body, bubble] = [
+  find("main"),
+  find("button"),
+  find(".creature"),
+  find("#words"),
+];
 const creatures = createCreatures(window);
 const creature = creatures.add(body);
 document.documentElement.lang = language;
 document.title = name;
-link.href = addressOf("nara", name);
+button.ariaLabel = texts.touch(name);
+find<HTMLAnchorElement>("a").href = addressOf("nara", name);
+find("h1").textContent = name;
+find("#egg").innerHTML = eggSvg();
 const styles = new CSSStyleSheet();
 styles.replaceSync(creatureStyles + thingStyles);
 document.adoptedStyleSheets = [styles];
 
-function find<Found extends Element>(selector: string): Found {
-  return document.querySelector(selector) as Found;
-}
-
 function createPlayer() {
-  /** What the server said last. */
+  /** What the server said last. Null while it does not know the looks of the nara. */
   let latest: EmbeddedNara | null = null;
   let shownActionAtMs: number | undefined;
   let isPlaying = false;
+  let words = "";
+  /** Defined while the bubble shows an answer to the reader, and not `words`. */
+  let answerTimer: number | undefined;
+  let touches = 0;
   let toldNews = "";
   let leastHeight = 0;
-  observeLeastHeight(link, link.children, (height) => {
+  observeLeastHeight(main, main.children, (height) => {
     leastHeight = height;
     // Until the first news, the host page must go on showing its picture.
     if (toldNews !== "") tellHostPage(toldNews, leastHeight);
@@ -64,41 +73,32 @@ function createPlayer() {
   /** News waits for the end of a scene. Only the latest one is played then. */
   function showLatest(): void {
     if (isPlaying) return;
-    if (latest === null) {
-      find("#mood").textContent = texts.notMet(name);
-      return;
-    }
-    const { aura, buzz, isOnline, lastAction } = latest;
+    const { aura = defaultAura, buzz = 0, isOnline, lastAction: last = null } = latest ?? {};
     const isNew =
-      lastAction !== null &&
-      lastAction.atMs !== shownActionAtMs &&
-      Date.now() - lastAction.atMs < outdatedAfterMs;
-    shownActionAtMs = lastAction?.atMs;
+      last !== null && last.atMs !== shownActionAtMs && Date.now() - last.atMs < outdatedAfterMs;
+    shownActionAtMs = last?.atMs;
     // A nara that leaves falls asleep after its scene.
-    const isAsleep = !isOnline && !isNew;
-    const words =
-      lastAction === null || isAsleep ? "" : wordsOf(lastAction, language, texts.unnamedTarget);
+    const isAsleep = isOnline === false && !isNew;
+    words = last === null || isAsleep ? "" : wordsOf(last, language, texts.unnamedTarget);
+    const mood = latest === null ? texts.notMet : isOnline ? moods[buzzLevel(buzz)] : texts.asleep;
     applyAura(document.documentElement.style, aura);
-    creature.show(latest, isAsleep ? "asleep" : "awake");
-    find("#words").textContent = words && `“${words}”`;
-    find("#name").textContent = name;
-    const mood = isOnline ? moods[buzzLevel(buzz)] : texts.asleep;
+    main.className = latest === null ? "unknown" : isAsleep ? "asleep" : "";
+    main.hidden = false;
+    if (latest !== null) creature.show(latest, isAsleep ? "asleep" : "awake");
+    if (answerTimer === undefined) bubble.textContent = words;
+    find("#scenery").innerHTML = scenerySvg(aura, "auto");
     find("#mood").textContent = mood;
+    find("#visit").textContent = latest === null ? "" : texts.visit;
     toldNews = words || mood;
     tellHostPage(toldNews, leastHeight);
-    if (isNew) play(lastAction.action);
+    if (isNew) play(last.action);
   }
 
   function play(action: LastAction["action"]): void {
     if (isPlaying || latest === null) return;
     isPlaying = true;
-    const stage = createStage({
-      area: link,
-      things: find(".things"),
-      isReducedMotion: matchMedia("(prefers-reduced-motion: reduce)").matches,
-      creatures,
-      body: () => body,
-    });
+    const [area, things] = [find("#stage"), find(".things")];
+    const stage = createStage({ area, things, isReducedMotion, creatures, body: () => body });
     playOwnPart(stage, body, action, temperOf(latest.personality));
     setTimeout(() => {
       stage.end();
@@ -107,22 +107,54 @@ function createPlayer() {
     }, ownPartLastsMs);
   }
 
+  function answer(text: string): void {
+    bubble.textContent = text;
+    creature.pat();
+    if (main.className === "asleep") creature.feel("stirring", answerMs);
+    clearTimeout(answerTimer);
+    answerTimer = window.setTimeout(() => {
+      answerTimer = undefined;
+      bubble.textContent = words;
+    }, answerMs);
+  }
+
+  function touch(): void {
+    const lines =
+      latest === null
+        ? texts.egg
+        : texts[main.className === "asleep" ? "stirring" : "patted"][temperOf(latest.personality)];
+    answer(lines[touches++ % lines.length] ?? "");
+    if (latest === null && !isReducedMotion) find("#egg svg").animate(wave, 900);
+  }
+
   return {
+    touch,
+    /** A nara that is awake only watches the pointer. */
+    pointAt(): void {
+      if (!latest?.isOnline && answerTimer === undefined) touch();
+    },
     show(nara: EmbeddedNara | null): void {
-      // After a restart, the server may not know the nara. So keep the last looks, and show the nara asleep.
-      latest = nara ?? (latest && { ...latest, isOnline: false });
+      // After a restart, the server may not know the looks. So keep the last ones, and show the nara asleep.
+      latest = nara?.aura.primary ? nara : latest && { ...latest, isOnline: false };
       showLatest();
     },
     wave(): void {
-      find("#words").textContent = "👋";
-      creature.pat();
-      play("wave");
+      answer("👋");
+      if (latest?.isOnline) play("wave");
     },
   };
 }
 
 const player = createPlayer();
 followHostPage(player.wave);
+button.addEventListener("pointerenter", ({ pointerType }) => {
+  if (pointerType !== "touch") player.pointAt();
+});
+button.addEventListener("click", () => {
+  // From now on, screen readers read the bubble. Before, it would interrupt those who read the website.
+  bubble.role = "status";
+  player.touch();
+});
 
 /** Defined while somebody sees the frame. */
 let stopFollowing: Cancel | undefined;
@@ -137,4 +169,4 @@ document.addEventListener("visibilitychange", followWhileSeen);
 new IntersectionObserver((entries) => {
   isInView = entries.at(-1)?.isIntersecting ?? false;
   followWhileSeen();
-}).observe(link);
+}).observe(document.documentElement);

@@ -1,4 +1,12 @@
-/** What a frame and the page of the website around it tell each other (docs/explanation/embedding.md). */
+/**
+ * What a frame and the page of the website around it tell each other: language, colour scheme, height and
+ * news (docs/explanation/embedding.md).
+ */
+import type { Catalogue } from "../../locales/catalogue.ts";
+import { embed as en } from "../../locales/en/embed.ts";
+import { embed as es } from "../../locales/es/embed.ts";
+import { firstLanguageIn } from "../../locales/language-tags.ts";
+import type { Language } from "../../locales/languages.ts";
 
 /** What the frame tells the host page. */
 export interface FromFrame {
@@ -27,4 +35,45 @@ export const followHostPage = (wave: () => void): void =>
 export const tellHostPage = (news: string, height: number): void => {
   const message: FromFrame = { height, news };
   parent.postMessage(message, "*");
+};
+
+/** Scripts for other websites are one file each, so they cannot load a language later. */
+export const embedTextsIn: Readonly<Record<Language, Catalogue["embed"]>> = { en, es };
+
+/** @param tag the language of the host page. If it is "" or does not exist here, that of the browser applies */
+export const languageForFrame = (page: Window, tag: string): Language =>
+  firstLanguageIn(embedTextsIn, [tag, ...page.navigator.languages]);
+
+/** Browsers do not send what stands behind `#`, so all languages share one answer of the server. */
+export const withLanguage = (address: string, language: Language): string =>
+  `${address}#${language}`;
+
+export const languageOfFrame = (frame: Window): Language =>
+  languageForFrame(frame, frame.location.hash.slice(1));
+
+/**
+ * Reports the height that a frame needs, in CSS pixels, whenever one of the parts changes its size. It only
+ * shrinks when the width or the font size changes. Otherwise the website would move up and down with each new sentence.
+ *
+ * @param content the element that fills the frame
+ */
+export const observeLeastHeight = (
+  content: HTMLElement,
+  parts: Iterable<Element>,
+  onHeight: (height: number) => void,
+): ResizeObserver => {
+  let height = 0;
+  let measuredFor = "";
+  const observer = new ResizeObserver(() => {
+    const layout = `${innerWidth} ${getComputedStyle(content).fontSize}`;
+    const before = layout === measuredFor ? height : 0;
+    measuredFor = layout;
+    // Measures without the height of the frame. Otherwise the result could never become smaller.
+    content.style.height = "auto";
+    height = Math.max(before, content.offsetHeight);
+    content.style.height = "";
+    onHeight(height);
+  });
+  for (const part of parts) observer.observe(part);
+  return observer;
 };

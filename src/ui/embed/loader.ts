@@ -11,8 +11,13 @@
  * | none, only the script | the readers, at the place of the script |
  */
 import type { EmbedNews, NaraEmbedElement } from "./embed-element.ts";
-import { embedTextsIn, languageForFrame, withLanguage } from "./frame-language.ts";
-import type { FromFrame, ToFrame } from "./host-page.ts";
+import {
+  embedTextsIn,
+  type FromFrame,
+  languageForFrame,
+  type ToFrame,
+  withLanguage,
+} from "./host-page.ts";
 
 const script = document.currentScript as HTMLScriptElement;
 /** CSS pixels. The frame cannot cover more of the host page. */

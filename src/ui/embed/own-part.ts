@@ -13,7 +13,7 @@ export const playOwnPart = (
   temper: Temper,
 ): void => {
   const home = stage.centreOf(body);
-
+  stage.feel(body, action === "tease" ? "laughing" : "happy", { atMs: 300, lastsMs: 2600 });
   switch (action) {
     case "hey-there":
       stage.move(body, bows[temper], { atMs: 300, lastsMs: 1700 });

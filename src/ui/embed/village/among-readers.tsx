@@ -3,6 +3,7 @@ import { onMount } from "solid-js";
 import { homeHref } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { createAnswer } from "../../components/answer.tsx";
+import { NaraName } from "../../components/nara-name.tsx";
 import { UnsavedText } from "../../features/me/notebook/unsaved-text.tsx";
 import { openAlbum } from "../../features/post/album/album.ts";
 import { keepSouvenirs } from "../../features/post/album/keep-souvenirs.ts";
@@ -17,18 +18,22 @@ export const AmongReaders = (props: { readonly website: string }) => {
   onMount(() => history.replaceState({ sheets: 0 }, "", homeHref));
   return (
     <main class="among-readers">
-      <h1>{texts.amongReaders(<bdi>{client.view.me.name}</bdi>, <bdi>{props.website}</bdi>)}</h1>
+      <h1>
+        {texts.amongReaders(<NaraName name={client.view.me.name} />, <bdi>{props.website}</bdi>)}
+      </h1>
       <p>{texts.keepPageOpen}</p>
-      <Readers answer={answer}>
-        <button
-          type="button"
-          class="primary"
-          disabled={answer.busy()}
-          onClick={() => void answer.waitFor(client.ask("go-to-village", { village: "" }))}
-        >
-          {texts.goHome}
-        </button>
-      </Readers>
+      <Readers
+        answer={answer}
+        offer={
+          <button
+            type="button"
+            disabled={answer.busy()}
+            onClick={() => void answer.waitFor(client.ask("go-to-village", { village: "" }))}
+          >
+            {texts.goHome}
+          </button>
+        }
+      />
       <UnsavedText />
     </main>
   );

@@ -6,7 +6,7 @@
  * meet it as soon as it lives there. Then this website gets a new guest. Otherwise everybody could see when
  * the nara of that page reads the website.
  */
-import { onCleanup, onMount } from "solid-js";
+import { createEffect, on, onCleanup } from "solid-js";
 import type { Cancel } from "../../../nara/base/ports.ts";
 import { newMovingCode } from "../../../worker/moving/moving-code.ts";
 import type { PageContext } from "../../app/page-context.ts";
@@ -28,6 +28,7 @@ export interface KeptGuest {
 export function createKeptGuest(
   { client, flags, catalogue }: Pick<PageContext, "client" | "flags" | "catalogue">,
   answer: CommandAnswer,
+  isRunning: () => boolean,
 ): KeptGuest {
   const texts = catalogue.village;
   let stopNews: Cancel | undefined;
@@ -41,13 +42,13 @@ export function createKeptGuest(
   const stopFollowing = (): void => stopNews?.();
   const follow = (): void => {
     stopFollowing();
-    if (!flags.has("guest-kept") || document.visibilityState === "hidden") return;
+    if (!isRunning() || !flags.has("guest-kept") || document.visibilityState === "hidden") return;
     const { name, publicKey } = client.view.me;
     stopNews = followNews(addressOfFrame(name), (atHome) => {
       if (atHome?.publicKey === publicKey) void replaceGuest(name);
     });
   };
-  onMount(follow);
+  createEffect(on(isRunning, follow));
   document.addEventListener("visibilitychange", follow);
   onCleanup(() => {
     document.removeEventListener("visibilitychange", follow);

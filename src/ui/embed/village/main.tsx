@@ -8,7 +8,7 @@ import { connectToHost } from "../../../worker/connect.ts";
 import { guestWorker } from "../../../worker/worker-names.ts";
 import { createPageContext, PageContextProvider } from "../../app/page-context.ts";
 import { translateDocument } from "../../app/page-language.ts";
-import { languageOfFrame } from "../frame-language.ts";
+import { languageOfFrame } from "../host-page.ts";
 import { Village } from "./village.tsx";
 
 const village = decodeSubject(location.pathname.split("/").at(-1) ?? "");

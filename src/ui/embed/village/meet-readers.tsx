@@ -7,6 +7,7 @@ import { usePage, useTexts } from "../../app/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
 import { Dialog } from "../../components/dialog.tsx";
+import { NaraName } from "../../components/nara-name.tsx";
 import { GuardedButton } from "../../features/me/moving/guarded-button.tsx";
 import { NoteLossWarning } from "../../features/me/notebook/note-loss-warning.tsx";
 
@@ -22,13 +23,7 @@ export const MeetReaders = (props: { readonly website: string }) => {
     <Dialog id="readers" title={texts.meetReaders(<bdi>{props.website}</bdi>)}>
       <section class="found" aria-label={firstScreen.yourNara}>
         <Creature looks={me} />
-        <p>
-          {texts.meetExplanation(
-            <strong>
-              <bdi>{me.name}</bdi>
-            </strong>,
-          )}
-        </p>
+        <p>{texts.meetExplanation(<NaraName name={me.name} withRealName />)}</p>
         <p>{texts.meetWarning}</p>
         <NoteLossWarning />
         <p class="buttons">

@@ -8,7 +8,7 @@ import { newsOf } from "../../features/scene/read-news.ts";
 import { isResultOfMyAction, type News, sceneNameOf, scenes } from "../../features/scene/scenes.ts";
 import { offlinePlaza } from "../../testing/fake-host.ts";
 import { sampleNeighbour, sampleView } from "../../testing/sample-view.ts";
-import { hereText, neighboursIn, newsIn, shownPartOf } from "./shown-in-village.ts";
+import { hereText, neighboursIn, newsIn, readersFirst, shownPartOf } from "./shown-in-village.ts";
 
 const nowMs = 1e12;
 const view = sampleView(0, nowMs);
@@ -59,16 +59,13 @@ test("a village plays no trends, postcards or other scenes with what somebody wr
   ]);
 });
 
-const afterHowdy = { played: [howdy], told: "", knowsHowToChoose: true };
+const afterHowdy = { played: [howdy], told: "" };
 const fox = { ...sampleNeighbour(0, nowMs), name: "calm-fox-042", online: "ONLINE" } as const;
 
-test("a reader who has never chosen a nara gets the hint, unless somebody teases or waves", () => {
-  const textAfter = (news: News): string => {
-    const happenings = { played: [news], told: "", knowsHowToChoose: false };
-    return newsIn(villageTexts, sceneTexts, { ...view, neighbours: [fox] }, happenings, nowMs);
-  };
-  expect(textAfter(howdy)).toBe(villageTexts.chooseNara);
-  expect(textAfter({ ...howdy, name: "social wave", target: view.me.name })).toContain("waves");
+test("readers stand before residents", () => {
+  const naras = ["calm-owl", "shy-cat-007", "bold-elk", fox.name].map((name) => ({ ...fox, name }));
+  const names = readersFirst(naras).map(({ name }) => name);
+  expect(names).toEqual(["shy-cat-007", fox.name, "calm-owl", "bold-elk"]);
 });
 
 test("without a connection, the village says so, also while a nara is chosen", () => {

@@ -1,4 +1,4 @@
-/** What a reader of a website sees of the naras of the others. Nothing of it is text that somebody wrote. */
+/** What a reader of a website sees of the naras of the others. Nothing of it is text that somebody wrote, so no nickname. */
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { GameResult } from "../../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
@@ -8,7 +8,6 @@ import { isGeneratedName, isVillageResidentName } from "../../../worker/generate
 import { gameOf } from "../../features/neighbours/game/game-result.ts";
 import { outdatedAfterMs } from "../../features/scene/scene-queue.ts";
 import {
-  isUrgent,
   type News,
   narasIn,
   type PlayName,
@@ -20,6 +19,9 @@ type VillageTexts = Catalogue["village"];
 
 const isShownName = (name: string): boolean => isGeneratedName(name) || isVillageResidentName(name);
 
+/** The others are the residents of the village. */
+export const isReader = (name: string): boolean => !isVillageResidentName(name);
+
 /** Leaves out names that somebody has chosen. */
 export const neighboursIn = ({
   neighbours,
@@ -28,10 +30,11 @@ export const neighboursIn = ({
 
 /** Says how many readers are here, my own nara included. */
 export const hereText = (texts: VillageTexts, neighbours: readonly NeighbourView[]): string =>
-  texts.readersHere(neighbours.filter(({ name }) => !isVillageResidentName(name)).length + 1);
+  texts.readersHere(neighbours.filter(({ name }) => isReader(name)).length + 1);
 
-export const offerTo = (texts: VillageTexts, name: string): string =>
-  isVillageResidentName(name) ? texts.residentChosen(name) : texts.readerChosen(name);
+/** Readers come before residents. The order within both groups stays. */
+export const readersFirst = (naras: readonly NeighbourView[]): readonly NeighbourView[] =>
+  naras.toSorted((one, other) => Number(isReader(other.name)) - Number(isReader(one.name)));
 
 /** All other plays show what somebody wrote, such as a trend or a postcard, or need a landscape. */
 const shownPlays: readonly PlayName[] = ["greet", "arrive", "leave", "tease", "wave", "game"];
@@ -64,25 +67,19 @@ interface Happenings {
   readonly played: readonly News[];
   /** What follows from a click of the reader; "" for nothing. */
   readonly told: string;
-  /** The reader has chosen a nara before. */
-  readonly knowsHowToChoose: boolean;
 }
 
-/**
- * The sentence of the last scene, for a minute. Then a hint about what the reader can do. Until the
- * reader has chosen a nara once, only a tease or a wave at this reader replaces the hint.
- */
+/** The sentence of the last scene, for a minute. Then a hint about what the reader can do. */
 export const newsIn = (
   texts: VillageTexts,
   scene: Catalogue["scene"],
   { me, neighbours, plaza }: Pick<NaraView, "me" | "neighbours" | "plaza">,
-  { played, told, knowsHowToChoose }: Happenings,
+  { played, told }: Happenings,
   nowMs: number,
 ): string => {
   if (plaza.state === "offline") return texts.offline;
   if (told !== "") return told;
-  const isTold = (news: News): boolean =>
-    nowMs - news.atMs < outdatedAfterMs && (knowsHowToChoose || isUrgent(news, me.name));
-  if (played.some(isTold)) return sentenceIn(texts, scene, played, me.name);
+  if (played.some(({ atMs }) => nowMs - atMs < outdatedAfterMs))
+    return sentenceIn(texts, scene, played, me.name);
   return neighboursIn({ neighbours }).length === 0 ? texts.nobodyMet : texts.chooseNara;
 };

@@ -1,68 +1,99 @@
 /** The frame on a website: the guest of this reader, and the naras of the others who read it now. */
-import { createEffect, createSignal, onCleanup, onMount, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, onCleanup, Show } from "solid-js";
+import { addressOf } from "../../../shared/addresses.ts";
+import { scenerySvg } from "../../../shared/creature/scenery.ts";
 import { applyAura } from "../../app/apply-aura.ts";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { createAnswer } from "../../components/answer.tsx";
-import { followHostPage, tellHostPage } from "../host-page.ts";
-import { observeLeastHeight } from "../least-height.ts";
-import { FollowKeptGuest } from "./follow-kept-guest.ts";
+import { followHostPage, observeLeastHeight, tellHostPage } from "../host-page.ts";
+import { createKeptGuest } from "./kept-guest.ts";
 import { Readers } from "./readers.tsx";
 import { hereText, neighboursIn } from "./shown-in-village.ts";
-import { WhatIsThis } from "./what-is-this.tsx";
 
 /** How long my nara waves if the website wants it. */
 const waveMs = 4000;
 
-interface VillageProps {
-  readonly name: string;
-  /** Shows nothing, and only tells the website how many readers are here. */
-  readonly isCount: boolean;
-}
-
-export const Village = (props: VillageProps) => {
-  const { client } = usePage();
+/** @param props.isCount shows nothing, and only tells the website how many readers are here */
+export const Village = (props: { readonly name: string; readonly isCount: boolean }) => {
+  const page = usePage();
+  const { client, flags } = page;
   const texts = useTexts("village");
+  const common = useTexts("common");
   const answer = createAnswer();
-  const isHere = (): boolean => client.host().status === "running";
-  const howMany = (): string => (isHere() ? hereText(texts, neighboursIn(client.view)) : "");
+  const isHere = createMemo(() => client.host().status === "running");
+  const guest = createKeptGuest(page, answer, isHere);
   const [isWaving, setWaving] = createSignal(false);
-  createEffect(() => {
-    if (isHere()) applyAura(document.documentElement.style, client.view.me.aura);
-  });
-  const [main, setMain] = createSignal<HTMLElement>();
   const [leastHeight, setLeastHeight] = createSignal(0);
+  const [dialogHeight, setDialogHeight] = createSignal(0);
+  let main!: HTMLElement;
+  let dialog!: HTMLDialogElement;
+  followHostPage(() => {
+    setWaving(true);
+    setTimeout(() => setWaving(false), waveMs);
+  });
+  // The website learns nothing else, because it may know who its reader is.
   createEffect(() => {
-    const content = main();
-    if (content === undefined || !isHere()) return;
-    const parts = content.querySelectorAll(".readers, .stage");
-    const observer = observeLeastHeight(content, parts, setLeastHeight);
+    const howMany = isHere() ? hereText(texts, neighboursIn(client.view)) : "";
+    tellHostPage(howMany, Math.max(leastHeight(), dialogHeight()));
+  });
+  if (props.isCount) return null;
+
+  createEffect(() => isHere() && applyAura(document.documentElement.style, client.view.me.aura));
+  createEffect(() => {
+    if (!isHere()) return;
+    const parts = main.querySelectorAll(".readers, .stage");
+    const observer = observeLeastHeight(main, parts, setLeastHeight);
     onCleanup(() => observer.disconnect());
   });
-  const [explanationHeight, setExplanationHeight] = createSignal(0);
-  // The website learns nothing else, because it may know who its reader is.
-  createEffect(() => tellHostPage(howMany(), Math.max(leastHeight(), explanationHeight())));
-  onMount(() => {
-    followHostPage(() => {
-      setWaving(true);
-      setTimeout(() => setWaving(false), waveMs);
-    });
-  });
+  const explain = (): void => {
+    dialog.showModal();
+    setDialogHeight(dialog.scrollHeight);
+  };
+  const areOthersHidden = (): boolean => flags.has("others-hidden");
   return (
-    <Show
-      when={!props.isCount}
-      fallback={
-        <Show when={isHere()}>
-          <FollowKeptGuest answer={answer} />
-        </Show>
-      }
-    >
-      <main ref={setMain}>
-        <Show when={isHere()} fallback={<p role="status">{client.trouble() ?? texts.starting}</p>}>
-          <Readers answer={answer} isWaving={isWaving()}>
-            <WhatIsThis village={props.name} answer={answer} onHeight={setExplanationHeight} />
-          </Readers>
-        </Show>
-      </main>
-    </Show>
+    <main ref={main}>
+      <Show when={isHere()} fallback={<p role="status">{client.trouble() ?? texts.starting}</p>}>
+        <div
+          class="scenery"
+          aria-hidden="true"
+          innerHTML={scenerySvg(client.view.me.aura, "auto")}
+        />
+        <Readers
+          answer={answer}
+          isWaving={isWaving()}
+          areOthersHidden={areOthersHidden()}
+          offer={
+            <button type="button" disabled={answer.busy()} onClick={() => void guest.keep()}>
+              {texts.keep}
+            </button>
+          }
+        >
+          <button type="button" onClick={explain}>
+            {texts.whatIsThis}
+          </button>
+        </Readers>
+        <dialog ref={dialog} aria-label={texts.whatIsThis} onClose={() => setDialogHeight(0)}>
+          <p>{texts.explanation(<strong>{client.view.me.name}</strong>)}</p>
+          <p>{texts.keepExplanation}</p>
+          <form method="dialog">
+            <button type="submit" class="primary">
+              {common.close}
+            </button>
+            <a
+              class="button"
+              href={addressOf("readers", props.name)}
+              target="_blank"
+              rel="noopener"
+              onClick={() => dialog.close()}
+            >
+              {texts.bringOwn}
+            </a>
+            <button type="submit" onClick={() => flags.set("others-hidden", !areOthersHidden())}>
+              {areOthersHidden() ? texts.showOthers : texts.hideOthers}
+            </button>
+          </form>
+        </dialog>
+      </Show>
+    </main>
   );
 };
