@@ -12,6 +12,7 @@ export const addresses = {
   memoriesOf: "/nara/:subject/memories",
   memories: "/memories",
   event: "/event/:subject",
+  aura: "/aura",
   clout: "/clout",
   post: "/post",
   postcard: "/post/:subject",
@@ -22,6 +23,7 @@ export const addresses = {
   keep: "/keep",
   readers: "/readers/:subject",
   settings: "/settings/:subject",
+  hood: "/under-the-hood/:subject",
   about: "/about",
 } satisfies { readonly [name: string]: string };
 

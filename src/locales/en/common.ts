@@ -85,6 +85,7 @@ export const titles = {
     memoriesOf: (name) => `Memories of ${name}`,
     memories: () => "All memories",
     event: () => "Event",
+    aura: () => "Aura",
     clout: () => "Clout",
     post: () => "Postcards",
     postcard: () => "Postcard",
@@ -95,6 +96,7 @@ export const titles = {
     keep: () => "Keep this creature",
     readers: (website) => `Readers of ${website}`,
     settings: () => "Settings",
+    hood: () => "Under the hood",
     about: () => "What is this?",
   } satisfies Readonly<Record<ViewName, (subject: string) => string>>,
 };

@@ -90,6 +90,7 @@ export const titles: typeof english.titles = {
     memoriesOf: (name) => `Recuerdos de ${name}`,
     memories: () => "Todos los recuerdos",
     event: () => "Evento",
+    aura: () => "Aura",
     clout: () => "Fama",
     post: () => "Postales",
     postcard: () => "Postal",
@@ -100,6 +101,7 @@ export const titles: typeof english.titles = {
     keep: () => "Quédate con esta criatura",
     readers: (website) => `Lectores de ${website}`,
     settings: () => "Ajustes",
+    hood: () => "Bajo el capó",
     about: () => "¿Qué es esto?",
   },
 };

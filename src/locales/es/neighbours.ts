@@ -8,8 +8,6 @@ export const neighbours: typeof english.neighbours = {
   wereOnline: (online, all) =>
     `${online} de ${all} ${online === 1 ? "estaba" : "estaban"} en línea`,
   clout: "Fama",
-  layout: "Mostrar como",
-  layouts: { windows: "Ventanas", table: "Tabla", map: "Mapa" },
   searchAndSort: "Buscar y ordenar",
   search: "Buscar por nombre",
   barrio: "Barrio",
@@ -24,22 +22,6 @@ export const neighbours: typeof english.neighbours = {
   },
   found: (count) => (count === 1 ? "1 encontrado" : `${count} encontrados`),
   noneFound: "Nadie tiene aquí este nombre o este barrio.",
-  table: "Tabla de vecinos",
-  columns: {
-    name: "Nombre",
-    status: "Estado",
-    lastSeen: "Visto",
-    mood: "Ánimo",
-    age: "Edad",
-    restarts: "Reinicios",
-  },
-  unknown: "no se sabe",
-  measuring: "Tu nara aún está midiendo a qué distancia están sus vecinos.",
-  you: "tu nara",
-  mapList: "Vecinos, el más cercano primero",
-  estimated: (roundTrip) => `aprox. ${roundTrip}`,
-  mapHelp: "Cuanto más cerca está un vecino, antes le llega un mensaje.",
-  mapLine: "Las flechas muestran el camino de tu última postal.",
 };
 
 export const roster: typeof english.roster = {
@@ -69,12 +51,9 @@ export const profile: typeof english.profile = {
   unknownCharacter: "Tu nara aún no conoce su carácter.",
   greyUntilNewspaper:
     "Tu nara aún no ha visto sus colores, así que se ve gris en la colina. Eso tarda hasta cinco minutos.",
-  badges: "Insignias",
   keyConflicts: (count) =>
     `Otro nara usó este nombre con otra clave ${count === 1 ? "una vez" : `${count} veces`}. Fue rechazado.`,
   album: "Álbum",
-  checkpoints: "Actas",
-  memories: "Recuerdos",
   wave: (name, hidden) => ["Saludar", hidden(` a ${name}`)],
   tease: (name, hidden) => ["Hacer una broma", hidden(` a ${name}`)],
   teaseAgainIn: (minutes) => `otra en ${minutes} min`,
@@ -104,19 +83,6 @@ export const profile: typeof english.profile = {
   dislikesMe: "Probablemente tu nara aún no le cae muy bien.",
   likesMe: "Probablemente tu nara le cae bien.",
   likesMeMuch: "Probablemente tu nara le cae muy bien.",
-  details: "Detalles",
-  traits: {
-    agreeableness: "Amabilidad",
-    sociability: "Sociabilidad",
-    chill: "Calma",
-    chattiness: "Locuacidad",
-  },
-  lastSeen: "Visto por última vez",
-  memory: "Memoria",
-  version: "Versión",
-  publicKey: "Clave pública",
-  id: "Id",
-  unknown: "no se sabe",
   ownNara: "Este es tu propio nara.",
   searching: "Buscando a este nara…",
   notMet: "Tu nara todavía no conoce a ningún vecino con este nombre. Si dice hola, lo verás aquí.",
@@ -125,35 +91,6 @@ export const profile: typeof english.profile = {
   wasAsleep: (ago) => `Estaba dormido en tu última visita, ${ago}.`,
   onlineButNotMet: "Está en línea, pero tu nara todavía no lo conoce. Si dice hola, lo verás aquí.",
   asleep: (name) => `${name} está dormido. Cuando despierte, tu nara podrá conocerlo.`,
-  believes: "Lo que cree tu nara",
-  believed: "Tu nara mira atrás",
-  moment: "Desliza para ver el pasado",
-  moments: {
-    now: "ahora",
-    hour: "hace una hora",
-    sixHours: "hace 6 horas",
-    day: "hace un día",
-    week: "hace una semana",
-  },
-  why: "¿Por qué?",
-  noReasons:
-    "Ningún evento recordado lo dice. Puede venir de un periódico, de un hola o de un evento olvidado.",
-  noCloutReasons: "Tu nara no recuerda nada que lo cambie.",
-  nothingFromThen: "Tu nara no recuerda ningún evento sobre este nara de ese momento.",
-  noReasonsThen: "Tu nara no recuerda ningún evento de ese momento que lo pruebe.",
-  whyUnknown:
-    "Tu nara no tiene ningún informe confiable sobre esto. Lo aprende de los vecinos que conoce desde hace un tiempo.",
-  replacedReasons: (count) =>
-    `Eventos más recientes o mejor probados reemplazaron ${count === 1 ? "1 evento" : `${count} eventos`}.`,
-  eventsAloneSay: (value) => [
-    "Estos eventos por sí solos dicen ",
-    value,
-    ". Los periódicos y los holas también cuentan, pero no están en esta lista.",
-  ],
-  reasons: "Razones",
-  olderReasons: (count) =>
-    count === 1 ? "Hay 1 evento más antiguo." : `Hay ${count} eventos más antiguos.`,
-  reasonWhen: (ago, isSigned) => (isSigned ? ago : `${ago}, sin firma`),
 };
 
 export const life: typeof english.life = {
@@ -210,60 +147,30 @@ export const games: typeof english.games = {
 
 export const clout: typeof english.clout = {
   title: "Fama",
+  withPlace: (place, naras) => `Fama · ${place}.º de ${naras}`,
+  causes: {
+    postcard: "tu postal",
+    "lost-postcard": "postal perdida",
+    tease: "tu broma",
+    leaving: "te fuiste",
+    "kept-note": "guardar una nota",
+    news: "se corrió la voz",
+    fading: "pasó el tiempo",
+  },
+  noneYet: "nada aún",
+  lastKnown: "último dato",
+  asking: "preguntando",
   introduction:
-    "Las buenas bromas y las postales que vuelven dan fama. Irse cuesta un poco. Cada nara tiene su propio gusto.",
-  ignoresPostcards:
-    "Tu nara es demasiado reservado para dar fama por postales, así que aquí no cuentan. Los naras más sociables sí las cuentan, también las tuyas.",
-  ignoresMostTeases:
-    "Tu nara es tan tranquilo que casi ninguna broma le importa. Aquí solo cuentan las bromas sobre un regreso o sobre muchos reinicios. Los naras menos tranquilos cuentan más.",
-  ignoresUsualTeases:
-    "Tu nara solo cuenta las bromas con un motivo, como un regreso. Las que la gente envía con el botón no cuentan aquí, ni siquiera las tuyas. Otros naras sí las cuentan.",
-  ignoresSomeTeases:
-    "Por su carácter, a tu nara no le importan algunos tipos de bromas, así que aquí no cuentan.",
-  whoseOpinion: "Según quién",
-  judges: { mine: "Tu nara", neighbours: "Sus vecinos" },
-  nobodyToAsk: "No hay ningún vecino en línea a quien preguntar.",
-  roughGuess:
-    "Los vecinos cuentan tus bromas y postales, pero tu nara no recuerda suficientes para estimar su propio puesto. Para los demás, es una estimación aproximada.",
-  catchingUp: "Tu nara acaba de empezar y aún se está poniendo al día.",
-  nobodyHasClout: "Nadie tiene fama todavía.",
-  noOpinion: {
-    mine: "Tu nara aún no tiene una opinión de sí mismo.",
-    neighbours: "Sus vecinos aún no le dan fama.",
-    guessed: "Sus vecinos probablemente aún no tienen una opinión de él.",
-  },
-  ownPlace: {
-    mine: (place, all) => `Tu nara se pone en el puesto ${place} de ${all}.`,
-    neighbours: (place, all) => `Sus vecinos lo ponen en el puesto ${place} de ${all}.`,
-    guessed: (place, all) => `Sus vecinos probablemente lo ponen en el puesto ${place} de ${all}.`,
-  },
-  sharesPlace: "Comparte este puesto.",
-  you: "(tu nara)",
-  moved: (places) => {
-    const count = Math.abs(places) === 1 ? "1 puesto" : `${Math.abs(places)} puestos`;
-    return `${places > 0 ? "subió" : "bajó"} ${count} en la última hora`;
-  },
+    "Las buenas bromas y las postales que vuelven dan fama, y el tiempo la borra. Cada nara tiene su propio gusto. Así lo ve el tuyo.",
+  ignoresPostcards: "Tu nara es demasiado reservado para contar las postales.",
+  ignoresTeases: "A tu nara no le importa casi ninguna broma.",
+  catchingUp: "Tu nara tiene que preguntar a sus vecinos qué se perdió.",
+  nobodyHasClout: "Nadie tiene fama todavía. ¡Haz una broma o envía una postal!",
+  you: "(tú)",
   noChanges: "Nada ha cambiado su fama todavía.",
-  changes: "Los principales motivos de tu nara:",
-  reportsAddUp:
-    "Cuenta cada testimonio que tu nara oye. Por eso algo pesa más cuando los vecinos hablan de ello.",
-  estimated: "Tu nara lo calcula con sus propios recuerdos y el carácter de sus vecinos.",
-  asked: (answered, guessed) =>
-    `${answered === 1 ? "Un vecino le dijo" : `${answered} vecinos le dijeron`} su opinión a tu nara.${guessed > 0 ? ` Tu nara estima la de ${guessed} más.` : ""}`,
-  average: "Es un promedio en el que los vecinos sin opinión cuentan como 0. Estos tienen una:",
-  noOpinions: "Ningún vecino tiene una opinión de él todavía.",
-  guess: "(estimado)",
-  changedWhen: (times, ago) => (times > 1 ? `${times} veces, la última ${ago}.` : `${ago}.`),
-  reportedWhen: (reports, ago) => `– ${reports} testimonios como este, el último ${ago}.`,
-  taste: {
-    proud: "Tu nara está orgulloso.",
-    sorry: "Tu nara lo siente.",
-    liked: "A tu nara le gustó.",
-    disliked: "A tu nara no le gustó.",
-  },
+  liked: "A tu nara le gustó.",
+  disliked: "A tu nara no le gustó.",
   visit: (name) => `Visitar a ${name}`,
-  fans: "Lo que piensan de tu nara",
-  guessedFans: "Lo que probablemente piensan de tu nara",
-  likesMost: "es quien más quiere a tu nara",
-  likesLeast: "es quien menos quiere a tu nara",
+  fans: "Quién quiere más a tu nara",
+  guess: "(estimado)",
 };

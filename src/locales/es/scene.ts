@@ -29,8 +29,7 @@ export const scene: typeof english.scene = {
   nextTease: (minutes) => `otra broma en ${minutes} min`,
   replySent: "Enviado",
   earlier: "hace un momento",
-  visitor: "de visita",
-  trendExplanation: (emoji) => `${emoji} es una moda. Los naras se copian.`,
+  trendExplanation: "Ese gorro es una moda. Los naras se copian.",
   hill: "En la colina",
   onHill: (name) => `${name}, en la colina`,
   sentences: {

@@ -16,15 +16,24 @@ import type { TimelineNote } from "../runtime/timeline-note.ts";
 import type { Presence } from "../services/presence/presence.ts";
 import type { KeyConflict } from "../trust/keyring.ts";
 import { descriptionOf, isReport, lineOf } from "./event-entries.ts";
+import { isPersonal } from "./personal-entries.ts";
 import type { MeView, NeighbourView, PlazaView, TimelineEntry } from "./view.ts";
 import type { NaraView, NaraViewDelta } from "./view-parts.ts";
 import { viewParts } from "./view-parts.ts";
 
 /**
  * Parts of the view for which `nara.ts` provides a function that reads them. They are sent at most
- * twice a second, except `games`, which is sent immediately.
+ * twice a second, except `games` and `clout`, which are sent immediately.
  */
-const providedParts = ["mesh", "postcards", "stash", "checkpoints", "games", "memory"] as const;
+const providedParts = [
+  "mesh",
+  "postcards",
+  "stash",
+  "checkpoints",
+  "games",
+  "clout",
+  "memory",
+] as const;
 type ProvidedPart = (typeof providedParts)[number];
 
 /** `meshChanged()` and so on: this part of the view has changed and must be sent. */
@@ -72,6 +81,8 @@ const isSkewChange = (beforeMs: number | null, nowMs: number | null): boolean =>
 const providedPartPauseMs = 500;
 /** Older events are not added to the timeline. People can find them in the memory. */
 const maxTimelineAgeNs = 3_600_000_000_000n;
+/** Teases, waves and stamps of this nara are added for a week, so that a person who returns sees them. */
+const maxPersonalAgeNs = 7n * 24n * maxTimelineAgeNs;
 /** Reports of several naras with the same text are about the same news if they differ by less. */
 const sameNewsMs = 600_000;
 
@@ -139,7 +150,9 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
   };
 
   const addEvent = (event: SyncEvent): void => {
-    if (parts().clock.nowNs() - event.tsNs > maxTimelineAgeNs) return;
+    const mayBeOld = event.kind === "social" && isPersonal(lineOf(event, parts().identity.name));
+    if (parts().clock.nowNs() - event.tsNs > (mayBeOld ? maxPersonalAgeNs : maxTimelineAgeNs))
+      return;
     const words = (texts: Texts) => descriptionOf(event, texts);
     const line = { ...lineOf(event, parts().identity.name), ...words(parts().texts()) };
     if (isOldNews(event, line)) return;
@@ -181,6 +194,7 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
     ) as ProvidedPartChanged),
     // Sent immediately, because a person who has just played looks at the score.
     gamesChanged: () => notify({ games: parts().games() }),
+    cloutChanged: () => notify({ clout: parts().clout() }),
     view() {
       const { runtime, presence } = parts();
       return {

@@ -14,6 +14,7 @@ import type { Belief, ReasonStatus } from "../projections/reasons.ts";
 import type { Friends } from "../projections/teases.ts";
 import type { TimelineNote } from "../runtime/timeline-note.ts";
 import type { ZineCounts } from "../services/gossip/zine-counts.ts";
+import type { CloutPlace } from "../services/own-clout/clout-order.ts";
 import type { LastRecoveryView, RecoveryProgressView } from "../services/recovery/recovery-view.ts";
 import type { IntakeSource } from "../trust/judgement.ts";
 
@@ -32,6 +33,7 @@ export type {
   VoterView,
 } from "../services/checkpoints/checkpoints-view.ts";
 export type { ZineCounts } from "../services/gossip/zine-counts.ts";
+export type { CloutCause, OwnCloutView } from "../services/own-clout/own-clout-view.ts";
 export type {
   CarriedPostcard,
   PostcardHome,
@@ -148,6 +150,8 @@ export interface TimelineEntry {
   readonly actor?: string;
   /** The nara to which it was done. Only events have it. */
   readonly target?: string;
+  /** Only teases have it: the nara teased by itself, and its person did not ask for it. */
+  readonly isOwnIdea?: boolean;
   /** Only games have it: my nara has begun the game, so its owner has chosen the hand. */
   readonly isChallenger?: boolean;
   /** Only checkpoints have it: how long the voters say that the nara was awake in total. */
@@ -259,33 +263,6 @@ export interface MemoryPage {
   readonly total: number;
 }
 
-/** Asks what happened between two visits of a person. */
-export interface AwayQuery {
-  readonly myName: string;
-  readonly fromMs: number;
-  readonly toMs: number;
-  /** The neighbours that the nara knew at `fromMs`. */
-  readonly before: readonly NaraBefore[];
-  /** Events that the person saw before. Their time can be after `fromMs`, because clocks differ. */
-  readonly seenIds?: readonly string[];
-}
-
-export interface NaraBefore {
-  readonly name: string;
-  readonly isOnline: boolean;
-}
-
-/** One line about the time in which a person was away. */
-export interface AwayLine {
-  /** `village`: its jokes and stories. `neighbours`: who came or left. `passing`: it changed nothing. */
-  readonly topic: "me" | "village" | "neighbours" | "passing";
-  /** The latest event that it is about. */
-  readonly eventId: string;
-  readonly icon: string;
-  readonly text: string;
-  readonly detail: string;
-}
-
 /** How far away a neighbour is. */
 export interface DistanceView {
   readonly name: string;
@@ -331,8 +308,6 @@ export interface CloutView {
   readonly steps: readonly CloutStep[];
   /** What online neighbours think of this nara, the highest first. */
   readonly opinionsOfMe: readonly CloutOpinion[];
-  /** Nobody has answered, and this nara remembers too few teases or postcards for a good guess. */
-  readonly isRoughGuess: boolean;
 }
 
 /** What one neighbour thinks of a nara. */
@@ -344,30 +319,18 @@ export interface CloutOpinion {
   readonly isGuess: boolean;
 }
 
-export interface CloutStep {
-  readonly name: string;
-  /** What this nara thinks of it. */
-  readonly points: number;
-  /** The same, one hour ago. */
-  readonly pointsBefore: number;
-  /** What the neighbours in `opinionsOfMe` think of it, on average. */
-  readonly byNeighbours: number;
-  /** The opinions in this average that are not 0, the highest first. */
-  readonly opinions: readonly CloutOpinion[];
+export interface CloutStep extends CloutPlace {
   /** What changed `points` most. */
   readonly changes: readonly CloutChange[];
 }
 
 /** One or several events with the same text that changed the clout of a nara. */
 export interface CloutChange {
-  /** Id and time of the latest event. */
+  /** The id of the latest event. */
   readonly id: string;
-  readonly atMs: number;
   readonly text: string;
-  /** Number of events. */
-  readonly times: number;
-  /** Each witness makes its own event, so `times` does not say how often it happened. */
-  readonly isReport: boolean;
+  /** The naras in the text. */
+  readonly names: readonly string[];
   readonly points: number;
   /** The points depend on whether this nara likes it. */
   readonly isMatterOfTaste: boolean;

@@ -65,9 +65,8 @@ export const createFakeHost = (first: HostState): FakeHost => {
               direction: at * 2.4,
             })),
         ),
-      clout: () => accept(sampleClout(view, Date.now())),
+      clout: () => accept(sampleClout(view)),
       "last-visit": () => accept(null),
-      "while-away": () => accept(null),
       "read-note": () => {
         const note = { text: "the key is under the third stone", savedAtMs: Date.now() - 90_000 };
         return accept({ note, earlier: null });

@@ -4,8 +4,10 @@ import type { ViewName } from "../../../shared/addresses.ts";
 import { Link } from "../../app/navigation.tsx";
 import { Page } from "../../app/page.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
+
 import { Creature } from "../../components/creature/creature.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
+
 import { Notice } from "../../components/notice.tsx";
 import { ShareNara } from "../../components/share-nara.tsx";
 import { EmbedOffer } from "../../embed/embed-offer.tsx";

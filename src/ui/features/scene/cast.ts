@@ -1,6 +1,4 @@
-/** Which neighbours stand on the hill, and where. A neighbour keeps its place, except on a phone. */
-import type { NeighbourView } from "../../../nara/view/view.ts";
-import { maxGuides } from "../../../worker/protocol.ts";
+/** Which neighbours stand on the hill, and where. Those that act come to the front. */
 import { type News, narasIn } from "./scenes.ts";
 
 export interface PlacedNara {
@@ -74,19 +72,6 @@ export const isGoodbyeOfStranger = (
   { name, actor }: News,
   isOnHill: (name: string) => boolean,
 ): boolean => name === "chau" && !isOnHill(actor);
-
-/**
- * The names of the naras that are not residents. The relay names up to 8 residents as guides. With 1 to 7 guides,
- * every other nara is a visitor. Otherwise the page cannot tell, and the result is empty.
- */
-export const visitorsAmong = (
-  names: readonly string[],
-  neighbours: readonly Pick<NeighbourView, "name" | "isGuide">[],
-  guideCount: number,
-): readonly string[] => {
-  if (guideCount === 0 || guideCount >= maxGuides) return [];
-  return names.filter((name) => neighbours.some((one) => one.name === name && !one.isGuide));
-};
 
 /** More names would cover each other. */
 const maxNames = 2;

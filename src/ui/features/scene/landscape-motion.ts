@@ -1,4 +1,4 @@
-/** Moves the clouds, the stars and the smoke of the landscape (styles/landscape.css). */
+/** Moves the clouds and the stars of the landscape (styles/landscape.css). */
 
 /** After a longer pause, the landscape continues where it stood. */
 const longestStepMs = 2000;
@@ -6,7 +6,7 @@ const longestStepMs = 2000;
 /** Returns a function that the page calls every second or two. */
 export const createLandscapeMotion = (page: Document): ((nowMs: number) => void) => {
   // Setting --time on the whole landscape would compute the styles of everything inside anew.
-  const moving = page.querySelectorAll<SVGElement>(".landscape :is(.stars, .clouds, .smoke)");
+  const moving = page.querySelectorAll<SVGElement>(".landscape :is(.stars, .clouds)");
   let timeMs = 0;
   let movedAtMs = 0;
   return (nowMs) => {

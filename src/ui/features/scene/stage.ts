@@ -81,7 +81,7 @@ export interface StageParts {
 export const bodyRadius = 0.38;
 const popMs = 260;
 /** The least height of the first screen. On a lower stage, all distances are shorter. */
-const fullHeight = 384;
+const fullHeight = 300;
 
 export const createStage = ({
   area,
@@ -232,7 +232,7 @@ export const createStage = ({
       Object.assign(card.dataset, { caption, stamp });
       const { x, y } = centreOf(reader);
       const left = x - card.offsetWidth / 2;
-      const top = Math.max(y - reader.offsetHeight * bodyRadius - card.offsetHeight, scaled(70));
+      const top = Math.max(y - reader.offsetHeight / 2 - card.offsetHeight, scaled(70));
       popUp(card, { x: left, y: top }, timing, { x: left, y: y - card.offsetHeight / 2 });
     },
     showOnlyAt(timesMs) {
@@ -254,7 +254,7 @@ export const createStage = ({
       things.replaceChildren();
     },
     setLight(near, isLit) {
-      const [nearest] = [...document.querySelectorAll(".landscape g:has(> .pane)")]
+      const [nearest] = [...document.querySelectorAll(".landscape .house")]
         .filter((house) => house.hasAttribute("data-dark") === isLit)
         .map((house) => ({ house, x: house.getBoundingClientRect().x }))
         .filter(({ x }) => x > 0 && x < area.clientWidth)
