@@ -1,6 +1,8 @@
 /** A nara on another website (docs/how-to/embedding.md). */
+import { AxeBuilder } from "@axe-core/playwright";
 import { expect, type Page, test } from "@playwright/test";
 import type { EmbeddedNara } from "../../src/nara/view/view.ts";
+import { creatureColours } from "../../src/shared/creature/colours.ts";
 import { embedLine } from "../../src/ui/embed/embed-line.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { startWebsite, type Website } from "./support/website.ts";
@@ -42,7 +44,7 @@ async function replaceNews(page: Page, changes: Partial<EmbeddedNara>): Promise<
   );
 }
 
-test("one line shows a nara on another website, and a click opens its page", {
+test("one line shows a nara on another website, with a link to its page", {
   tag: "@core",
 }, async ({ page }) => {
   await page.goto(website.url);
@@ -106,6 +108,49 @@ test("after its goodbye, a nara says nothing, and the website learns that it is 
   await expect(frameOn(page).locator("#words")).toBeEmpty();
 });
 
+test("a sleeping nara keeps its colours, and stirs when a reader points at it or presses it", async ({
+  page,
+}) => {
+  const looks = {
+    aura: { primary: "#2FB5A0", secondary: "#0E6E8C" },
+    personality: { agreeableness: 50, sociability: 10, chill: 10 },
+  };
+  await replaceNews(page, { ...looks, isOnline: false, lastAction: null });
+  await page.goto(website.url);
+  const frame = frameOn(page);
+  const creature = frame.locator(".creature");
+  await expect(creature).toHaveAttribute("data-mood", "asleep");
+  await expect(
+    creature.locator(`stop[stop-color="${creatureColours(looks).body}"]`),
+  ).toBeAttached();
+  await expect(frame.locator("main")).toHaveCSS("color-scheme", "dark");
+  expect(await creature.evaluate(() => document.getAnimations().length)).toBe(0);
+
+  const button = frame.getByRole("button", { name: `Pat ${name}` });
+  await button.hover();
+  await expect(creature).toHaveAttribute("data-mood", "stirring");
+  await expect(frame.getByText("…is somebody there?")).toBeVisible();
+  await expect(creature).toHaveAttribute("data-mood", "asleep");
+  await button.press("Enter");
+  await expect(frame.getByRole("status")).toHaveText("i am not here. i am a pillow.");
+  expect(page.context().pages()).toHaveLength(1);
+
+  await page.goto(`${server.url}/embed/${name}`);
+  await expect(page.getByRole("link")).toBeVisible();
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+});
+
+test("a nara whose looks the server does not know is an egg, and not a grey creature", async ({
+  page,
+}) => {
+  await replaceNews(page, { aura: { primary: "", secondary: "" } });
+  await page.goto(website.url);
+  await frameOn(page).getByRole("button").click();
+  await expect(frameOn(page).locator("#egg svg")).toBeVisible();
+  await expect(frameOn(page).getByText("Nobody here has met it yet.")).toBeVisible();
+  await expect(frameOn(page).locator(".creature path")).toHaveCount(0);
+});
+
 test("when the font becomes large, a narrow frame becomes high enough for all texts", async ({
   page,
 }) => {
@@ -116,7 +161,7 @@ test("when the font becomes large, a narrow frame becomes high enough for all te
   await root.evaluate(({ style }) => style.setProperty("font-size", "32px"));
   const cutParts = () =>
     root.evaluate((html) =>
-      [...html.querySelectorAll("p, canvas")]
+      [...html.querySelectorAll("h1, a p, button")]
         .filter((part) => {
           const { top, bottom } = part.getBoundingClientRect();
           return top < 0 || bottom > innerHeight;

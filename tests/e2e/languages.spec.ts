@@ -56,10 +56,10 @@ test.describe("in a Spanish browser", () => {
     );
     await page.goto(website.url);
     await expect(
-      page.frameLocator("[nara=fox] iframe").getByText("Aquí nadie conoce a fox"),
+      page.frameLocator("[nara=fox] iframe").getByText("Aquí nadie lo conoce"),
     ).toBeAttached();
     await expect(
-      page.frameLocator("[nara=owl] iframe").getByText("Nobody here has met owl"),
+      page.frameLocator("[nara=owl] iframe").getByText("Nobody here has met it"),
     ).toBeAttached();
   });
 });
@@ -83,7 +83,7 @@ test("frames on a Spanish website are Spanish, also in an English browser", asyn
     <nara-embed village="blog"></nara-embed><nara-embed village="shop" count></nara-embed>`);
   await page.goto(website.url);
   const nara = page.frameLocator("[nara] iframe");
-  await expect(nara.getByText("Aquí nadie conoce a fox")).toBeAttached();
+  await expect(nara.getByText("Aquí nadie lo conoce")).toBeAttached();
   await expect(nara.locator("html")).toHaveAttribute("lang", "es");
   const village = page.locator("[village]:not([count]) iframe");
   await expect(village).toHaveAttribute("title", "Naras que leen este sitio");

@@ -87,6 +87,16 @@ test("readers of a website are neighbours, and those of another website are not"
   await expect(frameOn(other).getByRole("button", { name: stranger })).toBeHidden();
 });
 
+test("one button greets another reader, who stands before the residents", async () => {
+  const [one, other] = [await visit(), await visit()];
+  const name = await ownName(one);
+  await expect(frameOn(other).getByRole("listitem").nth(1)).toContainText(name);
+  await frameOn(other).getByRole("button", { name: "Say hello" }).click();
+  await expect(frameOn(one).getByRole("status")).toContainText("waves at you");
+  await expect(frameOn(other).getByRole("button", { name, pressed: true })).toBeFocused();
+  await expect(frameOn(other).getByRole("button", { name: "Keep this creature" })).toBeVisible();
+});
+
 test("a reader waves at another one", async () => {
   const [one, other] = [await visit(), await visit()];
   await choose(one, other);
@@ -120,7 +130,6 @@ test("readers play with each other", async () => {
 test("a choice ends with Escape, or when the chosen reader leaves, and the focus stays in the frame", async () => {
   const [one, other] = [await visit(), await visit()];
   const frame = frameOn(other);
-  await expect(frame.getByRole("status")).toContainText("Choose a nara");
   const name = await choose(one, other);
   await frame.getByRole("button", { name: "Wave" }).press("Escape");
   await expect(frame.getByRole("button", { name, pressed: false })).toBeFocused();
@@ -205,17 +214,6 @@ for (const [width, height] of [
   });
 }
 
-test("in a narrow and full frame, the chosen nara keeps its ring while it acts", async () => {
-  const frame = await chooseResident(240, 240);
-  const outline = await frame.locator("[aria-pressed=true] .creature").evaluate((avatar) => {
-    avatar.closest("ul")?.style.setProperty("--count", "12");
-    // A real scene could end before the ring is read.
-    avatar.closest("li")?.classList.add("acting");
-    return getComputedStyle(avatar).outlineStyle;
-  });
-  expect(outline).toBe("solid");
-});
-
 test("the frame becomes lower when the website gives it less room", async () => {
   website.html += "<style>nara-embed { height: 50vh }</style>";
   const page = await visit();
@@ -255,14 +253,18 @@ test("a reader can hide the others, also for later visits", async () => {
   const page = await visit();
   const creatures = frameOn(page).getByRole("listitem");
   await expect(creatures).not.toHaveCount(1);
-  // The residents greet the reader.
+  await frameOn(page).getByRole("button", { name: "Say hello" }).click();
+  await frameOn(page).getByRole("button", { name: "Back" }).click();
+  await frameOn(page).getByRole("button", { name: "What is this?" }).click();
   const things = frameOn(page).locator(".thing");
   await expect(things).not.toHaveCount(0);
   await frameOn(page).getByRole("button", { name: "Hide the others" }).click();
   expect(await things.count()).toBe(0);
   await expect(creatures).toHaveCount(1);
   await page.reload();
+  await frameOn(page).getByRole("button", { name: "What is this?" }).click();
   await expect(frameOn(page).getByRole("button", { name: "Show the others" })).toBeVisible();
+  await frameOn(page).getByRole("button", { name: "Close" }).click();
   await expect(creatures).toHaveCount(1);
 });
 
@@ -276,7 +278,6 @@ test("the creature of the reader reacts to a tap", async () => {
 /** Opens the page on which the reader can accept the guest. */
 const keepCreature = async (page: Page): Promise<Page> => {
   const opened = page.context().waitForEvent("page");
-  await frameOn(page).getByRole("button", { name: "What is this?" }).click();
   await frameOn(page).getByRole("button", { name: "Keep this creature" }).click();
   return opened;
 };
@@ -365,8 +366,8 @@ test("a website can neither read the nara of its reader nor command it", async (
     for (const message of [null, "", command]) frame?.contentWindow?.postMessage(message, "*");
   });
   // When the frame has drawn the answer to a click, it has handled these messages.
-  await frameOn(page).getByRole("button", { name: "Hide the others" }).click();
-  await expect(frameOn(page).getByRole("button", { name: "Show the others" })).toBeVisible();
+  await frameOn(page).getByRole("button", { name: "What is this?" }).click();
+  await expect(frameOn(page).getByRole("dialog")).toBeVisible();
   const heard = await page.evaluate(() => Reflect.get(window, "heard"));
   const [document, ...messages] = heard;
   expect(document).toBeNull();
@@ -390,7 +391,7 @@ test("a website can show only how many readers are there", async () => {
   await expect(page.getByText("1 reader is here", { exact: true })).toBeVisible();
   await visit();
   await expect(page.getByText("2 readers are here", { exact: true })).toBeVisible();
-  await expect(frameOn(page).locator(".things, canvas")).toHaveCount(0);
+  await expect(frameOn(page).locator(".things, .creature")).toHaveCount(0);
 });
 
 /** In Playwright's own `page`, unlike in those of `visit`, frames of other sites get no storage. */

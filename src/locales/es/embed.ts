@@ -65,7 +65,7 @@ export const village: typeof english.village = {
   ],
   keepExplanation:
     "Si te quedas con tu criatura, se muda a una página propia y allí conoce a otras.",
-  keep: "Quedarme la criatura",
+  keep: "Quedarme mi nara",
   bringOwn: "Traer mi nara",
   continueInWindow: (name) => `Sigue en la ventana nueva. Hasta entonces, ${name} se queda aquí.`,
   guestMoved: (name) => `${name} ya vive en tu propia página. Aquí eres una criatura nueva.`,

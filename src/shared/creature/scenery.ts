@@ -15,45 +15,53 @@ export function scenerySvg(aura: Aura, time: TimeOfDay, width = 320, height = 17
     ({ day, night, auto: `light-dark(${day}, ${night})` })[time];
   const token = (name: TokenName): string => by(light[name], dark[name]);
   const [clear, lamp] = ["transparent", "#ffdf94"];
-  const outline = `stroke="${by(light.roof, dark["sky-top"])}" stroke-width="1.5"`;
+  const leaf = by("#a5dfb4", "#2b5352");
+  const line = `stroke="${by("#5d4670", "#251a38")}" stroke-width="1.8"`;
+  const glint = `fill="none" stroke="#fff" stroke-opacity=".55"`;
 
+  // They have the shapes of those on Home (index.html).
   const house = (place: string): string =>
-    `<g transform="${place}"><g ${outline}><path d="M15-26v-18h8v18z" fill="${token("wall")}"/>` +
-    `<path d="M-23-26v22q0 4 4 4h38q4 0 4-4v-22z" fill="${token("wall")}"/>` +
-    `<path d="M-29-19q-7 1-3-6Q-16-50 0-52q16 2 32 27q4 7-3 6q-29-7-58 0z" fill="${token("roof")}"/></g>` +
-    `<path d="M-15 0v-11a6 6 0 0 1 12 0V0z" fill="${token("roof")}"/>` +
-    `<circle cx="11" cy="-11" r="12" fill="${by(clear, lamp)}" opacity=".18"/><circle cx="11" cy="-11" r="5" fill="${lamp}"/>` +
-    `<ellipse transform="translate(-13 -38) rotate(-42)" rx="6" ry="2.4" fill="#fff" opacity=".35"/></g>`;
-  const tree = (place: string): string =>
-    `<g transform="${place}"><path d="M0-40c9 6 14 17 12 25q-2 8-12 8t-12-8c-2-8 3-19 12-25z" fill="${token("hill-far")}" ${outline}/>` +
-    `<path d="M0 0v-22M0-13l5-5" fill="none" stroke="${token("roof")}" stroke-width="2"/></g>`;
+    `<g transform="${place}" ${line}><path fill="${token("wall")}" d="M-25 0q-3-14 0-28h50q3 14 0 28q-25 3-50 0zM14-38v-16q5-3 10 0v24z"/>` +
+    `<path fill="${token("roof")}" d="M-33-20q-6-1-3-7C-24-46-12-57 0-57s24 11 36 30q3 6-3 7-33-8-66 0zM-16 1v-11a7 7 0 0 1 14 0v11z"/>` +
+    `<circle cx="12" cy="-11" r="12" fill="${by(clear, lamp)}" stroke="none" opacity=".2"/><circle cx="12" cy="-11" r="5.5" fill="${lamp}"/>` +
+    `<path ${glint} stroke-width="4.5" d="M-19-39q4-6 10-9"/></g>`;
+  const tree = (place: string, crown: keyof typeof crowns): string =>
+    `<g transform="${place}" ${line}><path fill="${token("wall")}" d="M-3 0v-18h6V0z"/><path fill="${leaf}" d="${crowns[crown]}"/>` +
+    `<path ${glint} stroke-width="3.5" d="M-6-36q1-5 4-8"/></g>`;
   const sky =
     `<linearGradient id="sky" x2="0" y2="1"><stop stop-color="${token("sky-top")}"/><stop offset=".7" stop-color="${token("sky-low")}"/></linearGradient>` +
     `<rect x="-640" width="1280" height="160" fill="url(#sky)"/>` +
     `<path d="${stars}" fill="${by(clear, "#fff6dc")}" opacity=".85"/>` +
     `<path d="${[-138, -400, 250, 480].map((x, at) => `M${x} ${62 - (at % 2) * 20}${cloud}`).join("")}" fill="${by("#fff", clear)}" opacity=".8"/>` +
-    `<g transform="translate(112 56)"><g fill="${token("orb")}"><circle r="31" opacity=".07"/><circle r="23" opacity=".08"/></g>` +
+    `<g transform="translate(100 56)"><g fill="${token("orb")}"><circle r="31" opacity=".07"/><circle r="23" opacity=".08"/></g>` +
     `<g fill="${by("#ffe7a3", clear)}"><circle r="23" opacity=".4"/><circle r="15"/></g>` +
     `<path d="M2-14a14 14 0 1 0 11 19A12 12 0 0 1 2-14z" fill="${by(clear, "#fff0c2")}"/></g>`;
   const hill = (name: TokenName, ridge: string): string =>
     `<path d="M-640 171${ridge}V171z" fill="${token(name)}"/>`;
   const ground =
-    hill("hill-far", "V110q130-50 260-8t260-12t240 22t260-14t260 10") +
+    hill(
+      "hill-far",
+      "V110c90-40 170-26 260-10s170-30 260-16s110 26 190 8s130 14 210 10s220-44 360 0",
+    ) +
     hill("hill-mid", "V126q130 14 260-2t260-2t240 8t260-6t260 4") +
     [
-      house("translate(-112 130) scale(.68)"),
-      tree("translate(-146 127) scale(.66)"),
-      tree("translate(104 137) scale(.72)"),
-      tree("translate(127 138) scale(.52)"),
+      house("translate(-104 130) scale(.66)"),
+      tree("translate(-142 128) scale(.6)", "fir"),
+      tree("translate(100 137) scale(.66)", "round"),
+      tree("translate(128 138) scale(.52)", "fir"),
       house("translate(232 134) scale(.56)"),
-      tree("translate(-286 122) scale(.7)"),
+      tree("translate(-286 124) scale(.6)", "round"),
       house("translate(-420 134) scale(.56)"),
-      tree("translate(410 130) scale(.66)"),
+      tree("translate(410 130) scale(.6)", "round"),
     ].join("") +
     hill("hill-near", "V150q220 22 440 10q200-32 400 0q220 12 440-10");
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="-640 0 1280 170" preserveAspectRatio="xMidYMax slice" width="${width}" height="${height}" stroke-linecap="round" stroke-linejoin="round">${sky}${ground}</svg>`;
 }
 
+const crowns = {
+  round: "M0-13c-24 0-22-22-13-25 0-16 26-16 26 0 9 3 11 25-13 25z",
+  fir: "M0-58C10-58 26-9 0-9S-10-58 0-58z",
+};
 const cloud = "a6 6 0 0 1 1-12a10 10 0 0 1 18-5a8 8 0 0 1 13 5a6 6 0 0 1 1 12z";
 
 /** Sparkles with four points. Their heights only look random. */
@@ -66,9 +74,9 @@ const stars = Array.from({ length: 90 }, (_, at) => {
 /** Stands for a nara whose looks nobody knows. Its box is that of `creatureSvg`. */
 export const eggSvg = (pixels = 152): string =>
   `<svg xmlns="http://www.w3.org/2000/svg" viewBox="-76 -76 152 152" width="${pixels}" height="${pixels}" stroke-linecap="round" stroke-linejoin="round">` +
-  `<radialGradient id="egg" cx=".36" cy=".26" r=".85"><stop stop-color="#fffdf4"/><stop offset=".55" stop-color="#ffe9c4"/><stop offset="1" stop-color="#f7c594"/></radialGradient>` +
+  `<radialGradient id="shell" cx=".36" cy=".26" r=".85"><stop stop-color="#fffdf4"/><stop offset=".55" stop-color="#ffe9c4"/><stop offset="1" stop-color="#f7c594"/></radialGradient>` +
   `<ellipse cy="49" rx="27" ry="3.4" fill="#1c1430" opacity=".17"/><g transform="rotate(6 0 47)">` +
-  `<path d="M0-38c19 0 33 28 33 52c0 21-14 33-33 33s-33-12-33-33c0-24 14-52 33-52z" fill="url(#egg)" stroke="#c98a54" stroke-width="1.3"/>` +
+  `<path d="M0-38c19 0 33 28 33 52c0 21-14 33-33 33s-33-12-33-33c0-24 14-52 33-52z" fill="url(#shell)" stroke="#c98a54" stroke-width="1.3"/>` +
   `<ellipse transform="translate(-13 -19) rotate(-52)" rx="6.5" ry="3.2" fill="#fff"/>` +
   `<circle cx="13" cy="-18" r="4" fill="#c9a8f5"/><circle cx="-17" cy="30" r="4.6" fill="#8fd8c8"/><circle cx="16" cy="33" r="3.4" fill="#ff9db5"/><circle cx="1" cy="27" r="2" fill="#c9a8f5"/>` +
   // Somebody looks out through a crack.

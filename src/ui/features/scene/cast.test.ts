@@ -1,11 +1,5 @@
 import { expect, test } from "vitest";
-import {
-  isFarAway,
-  isGoodbyeOfStranger,
-  namedOnHill,
-  withNaras,
-  withNarasFirst,
-} from "./cast.ts";
+import { isFarAway, isGoodbyeOfStranger, namedOnHill, withNaras, withNarasFirst } from "./cast.ts";
 import type { News } from "./scenes.ts";
 
 const places = (cast: ReturnType<typeof withNaras>) =>

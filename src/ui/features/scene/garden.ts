@@ -65,7 +65,10 @@ const stem = (height: number): string => shape("green", `M-.9 0v${-height}h1.8V0
 const leaves = (y: number): string =>
   shape("green", `M0 ${y}c-6 1-8-3-8-6 5-1 8 2 8 6zM0 ${y - 1}c0-5 4-8 9-7 0 4-3 8-9 7z`);
 const soil = shape("brown", "M-7 0q7-6 14 0z");
-const seed = [shape("orange", "M-4.5-8c0 11 9 11 9 0z"), shape("brown", "M-6-8c0-6 12-6 12 0zM0-12.5l1-2.5")];
+const seed = [
+  shape("orange", "M-4.5-8c0 11 9 11 9 0z"),
+  shape("brown", "M-6-8c0-6 12-6 12 0zM0-12.5l1-2.5"),
+];
 const plants: Readonly<Record<PlantStage, readonly string[]>> = {
   seed,
   sprout: [stem(8), leaves(-7), soil],

@@ -216,7 +216,8 @@ export const createStage = ({
         );
       const bottom = y - speaker.offsetHeight * 0.45 - gap;
       const lift = Math.max(0, bottom - lowestBottom(left, left + width));
-      let top = Math.max(bottom - lift - height, scaled(70));
+      // Home has its header at the top. A frame has no room to spare.
+      let top = Math.max(bottom - lift - height, neverCovered === undefined ? 0 : scaled(70));
       // A bubble that is a little lower stays closer to its speaker than one above the others.
       if (isCovered(top) && !isCovered(top + height)) top += height;
       while (isCovered(top) && top >= gap) top -= gap;
