@@ -1,9 +1,9 @@
 /** A nara on another website (docs/how-to/embedding.md). */
-import { AxeBuilder } from "@axe-core/playwright";
 import { expect, type Page, test } from "@playwright/test";
 import type { EmbeddedNara } from "../../src/nara/view/view.ts";
 import { creatureColours } from "../../src/shared/creature/colours.ts";
 import { embedLine } from "../../src/ui/embed/embed-line.ts";
+import { complaintsOf } from "./support/axe.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { startWebsite, type Website } from "./support/website.ts";
 
@@ -137,7 +137,7 @@ test("a sleeping nara keeps its colours, and stirs when a reader points at it or
 
   await page.goto(`${server.url}/embed/${name}`);
   await expect(page.getByRole("link")).toBeVisible();
-  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  expect(await complaintsOf(page)).toEqual([]);
 });
 
 test("a nara whose looks the server does not know is an egg, and not a grey creature", async ({
