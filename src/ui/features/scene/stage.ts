@@ -192,6 +192,8 @@ export const createStage = ({
       // Invisible before and after its time.
       animate(thing, [{ visibility: "visible" }, { visibility: "visible" }], timing);
       animate(thing, frames, timing);
+      // A busy browser hides it late. Until then, it must not jump to the corner.
+      animations.at(-1)?.effect?.updateTiming({ fill: "both" });
     },
     say(speaker, words, timing, { x, y } = centreOf(speaker)) {
       if (words === "") return;
