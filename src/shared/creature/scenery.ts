@@ -45,6 +45,7 @@ export function scenerySvg(aura: Aura, time: TimeOfDay, width = 320, height = 17
     ) +
     hill("hill-mid", "V126q130 14 260-2t260-2t240 8t260-6t260 4") +
     [
+      '<g class="houses">',
       house("translate(-104 130) scale(.66)"),
       tree("translate(-142 128) scale(.6)", "fir"),
       tree("translate(100 137) scale(.66)", "round"),
@@ -53,6 +54,7 @@ export function scenerySvg(aura: Aura, time: TimeOfDay, width = 320, height = 17
       tree("translate(-286 124) scale(.6)", "round"),
       house("translate(-420 134) scale(.56)"),
       tree("translate(410 130) scale(.6)", "round"),
+      "</g>",
     ].join("") +
     hill("hill-near", "V150q220 22 440 10q200-32 400 0q220 12 440-10");
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="-640 0 1280 170" preserveAspectRatio="xMidYMax slice" width="${width}" height="${height}" stroke-linecap="round" stroke-linejoin="round">${sky}${ground}</svg>`;
