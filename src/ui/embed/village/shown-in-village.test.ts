@@ -63,9 +63,12 @@ const afterHowdy = { played: [howdy], told: "" };
 const fox = { ...sampleNeighbour(0, nowMs), name: "calm-fox-042", online: "ONLINE" } as const;
 
 test("readers stand before residents", () => {
-  const naras = ["calm-owl", "shy-cat-007", "bold-elk", fox.name].map((name) => ({ ...fox, name }));
+  const naras = ["calm-owl", "shy-cat-007", "slow-bear", fox.name].map((name) => ({
+    ...fox,
+    name,
+  }));
   const names = readersFirst(naras).map(({ name }) => name);
-  expect(names).toEqual(["shy-cat-007", fox.name, "calm-owl", "bold-elk"]);
+  expect(names).toEqual(["shy-cat-007", fox.name, "calm-owl", "slow-bear"]);
 });
 
 test("without a connection, the village says so, also while a nara is chosen", () => {
