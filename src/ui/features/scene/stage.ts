@@ -192,6 +192,8 @@ export const createStage = ({
       // Invisible before and after its time.
       animate(thing, [{ visibility: "visible" }, { visibility: "visible" }], timing);
       animate(thing, frames, timing);
+      // A busy browser hides it late. Until then, it must not jump to the corner.
+      animations.at(-1)?.effect?.updateTiming({ fill: "both" });
     },
     say(speaker, words, timing, { x, y } = centreOf(speaker)) {
       if (words === "") return;
@@ -216,7 +218,8 @@ export const createStage = ({
         );
       const bottom = y - speaker.offsetHeight * 0.45 - gap;
       const lift = Math.max(0, bottom - lowestBottom(left, left + width));
-      let top = Math.max(bottom - lift - height, scaled(70));
+      // Home has its header at the top. A frame has no room to spare.
+      let top = Math.max(bottom - lift - height, neverCovered === undefined ? 0 : scaled(70));
       // A bubble that is a little lower stays closer to its speaker than one above the others.
       if (isCovered(top) && !isCovered(top + height)) top += height;
       while (isCovered(top) && top >= gap) top -= gap;
