@@ -1,7 +1,6 @@
 /** Warns while closing the page may lose the note: no friend keeps it, or no friend can be reached. */
 import { Show } from "solid-js";
 import { usePage, useTexts } from "../../app/page-context.ts";
-import { Notice } from "../../components/notice.tsx";
 import { isNoteInDanger } from "../me/notebook/guard-note.ts";
 
 /** Friends need a moment to confirm a new note. */
@@ -13,9 +12,7 @@ export const NoteNotice = () => {
   const { stash } = client.view;
   return (
     <Show when={isNoteInDanger(stash) && now() - stash.savedAtMs > savingMs}>
-      <Notice icon="📓">
-        {stash.confidants.length === 0 ? safety.notKept : safety.unreachable}
-      </Notice>
+      <p class="notice">{stash.confidants.length === 0 ? safety.notKept : safety.unreachable}</p>
     </Show>
   );
 };

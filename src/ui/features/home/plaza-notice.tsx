@@ -3,7 +3,6 @@ import { createMemo, Show } from "solid-js";
 import { HoodLink } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { isLeftOnPurpose } from "../../components/left-on-purpose.ts";
-import { Notice } from "../../components/notice.tsx";
 import { NoteNotice } from "./note-notice.tsx";
 import { clockSkewText, offlineText } from "./plaza-warnings.ts";
 
@@ -20,14 +19,14 @@ export const PlazaNotice = () => {
       <div role="status">
         <NoteNotice />
         <Show when={client.trouble()}>
-          {(why) => <Notice icon="💤">{texts.notUpToDate(why())}</Notice>}
+          {(why) => <p class="notice">{texts.notUpToDate(why())}</p>}
         </Show>
         <Show when={offline()}>
-          <Notice icon="🌫️">
+          <p class="notice">
             {isLeftOnPurpose(offline()) ? texts.switchedOff : texts.noConnection}
-          </Notice>
+          </p>
         </Show>
-        <Show when={skew()}>{(line) => <Notice icon="🕰️">{line()}</Notice>}</Show>
+        <Show when={skew()}>{(line) => <p class="notice">{line()}</p>}</Show>
       </div>
       <Show when={offline()}>
         {(plaza) => (

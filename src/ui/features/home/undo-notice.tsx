@@ -2,7 +2,6 @@
 import { createSignal, Show } from "solid-js";
 import { Link } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
-import { Notice } from "../../components/notice.tsx";
 import { fetchReplacedNaras } from "../settings/fetch-replaced-naras.ts";
 
 /** After this time, the way back is only in the settings. */
@@ -25,7 +24,7 @@ export const UndoNotice = () => {
   return (
     <Show when={recent()}>
       {(nara) => (
-        <Notice icon="↩️">
+        <p class="notice">
           {texts.replaced(<bdi>{client.view.me.name}</bdi>, <bdi>{nara().name}</bdi>)}{" "}
           <Link view="settings" class="link">
             {texts.bringBack(<bdi>{nara().name}</bdi>)}
@@ -33,7 +32,7 @@ export const UndoNotice = () => {
           <button type="button" onClick={() => close(nara().replacedAtMs)}>
             {texts.dismiss}
           </button>
-        </Notice>
+        </p>
       )}
     </Show>
   );

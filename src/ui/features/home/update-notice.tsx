@@ -7,7 +7,6 @@ import {
 } from "../../../worker/app-updates.ts";
 import { preloadViews } from "../../app/load-later.ts";
 import { usePage, useTexts } from "../../app/page-context.ts";
-import { Notice } from "../../components/notice.tsx";
 import { wouldLoseText } from "../me/notebook/guard-note.ts";
 import { NoteLossWarning } from "../me/notebook/note-loss-warning.tsx";
 
@@ -54,7 +53,7 @@ export const UpdateNotice = () => {
     <div role="status">
       <Show when={waiting()}>
         {(version) => (
-          <Notice icon="🌱">
+          <p class="notice">
             {texts.newVersion}{" "}
             <button
               type="button"
@@ -64,7 +63,7 @@ export const UpdateNotice = () => {
             >
               {isUpdating() ? texts.updating : action()}
             </button>
-          </Notice>
+          </p>
         )}
       </Show>
       <Show when={isWarned()}>

@@ -7,7 +7,6 @@ import { usePage, useTexts } from "../../app/page-context.ts";
 import { Creature } from "../../components/creature/creature.tsx";
 import { Dialog } from "../../components/dialog.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
-import { Notice } from "../../components/notice.tsx";
 import { ShareNara } from "../../components/share-nara.tsx";
 import { EmbedOffer } from "../../embed/embed-offer.tsx";
 import { HowToInstall } from "../home/install/how-to-install.tsx";
@@ -69,9 +68,9 @@ export const Me = () => {
           </For>
         </ul>
         <Show when={installer.way() !== "no"}>
-          <Notice icon="📲">
+          <p class="notice">
             <HowToInstall />
-          </Notice>
+          </p>
         </Show>
       </div>
     </section>

@@ -5,7 +5,6 @@ import { type PageContext, usePage, useTexts } from "../../app/page-context.ts";
 import { Answer, type CommandAnswer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
 import { TextField } from "../../components/fields.tsx";
-import { Notice } from "../../components/notice.tsx";
 import { NoteLossWarning } from "../me/notebook/note-loss-warning.tsx";
 import { downloadFile } from "./download-file.ts";
 import { largestSoulFileBytes, readSoulFile, soulFileName } from "./soul-file.ts";
@@ -78,7 +77,7 @@ export const ImportSoul = (props: ImportSoulProps) => {
             </p>
             <Show when={!nara().same}>
               <Show when={props.presentName !== ""}>
-                <Notice icon="⚠">{texts.replaces(props.presentName)}</Notice>
+                <p class="notice">{texts.replaces(props.presentName)}</p>
                 <NoteLossWarning />
                 <button type="button" class="primary" onClick={() => void saveBackup(page, answer)}>
                   {texts.savePresent(props.presentName)}

@@ -2,7 +2,6 @@
 
 import { useViews } from "../../app/navigation.tsx";
 import { useTexts } from "../../app/page-context.ts";
-import { Notice } from "../../components/notice.tsx";
 
 export const SoulReminder = (props: { readonly onClose: () => void }) => {
   const { open } = useViews();
@@ -12,7 +11,7 @@ export const SoulReminder = (props: { readonly onClose: () => void }) => {
     props.onClose();
   };
   return (
-    <Notice icon="🗝️">
+    <p class="notice">
       {texts.warning}{" "}
       <button type="button" class="link" onClick={save}>
         {texts.save}
@@ -20,6 +19,6 @@ export const SoulReminder = (props: { readonly onClose: () => void }) => {
       <button type="button" class="link" onClick={props.onClose}>
         {texts.notNow}
       </button>
-    </Notice>
+    </p>
   );
 };

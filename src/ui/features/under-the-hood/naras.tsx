@@ -133,7 +133,7 @@ const Soul = () => {
 
 /** A nara in a table, as a link to all that is known about it. */
 export const Named = (props: { readonly name: string }) => (
-  <HoodLink name={props.name} class="named">
+  <HoodLink name={props.name} class="face-and-name">
     <Face name={props.name} size={28} />
     <NaraName name={props.name} withRealName />
   </HoodLink>

@@ -62,9 +62,9 @@ test("a tease that the nara of a person made by itself is told as its own idea",
       tease(2, "ben", "mochi", true),
     ]),
   ).toEqual([
-    "you tease owl / “boo”",
     "mochi teases owl / its own idea: “boo”",
     "ben teases you / its own idea: “boo”",
+    "you tease owl / “boo”",
   ]);
 });
 

@@ -25,7 +25,7 @@ export interface Story {
   readonly message?: string;
   readonly link: { readonly view: ViewName; readonly subject?: string; readonly search?: string };
   readonly isAboutMe: boolean;
-  /** A person did it, and not a nara by itself. */
+  /** Another person did it, and not a nara by itself. */
   readonly isByPerson: boolean;
 }
 
@@ -73,7 +73,7 @@ function storyOf(
 ): Story | undefined {
   const { id, kind, atMs, action, about, actor = "", target = "", text, detail } = entry;
   if (kind === "game") {
-    return gameStory(texts, about, entry, entry.isChallenger || kindOf(about) === "person");
+    return gameStory(texts, about, entry, kindOf(about) === "person");
   }
   if (kind === "trend") {
     const naras = [myName, about];
@@ -98,8 +98,7 @@ function storyOf(
     ],
     link: { view: "nara", subject: actor === myName ? target : actor },
     isAboutMe: entry.isMine,
-    // My nara also waves by itself, when its person returns.
-    isByPerson: !isOwnIdea && (actor === myName ? action !== "wave" : kindOf(actor) === "person"),
+    isByPerson: !isOwnIdea && kindOf(actor) === "person",
   };
 }
 
@@ -109,7 +108,7 @@ const gameStory = (
   { atMs, detail }: Pick<TimelineEntry, "atMs" | "detail">,
   isByPerson: boolean,
 ): Story => ({
-  id: `game ${opponent} ${isByPerson} ${dayOf(atMs)}`,
+  id: `game ${opponent} ${dayOf(atMs)}`,
   atMs,
   naras: [opponent],
   text: texts.gameWith(opponent),
@@ -123,7 +122,7 @@ const gameStory = (
 function ownStories(catalogue: Catalogue, sources: StorySources): readonly Story[] {
   const { diary: texts } = catalogue;
   const { myName, postcards, souvenirs, kindOf } = sources;
-  const mine = { naras: [myName], detail: "", isAboutMe: true, isByPerson: true };
+  const mine = { naras: [myName], detail: "", isAboutMe: true, isByPerson: false };
   return [
     {
       ...texts.start(myName),
@@ -157,7 +156,12 @@ function ownStories(catalogue: Catalogue, sources: StorySources): readonly Story
       const game = playedGameOf(souvenir);
       if (game === undefined) return [];
       const words = texts.game(game.name, game.mine, game.theirs, game.outcome);
-      return gameStory(texts, game.name, { ...words, atMs: souvenir.atMs }, true);
+      return gameStory(
+        texts,
+        game.name,
+        { ...words, atMs: souvenir.atMs },
+        kindOf(game.name) === "person",
+      );
     }),
   ];
 }

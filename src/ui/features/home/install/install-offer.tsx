@@ -1,7 +1,6 @@
 /** Offers to install the page as an app: after two minutes of the first visit, or on the next one. */
 import { createEffect, createSignal, onCleanup, onMount, Show } from "solid-js";
 import { usePage, useTexts } from "../../../app/page-context.ts";
-import { Notice } from "../../../components/notice.tsx";
 import { HowToInstall } from "./how-to-install.tsx";
 
 /** Well after the line about the seed has appeared (scene/hint.tsx). */
@@ -38,12 +37,12 @@ export const InstallOffer = () => {
   return (
     <Show when={isShown()}>
       <div class="install-offer">
-        <Notice icon="📲">
+        <p class="notice">
           <HowToInstall />{" "}
           <button type="button" class="link" onClick={close}>
             {texts.decline}
           </button>
-        </Notice>
+        </p>
       </div>
     </Show>
   );

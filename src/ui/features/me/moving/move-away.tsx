@@ -3,7 +3,6 @@ import { createSignal, onCleanup, onMount, Show } from "solid-js";
 import { newMovingCode } from "../../../../worker/moving/moving-code.ts";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Answer, createAnswer } from "../../../components/answer.tsx";
-import { Notice } from "../../../components/notice.tsx";
 import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
 import { CodeForm, EnterOrShowCode, ShownCode } from "./codes.tsx";
 import { isOnlyOnThisComputer } from "./meeting-place.ts";
@@ -41,9 +40,9 @@ export const MoveAway = () => {
       <Show
         when={canPhoneOpenLink}
         fallback={
-          <Notice icon="⚠">
+          <p class="notice">
             {texts.away.onlyThisComputer(location.host, <code>npm start -- --lan</code>)}
-          </Notice>
+          </p>
         }
       >
         <p>{texts.away.scanThere}</p>

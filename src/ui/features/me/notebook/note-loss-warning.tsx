@@ -1,7 +1,6 @@
 /** Warns beside an action that ends or restarts the nara, if text of its notebook could be lost. */
 import { Show } from "solid-js";
 import { usePage, useTexts } from "../../../app/page-context.ts";
-import { Notice } from "../../../components/notice.tsx";
 import { isNoteInDanger, wouldLoseText } from "./guard-note.ts";
 
 export const NoteLossWarning = () => {
@@ -14,7 +13,7 @@ export const NoteLossWarning = () => {
   };
   return (
     <Show when={wouldLoseText(page)}>
-      <Notice icon="⚠">{warning()}</Notice>
+      <p class="notice">{warning()}</p>
     </Show>
   );
 };

@@ -67,7 +67,6 @@ const Step = (props: { readonly step: CloutStep; readonly highest: number }) => 
   const { shownName } = useNames();
   const texts = useTexts("clout");
   const isMine = (): boolean => props.step.name === client.view.me.name;
-  const medal = () => (props.step.points > 0 ? ["🥇", "🥈", "🥉"][props.step.place - 1] : "");
   return (
     <li class="step" data-mine={isMine() ? "" : undefined}>
       <span class="step-place">{props.step.place || "–"}</span>
@@ -75,8 +74,7 @@ const Step = (props: { readonly step: CloutStep; readonly highest: number }) => 
         <summary>
           <Face name={props.step.name} size={44} />
           <span class="step-name">
-            <NaraName name={props.step.name} /> {isMine() && texts.you}{" "}
-            <span aria-hidden="true">{medal()}</span>
+            <NaraName name={props.step.name} /> {isMine() && texts.you}
             <Show when={props.step.points > 0}>
               <Bar percent={(100 * props.step.points) / props.highest} />
             </Show>

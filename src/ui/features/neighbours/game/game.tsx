@@ -38,16 +38,16 @@ export const Game = (props: { readonly name: string }) => {
     return outcome === winsWith ? "laughing" : "sulking";
   };
   const otherSide = (): string => {
-    if (answer.busy()) return "✉️";
+    if (answer.busy()) return "…";
     const game = played();
-    return game === undefined ? "🤔" : iconOf(game.theirs) || "🫥";
+    return game === undefined ? "?" : iconOf(game.theirs) || "–";
   };
 
   return (
     <Dialog id="game" class="game" title={texts.title(<NaraName name={props.name} />)}>
       <p class="story-line">{texts.rules}</p>
       <div class="game-table" aria-hidden="true">
-        <Player name={client.view.me.name} hand={iconOf(mine()) || "🤔"} mood={moodOf("won")} />
+        <Player name={client.view.me.name} hand={iconOf(mine()) || "?"} mood={moodOf("won")} />
         <Player name={props.name} hand={otherSide()} mood={moodOf("lost")} />
       </div>
       <Answer answer={answer} about={props.name} />

@@ -7,7 +7,6 @@ import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Creature } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
 import { NamesIn, NaraName } from "../../../components/nara-name.tsx";
-import { Notice } from "../../../components/notice.tsx";
 import { ShareNara } from "../../../components/share-nara.tsx";
 import { shownOnline } from "../../../components/shown-online.ts";
 import { EmbedOffer } from "../../../embed/embed-offer.tsx";
@@ -104,7 +103,7 @@ export const Profile = (props: { readonly name: string }) => {
               onReceived={() => creatures.in(portrait)?.pat()}
             />
             <Show when={one().keyConflicts > 0}>
-              <Notice icon="⚠">{texts.impostor}</Notice>
+              <p class="notice">{texts.impostor}</p>
             </Show>
           </>
         )}

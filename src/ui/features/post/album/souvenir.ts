@@ -154,7 +154,7 @@ export const gameSouvenir = (line: TimelineEntry, view: Seen): Souvenir => {
     text: "",
     marks: [
       markOf(view.me.name, handIcons[mine], view),
-      markOf(name, theirs === undefined ? "🫥" : handIcons[theirs], view),
+      markOf(name, theirs === undefined ? "–" : handIcons[theirs], view),
     ],
   };
 };
