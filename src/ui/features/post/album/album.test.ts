@@ -99,7 +99,7 @@ test("stored games and checkpoints are shown in the language of the page", async
     "tu piedra aplasta la tijera de bob. bien jugado; quiere la revancha.",
   ]);
   expect(kept.map((one) => wordsOf(spanish, one, String).title)).toEqual([
-    "Acta, firmada por 2 naras",
+    "Diploma, firmado por 2 naras",
     "Partida con bob",
   ]);
   expect(wordsOf(spanish, postcard, String).text).toBe(card.message);
