@@ -1,0 +1,86 @@
+/**
+ * Draws the small landscape in which embeds and cards show a creature, in the colours of its aura. Pure.
+ * Like the creature, it is SVG without styles, filters or text.
+ */
+import type { Aura } from "../../nara/view/view.ts";
+import { type TokenName, tokensFromAura } from "../tokens.ts";
+
+/** `auto` follows the colour scheme of the element, and only works in browsers. */
+export type TimeOfDay = "day" | "night" | "auto";
+
+/** It is very wide, and shows as much of its middle as fits. Its lower edge has the colour `hill-near`. */
+export function scenerySvg(aura: Aura, time: TimeOfDay, width = 320, height = 170): string {
+  const { light, dark } = tokensFromAura(aura);
+  const by = (day: string, night: string): string =>
+    ({ day, night, auto: `light-dark(${day}, ${night})` })[time];
+  const token = (name: TokenName): string => by(light[name], dark[name]);
+  const [clear, lamp] = ["transparent", "#ffdf94"];
+  const leaf = by("#a5dfb4", "#2b5352");
+  const line = `stroke="${by("#5d4670", "#251a38")}" stroke-width="1.8"`;
+  const glint = `fill="none" stroke="#fff" stroke-opacity=".55"`;
+
+  // They have the shapes of those on Home (index.html).
+  const house = (place: string): string =>
+    `<g transform="${place}" ${line}><path fill="${token("wall")}" d="M-25 0q-3-14 0-28h50q3 14 0 28q-25 3-50 0zM14-38v-16q5-3 10 0v24z"/>` +
+    `<path fill="${token("roof")}" d="M-33-20q-6-1-3-7C-24-46-12-57 0-57s24 11 36 30q3 6-3 7-33-8-66 0zM-16 1v-11a7 7 0 0 1 14 0v11z"/>` +
+    `<circle cx="12" cy="-11" r="12" fill="${by(clear, lamp)}" stroke="none" opacity=".2"/><circle cx="12" cy="-11" r="5.5" fill="${lamp}"/>` +
+    `<path ${glint} stroke-width="4.5" d="M-19-39q4-6 10-9"/></g>`;
+  const tree = (place: string, crown: keyof typeof crowns): string =>
+    `<g transform="${place}" ${line}><path fill="${token("wall")}" d="M-3 0v-18h6V0z"/><path fill="${leaf}" d="${crowns[crown]}"/>` +
+    `<path ${glint} stroke-width="3.5" d="M-6-36q1-5 4-8"/></g>`;
+  const sky =
+    `<linearGradient id="sky" x2="0" y2="1"><stop stop-color="${token("sky-top")}"/><stop offset=".7" stop-color="${token("sky-low")}"/></linearGradient>` +
+    `<rect x="-640" width="1280" height="160" fill="url(#sky)"/>` +
+    `<path d="${stars}" fill="${by(clear, "#fff6dc")}" opacity=".85"/>` +
+    `<path d="${[-138, -400, 250, 480].map((x, at) => `M${x} ${62 - (at % 2) * 20}${cloud}`).join("")}" fill="${by("#fff", clear)}" opacity=".8"/>` +
+    `<g transform="translate(100 56)"><g fill="${token("orb")}"><circle r="31" opacity=".07"/><circle r="23" opacity=".08"/></g>` +
+    `<g fill="${by("#ffe7a3", clear)}"><circle r="23" opacity=".4"/><circle r="15"/></g>` +
+    `<path d="M2-14a14 14 0 1 0 11 19A12 12 0 0 1 2-14z" fill="${by(clear, "#fff0c2")}"/></g>`;
+  const hill = (name: TokenName, ridge: string): string =>
+    `<path d="M-640 171${ridge}V171z" fill="${token(name)}"/>`;
+  const ground =
+    hill(
+      "hill-far",
+      "V110c90-40 170-26 260-10s170-30 260-16s110 26 190 8s130 14 210 10s220-44 360 0",
+    ) +
+    hill("hill-mid", "V126q130 14 260-2t260-2t240 8t260-6t260 4") +
+    [
+      '<g class="houses">',
+      house("translate(-104 130) scale(.66)"),
+      tree("translate(-142 128) scale(.6)", "fir"),
+      tree("translate(100 137) scale(.66)", "round"),
+      tree("translate(128 138) scale(.52)", "fir"),
+      house("translate(232 134) scale(.56)"),
+      tree("translate(-286 124) scale(.6)", "round"),
+      house("translate(-420 134) scale(.56)"),
+      tree("translate(410 130) scale(.6)", "round"),
+      "</g>",
+    ].join("") +
+    hill("hill-near", "V150q220 22 440 10q200-32 400 0q220 12 440-10");
+  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="-640 0 1280 170" preserveAspectRatio="xMidYMax slice" width="${width}" height="${height}" stroke-linecap="round" stroke-linejoin="round">${sky}${ground}</svg>`;
+}
+
+const crowns = {
+  round: "M0-13c-24 0-22-22-13-25 0-16 26-16 26 0 9 3 11 25-13 25z",
+  fir: "M0-58C10-58 26-9 0-9S-10-58 0-58z",
+};
+const cloud = "a6 6 0 0 1 1-12a10 10 0 0 1 18-5a8 8 0 0 1 13 5a6 6 0 0 1 1 12z";
+
+/** Sparkles with four points. Their heights only look random. */
+const stars = Array.from({ length: 90 }, (_, at) => {
+  const [x, y] = [at * 14 - 634, 7 + ((at * at * 17 + at * 29) % 71)];
+  const size = at % 4 === 0 ? 3.6 : 1.8;
+  return `M${x} ${y - size}q0 ${size} ${size} ${size}q${-size} 0 ${-size} ${size}q0 ${-size} ${-size} ${-size}q${size} 0 ${size} ${-size}z`;
+}).join("");
+
+/** Stands for a nara whose looks nobody knows. Its box is that of `creatureSvg`. */
+export const eggSvg = (pixels = 152): string =>
+  `<svg xmlns="http://www.w3.org/2000/svg" viewBox="-76 -76 152 152" width="${pixels}" height="${pixels}" stroke-linecap="round" stroke-linejoin="round">` +
+  `<radialGradient id="shell" cx=".36" cy=".26" r=".85"><stop stop-color="#fffdf4"/><stop offset=".55" stop-color="#ffe9c4"/><stop offset="1" stop-color="#f7c594"/></radialGradient>` +
+  `<ellipse cy="49" rx="27" ry="3.4" fill="#1c1430" opacity=".17"/><g transform="rotate(6 0 47)">` +
+  `<path d="M0-38c19 0 33 28 33 52c0 21-14 33-33 33s-33-12-33-33c0-24 14-52 33-52z" fill="url(#shell)" stroke="#c98a54" stroke-width="1.3"/>` +
+  `<ellipse transform="translate(-13 -19) rotate(-52)" rx="6.5" ry="3.2" fill="#fff"/>` +
+  `<circle cx="13" cy="-18" r="4" fill="#c9a8f5"/><circle cx="-17" cy="30" r="4.6" fill="#8fd8c8"/><circle cx="16" cy="33" r="3.4" fill="#ff9db5"/><circle cx="1" cy="27" r="2" fill="#c9a8f5"/>` +
+  // Somebody looks out through a crack.
+  `<path d="M-24 6l7-9l8 3l9-6l9 6l8-3l7 9l-7 9l-8-2l-9 5l-9-5l-8 2zM-24 6l-8-3M24 6l8 3" fill="#3a2a55" stroke="#c98a54" stroke-width="1.3"/>` +
+  `<path d="M-13 6a4.4 5 0 1 0 0-.1zM4.2 6a4.4 5 0 1 0 0-.1z" fill="#fff"/><circle cx="-7.6" cy="6" r="2.4" fill="#3a2a55"/><circle cx="9.6" cy="6" r="2.4" fill="#3a2a55"/></g></svg>`;
