@@ -14,6 +14,8 @@ test("Back closes a sheet, Forward opens it again, and Escape closes all sheets"
   tag: "@core",
 }, async ({ page }) => {
   await visitAfterBirth(page, server.url);
+  await page.getByRole("link", { name: "Neighbours", exact: true }).click();
+  await expect(page.getByRole("region", { name: "Residents" })).toBeVisible();
   const card = neighbours(page).getByRole("link");
   const name = (await card.textContent()) ?? "";
   await card.click();
@@ -31,7 +33,7 @@ test("Back closes a sheet, Forward opens it again, and Escape closes all sheets"
   await expect(sheet(page).getByLabel("Inspect")).toHaveValue(name);
   await page.keyboard.press("Escape");
   await expect(sheet(page)).toHaveCount(0);
-  await expect.poll(() => pathOf(page)).toBe("/");
+  await expect.poll(() => pathOf(page)).toBe("/neighbours");
 });
 
 test("a shared link opens what it names, and the home page is below it", async ({

@@ -154,7 +154,7 @@ test("an opinion names its witnesses, and the ones that are ignored", async ({ p
   const { neighbour } = await openWithMemories(page, youth);
   // Before the page has fetched missed events, it only knows from a howdy that the neighbour is online.
   await missedEventsAreFetched(page);
-  await neighbours(page).filter({ hasText: neighbour }).getByRole("link").click();
+  await neighbours(page).filter({ hasText: neighbour }).getByRole("link").press("Enter");
   await page.getByRole("dialog").getByRole("link", { name: "Under the hood" }).click();
   const profile = memories(page);
   await expect(profile.getByLabel("Look back to")).toBeVisible();

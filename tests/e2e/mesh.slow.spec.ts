@@ -53,7 +53,7 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
   await expect(neighbours(there).filter({ hasText: me })).toHaveCount(1);
 
   await test.step("a tease arrives", async () => {
-    await neighbours(here).filter({ hasText: you }).getByRole("link").click();
+    await neighbours(here).filter({ hasText: you }).getByRole("link").press("Enter");
     const profile = here.getByRole("dialog");
     await profile.getByRole("button", { name: `Tease ${you}` }).click();
     await expect(profile.getByRole("status").filter({ hasText: "you whisper" })).toHaveCount(1);
