@@ -187,11 +187,11 @@ test.describe("for people who want no animations", () => {
     expect(running).toBe(0);
     const pictures = () =>
       page.evaluate(async () => {
-        const canvas = document.querySelector("canvas");
+        const creature = document.querySelector(".pat .creature");
         const seen = new Set<string>();
         for (let frame = 0; frame < 30; frame++) {
           await new Promise(requestAnimationFrame);
-          seen.add(canvas?.toDataURL() ?? "");
+          seen.add(creature?.innerHTML ?? "");
         }
         return seen.size;
       });

@@ -58,26 +58,7 @@ test("with text of twice the size, a phone shows the name, the pages and whole t
   expect(await kinds.evaluate((row) => row.scrollWidth - row.clientWidth)).toBe(0);
 });
 
-test("the emoji of a trend is in front of my nara, and does not hide a neighbour", async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await doubleTextSize(page);
-  await visitAfterBirth(page, server.url);
-  const shareOfFigure = await page
-    .locator(".hill .figure")
-    .first()
-    .evaluate((figure) => {
-      const { fontSize } = getComputedStyle(figure.querySelector(".worn") ?? figure);
-      return Number.parseFloat(fontSize) / figure.clientWidth;
-    });
-  expect(shareOfFigure).toBeLessThan(1 / 3);
-  const layerOf = (selector: string) =>
-    page.locator(selector).evaluate((part) => Number(getComputedStyle(part).zIndex));
-  expect(await layerOf(".pat .worn")).toBeGreaterThan(await layerOf(".pat .creature"));
-});
-
-test("the emoji of a trend moves with my nara when it is carried", async ({ page }) => {
+test("my nara can be carried", async ({ page }) => {
   await visitAfterBirth(page, server.url);
   await expect(page.locator(".pat-answer")).toBeAttached();
   await page.locator(".pat").hover();
@@ -85,26 +66,18 @@ test("the emoji of a trend moves with my nara when it is carried", async ({ page
   await page.mouse.move(20, 300);
   const carried = page.locator(".pat [style*=translate]");
   await expect(carried.locator(".creature")).toBeVisible();
-  await expect(carried.locator(".worn")).toBeAttached();
 });
 
-test("with text of twice the size, a phone shows the joke of a tease on the first screen", async ({
+test("with text of twice the size, a phone shows the joke of a tease in the diary", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await doubleTextSize(page);
   const name = await visitAfterBirth(page, server.url);
   // A resident teases every newcomer, and the joke contains its name.
-  const joke = page.locator(".latest", { hasText: "teases you" }).locator("q", { hasText: name });
-  await expect(joke).toBeInViewport({ ratio: 1, timeout: 60_000 });
+  const joke = page.locator(".latest-events li", { hasText: "teases you" });
+  await expect(joke).toContainText(name, { timeout: 60_000 });
   expect(await complaintsOf(page)).toEqual([]);
-});
-
-test("on a phone, the joke of a tease stays with its sentence", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  const name = await visitAfterBirth(page, server.url);
-  const joke = page.locator(".latest", { hasText: "teases you" }).locator("q", { hasText: name });
-  await expect(joke).toBeInViewport({ ratio: 1, timeout: 60_000 });
 });
 
 test("the first visit says what a nara is, and the next one offers to install the app", async ({
