@@ -8,7 +8,7 @@ test("a person gets the first of their languages that the page has, or English",
   expect(firstLanguageIn(languages, ["fr", "constructor"])).toBe("en");
 });
 
-test("a catalogue has the same topics in each language", async () => {
+test("a catalogue is loaded in its language", async () => {
   expect((await loadCatalogue("es")).clout.title).toBe("Fama");
   expect((await loadCatalogue("en")).clout.title).toBe("Clout");
 });

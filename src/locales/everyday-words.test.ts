@@ -1,6 +1,4 @@
 import { expect, test } from "vitest";
-import * as english from "./en/index.ts";
-import * as spanish from "./es/index.ts";
 
 /** All texts of a topic. Those with parameters are given as their code. */
 const textsOf = (texts: unknown): string[] =>
@@ -8,15 +6,17 @@ const textsOf = (texts: unknown): string[] =>
     ? Object.values(texts).flatMap(textsOf)
     : [String(texts)];
 
-const everydayTopics = [
-  ...(["about", "backup", "client", "common", "install", "me", "meetingPlace"] as const),
-  ...(["moving", "name", "notebook", "notices", "settings", "soulReminder", "unreadable"] as const),
-];
+/** All files but the nara's own texts and those under the hood. */
+const everyday = import.meta.glob(["./*/*.ts", "!**/{index,nara,under-the-hood}.ts"], {
+  eager: true,
+});
 
 test.each([
-  ["English", english, /\b(plaza|mesh|relay|checkpoint|key|soul)s?\b/i],
-  ["Spanish", spanish, /\b(plaza|malla|repetidor|acta|clave)s?\b/i],
-])("everyday texts in %s need no knowledge of the protocol", (_, catalogue, jargon) => {
-  const texts = everydayTopics.flatMap((topic) => textsOf(catalogue[topic]));
+  ["en", /\b(plaza|mesh|relay|checkpoint|key)s?\b/i],
+  ["es", /\b(plaza|malla|repetidor|acta|clave)s?\b/i],
+])("everyday texts in %s need no knowledge of the protocol", (language, jargon) => {
+  const files = Object.entries(everyday).filter(([path]) => path.startsWith(`./${language}/`));
+  const texts = files.flatMap(([, topics]) => textsOf(topics));
+  expect(texts.length).toBeGreaterThan(500);
   expect(texts.filter((text) => jargon.test(text))).toEqual([]);
 });

@@ -36,7 +36,7 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
 
       await test.step("it teases the resident", async () => {
         await openPageOf(tab, resident);
-        await click(tab, "button", `😈Tease ${resident}`);
+        await click(tab, "button", `Tease ${resident}`);
         await expect.poll(() => textOf(tab, "dialog [role=status]")).toMatch(/^“.+”/);
       });
 

@@ -23,6 +23,7 @@ test("manners change without a restart, and stay after a reload", async ({ page,
   const other = await (await context.browser()?.newContext())?.newPage();
   if (other === undefined) throw new Error("no second profile");
   await visitAfterBirth(other, server.url);
+  await openView(other, "/neighbours");
   const seen = neighbours(other).filter({ hasText: name });
   await expect(seen).toBeVisible();
 

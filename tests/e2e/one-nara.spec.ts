@@ -64,9 +64,8 @@ test("a nara connects again when the plaza comes back", async ({ page }) => {
   const name = await visit(page, server.url);
   await expect.poll(naras).toEqual([name]);
   await broker.stop();
-  await page.getByRole("link", { name: "Me", exact: true }).click();
-  await expect(page.getByRole("link", { name: "Connection Reconnecting…" })).toBeVisible();
+  await expect(page.getByText("No connection.", { exact: true })).toBeVisible();
   broker = await startBroker({ port: broker.port });
   await expect.poll(naras, { timeout: 60_000 }).toEqual([name]);
-  await expect(page.getByRole("link", { name: "Connection Connected" })).toBeVisible();
+  await expect(page.getByText("No connection.", { exact: true })).toHaveCount(0);
 });

@@ -73,7 +73,7 @@ test("shared text becomes a draft without a connection, and is not sent", async 
   await server.stop();
   await page.goto(`${server.url}/post?text=look+at+https%3A%2F%2Fnara.example`);
   await expect(page.getByLabel("Message")).toHaveValue("look at https://nara.example");
-  await expect(page.getByText("No postcard of yours has returned yet.")).toBeVisible();
+  await expect(page.getByRole("region", { name: "On the way" })).toHaveCount(0);
 
   // Another website can cover the page and make the person click "Send" by a double click.
   const send = page.getByRole("button", { name: "Send" });
@@ -97,8 +97,10 @@ test("a later visit reminds once to save the soul", async ({ launchOptions }) =>
   await later.clock.install({ time: Date.now() + 24 * 3_600_000 });
   await visit(later, server.url);
   const reminder = later.getByText("the browser may delete your nara");
-  await later.getByRole("button", { name: "Save its secret key" }).click();
-  await expect(later.getByRole("button", { name: "Save as a file" })).toBeVisible();
+  await later.getByRole("button", { name: "Save a backup" }).click();
+  await expect(
+    later.getByRole("dialog").getByRole("button", { name: "Save a backup" }),
+  ).toBeVisible();
   await expect(reminder).toHaveCount(0);
   await server.stop();
 });

@@ -105,13 +105,19 @@ test("the last value stays marked while nobody can be asked, and what all have f
   });
 });
 
-test("a nara without a mesh asks on the plaza", async () => {
+test("a nara without a mesh asks on the plaza, and waits for slow answers", async () => {
   const { network, ana: before, last } = await afterPostcard();
   await close(network, before);
-  const { ana } = openPage(network, last, {});
-  await network.clock.pass({ seconds: 20 });
-  expect(ana.view().clout).toMatchObject({
-    isCurrent: true,
-    points: expect.closeTo(last.points, 0),
-  });
+  const plaza: typeof network.broker.plaza = {
+    ...network.broker.plaza,
+    connect: (options) =>
+      network.broker.plaza.connect({
+        ...options,
+        onFrame: (frame) => void network.clock.after(3500, () => options.onFrame(frame)),
+      }),
+  };
+  const { ana, shown } = openPage(network, last, { plaza });
+  await network.clock.pass({ seconds: 30 });
+  expect(ana.view().clout?.isCurrent).toBe(true);
+  for (const points of numbersOf(shown)) expect(points).toBeCloseTo(last.points, 0);
 });

@@ -4,7 +4,7 @@
 export const settings = {
   title: "Settings",
   nickname: "Nickname",
-  nicknameHint: "Everybody sees it instead of the name.",
+  nicknameHint: "Everybody sees it before the name.",
   saved: "Saved.",
   manners: "What it does by itself",
   teasesOthers: { label: "Tease others" },

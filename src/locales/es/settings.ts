@@ -3,7 +3,7 @@ import type * as english from "../en/settings.ts";
 export const settings: typeof english.settings = {
   title: "Ajustes",
   nickname: "Apodo",
-  nicknameHint: "Todos lo ven en lugar del nombre.",
+  nicknameHint: "Todos lo ven antes que el nombre.",
   saved: "Guardado.",
   manners: "Lo que hace por su cuenta",
   teasesOthers: { label: "Hacer bromas" },

@@ -92,7 +92,7 @@ export interface EventKind<
    * for those from which opinions are computed, because there are ten times as many of all others.
    */
   readonly isFetchedAfterSleep: boolean;
-  /** Chooses an icon, and one of the texts in texts/en/events.ts. */
+  /** Chooses an icon, and one of the texts in src/locales/en/nara.ts. */
   describe(payload: Payload, texts: Texts): EventDescription;
 }
 

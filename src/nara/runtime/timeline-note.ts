@@ -6,7 +6,7 @@ export interface TimelineNote {
   /** The name of the nara that the line is about; "" for none. */
   readonly about: string;
   readonly icon: string;
-  /** Chooses one of the texts in texts/en/timeline.ts. */
+  /** Chooses one of the texts in src/locales/en/nara.ts. */
   readonly words: Wording<Words>;
   /** What happened exactly: the result of a game, or what this nara does with a trend. */
   readonly action?: string;

@@ -13,7 +13,7 @@ export const temperOf = ({ agreeableness, sociability, chill }: Personality): Te
   return agreeableness < 40 ? "proud" : "lively";
 };
 
-/** `stirring` is a sleeper that somebody has touched. */
+/** `stirring` is half asleep: a sleeper that somebody has touched, or a nara that yawns. */
 export const moods = [
   "awake",
   "happy",

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import { sampleView } from "../testing/sample-view.ts";
-import { createKnownLooks, maxKnownLooks } from "./known-looks.ts";
+import { createKnownLooks, maxKnownLooks, rememberedPeople } from "./known-looks.ts";
 
 const fox: NeighbourView = { ...sampleView(1, 1e12).neighbours[0]!, online: "ONLINE" };
 const beforeNewspaper = (one: NeighbourView): NeighbourView => ({
@@ -33,6 +33,7 @@ test("the sleeping nara of a person keeps its latest nickname, and is still know
   for (const nickname of ["Benny", "Ben"]) remember([{ ...fox, nickname, flair: "💎🪟" }]);
   const asleep = { ...beforeNewspaper(fox), flair: "" };
   expect(createKnownLooks(browser)([asleep])).toMatchObject([{ nickname: "Ben", flair: "🪟" }]);
+  expect(rememberedPeople(browser)).toMatchObject([{ name: asleep.name, nickname: "Ben" }]);
 });
 
 test("a nara with the same name and another key does not get these looks", () => {

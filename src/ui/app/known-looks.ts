@@ -4,8 +4,7 @@
  * It also remembers the nickname and who is a person, because a nara that sleeps cannot tell them.
  */
 import * as v from "valibot";
-import type { NeighbourView } from "../../nara/view/view.ts";
-import { isCharacterKnown } from "../features/neighbours/profile/known-character.ts";
+import type { NaraLooks, NeighbourView } from "../../nara/view/view.ts";
 import { browserBadge } from "./names.ts";
 
 /** Remembers the looks that are known, and fills in those that are missing. */
@@ -16,16 +15,24 @@ type Looks = Pick<NeighbourView, "id" | "aura" | "personality" | "nickname" | "f
 const storageKey = "nara-tab:known-looks";
 export const maxKnownLooks = 100;
 
-export const createKnownLooks = (page: {
+/** All traits are 0 as long as my nara has only heard of another one, and has no status of it. */
+export const isCharacterKnown = ({ personality }: Pick<NaraLooks, "personality">): boolean =>
+  personality.agreeableness + personality.sociability + personality.chill > 0;
+
+interface WithStorage {
   readonly localStorage: Pick<Storage, "getItem" | "setItem">;
-}): WithKnownLooks => {
-  /** The looks as JSON, because the page's store changes the objects that it gets. The newest are last. */
-  let known = new Map<string, string>();
-  try {
-    known = parseKnownLooks(page.localStorage.getItem(storageKey) ?? "[]");
-  } catch {
-    // Storage is blocked or damaged. The looks then come with the newspapers.
-  }
+}
+
+export type RememberedPerson = Looks & { readonly name: string };
+
+/** The naras of the people whom this browser has met on earlier visits. My nara may have forgotten them. */
+export const rememberedPeople = (page: WithStorage): readonly RememberedPerson[] =>
+  [...readKnownLooks(page)]
+    .map(([key, looks]): RememberedPerson => ({ ...JSON.parse(looks), name: nameIn(key) }))
+    .filter(({ flair }) => flair === browserBadge);
+
+export const createKnownLooks = (page: WithStorage): WithKnownLooks => {
+  let known = readKnownLooks(page);
 
   const remember = (neighbours: readonly NeighbourView[]): void => {
     const added = neighbours
@@ -52,6 +59,7 @@ export const createKnownLooks = (page: {
 };
 
 const keyOf = ({ publicKey, name }: NeighbourView): string => `${publicKey} ${name}`;
+const nameIn = (key: string): string => key.slice(key.indexOf(" ") + 1);
 const looksOf = ({ id, aura, personality, nickname, flair }: Looks): string =>
   JSON.stringify({
     id,
@@ -69,12 +77,19 @@ const storedLooks = v.object({
   flair: v.optional(v.string(), ""),
 });
 
-/** Leaves out looks with a wrong form, and throws if the text is no list of pairs with JSON. */
-const parseKnownLooks = (text: string): Map<string, string> => {
+/**
+ * The looks as JSON, because the page's store changes the objects that it gets. The newest are last.
+ * Leaves out looks with a wrong form.
+ */
+const readKnownLooks = (page: WithStorage): Map<string, string> => {
   const known = new Map<string, string>();
-  for (const [key, json] of JSON.parse(text)) {
-    const looks = v.safeParse(storedLooks, JSON.parse(json));
-    if (looks.success) known.set(String(key), looksOf(looks.output));
+  try {
+    for (const [key, json] of JSON.parse(page.localStorage.getItem(storageKey) ?? "[]")) {
+      const looks = v.safeParse(storedLooks, JSON.parse(json));
+      if (looks.success) known.set(String(key), looksOf(looks.output));
+    }
+  } catch {
+    // Storage is blocked or damaged. The looks then come with the newspapers.
   }
   return known;
 };

@@ -13,6 +13,11 @@ test("a nara is shown by its nickname, or by its name if it has none", () => {
   expect(shown({ alice: "Mochi", bob: "Bob", carol: "" })).toEqual(["Mochi", "Bob", "carol"]);
 });
 
+test("plain nicknames stand alone in every script, also with emoji", () => {
+  const nicknames = { alice: "", bob: "José María", carol: "Аня", dave: "さくら 🌸" };
+  expect(shown(nicknames)).toEqual(["alice", "José María", "Аня", "さくら 🌸"]);
+});
+
 test("two naras with nearly the same nickname can be told apart", () => {
   expect(shown({ alice: "", bob: "Ben", eve: "bén!" })).toEqual([
     "alice",
@@ -21,16 +26,21 @@ test("two naras with nearly the same nickname can be told apart", () => {
   ]);
 });
 
-test.each(["Mochi", "Alice", "bob", "noisy-bear-189"])(
-  "the nickname %s cannot pass for another nara",
-  (nickname) => {
-    expect(shown({ alice: "Mochi", bob: "", eve: nickname })).toEqual([
-      "Mochi",
-      "bob",
-      `${nickname} (eve)`,
-    ]);
-  },
-);
+test.each([
+  "Mochi",
+  "Alice",
+  "bob",
+  "noisy-bear-189",
+  "\u0441alm\u2010berry\u2010495",
+  "B\u0435n",
+  "\u3164",
+])("the nickname %s cannot pass for another nara", (nickname) => {
+  expect(shown({ alice: "Mochi", bob: "", eve: nickname })).toEqual([
+    "Mochi",
+    "bob",
+    `${nickname} (eve)`,
+  ]);
+});
 
 test("a nickname that is written from right to left does not turn the words around it", () => {
   expect(shown({ alice: "שלום" })).toEqual(["\u2068שלום\u2069"]);

@@ -1,8 +1,8 @@
 /**
  * What the page calls each nara, and whether a person is behind it.
  *
- * A nickname stands first, but anybody can choose any nickname. So a nickname that could be mistaken for
- * another nara is always followed by the real name.
+ * A nickname stands first, but anybody can choose any nickname. So it stands alone only if it is plain
+ * and no other nara has a similar one. Otherwise the real name follows it.
  */
 import { createMemo } from "solid-js";
 import type { NeighbourView } from "../../nara/view/view.ts";
@@ -42,17 +42,30 @@ interface Named {
 /** docs/reference/differences.md, Social life */
 export const browserBadge = "🪟";
 
+/** Residents have only their own ideas, so only those of a person's nara are worth a word. */
+export const isNotableOwnIdea = (
+  {
+    isOwnIdea = false,
+    actor = "",
+  }: { readonly isOwnIdea?: boolean | undefined; readonly actor?: string },
+  kindOf: NaraNames["kindOf"],
+): boolean => isOwnIdea && kindOf(actor) !== "resident";
+
 export const kindOfNeighbour = (one: Pick<NeighbourView, "isGuide" | "flair">): NaraKind => {
   if (one.isGuide) return "resident";
   if (one.flair === "") return "unknown";
   return one.flair.includes(browserBadge) ? "person" : "resident";
 };
 
-export const createNames = (client: {
-  readonly view: NaraView;
-  host(): { readonly status: string };
-  settings(): Settings;
-}): NaraNames => {
+/** @param remembered people from earlier visits. What my nara knows now comes first */
+export const createNames = (
+  client: {
+    readonly view: NaraView;
+    host(): { readonly status: string };
+    settings(): Settings;
+  },
+  remembered: readonly Omit<Named, "kind">[],
+): NaraNames => {
   const naras = createMemo<readonly Named[]>(
     (before) => {
       if (client.host().status !== "running") return before;
@@ -64,6 +77,9 @@ export const createNames = (client: {
           nickname: one.nickname,
           kind: kindOfNeighbour(one),
         })),
+        ...remembered
+          .filter(({ name }) => ![me, ...neighbours].some((one) => one.name === name))
+          .map(({ name, nickname }) => ({ name, nickname, kind: "person" as const })),
       ];
     },
     [],
@@ -93,14 +109,21 @@ export function withShownNames(naras: readonly Named[]): Map<string, Named & { s
   }
   const shown = ({ name, nickname, kind }: Named): string => {
     if (nickname === "" || nickname === name) return name;
-    const isAmbiguous = users.get(simplified(nickname)) !== 1 || generatedName.test(nickname);
+    const isAmbiguous = users.get(simplified(nickname)) !== 1 || !isPlain(nickname);
     return isAmbiguous && kind !== "me" ? `${isolated(nickname)} (${name})` : isolated(nickname);
   };
   return new Map(naras.map((one) => [one.name, { ...one, shown: shown(one) }]));
 }
 
-/** A nickname that contains one could pass for a nara that mine has not met. */
-const generatedName = /-\S+-\d{3}/;
+/**
+ * Words without digits or signs, all in Latin letters or none, and perhaps emoji. So it can neither look like
+ * a generated name, nor hide a foreign letter among Latin ones.
+ */
+const isPlain = (nickname: string): boolean => {
+  const letters = nickname.normalize("NFC").replace(spacesAndEmoji, "");
+  return /^(\p{Script=Latin}+|((?!\p{Script=Latin}|\p{DI})[\p{L}\p{M}])+)$/u.test(letters);
+};
+const spacesAndEmoji = / |\p{Extended_Pictographic}|\p{Emoji_Modifier}|\ufe0f|\u200d/gu;
 
 /** The same for "Ben", "ben!" and "Bén". */
 const simplified = (text: string): string =>

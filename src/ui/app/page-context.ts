@@ -16,7 +16,7 @@ import type { Absence } from "../features/home/absence.ts";
 import { createInstaller, type Installer } from "../features/home/install/installer.ts";
 import type { NoteDraft } from "../features/me/notebook/note-status.ts";
 import { createLandscapeMotion } from "../features/scene/landscape-motion.ts";
-import { createKnownLooks } from "./known-looks.ts";
+import { createKnownLooks, type RememberedPerson, rememberedPeople } from "./known-looks.ts";
 import { type LastLooks, readLastLooks } from "./last-looks.ts";
 import { createNames, type NaraNames } from "./names.ts";
 import { type Connection, createNaraClient, type NaraClient } from "./nara-client.ts";
@@ -26,6 +26,7 @@ export interface PageContext {
   readonly client: NaraClient;
   readonly names: NaraNames;
   readonly catalogue: Catalogue;
+  readonly rememberedPeople: readonly RememberedPerson[];
   readonly creatures: Creatures;
   readonly startQueue: StartQueue;
   /** How my nara looked before this page was loaded. Undefined at the first visit. */
@@ -76,10 +77,12 @@ export const createPageContext = (host: Connection, catalogue: Catalogue): PageC
   createEffect(() =>
     document.documentElement.toggleAttribute("data-without-eyes", flags.has("without-eyes")),
   );
+  const people = rememberedPeople(window);
   const client = createNaraClient(host, catalogue.client, createKnownLooks(window));
   return {
     client,
-    names: createNames(client),
+    names: createNames(client, people),
+    rememberedPeople: people,
     catalogue,
     creatures: createCreatures(window, createLandscapeMotion(document)),
     // Only the first visit may wait. Later visits show the stored colours immediately.

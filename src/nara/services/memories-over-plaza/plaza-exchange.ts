@@ -17,9 +17,10 @@ export interface PlazaExchange {
    * Asks each neighbour about a part of the subjects. Their answers are added to the ledger when
    * they arrive. Does nothing while the plaza is closed.
    *
+   * @param onAnswer called when the events of an answer are in the ledger
    * @returns how many neighbours were asked
    */
-  ask(neighbours: readonly string[], subjects: readonly string[]): number;
+  ask(neighbours: readonly string[], subjects: readonly string[], onAnswer?: () => void): number;
 }
 
 /** Later answers are refused. */
@@ -30,24 +31,24 @@ const maxAsked = 50;
 /** @param me the name of this nara */
 export function createPlazaExchange(me: string): PlazaExchange {
   const { request, response } = exchangeMessages(me);
-  /** Monotonic time of the last request to each neighbour. */
-  const asked = new Map<string, number>();
+  /** The last request to each neighbour, with its monotonic time. */
+  const asked = new Map<string, { readonly atMs: number; onAnswer(): void }>();
   let lastAskedMs = Number.NEGATIVE_INFINITY;
 
   const exchange = service("memories-over-plaza", [request, response], (nara) => {
     const { ledger, clock } = nara;
 
-    const ask: PlazaExchange["ask"] = (neighbours, subjects) => {
+    const ask: PlazaExchange["ask"] = (neighbours, subjects, onAnswer = () => {}) => {
       if (!nara.plazaIsOpen()) return 0;
       const peers = neighbours.filter((name) => isValidPeerName(name) && name !== me);
       const shares = partitionSubjects(subjects, Math.min(peers.length, maxAsked));
       const nowMs = clock.monotonicMs();
-      for (const [name, askedMs] of asked) if (nowMs - askedMs > answerMs) asked.delete(name);
+      for (const [name, { atMs }] of asked) if (nowMs - atMs > answerMs) asked.delete(name);
       let count = 0;
       for (const [index, share] of shares.entries()) {
         const peer = peers[index];
         if (peer === undefined || share.length === 0) continue;
-        asked.set(peer, nowMs);
+        asked.set(peer, { atMs: nowMs, onAnswer });
         lastAskedMs = nowMs;
         nara.emit(request, { from: me, subjects: share }, { to: { name: peer, id: "" } });
         count++;
@@ -66,14 +67,15 @@ export function createPlazaExchange(me: string): PlazaExchange {
     });
     nara.on(response, async ({ payload }) => {
       if ("text" in payload) return;
-      const askedMs = asked.get(payload.from);
+      const question = asked.get(payload.from);
       asked.delete(payload.from);
-      if (askedMs === undefined || clock.monotonicMs() - askedMs > answerMs) {
+      if (question === undefined || clock.monotonicMs() - question.atMs > answerMs) {
         nara.countDrop("stale");
         return;
       }
       for (const [reason, count] of payload.drops) nara.countDrop(reason, count);
       await nara.take(payload.events, { path: "ledger-response" });
+      question.onAnswer();
     });
     return { ask };
   });

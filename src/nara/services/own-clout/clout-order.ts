@@ -19,8 +19,9 @@ export function cloutOrder(
 ): readonly CloutPlace[] {
   const online = neighbours.filter(isOnline).map(({ name }) => [name, 0] as const);
   const inOrder = [...new Map([...online, ...scores, [me.name, me.points]])].sort(
-    ([one, more], [other, less]) => less - more || (one < other ? -1 : 1),
+    ([nameA, pointsA], [nameB, pointsB]) => pointsB - pointsA || (nameA < nameB ? -1 : 1),
   );
+  /** By tenths of points. Equal points share a place, and no clout has the place 0. */
   const places = new Map([[0, 0]]);
   return inOrder.map(([name, points], at) => {
     const place = places.get(tenthsOf(points)) ?? at + 1;

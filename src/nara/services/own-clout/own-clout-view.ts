@@ -63,6 +63,7 @@ export function nextChange(
   const unexplained = events.reduce((rest, event) => rest - event.points, points);
   const sums = new Map<CloutCause, number>([[points > 0 ? "news" : "fading", unexplained]]);
   for (const event of events) sums.set(event.cause, (sums.get(event.cause) ?? 0) + event.points);
+  // The cause with the largest sum in the direction of the change.
   const [cause] = [...sums].reduce((one, other) =>
     other[1] * points > one[1] * points ? other : one,
   );

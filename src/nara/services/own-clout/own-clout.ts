@@ -29,7 +29,7 @@ export interface OwnCloutParts {
   /** In read-only mode, a nara asks nobody. */
   isReadOnly(): boolean;
   /** See `PlazaExchange.ask`. */
-  askOnPlaza(names: readonly string[], subjects: readonly string[]): number;
+  askOnPlaza(names: readonly string[], subjects: readonly string[], onAnswer: () => void): number;
   /** The view has changed. */
   onChange(): void;
 }
@@ -50,7 +50,7 @@ export interface OwnClout {
 const maxAsked = 12;
 /** After this time, the carriers of a postcard have heard that it is home, and have reported it. */
 const reportsReadyMs = 1500;
-/** The longest wait for the answers about news, and for those on the plaza. Later ones count when they arrive. */
+/** The longest wait for the answers about news, and on the plaza for those after the first one. Later ones count when they arrive. */
 const answersMs = 3000;
 /** Events that arrive within this time change the view once. */
 const updatePauseMs = 500;
@@ -136,13 +136,19 @@ export function createOwnClout(parts: OwnCloutParts): OwnClout {
       update();
     };
 
-    /** For a nara without a mesh. It cannot know when all have answered. */
+    /** For a nara without a mesh. @returns whether any neighbour has answered */
     const askOnPlaza = async (): Promise<boolean> => {
       if (parts.isReadOnly()) return false;
       const online = parts.neighbours().filter(isOnline).slice(0, maxAsked);
-      const asked = online.filter(({ name }) => parts.askOnPlaza([name], [me.name, name]) > 0);
-      await new Promise<void>((resolve) => nara.after(answersMs, resolve));
-      return asked.length > 0;
+      const answers = online.map(
+        ({ name }) =>
+          new Promise<void>((resolve) => parts.askOnPlaza([name], [me.name, name], resolve)),
+      );
+      let isAnswered = false;
+      const first = Promise.race(answers).then(() => (isAnswered = true));
+      await waitAtMost(nara, pausesMs.last, first);
+      await waitAtMost(nara, answersMs, Promise.all(answers));
+      return isAnswered;
     };
 
     const fetchUntilAnswered = async (pauseMs: number): Promise<void> => {

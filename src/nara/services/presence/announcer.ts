@@ -34,7 +34,7 @@ export interface Announcer {
    * have missed the hey_there, and can only ask for the key if this nara is on the mesh.
    */
   publishKeyFor(name: string): void;
-  /** Another nara has sent a hey_there. It learns the nickname of this nara only from a newspaper. */
+  /** A newcomer has sent a hey_there. Only a newspaper can tell it the nickname of this nara. */
   neighbourArrived(): void;
   /** To be called each second. Publishes a newspaper if others lack the nickname, and its pause is over. */
   shareNickname(nickname: string): void;

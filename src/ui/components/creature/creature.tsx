@@ -24,9 +24,11 @@ export const Creature = (props: CreatureProps) => {
 
 /** The small picture of a nara, by its name. If my nara has not met it, it shows the first letter. */
 export const Face = (props: { readonly name: string; readonly size: number }) => {
-  const { view } = usePage().client;
+  const { client, rememberedPeople } = usePage();
   const looks = (): CreatureLooks | undefined =>
-    props.name === view.me.name ? view.me : view.neighbours.find(({ name }) => name === props.name);
+    [client.view.me, ...client.view.neighbours, ...rememberedPeople].find(
+      ({ name }) => name === props.name,
+    );
   return (
     <span class="face" style={{ width: `${props.size}px`, height: `${props.size}px` }}>
       <Show

@@ -126,15 +126,16 @@ const Card = (props: CardProps) => (
 
 /** Without a connection: who was online at the end of the last visit. */
 const LastVisit = () => {
-  const { now } = usePage();
+  const { names, now } = usePage();
   const texts = useTexts("neighbours");
   const { timeAgo } = useTexts("common");
+  const lastVisit = askNara("last-visit", () => ({})).value;
   return (
-    <Show when={askNara("last-visit", () => ({})).value()}>
+    <Show when={lastVisit()}>
       {(visit) => (
         <Section title={texts.lastVisit(timeAgo(now(), visit().endedAtMs))} help={texts.wereOnline}>
           <ul class="neighbour-cards">
-            <For each={visit().neighbours.filter(({ isOnline }) => isOnline)}>
+            <For each={names.peopleFirst(visit().neighbours.filter(({ isOnline }) => isOnline))}>
               {(one) => <Card looks={one} />}
             </For>
           </ul>

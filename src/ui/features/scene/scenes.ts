@@ -60,8 +60,6 @@ export interface Scene {
   readonly opening?: { readonly sentence: Scene["sentence"]; readonly lastsMs: number };
   /** The sentence if several naras do it. They are played as one scene. */
   readonly crowd?: keyof SceneTexts["crowds"];
-  /** It only tells who is online. */
-  readonly isComingOrGoing?: true;
 }
 
 /** When the postcard of my nara is back from its journey, from the beginning of the scene. */
@@ -102,14 +100,12 @@ export const scenes = {
   "howdy-sent": null,
   "hey-there": {
     play: "arrive",
-    isComingOrGoing: true,
     lastsMs: 4500,
     sentence: "arrives",
     crowd: "arrive",
   },
   chau: {
     play: "leave",
-    isComingOrGoing: true,
     lastsMs: 5000,
     sentence: "leaves",
     crowd: "leave",
@@ -148,7 +144,6 @@ export const scenes = {
   "social offline": null,
   "observation restart": {
     play: "wake",
-    isComingOrGoing: true,
     lastsMs: 4000,
     sentence: "wakes",
   },
@@ -158,7 +153,6 @@ export const scenes = {
   "observation OFFLINE": null,
   "observation MISSING": {
     play: "go-missing",
-    isComingOrGoing: true,
     lastsMs: 4500,
     sentence: "isMissing",
   },
@@ -211,12 +205,6 @@ export const sceneNameOf = (kind: string, action = ""): SceneName | undefined =>
     ? (name as SceneName)
     : undefined;
 };
-
-/** Whether a kind has a scene that tells more than who is online. */
-export const hasStoryScene = (kind: string): boolean =>
-  Object.entries<Scene | null>(scenes).some(
-    ([name, scene]) => name.split(" ")[0] === kind && scene !== null && !scene.isComingOrGoing,
-  );
 
 /** A neighbour teases my nara or waves at it. Its owner may be watching, so this is played at once. */
 export const isUrgent = ({ name, target }: News, myName: string): boolean =>

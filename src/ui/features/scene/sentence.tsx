@@ -1,6 +1,7 @@
 /** The sentence under the name of my nara: what is happening, or what happened to my nara last. */
 
 import { createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
+import { isNotableOwnIdea } from "../../app/names.ts";
 import { Link } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { NamesIn } from "../../components/nara-name.tsx";
@@ -56,11 +57,8 @@ export const Sentence = (props: SentenceProps) => {
   const isOffline = (): boolean => client.view.plaza.state === "offline";
   /** A still picture shows the ending at once. */
   const isOpening = (): boolean => !reducedMotion && !isRepeated() && ended() !== props.played;
-  /** Residents have only their own ideas, so that is not worth a word. */
   const told = (): readonly News[] =>
-    shown().map((one) =>
-      names.kindOf(one.actor) === "resident" ? { ...one, isOwnIdea: false } : one,
-    );
+    shown().map((one) => ({ ...one, isOwnIdea: isNotableOwnIdea(one, names.kindOf) }));
   const naras = (): readonly string[] => shown().flatMap(narasIn);
   const text = (): string =>
     isOffline()

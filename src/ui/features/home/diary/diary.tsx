@@ -19,34 +19,29 @@ const dayMs = 86_400_000;
 /** Older souvenirs are only in the album, so that the diary stays short. */
 const souvenirsForMs = 7 * dayMs;
 
-export const Diary = () => (
-  <section class="diary" aria-label={useTexts("diary").title}>
-    <LatestEvents />
-    <EarlierEvents />
-  </section>
-);
-
-/** It always has the height of three rows, so that nothing jumps. */
-export const LatestEvents = () => {
+export const Diary = () => {
+  const texts = useTexts("diary");
   const stories = useStories();
   return (
-    <div class="latest-events">
-      <Stories stories={stories().slice(0, latestCount)} label={useTexts("diary").latest} />
-    </div>
+    <section class="diary" aria-label={texts.title}>
+      {/* It always has the height of three rows, so that nothing jumps. */}
+      <div class="latest-events">
+        <Stories stories={stories().slice(0, latestCount)} label={texts.latest} />
+      </div>
+      <Days stories={stories().slice(latestCount)} />
+    </section>
   );
 };
 
-/** All that `LatestEvents` does not show. */
-export const EarlierEvents = () => {
+const Days = (props: { readonly stories: readonly ToldStory[] }) => {
   const { now } = usePage();
   const texts = useTexts("diary");
-  const stories = useStories();
   const today = createMemo(() => dayOf(now()));
   const titleOf = (atMs: number): string => {
     if (dayOf(atMs) === today()) return texts.today;
     return dayOf(atMs + dayMs) === today() ? texts.yesterday : texts.earlierDay(atMs);
   };
-  const earlier = createMemo(() => stories().slice(latestCount));
+  const earlier = createMemo(() => props.stories);
   const titles = createMemo(() => [
     ...new Set(latestFirst(earlier()).map(({ atMs }) => titleOf(atMs))),
   ]);

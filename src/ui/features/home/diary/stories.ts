@@ -6,7 +6,7 @@
 import type { Catalogue } from "../../../../locales/catalogue.ts";
 import type { PostcardsView, TimelineEntry } from "../../../../nara/view/view.ts";
 import type { ViewName } from "../../../../shared/addresses.ts";
-import type { NaraKind } from "../../../app/names.ts";
+import { isNotableOwnIdea, type NaraKind } from "../../../app/names.ts";
 import { withJoke } from "../../../components/with-joke.ts";
 import { playedGameOf, returnedCards, type Souvenir } from "../../post/album/souvenir.ts";
 import { answerLink } from "../../post/answers.ts";
@@ -81,8 +81,7 @@ function storyOf(
     return { id, atMs, naras, text, detail, link, isAboutMe: false, isByPerson: false };
   }
   if (action !== "tease" && action !== "wave" && action !== "stamp") return undefined;
-  // Residents have only their own ideas, so that is not worth a word.
-  const isOwnIdea = entry.isOwnIdea === true && kindOf(actor) !== "resident";
+  const isOwnIdea = isNotableOwnIdea(entry, kindOf);
   const toWhom = target === myName ? null : target;
   const joke = texts.quoted(withJoke(jokes, entry));
   return {

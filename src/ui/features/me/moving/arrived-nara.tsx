@@ -3,11 +3,11 @@ import { createResource, createSignal, Show } from "solid-js";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Answer, createAnswer } from "../../../components/answer.tsx";
 import { Creature } from "../../../components/creature/creature.tsx";
+import { GuardedButton } from "../../../components/guarded-button.tsx";
 import { addressOfFrame } from "../../../embed/embed-line.ts";
 import { followNews } from "../../../embed/follow-news.ts";
 import { openAlbum } from "../../post/album/album.ts";
 import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
-import { GuardedButton } from "./guarded-button.tsx";
 
 export interface ArrivedParcel {
   readonly code: string;

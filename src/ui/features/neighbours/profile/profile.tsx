@@ -2,6 +2,7 @@
 
 import { createResource, Match, Show, Switch } from "solid-js";
 import { buzzLevel } from "../../../../locales/formats.ts";
+import { isCharacterKnown } from "../../../app/known-looks.ts";
 import { HoodLink, Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Creature } from "../../../components/creature/creature.tsx";
@@ -14,7 +15,6 @@ import { OnlineStatus } from "../online-status.tsx";
 import { Deeds } from "./deeds.tsx";
 import { findElsewhere } from "./find-elsewhere.ts";
 import { ItsLife, Lately, YouTwo } from "./its-life.tsx";
-import { isCharacterKnown } from "./known-character.ts";
 import "./profile.css";
 
 /**
@@ -33,7 +33,10 @@ export const Profile = (props: { readonly name: string }) => {
   const neighbour = () => view.neighbours.find(({ name }) => name === props.name);
   const known = () => (isMe() ? view.me : neighbour());
   /** My nara lacks the looks of a nara that has not told it about itself yet. */
-  const lacksLooks = (): boolean => ![known()].some((one) => one && isCharacterKnown(one));
+  const lacksLooks = (): boolean => {
+    const nara = known();
+    return nara === undefined || !isCharacterKnown(nara);
+  };
   const [elsewhere] = createResource(
     () => lacksLooks() && props.name,
     (name) => findElsewhere(name, client),

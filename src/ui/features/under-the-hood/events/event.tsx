@@ -3,6 +3,7 @@
 import { For, Show } from "solid-js";
 import type { EventView } from "../../../../nara/view/view.ts";
 import { askNara } from "../../../app/ask-nara.ts";
+import { isNotableOwnIdea } from "../../../app/names.ts";
 import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Face } from "../../../components/creature/creature.tsx";
@@ -40,11 +41,9 @@ const EventContent = (props: { readonly event: EventView }) => {
     const { kind, about, target = "" } = props.event;
     return [...new Set([about, kind === "social" ? target : ""])].filter((name) => name !== "");
   };
-  /** Residents have only their own ideas, so that is not worth a word. */
   const detail = (): string => {
     const joke = withJoke(jokes, props.event);
-    const isOwnIdea = props.event.isOwnIdea && names.kindOf(props.event.about) !== "resident";
-    return isOwnIdea ? catalogue.diary.ownIdea(joke) : joke;
+    return isNotableOwnIdea(props.event, names.kindOf) ? catalogue.diary.ownIdea(joke) : joke;
   };
   return (
     <>
