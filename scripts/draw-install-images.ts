@@ -52,13 +52,12 @@ async function drawIcon(name: string, size: number, svg: string) {
 }
 
 async function takeScreenshot(name: string, width: number, height: number) {
-  const context = await browser.newContext({
-    viewport: { width, height },
-    reducedMotion: "reduce",
-  });
+  const context = await browser.newContext({ viewport: { width, height } });
   const page = await context.newPage();
   await page.goto(address ?? "");
   await page.getByRole("button", { name: "Tease back" }).waitFor({ timeout: 120_000 });
+  // The teaser laughs when its pebble has hit.
+  await page.locator(".hill [data-mood=laughing]").waitFor();
   const format = name.endsWith(".webp") ? "webp" : "jpeg";
   const session = await context.newCDPSession(page);
   const { data } = await session.send("Page.captureScreenshot", { format, quality: 80 });

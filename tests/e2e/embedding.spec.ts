@@ -146,7 +146,7 @@ test("a nara whose looks the server does not know is an egg, and not a grey crea
   await replaceNews(page, { aura: { primary: "", secondary: "" } });
   await page.goto(website.url);
   await frameOn(page).getByRole("button").click();
-  await expect(frameOn(page).locator("#egg svg")).toBeVisible();
+  await expect(frameOn(page).locator(".creature .body:has([id$=shell])")).toBeVisible();
   await expect(frameOn(page).getByText("Nobody here has met it yet.")).toBeVisible();
   await expect(frameOn(page).locator(".creature path")).toHaveCount(0);
 });

@@ -75,7 +75,7 @@ test("a postcard travels through residents and another page, and returns with al
   await expect((await openPostcards(bob.page)).getByText("greetings from the hill")).toBeVisible();
   expect(await complaintsOf(alice.page)).toEqual([]);
 
-  // The address of "Answer with a stamp" on the first screen.
+  // The address of "Send a stamp" on the first screen.
   await openView(bob.page, `/post?answer=${alice.name}`);
   const toAnswer = postcards(bob.page).getByRole("listitem").first();
   await expect(toAnswer).toContainText("greetings from the hill");

@@ -140,7 +140,7 @@ test("with text of twice the size, the button for a stamp is above the navigatio
   await visit(page, server.url);
   // A resident writes a postcard for every newcomer.
   const button = await page
-    .getByRole("link", { name: "Answer with a stamp" })
+    .getByRole("link", { name: "Send a stamp" })
     .boundingBox({ timeout: 60_000 });
   const tab = await page.getByRole("link", { name: "Home", exact: true }).boundingBox();
   expect(button!.y + button!.height).toBeLessThanOrEqual(tab!.y);

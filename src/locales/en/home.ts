@@ -126,6 +126,7 @@ export const notices = {
 export const install = {
   offer: "Put your nara on the home screen?",
   install: "Install",
+  showHow: "Show me how",
   decline: "No, thanks",
   howToOnIos:
     "To put your nara on the home screen, tap Share, then “Add to Home Screen”. The new app asks for a code: copy it here from Me › Settings › Move to another device.",

@@ -162,12 +162,12 @@ export const timeline = {
   },
   /** @param theirs undefined if it was not shown */
   game: (name: string, mine: Hand, theirs: Hand | undefined, outcome: keyof typeof ends) => ({
-    text: `you and ${name} played rock-paper-scissors`,
-    detail: `you showed ${mine}, it showed ${theirs ?? "nothing"}: ${ends[outcome]}`,
+    text: `your nara and ${name} played rock-paper-scissors`,
+    detail: `${mine} against ${theirs ?? "nothing"}: ${ends[outcome]}`,
   }),
 };
 
-const ends = { won: "you won", lost: "it won", drawn: "a draw", forfeited: "it gave up" };
+const ends = { won: "a win", lost: "a loss", drawn: "a draw", forfeited: "it gave up" };
 
 /** Why a nara does not do what its owner wants. */
 export const refusals = {

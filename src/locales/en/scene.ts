@@ -38,8 +38,8 @@ export const scene = {
   replies: {
     tease: "Tease back",
     wave: "Wave",
-    game: "Play a round yourself",
-    post: "Answer with a stamp",
+    game: "Play too",
+    post: "Send a stamp",
   },
   /** Below "Wave", if the person has teased that neighbour a moment ago. */
   nextTease: (minutes: number) => `next tease in ${minutes} min`,

@@ -111,6 +111,7 @@ export const notices: typeof english.notices = {
 export const install: typeof english.install = {
   offer: "¿Quieres tener a tu nara en la pantalla de inicio?",
   install: "Instalar",
+  showHow: "Ver cómo",
   decline: "No, gracias",
   howToOnIos:
     "Para tener a tu nara en la pantalla de inicio, toca Compartir y luego “Añadir a pantalla de inicio”. La nueva app pide un código: cópialo aquí, en Yo › Ajustes › Mudar a otro dispositivo.",

@@ -145,13 +145,13 @@ export const timeline: typeof english.timeline = {
     }),
   },
   game: (name, mine, theirs, outcome) => ({
-    text: `jugaste a piedra, papel o tijera con ${name}`,
-    detail: `tú ${handNames[mine]}, él ${theirs ? handNames[theirs] : "nada"}: ${ends[outcome]}`,
+    text: `tu nara jugó a piedra, papel o tijera con ${name}`,
+    detail: `${handNames[mine]} contra ${theirs ? handNames[theirs] : "nada"}: ${ends[outcome]}`,
   }),
 };
 
 const handNames = { rock: "piedra", paper: "papel", scissors: "tijera" };
-const ends = { won: "ganaste", lost: "ganó él", drawn: "empate", forfeited: "se rindió" };
+const ends = { won: "victoria", lost: "derrota", drawn: "empate", forfeited: "se rindió" };
 
 export const refusals: typeof english.refusals = {
   readOnly: "Tu nara solo escucha. Puedes cambiarlo en Yo › Bajo el capó › Conexión.",

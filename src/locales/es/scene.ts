@@ -23,8 +23,8 @@ export const scene: typeof english.scene = {
   replies: {
     tease: "Devolver la broma",
     wave: "Devolver el saludo",
-    game: "Jugar tú una ronda",
-    post: "Responder con un sello",
+    game: "Jugar",
+    post: "Enviar un sello",
   },
   nextTease: (minutes) => `otra broma en ${minutes} min`,
   replySent: "Enviado",

@@ -4,8 +4,8 @@
  */
 import { createRequire } from "node:module";
 import type { SKRSContext2D } from "@napi-rs/canvas";
-import { type CreatureLooks, creatureSvg } from "../../shared/creature/drawing.ts";
-import { eggSvg, scenerySvg } from "../../shared/creature/scenery.ts";
+import { type CreatureLooks, creatureSvg, unknownLooks } from "../../shared/creature/drawing.ts";
+import { scenerySvg } from "../../shared/creature/scenery.ts";
 import { defaultAura, type Tokens, tokensFromAura } from "../../shared/tokens.ts";
 
 export interface Card {
@@ -61,7 +61,7 @@ export async function loadCardDrawing(): Promise<DrawCard> {
     const scenery = scenerySvg(aura, isAsleep ? "night" : "day", width, sceneryHeight);
     context.drawImage(await loadImage(Buffer.from(scenery)), 0, 0);
     const mood = isAsleep ? "asleep" : "awake";
-    const svg = looks ? creatureSvg(looks, { mood }, creatureSide) : eggSvg(creatureSide);
+    const svg = creatureSvg(looks ?? unknownLooks, { mood }, creatureSide);
     const corner = [(width - creatureSide) / 2, creatureMiddleY - creatureSide / 2] as const;
     context.drawImage(await loadImage(Buffer.from(svg)), ...corner);
     drawLine(context, card.title, title, tokens);

@@ -19,7 +19,7 @@ export interface CreatureColours {
   readonly fog: Aura;
 }
 
-/** For a nara whose aura is not known yet. */
+/** For a colour that is no `#rrggbb`. */
 const unknownAura: Oklch = { l: 0.6, c: 0.02, h: 290 };
 const goldHue = 98;
 
@@ -27,12 +27,11 @@ export function creatureColours({
   aura,
   personality,
 }: Pick<NaraLooks, "aura" | "personality">): CreatureColours {
-  const known = hexToOklch(aura.primary);
-  const base = known ?? unknownAura;
+  const base = hexToOklch(aura.primary) ?? unknownAura;
   const h = base.h - 10 + 0.24 * clamp(personality.agreeableness, 0, 100);
   const warmth = warmthOf(h);
   const l = clamp(base.l + 0.22, 0.73, 0.77) * (1 - warmth) + 0.85 * warmth;
-  const c = known ? clamp(base.c * 1.1, 0.135 + 0.015 * warmth, 0.2) : base.c;
+  const c = clamp(base.c * 1.1, 0.135 + 0.015 * warmth, 0.2);
   // The shade of yellow is orange, and that of yellowish green is green.
   const shadeHue = h + (h < 108 ? -24 : 20) * warmth;
   return {
@@ -51,9 +50,8 @@ const warmthOf = (hue: number): number => clamp(1.5 - Math.abs(hue - goldHue) / 
 
 /** One colour of an aura, as the page shows it. */
 export function fogOf(auraColour: string): string {
-  const known = hexToOklch(auraColour);
-  const { h } = known ?? unknownAura;
-  return oklchToHex({ l: 0.76 + 0.09 * warmthOf(h), c: known ? 0.17 : 0.02, h });
+  const { h } = hexToOklch(auraColour) ?? unknownAura;
+  return oklchToHex({ l: 0.76 + 0.09 * warmthOf(h), c: 0.17, h });
 }
 
 /** The hue, in degrees of OKLCH, at which each name ends. */
@@ -61,7 +59,7 @@ const hueEnds = {
   rose: 18,
   coral: 42,
   orange: 70,
-  gold: 106,
+  gold: 100,
   lime: 134,
   green: 158,
   mint: 182,

@@ -6,6 +6,7 @@
  * contains no string that came from outside.
  */
 import type { NaraLooks } from "../../nara/view/view.ts";
+import { parseHex } from "../oklch.ts";
 import { type CreatureColours, creatureColours } from "./colours.ts";
 import { drawFace, expressionOf, type Mood } from "./face.ts";
 import { type Silhouette, silhouetteOf } from "./silhouette.ts";
@@ -29,6 +30,14 @@ export interface CreatureLayers {
   readonly body: string;
 }
 
+/** The looks of a nara of which nothing is known. */
+export const unknownLooks: CreatureLooks = {
+  name: "",
+  id: "",
+  aura: { primary: "", secondary: "" },
+  personality: { agreeableness: 0, sociability: 0, chill: 0 },
+};
+
 /** `viewBox` of the layers. */
 export const bodyBox = "-56 -56 112 112";
 /** The lowest point of each body. */
@@ -36,6 +45,7 @@ const footY = 43;
 
 export function drawCreature(looks: CreatureLooks, choices: DrawingChoices = {}): CreatureLayers {
   const { mood = "awake", withoutEyes = false, idPrefix = "nara" } = choices;
+  if (parseHex(looks.aura.primary) === undefined) return drawEgg(idPrefix);
   const silhouette = silhouetteOf(looks.id === "" ? looks.name : looks.id);
   const colours = creatureColours(looks);
   const expression = expressionOf(mood, looks.personality);
@@ -86,7 +96,7 @@ function drawGround(
     return `<radialGradient id="${id}">${stops.join("")}</radialGradient><circle cx="${x}" cy="${short(footY - bottom + y)}" r="58" fill="url(#${id})"/>`;
   };
   const spread = Math.round(halfWidth * 0.15 + 11);
-  const shadow = `<ellipse cy="${footY + 7}" rx="${short(halfWidth * (isAsleep ? 0.95 : 0.68))}" ry="3.4" fill="#1c1430" opacity=".17"/>`;
+  const shadow = drawShadow(halfWidth * (isAsleep ? 0.95 : 0.68));
   return cloud("primary", -spread, -9) + cloud("secondary", spread, 2) + shadow;
 }
 
@@ -105,6 +115,23 @@ function drawSkin(
     `<ellipse transform="${glint}" rx="6.5" ry="3.4" fill="#fff" opacity=".62"/>`
   );
 }
+
+/** Stands for a nara whose aura is not known yet. */
+const drawEgg = (idPrefix: string): CreatureLayers => ({
+  ground: drawShadow(27),
+  body:
+    `<radialGradient id="${idPrefix}-shell" cx=".36" cy=".26" r=".85"><stop stop-color="#fffdf4"/><stop offset=".55" stop-color="#ffe9c4"/><stop offset="1" stop-color="#f7c594"/></radialGradient>` +
+    `<g transform="rotate(6 0 47)" stroke-linejoin="round">` +
+    `<path d="M0-38c19 0 33 28 33 52c0 21-14 33-33 33s-33-12-33-33c0-24 14-52 33-52z" fill="url(#${idPrefix}-shell)" stroke="#c98a54" stroke-width="1.3"/>` +
+    `<ellipse transform="translate(-13 -19) rotate(-52)" rx="6.5" ry="3.2" fill="#fff"/>` +
+    `<circle cx="13" cy="-18" r="4" fill="#c9a8f5"/><circle cx="-17" cy="30" r="4.6" fill="#8fd8c8"/><circle cx="16" cy="33" r="3.4" fill="#ff9db5"/><circle cx="1" cy="27" r="2" fill="#c9a8f5"/>` +
+    // Somebody looks out through a crack.
+    `<path d="M-24 6l7-9l8 3l9-6l9 6l8-3l7 9l-7 9l-8-2l-9 5l-9-5l-8 2zM-24 6l-8-3M24 6l8 3" fill="#3a2a55" stroke="#c98a54" stroke-width="1.3"/>` +
+    `<g class="gaze"><path d="M-13 6a4.4 5 0 1 0 0-.1zM4.2 6a4.4 5 0 1 0 0-.1z" fill="#fff"/><circle cx="-7.6" cy="6" r="2.4" fill="#3a2a55"/><circle cx="9.6" cy="6" r="2.4" fill="#3a2a55"/></g></g>`,
+});
+
+const drawShadow = (radius: number): string =>
+  `<ellipse cy="${footY + 7}" rx="${short(radius)}" ry="3.4" fill="#1c1430" opacity=".17"/>`;
 
 const drawSnore = (x: number, y: number, { shade }: CreatureColours): string =>
   `<path transform="translate(${short(x)} ${short(y)})" d="M0 0h5l-5 6h5M9-14h8l-8 9h8" fill="none" stroke="${shade}" stroke-width="1.9" stroke-linecap="round" stroke-linejoin="round"/>`;

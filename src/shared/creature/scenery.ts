@@ -72,15 +72,3 @@ const stars = Array.from({ length: 90 }, (_, at) => {
   const size = at % 4 === 0 ? 3.6 : 1.8;
   return `M${x} ${y - size}q0 ${size} ${size} ${size}q${-size} 0 ${-size} ${size}q0 ${-size} ${-size} ${-size}q${size} 0 ${size} ${-size}z`;
 }).join("");
-
-/** Stands for a nara whose looks nobody knows. Its box is that of `creatureSvg`. */
-export const eggSvg = (pixels = 152): string =>
-  `<svg xmlns="http://www.w3.org/2000/svg" viewBox="-76 -76 152 152" width="${pixels}" height="${pixels}" stroke-linecap="round" stroke-linejoin="round">` +
-  `<radialGradient id="shell" cx=".36" cy=".26" r=".85"><stop stop-color="#fffdf4"/><stop offset=".55" stop-color="#ffe9c4"/><stop offset="1" stop-color="#f7c594"/></radialGradient>` +
-  `<ellipse cy="49" rx="27" ry="3.4" fill="#1c1430" opacity=".17"/><g transform="rotate(6 0 47)">` +
-  `<path d="M0-38c19 0 33 28 33 52c0 21-14 33-33 33s-33-12-33-33c0-24 14-52 33-52z" fill="url(#shell)" stroke="#c98a54" stroke-width="1.3"/>` +
-  `<ellipse transform="translate(-13 -19) rotate(-52)" rx="6.5" ry="3.2" fill="#fff"/>` +
-  `<circle cx="13" cy="-18" r="4" fill="#c9a8f5"/><circle cx="-17" cy="30" r="4.6" fill="#8fd8c8"/><circle cx="16" cy="33" r="3.4" fill="#ff9db5"/><circle cx="1" cy="27" r="2" fill="#c9a8f5"/>` +
-  // Somebody looks out through a crack.
-  `<path d="M-24 6l7-9l8 3l9-6l9 6l8-3l7 9l-7 9l-8-2l-9 5l-9-5l-8 2zM-24 6l-8-3M24 6l8 3" fill="#3a2a55" stroke="#c98a54" stroke-width="1.3"/>` +
-  `<path d="M-13 6a4.4 5 0 1 0 0-.1zM4.2 6a4.4 5 0 1 0 0-.1z" fill="#fff"/><circle cx="-7.6" cy="6" r="2.4" fill="#3a2a55"/><circle cx="9.6" cy="6" r="2.4" fill="#3a2a55"/></g></svg>`;

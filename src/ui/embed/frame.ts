@@ -2,6 +2,7 @@
  * Shows one nara inside a frame on any website. It has no worker, no storage and no origin. It follows
  * the news of the server, and tells the host page only its height and these news (docs/explanation/embedding.md).
  */
+
 import { common as commonEn } from "../../locales/en/common.ts";
 import { frame as frameEn } from "../../locales/en/embed.ts";
 import { common as commonEs } from "../../locales/es/common.ts";
@@ -10,13 +11,13 @@ import { buzzLevel } from "../../locales/formats.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import type { EmbeddedNara, LastAction } from "../../nara/view/view.ts";
 import { addressOf, decodeSubject } from "../../shared/addresses.ts";
+import { unknownLooks } from "../../shared/creature/drawing.ts";
 import { temperOf } from "../../shared/creature/face.ts";
-import { eggSvg, scenerySvg } from "../../shared/creature/scenery.ts";
+import { scenerySvg } from "../../shared/creature/scenery.ts";
 import { defaultAura } from "../../shared/tokens.ts";
 import { applyAura } from "../app/apply-aura.ts";
 import creatureStyles from "../components/creature/creature.css?inline";
 import { createCreatures } from "../components/creature/creatures.ts";
-import { wave } from "../features/scene/movements.ts";
 import { outdatedAfterMs } from "../features/scene/scene-queue.ts";
 import { createStage } from "../features/scene/stage.ts";
 import thingStyles from "../features/scene/things.css?inline";
@@ -48,7 +49,6 @@ document.title = name;
 button.ariaLabel = texts.touch(name);
 find<HTMLAnchorElement>("a").href = addressOf("nara", name);
 find("h1").textContent = name;
-find("#egg").innerHTML = eggSvg();
 const styles = new CSSStyleSheet();
 styles.replaceSync(creatureStyles + thingStyles);
 document.adoptedStyleSheets = [styles];
@@ -82,9 +82,9 @@ function createPlayer() {
     words = last === null || isAsleep ? "" : wordsOf(last, language, texts.unnamedTarget);
     const mood = latest === null ? texts.notMet : isOnline ? moods[buzzLevel(buzz)] : texts.asleep;
     applyAura(document.documentElement.style, aura);
-    main.className = latest === null ? "unknown" : isAsleep ? "asleep" : "";
+    main.className = isAsleep ? "asleep" : "";
     main.hidden = false;
-    if (latest !== null) creature.show(latest, isAsleep ? "asleep" : "awake");
+    creature.show(latest ?? unknownLooks, isAsleep ? "asleep" : "awake");
     if (answerTimer === undefined) bubble.textContent = words;
     find("#scenery").innerHTML = scenerySvg(aura, "auto");
     find("#mood").textContent = mood;
@@ -124,7 +124,6 @@ function createPlayer() {
         ? texts.egg
         : texts[main.className === "asleep" ? "stirring" : "patted"][temperOf(latest.personality)];
     answer(lines[touches++ % lines.length] ?? "");
-    if (latest === null && !isReducedMotion) find("#egg svg").animate(wave, 900);
   }
 
   return {

@@ -61,7 +61,10 @@ export function nextChange(
 ): LastChange | null {
   if (points === 0) return before;
   const unexplained = events.reduce((rest, event) => rest - event.points, points);
-  const sums = new Map<CloutCause, number>([[points > 0 ? "news" : "fading", unexplained]]);
+  const isRounding = events.length > 0 && Math.abs(unexplained) <= 0.1;
+  const sums = new Map<CloutCause, number>([
+    [points > 0 ? "news" : "fading", isRounding ? 0 : unexplained],
+  ]);
   for (const event of events) sums.set(event.cause, (sums.get(event.cause) ?? 0) + event.points);
   // The cause with the largest sum in the direction of the change.
   const [cause] = [...sums].reduce((one, other) =>

@@ -1,6 +1,6 @@
 /** Creatures are hidden from screen readers, because a name always stands beside them. */
-import { createEffect, onCleanup, Show } from "solid-js";
-import type { CreatureLooks } from "../../../shared/creature/drawing.ts";
+import { createEffect, onCleanup } from "solid-js";
+import { type CreatureLooks, unknownLooks } from "../../../shared/creature/drawing.ts";
 import type { Mood } from "../../../shared/creature/face.ts";
 import { usePage } from "../../app/page-context.ts";
 
@@ -22,7 +22,7 @@ export const Creature = (props: CreatureProps) => {
   return element;
 };
 
-/** The small picture of a nara, by its name. If my nara has not met it, it shows the first letter. */
+/** The small picture of a nara, by its name. If my nara has not met it, it shows an egg. */
 export const Face = (props: { readonly name: string; readonly size: number }) => {
   const { client, rememberedPeople } = usePage();
   const looks = (): CreatureLooks | undefined =>
@@ -31,16 +31,7 @@ export const Face = (props: { readonly name: string; readonly size: number }) =>
     );
   return (
     <span class="face" style={{ width: `${props.size}px`, height: `${props.size}px` }}>
-      <Show
-        when={looks()}
-        fallback={
-          <span class="initial" style={{ "font-size": `${props.size / 2}px` }} aria-hidden="true">
-            {[...props.name][0]}
-          </span>
-        }
-      >
-        {(found) => <Creature looks={found()} />}
-      </Show>
+      <Creature looks={looks() ?? unknownLooks} />
     </span>
   );
 };

@@ -1,4 +1,4 @@
-/** Which neighbours stand on the hill, and where. Those that act come to the front. */
+/** Which neighbours stand on the hill, and where. Those that act take the first places. */
 import { type News, narasIn } from "./scenes.ts";
 
 export interface PlacedNara {

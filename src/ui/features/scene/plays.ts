@@ -401,16 +401,14 @@ const visit = (
   const touching = (visitor.offsetWidth + host.offsetWidth) * bodyRadius;
   const freePart = 1 - touching / Math.hypot(to.x - from.x, to.y - from.y);
   const part = Math.max(0, Math.min(wantedPart, freePart));
-  // It also steps forward, unless it stands in front already. The name of my nara is there.
-  const forward = standsInFront(stage, visitor, host) ? 0 : stage.scaled(20);
   const spot = {
     x: from.x + (to.x - from.x) * part,
-    y: from.y + (to.y - from.y) * part + forward,
+    y: from.y + (to.y - from.y) * part,
   };
   const home = { translate: "0 0", scale: 1 };
   const near = {
     ...moveTo({ x: spot.x - from.x, y: spot.y - from.y }),
-    scale: 1 + stage.scaled(0.3),
+    scale: 1 + stage.scaled(0.15),
   };
   stage.move(visitor, [home, { ...near, offset: 0.2 }, { ...near, offset: 0.78 }, home], timing);
   return spot;

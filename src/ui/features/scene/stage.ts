@@ -162,7 +162,7 @@ export const createStage = ({
   const lowestBottom = (left: number, right: number): number => {
     if (neverCovered === undefined) return area.clientHeight;
     const { x, y } = centreOf(neverCovered);
-    const radius = neverCovered.offsetHeight * bodyRadius;
+    const radius = neverCovered.offsetHeight * 0.46;
     const sideDistance = Math.max(0, left - x, x - right);
     return sideDistance < radius
       ? y - Math.sqrt(radius ** 2 - sideDistance ** 2)

@@ -86,7 +86,7 @@ test("events of the protocol have no story", () => {
 test("games and postcards are told once, whether the nara or only the album remembers them", () => {
   const words = {
     text: "a game with owl",
-    detail: "you showed rock, it showed scissors: you won",
+    detail: "rock against scissors: a win",
   };
   const game = entry(1, {
     ...{ kind: "game", icon: "🪨", action: "won", about: "owl", isChallenger: true, ...words },

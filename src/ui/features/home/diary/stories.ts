@@ -149,6 +149,8 @@ function ownStories(catalogue: Catalogue, sources: StorySources): readonly Story
       text: texts.postcardFrom(from),
       message,
       link: answerLink(from),
+      // My nara carries every postcard, also those for others.
+      isAboutMe: message.includes(myName) || kindOf(from) === "person",
       isByPerson: kindOf(from) === "person",
     })),
     ...souvenirs.flatMap((souvenir) => {

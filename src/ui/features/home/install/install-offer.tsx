@@ -1,5 +1,6 @@
 /** Offers to install the page as an app: after two minutes of the first visit, or on the next one. */
 import { createEffect, createSignal, onCleanup, onMount, Show } from "solid-js";
+import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { HowToInstall } from "./how-to-install.tsx";
 
@@ -38,7 +39,12 @@ export const InstallOffer = () => {
     <Show when={isShown()}>
       <div class="install-offer">
         <p class="notice">
-          <HowToInstall />{" "}
+          <Show when={installer.way() === "ios"} fallback={<HowToInstall />}>
+            {texts.offer}{" "}
+            <Link view="me" class="link">
+              {texts.showHow}
+            </Link>
+          </Show>{" "}
           <button type="button" class="link" onClick={close}>
             {texts.decline}
           </button>

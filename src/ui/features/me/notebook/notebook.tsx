@@ -124,10 +124,10 @@ export const Notebook = () => {
         <h3>{texts.friendsTitle}</h3>
         <ul class="buttons" aria-label={texts.friendsTitle}>
           <For each={stash.confidants}>
-            {({ name }) => (
+            {(confidant) => (
               <li class="confidant">
-                <Face name={name} size={40} />
-                <NaraName name={name} />
+                <Face name={confidant.name} size={40} />
+                <NaraName name={confidant.name} />
               </li>
             )}
           </For>

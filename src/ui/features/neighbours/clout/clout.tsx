@@ -66,6 +66,9 @@ const Step = (props: { readonly step: CloutStep; readonly highest: number }) => 
   const { client } = usePage();
   const { shownName } = useNames();
   const texts = useTexts("clout");
+  /** The points that the listed changes do not explain. */
+  const rest = (): number =>
+    props.step.changes.reduce((sum, { points }) => sum - points, props.step.points);
   const isMine = (): boolean => props.step.name === client.view.me.name;
   return (
     <li class="step" data-mine={isMine() ? "" : undefined}>
@@ -96,6 +99,11 @@ const Step = (props: { readonly step: CloutStep; readonly highest: number }) => 
               </li>
             )}
           </For>
+          <Show when={withSign(rest()) !== "0"}>
+            <li class="soft">
+              <strong>{withSign(rest())}</strong> {texts.rest}
+            </li>
+          </Show>
         </ul>
         <Show when={!isMine()}>
           <Link view="nara" subject={props.step.name}>

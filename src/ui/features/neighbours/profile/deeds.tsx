@@ -63,10 +63,10 @@ export const Deeds = (props: DeedsProps) => {
         <Link view="game" subject={props.name} class="button">
           {texts.play}
         </Link>
+        <Link view="post" search={`?to=${encodeURIComponent(props.name)}`} class="button">
+          {texts.writePostcard}
+        </Link>
       </Show>
-      <Link view="post" search={`?to=${encodeURIComponent(props.name)}`} class="button">
-        {texts.writePostcard}
-      </Link>
       <Answer answer={answer} about={props.name} />
     </div>
   );
