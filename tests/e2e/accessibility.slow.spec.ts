@@ -10,7 +10,6 @@ import {
   visitAfterBirth,
 } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
-import { findSoul, storeSoul } from "./support/souls.ts";
 
 test.describe.configure({ mode: "default" });
 
@@ -153,15 +152,8 @@ test.describe("with one resident", () => {
     await visit(page, small.url);
     await openView(page, "/neighbours");
     const guests = new Map<string, Page>();
-    for (const name of ["guest-1", "guest-2"]) {
-      const other = await browser.newPage();
-      await storeSoul(
-        other,
-        small.url,
-        findSoul(name, () => true),
-      );
-      await visit(other, small.url);
-      guests.set(name, other);
+    for (const other of [await browser.newPage(), await browser.newPage()]) {
+      guests.set(await visit(other, small.url), other);
     }
     const people = page.getByRole("region", { name: "People" }).getByRole("listitem");
     await expect(people).toHaveCount(2, { timeout: 60_000 });

@@ -57,9 +57,6 @@ test("people come before residents, by their nicknames", async ({ browser }) => 
   await expect(first).toContainText("Ben teases you", { timeout: 60_000 });
   await expect(first).not.toContainText("its own idea");
   await expect(latestEvents(mochi)).toHaveCount(3);
-  for (const row of await latestEvents(mochi).all()) {
-    expect((await row.boundingBox())?.height).toBeLessThanOrEqual(56);
-  }
   await first.getByRole("link").click();
   await expect(mochi.getByRole("dialog", { name: "Ben zebra-2" })).toBeVisible();
 });

@@ -59,7 +59,7 @@ export const Readers = (props: ReadersProps) => {
       stage: () => ({ area, things, body: (name) => partOf(name, ".figure") }),
       places: () => maxDrawn - 1,
       regulars: () => shown.readersFirst(neighbours()),
-      waitsForOwnScene: false,
+      waitsForOwnScene: () => false,
       keptName: chosenName,
       shownPartOf: shown.shownPartOf,
       isAwaited: (news) => isResultOfMyAction(news, me.name, chosenName()),

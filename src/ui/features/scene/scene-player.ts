@@ -30,8 +30,8 @@ export interface ScenePlayerParts {
   readonly actingPlaces?: number;
   /** These neighbours stand there also without a scene, if there is room. */
   regulars(): readonly NeighbourView[];
-  /** A regular whose scene waits in the queue only appears with this scene. */
-  readonly waitsForOwnScene: boolean;
+  /** Whether this regular only appears with its scene, if one waits in the queue. */
+  waitsForOwnScene(name: string): boolean;
   /** This neighbour never makes room for others; "" for none. */
   keptName?(): string;
   /** The part of the news that may be shown; undefined for nothing. By default, all of it. */
@@ -91,7 +91,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     const more = regulars()
       .filter((one) => !names.has(one.name) && isOnline(one))
       .map(({ name }) => name)
-      .filter((name) => !(parts.waitsForOwnScene && queue.hasNewsOf(name)))
+      .filter((name) => !(parts.waitsForOwnScene(name) && queue.hasNewsOf(name)))
       .slice(0, Math.max(0, places() - here.length));
     if (here.length < cast().length) castBefore = cast();
     if (more.length > 0 || here.length < cast().length) setCast(withNaras(here, more, places()));

@@ -119,7 +119,7 @@ export const Scene = (props: SceneProps) => {
     actingPlaces: 2,
     regulars: () =>
       peopleFirst(view.neighbours.filter(({ name, greetedMe }) => greetedMe || isPerson(name))),
-    waitsForOwnScene: true,
+    waitsForOwnScene: (name) => !isPerson(name),
     // One person stays on the hill when it is full, and comes there without a greeting.
     keptName: (): string => onHill().find(isPerson) ?? "",
     isAwaited,
