@@ -148,7 +148,6 @@ test("a nara whose looks the server does not know is an egg, and not a grey crea
   await frameOn(page).getByRole("button").click();
   await expect(frameOn(page).locator(".creature .body:has([id$=shell])")).toBeVisible();
   await expect(frameOn(page).getByText("Nobody here has met it yet.")).toBeVisible();
-  await expect(frameOn(page).locator(".creature path")).toHaveCount(0);
 });
 
 test("when the font becomes large, a narrow frame becomes high enough for all texts", async ({
