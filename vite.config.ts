@@ -5,8 +5,9 @@
 import { defineConfig, type EnvironmentOptions, type Plugin } from "vite";
 import { VitePWA } from "vite-plugin-pwa";
 import solid from "vite-plugin-solid";
+import { inlineFileGuard, integrityOf, repeatableImports } from "./scripts/loading-plugins.ts";
 
-/** Writes the names of all files of the app into the service worker, which stores them. */
+/** Writes the names and hashes of all files of the app into the service worker, which stores them. */
 const serviceWorker = VitePWA({
   strategies: "injectManifest",
   srcDir: "src/worker",
@@ -21,6 +22,13 @@ const serviceWorker = VitePWA({
     rollupFormat: "iife",
   },
   integration: {
+    beforeBuildServiceWorker: ({ injectManifest, outDir }) => {
+      injectManifest.manifestTransforms = [
+        (files) => ({
+          manifest: files.map((file) => ({ ...file, integrity: integrityOf(outDir, file.url) })),
+        }),
+      ];
+    },
     configureCustomSWViteBuild: (build) => {
       build.logLevel = "warn";
     },
@@ -41,19 +49,35 @@ const embedScript = (input: string, fileName: string): EnvironmentOptions => ({
 });
 
 export default defineConfig({
-  plugins: [solid(), serviceWorker],
+  plugins: [solid(), serviceWorker, inlineFileGuard(), repeatableImports()],
   // The version of the protocol between pages and their worker (src/worker/protocol.ts).
   define: { buildTimeS: Math.floor(Date.now() / 1000) },
   builder: {},
   build: { outDir: "dist/page" },
   environments: {
-    client: { build: { rolldownOptions: { input: ["index.html", "village.html"] } } },
+    client: {
+      build: {
+        rolldownOptions: {
+          input: ["index.html", "village.html"],
+          preserveEntrySignatures: "allow-extension",
+          // A script that is loaded later imports only this one, which is there already. Otherwise it could
+          // not be loaded again after a failure (docs/explanation/loading.md).
+          output: {
+            codeSplitting: {
+              includeDependenciesRecursively: false,
+              groups: [{ name: "shared", test: (id) => !id.endsWith(".css"), minShareCount: 2 }],
+            },
+          },
+        },
+      },
+    },
     embed: embedScript("src/ui/embed/loader.ts", "embed.js"),
     embedFrame: embedScript("src/ui/embed/frame.ts", "embed-frame.js"),
     ssr: { build: { ssr: "src/server/main.ts", outDir: "dist/server", copyPublicDir: false } },
   },
   worker: {
     format: "es",
+    plugins: () => [repeatableImports()],
     // The worker has the same name in all builds, so that pages of the last build and of this one find the
     // same SharedWorker. There they notice that their builds differ.
     rolldownOptions: { output: { entryFileNames: "[name].js" } },

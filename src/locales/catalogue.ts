@@ -1,4 +1,5 @@
 /** The catalogue of all texts in one language, and how a page loads it (docs/explanation/texts.md). */
+import { keepTrying } from "../shared/keep-trying.ts";
 import * as english from "./en/index.ts";
 import type { Language } from "./languages.ts";
 
@@ -17,9 +18,12 @@ export const languages = {
   es: { name: "Español", direction: "ltr", load: () => import("./es/index.ts") },
 } satisfies Readonly<Record<Language, LanguageEntry>>;
 
+/** The page waits for its texts, so it stops trying after this time. */
+const patienceMs = 10_000;
+
 /** English if the texts of the language cannot be loaded. */
-export const loadCatalogue = (language: Language): Promise<Catalogue> =>
-  languages[language].load().then(
-    (texts) => ({ ...texts, language }),
-    () => ({ ...english, language: "en" }),
-  );
+export async function loadCatalogue(language: Language): Promise<Catalogue> {
+  const { load }: LanguageEntry = languages[language];
+  const texts = await keepTrying(load, AbortSignal.timeout(patienceMs));
+  return texts === undefined ? { ...english, language: "en" } : { ...texts, language };
+}

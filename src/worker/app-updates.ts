@@ -3,6 +3,7 @@
  * Then it keeps the memories of the nara for a moment, while the nara's worker is replaced
  * (docs/explanation/phone-app.md).
  */
+import { keepTrying } from "../shared/keep-trying.ts";
 
 /** A version of the app that is stored, but not used yet. */
 export interface WaitingVersion {
@@ -32,13 +33,43 @@ export function installServiceWorker(
   onWaiting: (version: WaitingVersion) => void,
   signal: AbortSignal,
 ): void {
-  container()
-    ?.register(`${import.meta.env.BASE_URL}service-worker.js`)
-    .then((registration) => watchVersions(registration, onWaiting, signal))
-    .catch(() => {
-      // Some private windows forbid it. The page works without it.
-    });
+  const serviceWorkers = container();
+  if (serviceWorkers === undefined) return;
+  // Some private windows forbid it. The page works without it.
+  const register = () => serviceWorkers.register(`${import.meta.env.BASE_URL}service-worker.js`);
+  let watched: ServiceWorkerRegistration | undefined;
+  const install = async (): Promise<void> => {
+    // The browser removes a registration whose first install has failed.
+    const registration = await register();
+    if (registration !== watched) watchVersions(registration, onWaiting, signal);
+    watched = registration;
+    if (registration.installing === null) await registration.update();
+    await installed(registration.installing);
+  };
+  let attempts = new AbortController();
+  const installLatest = (): void => {
+    attempts.abort();
+    attempts = new AbortController();
+    if (!signal.aborted && navigator.onLine) void keepTrying(install, attempts.signal);
+  };
+  installLatest();
+  signal.addEventListener("abort", () => attempts.abort());
+  for (const change of ["online", "offline"]) addEventListener(change, installLatest, { signal });
+  // Browsers look for a new version when a page starts, but installed apps are often only resumed.
+  const whenResumed = (): void => {
+    if (document.visibilityState === "visible") installLatest();
+  };
+  document.addEventListener("visibilitychange", whenResumed, { signal });
 }
+
+/** Rejects if the install fails. */
+const installed = (worker: ServiceWorker | null): Promise<void> =>
+  new Promise((resolve, reject) => {
+    if (worker === null) return resolve();
+    const settle = (): void =>
+      worker.state === "redundant" ? reject(new Error("The install has failed.")) : resolve();
+    worker.addEventListener("statechange", settle, { once: true });
+  });
 
 /** The memories that the last version of the app left. They are given to one page only. */
 export async function collectMemories(): Promise<Blob | undefined> {
@@ -78,12 +109,4 @@ function watchVersions(
   const watchNext = (): void => watch(registration.installing, false);
   registration.addEventListener("updatefound", watchNext, { signal });
   watchNext();
-  // Browsers look for a new version when a page starts, but installed apps are often only resumed.
-  const lookForNext = (): void => {
-    if (document.visibilityState !== "visible") return;
-    registration.update().catch(() => {
-      // There is no connection.
-    });
-  };
-  document.addEventListener("visibilitychange", lookForNext, { signal });
 }

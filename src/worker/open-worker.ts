@@ -89,7 +89,13 @@ function portOf(
       channel.onmessage = ({ data }: MessageEvent<ToLink>) => listener(data);
     },
     onError: (listener) => {
-      worker.onerror = () => listener();
+      worker.onerror = () => {
+        // The browser's cache may keep a wrong answer, and would give it to the next worker too.
+        fetch(workerUrl, { cache: "reload" })
+          .then((answer) => answer.blob())
+          .catch(() => {});
+        listener();
+      };
     },
   };
 }

@@ -2,12 +2,17 @@
  * Stores the whole app and serves it, so that it opens without a connection, and page and worker
  * always have the same version (docs/explanation/phone-app.md).
  */
-import { cleanupOutdatedCaches, type PrecacheEntry, precacheAndRoute } from "workbox-precaching";
+import {
+  addPlugins,
+  cleanupOutdatedCaches,
+  type PrecacheEntry,
+  precacheAndRoute,
+} from "workbox-precaching";
 import { viewAt } from "../shared/addresses.ts";
 import type { ToServiceWorker } from "./app-updates.ts";
 
 declare const self: ServiceWorkerGlobalScope & {
-  /** The names of all files of the app. The build writes them here. */
+  /** The names and hashes of all files of the app. The build writes them here. */
   readonly __WB_MANIFEST: readonly PrecacheEntry[];
 };
 
@@ -24,6 +29,19 @@ precacheAndRoute([...self.__WB_MANIFEST], {
       : [],
 });
 cleanupOutdatedCaches();
+
+addPlugins([
+  {
+    // A download has failed, or its hash is wrong.
+    async handlerDidError({ request, event }) {
+      // This replaces a wrong answer in the browser's cache.
+      const fresh = await fetch(request, { cache: "reload" });
+      // An install fails, and the page repeats it. A page whose stored files were deleted gets those of the
+      // server, which may be newer or have a link preview.
+      return event.type === "install" ? undefined : fresh;
+    },
+  },
+]);
 
 // Takes control of pages that are already open, so that a new version waits for them.
 self.addEventListener("activate", (event) => event.waitUntil(self.clients.claim()));

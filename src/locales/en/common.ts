@@ -104,6 +104,15 @@ export const firstScreen = {
   pat: (name: string) => `Pat ${name}`,
 };
 
+/** In the place of a part of the page that has failed. */
+export const broken = {
+  title: "Something went wrong",
+  notLoaded: "This could not be loaded. Check your connection. The page keeps trying.",
+  notShown: "This could not be shown.",
+  tryAgain: "Try again",
+  reload: "Reload the page",
+};
+
 /** Why the page gets no answer from its nara. */
 export const client = {
   restarted: "Your nara restarted in the meantime. Please try again.",

@@ -107,6 +107,14 @@ export const firstScreen: typeof english.firstScreen = {
   pat: (name) => `Acariciar a ${name}`,
 };
 
+export const broken: typeof english.broken = {
+  title: "Algo salió mal",
+  notLoaded: "No se pudo cargar esto. Revisa tu conexión. La página sigue intentándolo.",
+  notShown: "No se pudo mostrar esto.",
+  tryAgain: "Intentar de nuevo",
+  reload: "Recargar la página",
+};
+
 export const client: typeof english.client = {
   restarted: "Tu nara se reinició mientras tanto. Inténtalo de nuevo.",
   noAnswer: "Tu nara no respondió. Inténtalo de nuevo.",

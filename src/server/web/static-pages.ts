@@ -145,9 +145,10 @@ export function createStaticPages(
   );
 
   const headersOfNara = headersForFrame(policyOfNara, embedOn);
-  const headersOfVillage = headersForFrame(policyOfVillage, embedOn);
+  const headersOfVillage = allowScriptIn(indexText, headersForFrame(policyOfVillage, embedOn));
+  const headersOfPage = allowScriptIn(indexText, headersForAll);
   const headersFor = (path: string): Readonly<Record<string, string>> =>
-    isForEmbeds(path) ? headersOfNara : isFrameOfVillage(path) ? headersOfVillage : headersForAll;
+    isForEmbeds(path) ? headersOfNara : isFrameOfVillage(path) ? headersOfVillage : headersOfPage;
 
   const app = new Hono();
   app.get("/oembed", ({ req }) => {
@@ -177,6 +178,18 @@ export function createStaticPages(
   app.all("*", () => errorPage(405, "Pages can only be read.\n", { allow: "GET, HEAD" }));
   app.onError(() => errorPage(500, "The server has an internal error.\n"));
   return accept(app);
+}
+
+/** Allows the one script that the build writes into the page and the village (src/ui/app/guard-files.ts). */
+function allowScriptIn(
+  html: string,
+  headers: Readonly<Record<string, string>>,
+): Readonly<Record<string, string>> {
+  const script = /<script>(.*?)<\/script>/s.exec(html)?.[1];
+  if (script === undefined) return headers;
+  const hash = createHash("sha256").update(script).digest("base64");
+  const policy = `${headers["content-security-policy"]}; script-src 'self' 'sha256-${hash}'`;
+  return { ...headers, "content-security-policy": policy };
 }
 
 /** The origin that the browser has called, also if a proxy has ended its HTTPS. */

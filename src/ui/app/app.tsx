@@ -1,12 +1,13 @@
 /** The whole page: shows home or why there is none, and creates what all components share. */
 
-import { createEffect, Match, Switch } from "solid-js";
+import { createEffect, Match, Show, Switch } from "solid-js";
 import type { Catalogue } from "../../locales/catalogue.ts";
+import { Part } from "../components/part.tsx";
 import { guardNote } from "../features/me/notebook/guard-note.ts";
 import { applyAura, tintBrowserFrame } from "./apply-aura.ts";
 import { InTurn } from "./in-turn.tsx";
 import { writeLastLooks } from "./last-looks.ts";
-import { loadLater } from "./load-later.ts";
+import { loadLater } from "./load-later.tsx";
 import type { Connection, createNaraClient } from "./nara-client.ts";
 import { createPageContext, PageContextProvider, usePage, useTexts } from "./page-context.ts";
 import { Views } from "./views.tsx";
@@ -22,7 +23,9 @@ export const App = (props: { readonly host: Connection; readonly catalogue: Cata
   guardNote(context);
   return (
     <PageContextProvider.Provider value={context}>
-      <Screen />
+      <Part>
+        <Screen />
+      </Part>
     </PageContextProvider.Provider>
   );
 };
@@ -40,7 +43,7 @@ const Screen = () => {
     if (isRunning) writeLastLooks(window, { name, aura: { primary, secondary } });
   });
   const waking = <Waking name={lastLooks?.name} trouble={client.trouble()} />;
-  return (
+  const Current = () => (
     <Switch
       fallback={
         <InTurn isFirst fallback={waking}>
@@ -63,6 +66,14 @@ const Screen = () => {
         {(website) => <AmongReaders website={website()} />}
       </Match>
     </Switch>
+  );
+  // A failure of one screen does not hide the next one.
+  return (
+    <Show when={client.host().status} keyed>
+      <Part>
+        <Current />
+      </Part>
+    </Show>
   );
 };
 

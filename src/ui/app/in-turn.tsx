@@ -1,4 +1,5 @@
 import { createSignal, type JSX, Show } from "solid-js";
+import { Part } from "../components/part.tsx";
 import { usePage } from "./page-context.ts";
 
 interface InTurnProps {
@@ -8,13 +9,13 @@ interface InTurnProps {
   readonly children: JSX.Element;
 }
 
-/** While the page starts, its children are built in a task of their own (start-queue.ts). */
+/** While the page starts, its children are built in a task of their own (start-queue.ts). They fail alone. */
 export const InTurn = (props: InTurnProps) => {
   const [isBuilt, setBuilt] = createSignal(false);
   usePage().startQueue.add(props.isFirst ? "first" : "rest", () => setBuilt(true));
   return (
     <Show when={isBuilt()} fallback={props.fallback}>
-      {props.children}
+      <Part>{props.children}</Part>
     </Show>
   );
 };

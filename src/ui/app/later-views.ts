@@ -1,4 +1,4 @@
-/** All views that the first screen does not show. They are built into one script (load-later.ts). */
+/** All views that the first screen does not show. They are built into one script (load-later.tsx). */
 
 export { AmongReaders } from "../embed/village/among-readers.tsx";
 export { MeetReaders } from "../embed/village/meet-readers.tsx";

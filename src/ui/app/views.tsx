@@ -1,6 +1,15 @@
 /** Shows the view at the present address: a page, and perhaps a sheet over it. */
 import { HashRouter, type RouteDefinition, Router, type RouteSectionProps } from "@solidjs/router";
-import { type Component, createEffect, createMemo, type JSX, onMount, Show } from "solid-js";
+import {
+  type Component,
+  createEffect,
+  createMemo,
+  type JSX,
+  onMount,
+  type ParentComponent,
+  Show,
+  untrack,
+} from "solid-js";
 import { Dynamic } from "solid-js/web";
 import {
   addresses,
@@ -9,11 +18,13 @@ import {
   type PageName,
   type ViewName,
 } from "../../shared/addresses.ts";
+import { Dialog } from "../components/dialog.tsx";
+import { Part } from "../components/part.tsx";
 import { AuraSheet } from "../features/home/aura.tsx";
 import { Home } from "../features/home/home.tsx";
 import { Announcements } from "./announcements.tsx";
 import { InTurn } from "./in-turn.tsx";
-import { loadLater, preloadViews } from "./load-later.ts";
+import { loadLater, preloadViews } from "./load-later.tsx";
 import { basePath, isBehindHash, Link, putPageBelowSheet, useView } from "./navigation.tsx";
 import { NavigationBar } from "./navigation-bar.tsx";
 import { usePage, useTexts } from "./page-context.ts";
@@ -63,10 +74,18 @@ const sheets: Readonly<Record<Exclude<ViewName, PageName>, Sheet>> = {
   about: () => <About />,
 };
 
+const BrokenSheet: ParentComponent = (props) => (
+  <Dialog id="broken" title={useTexts("broken").title}>
+    {props.children}
+  </Dialog>
+);
+
 const routes: RouteDefinition[] = Object.entries(sheets).map(([name, Sheet]) => ({
   path: addresses[name as ViewName],
   component: ({ params }: RouteSectionProps) => (
-    <Sheet subject={decodeSubject(params.subject ?? "")} />
+    <Part frame={BrokenSheet}>
+      <Sheet subject={decodeSubject(params.subject ?? "")} />
+    </Part>
   ),
 }));
 
@@ -113,8 +132,10 @@ const PageWithSheet = (props: RouteSectionProps) => {
       </div>
       <main tabindex="-1" ref={content}>
         {/* A nara that replaces another one gets a new page. */}
-        <Show when={client.view.me.id} keyed>
-          <Dynamic component={pages[page()]} />
+        <Show when={`${client.view.me.id} ${page()}`} keyed>
+          <Part>
+            <Dynamic component={pages[untrack(page)]} />
+          </Part>
         </Show>
       </main>
       {props.children}

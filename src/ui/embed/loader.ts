@@ -22,6 +22,8 @@ import {
 const script = document.currentScript as HTMLScriptElement;
 /** CSS pixels. The frame cannot cover more of the host page. */
 const maxHeight = 1000;
+/** A frame that says nothing for this time has failed, and is loaded again. The time doubles. */
+const firstPatienceMs = 10_000;
 
 /**
  * The host page can change the size. The frame covers the other content, so that nothing moves. Its
@@ -43,6 +45,9 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
   readonly #frame = document.createElement("iframe");
   #frameOrigin = "";
   #news = "";
+  #patienceMs = firstPatienceMs;
+  #hasHeardFrame = false;
+  #nextAttempt: number | undefined;
 
   constructor() {
     super();
@@ -55,6 +60,7 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     for (const event of ["load", "transitionend"]) {
       this.#frame.addEventListener(event, () => this.#tellFrame(false));
     }
+    this.#frame.addEventListener("load", () => this.#loadAgainIfSilent());
     root.append(this.#content);
   }
 
@@ -65,6 +71,7 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
 
   disconnectedCallback(): void {
     removeEventListener("message", this.#receive);
+    clearTimeout(this.#nextAttempt);
   }
 
   attributeChangedCallback(): void {
@@ -87,6 +94,7 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     this.#content.name = "";
     this.#frame.remove();
     this.#news = "";
+    this.#hasHeardFrame = false;
     if (nara === "") return;
     this.#frame.title = nara ?? embedTextsIn[language].villageTitle;
     // A guest needs storage and a worker. The frame of another nara has no origin, so it has neither.
@@ -97,6 +105,17 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     );
     this.#frame.src = href;
     this.#content.after(this.#frame);
+  }
+
+  /** Browsers also report `load` for an error page. */
+  #loadAgainIfSilent(): void {
+    clearTimeout(this.#nextAttempt);
+    this.#nextAttempt = window.setTimeout(() => {
+      if (this.#hasHeardFrame || !this.#frame.isConnected) return;
+      this.#patienceMs *= 2;
+      this.#frame.remove();
+      this.#content.after(this.#frame);
+    }, this.#patienceMs);
   }
 
   wave(): void {
@@ -112,6 +131,7 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
 
   readonly #receive = ({ source, origin, data }: MessageEvent): void => {
     if (source !== this.#frame.contentWindow || origin !== this.#frameOrigin) return;
+    this.#hasHeardFrame = true;
     // A frame that loads a translation does not listen yet at its `load` event.
     this.#tellFrame(false);
     const { height, news } = data as FromFrame;

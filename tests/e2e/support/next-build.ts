@@ -1,6 +1,7 @@
 /** Makes a newer version of the app, without building it again. */
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { integrityOf } from "../../../scripts/loading-plugins.ts";
 import { buildFolder } from "./server.ts";
 
 /**
@@ -26,5 +27,11 @@ export function copyAsNextBuild(): string {
       .replace(/"revision":(null|"[^"]*")/g, '"revision":"next"');
     writeFileSync(join(page, name), text);
   }
+  const serviceWorker = join(page, "service-worker.js");
+  const withNewHashes = readFileSync(serviceWorker, "utf8").replace(
+    /"integrity":"[^"]+"(,"revision":"next","url":"([^"]+)")/g,
+    (_all, rest: string, file: string) => `"integrity":"${integrityOf(page, file)}"${rest}`,
+  );
+  writeFileSync(serviceWorker, withNewHashes);
   return folder;
 }

@@ -8,6 +8,7 @@ import { connectToHost } from "../../../worker/connect.ts";
 import { guestWorker } from "../../../worker/worker-names.ts";
 import { createPageContext, PageContextProvider } from "../../app/page-context.ts";
 import { translateDocument } from "../../app/page-language.ts";
+import { Part } from "../../components/part.tsx";
 import { languageOfFrame } from "../host-page.ts";
 import { Village } from "./village.tsx";
 
@@ -18,7 +19,9 @@ void translateDocument(window, languageOfFrame(window)).then((catalogue) => {
   render(
     () => (
       <PageContextProvider.Provider value={createPageContext(host, catalogue)}>
-        <Village name={village} isCount={location.search === "?count"} />
+        <Part>
+          <Village name={village} isCount={location.search === "?count"} />
+        </Part>
       </PageContextProvider.Provider>
     ),
     document.body,

@@ -1,11 +1,12 @@
 /** My nara and those of the others who read the same website, and what they do together. */
 
-import { createEffect, createMemo, createSignal, For, type JSX, on, onCleanup } from "solid-js";
+import { createEffect, createMemo, createSignal, type JSX, on, onCleanup } from "solid-js";
 import type { NeighbourView } from "../../../nara/view/view.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
 import { usePage } from "../../app/page-context.ts";
 import type { CommandAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
+import { Rows } from "../../components/part.tsx";
 import { gameResult } from "../../features/neighbours/game/game-result.ts";
 import { teaseResult } from "../../features/neighbours/profile/deed-results.ts";
 import { createScenePlayer } from "../../features/scene/scene-player.ts";
@@ -177,7 +178,7 @@ export const Readers = (props: ReadersProps) => {
           style={{ "--count": drawn().length + 1 }}
         >
           <Nara looks={client.view.me} />
-          <For each={drawn()}>{(neighbour) => <Nara looks={neighbour} />}</For>
+          <Rows each={drawn()}>{(neighbour) => <Nara looks={neighbour} />}</Rows>
         </ul>
         <div class="things" aria-hidden="true" ref={things} />
       </div>

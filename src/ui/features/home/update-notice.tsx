@@ -5,7 +5,7 @@ import {
   installServiceWorker,
   type WaitingVersion,
 } from "../../../worker/app-updates.ts";
-import { preloadViews } from "../../app/load-later.ts";
+import { preloadViews } from "../../app/load-later.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { wouldLoseText } from "../me/notebook/guard-note.ts";
 import { NoteLossWarning } from "../me/notebook/note-loss-warning.tsx";

@@ -10,6 +10,7 @@ import { Page } from "../../app/page.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Creature } from "../../components/creature/creature.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
+import { Rows } from "../../components/part.tsx";
 import { ShareNara } from "../../components/share-nara.tsx";
 import { isCutOff, shownOnline } from "../../components/shown-online.ts";
 import { keepFocus } from "./keep-focus.ts";
@@ -97,13 +98,13 @@ const Cards = (props: { readonly neighbours: readonly NeighbourView[] }) => {
   const { view } = usePage().client;
   return (
     <ul class="neighbour-cards" ref={keepFocus(() => props.neighbours)}>
-      <For each={props.neighbours}>
+      <Rows each={props.neighbours}>
         {(one) => (
           <Card looks={one} isAwake={shownOnline(one, view) === "ONLINE"}>
             <OnlineStatus online={shownOnline(one, view)} />
           </Card>
         )}
-      </For>
+      </Rows>
     </ul>
   );
 };
@@ -135,9 +136,9 @@ const LastVisit = () => {
       {(visit) => (
         <Section title={texts.lastVisit(timeAgo(now(), visit().endedAtMs))} help={texts.wereOnline}>
           <ul class="neighbour-cards">
-            <For each={names.peopleFirst(visit().neighbours.filter(({ isOnline }) => isOnline))}>
+            <Rows each={names.peopleFirst(visit().neighbours.filter(({ isOnline }) => isOnline))}>
               {(one) => <Card looks={one} />}
-            </For>
+            </Rows>
           </ul>
         </Section>
       )}

@@ -8,6 +8,7 @@ import { Page } from "../../app/page.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Dialog } from "../../components/dialog.tsx";
 import { NamesIn } from "../../components/nara-name.tsx";
+import { Rows } from "../../components/part.tsx";
 import { openAlbum } from "./album/album.ts";
 import { postcardOf, returnedCards, souvenirsOf } from "./album/souvenir.ts";
 import { CarriedPostcard } from "./carried-postcard.tsx";
@@ -71,7 +72,7 @@ export const Postcards = () => {
             <For each={waiting.latest}>
               {(message) => <Traveller message={message}>{texts.waitsForConnection}</Traveller>}
             </For>
-            <For each={cards().underWay}>{(card) => <UnderWay card={card} />}</For>
+            <Rows each={cards().underWay}>{(card) => <UnderWay card={card} />}</Rows>
           </ul>
         </Section>
       </Show>
@@ -85,18 +86,18 @@ export const Postcards = () => {
           </Show>
         </p>
         <ul class="gallery" aria-label={texts.returnedList} ref={returned}>
-          <For each={cards().home}>
+          <Rows each={cards().home}>
             {(card, at) => (
               <ReturnedPostcard card={card} ownCards={cards().home} id={`card-${at()}`} />
             )}
-          </For>
+          </Rows>
         </ul>
       </Section>
       <Show when={otherCarried().length > 0}>
         <Section title={texts.carriedTitle}>
           <p class="help">{texts.carriedHelp}</p>
           <ul class="travellers">
-            <For each={otherCarried()}>{(card) => <CarriedPostcard card={card} />}</For>
+            <Rows each={otherCarried()}>{(card) => <CarriedPostcard card={card} />}</Rows>
           </ul>
         </Section>
       </Show>

@@ -8,6 +8,7 @@ import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Face } from "../../../components/creature/creature.tsx";
 import { NamesIn } from "../../../components/nara-name.tsx";
+import { Rows } from "../../../components/part.tsx";
 import { Time } from "../../../components/time.tsx";
 import { openAlbum } from "../../post/album/album.ts";
 import { souvenirsOf } from "../../post/album/souvenir.ts";
@@ -113,7 +114,7 @@ export const Stories = (props: StoriesProps) => {
   const isHere = ({ link }: Story) => link.view === "nara" && link.subject === props.onPageOf;
   return (
     <ul class="stories" aria-label={props.label}>
-      <For each={[...byId().keys()]}>
+      <Rows each={[...byId().keys()]}>
         {(id) => (
           <Show when={byId().get(id)}>
             {(story) => (
@@ -127,7 +128,7 @@ export const Stories = (props: StoriesProps) => {
             )}
           </Show>
         )}
-      </For>
+      </Rows>
     </ul>
   );
 };

@@ -10,6 +10,7 @@ import { Bar } from "../../../components/bar.tsx";
 import { Face } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
 import { NamesIn, NaraName, useNames } from "../../../components/nara-name.tsx";
+import { Rows } from "../../../components/part.tsx";
 import "./clout.css";
 
 const maxFans = 3;
@@ -43,9 +44,9 @@ export const Clout = () => {
       </p>
       <Show when={hasClout()}>
         <ol class="ladder">
-          <For each={shown()?.steps}>
+          <Rows each={shown()?.steps}>
             {(step) => <Step step={step} highest={shown()?.steps[0]?.points ?? 0} />}
-          </For>
+          </Rows>
         </ol>
       </Show>
       <p class="help">
@@ -54,7 +55,7 @@ export const Clout = () => {
       <Show when={fans().length > 0}>
         <h3>{texts.fans}</h3>
         <ul class="fans">
-          <For each={fans()}>{(fan) => <Fan fan={fan} />}</For>
+          <Rows each={fans()}>{(fan) => <Fan fan={fan} />}</Rows>
         </ul>
       </Show>
     </Dialog>

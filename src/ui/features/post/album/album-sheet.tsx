@@ -1,11 +1,12 @@
 /** A sheet with the souvenirs that this browser keeps. Each one can be shared as a picture. */
 
-import { createEffect, createMemo, createSignal, For, on, onMount, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, on, onMount, Show } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
 import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Dialog } from "../../../components/dialog.tsx";
 import { hiddenWords } from "../../../components/hidden-words.tsx";
+import { Rows } from "../../../components/part.tsx";
 import { maxOfKind, openAlbum } from "./album.ts";
 import { type DrawingStyle, drawSouvenir } from "./draw-souvenir.ts";
 import { keepSouvenirs } from "./keep-souvenirs.ts";
@@ -51,7 +52,7 @@ export const AlbumSheet = () => {
         </div>
       </Show>
       <ul class="souvenirs" aria-label={texts.list}>
-        <For each={kept.souvenirs.slice(0, shown())}>{(one) => <Card souvenir={one} />}</For>
+        <Rows each={kept.souvenirs.slice(0, shown())}>{(one) => <Card souvenir={one} />}</Rows>
       </ul>
       <Show when={count() > shown()}>
         <button type="button" class="more" onClick={() => setShown(shown() + perPage)}>

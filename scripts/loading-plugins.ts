@@ -1,0 +1,48 @@
+/** What the build adds so that a page survives failed downloads (docs/explanation/loading.md). */
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Plugin } from "vite";
+import { broken as en } from "../src/locales/en/common.ts";
+import { broken as es } from "../src/locales/es/common.ts";
+import { guardFiles } from "../src/ui/app/guard-files.ts";
+
+/** The hash of a file, as in https://www.w3.org/TR/sri/. */
+export const integrityOf = (folder: string, file: string): string =>
+  `sha256-${createHash("sha256")
+    .update(readFileSync(join(folder, file)))
+    .digest("base64")}`;
+
+/** A browser remembers that an address has failed as a module. So each new attempt gets a new address. */
+const importAgain = `
+function importAgain(path) {
+  const latest = (importAgain.latest ??= {});
+  return import(latest[path] ?? path).catch(() => import((latest[path] = path + "?try=" + Date.now())));
+}`;
+
+/** Makes every `import()` load its file again after a failure. */
+export const repeatableImports = (): Plugin => ({
+  name: "repeatable-imports",
+  generateBundle: {
+    // Vite must still see `import()`, to find the styles that belong to it.
+    order: "post",
+    handler(_options, bundle) {
+      for (const file of Object.values(bundle)) {
+        if (file.type !== "chunk") continue;
+        const code = file.code.replace(/\bimport\((?=["`]\.\/)/g, "importAgain(");
+        if (code !== file.code) file.code = code + importAgain;
+      }
+    },
+  },
+});
+
+/** Writes `guardFiles` into each HTML page, because a file of its own could fail too. */
+export const inlineFileGuard = (): Plugin => ({
+  name: "inline-file-guard",
+  apply: "build",
+  transformIndexHtml: (html) =>
+    html.replace(
+      "</title>",
+      () => `</title>\n    <script>(${guardFiles})(${JSON.stringify({ en, es })})</script>`,
+    ),
+});

@@ -1,0 +1,24 @@
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { keepTrying } from "./keep-trying.ts";
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+test("attempts go on until one succeeds", async () => {
+  const attempt = vi.fn().mockRejectedValueOnce(1).mockRejectedValueOnce(2).mockResolvedValue("ok");
+  const result = keepTrying(attempt, new AbortController().signal);
+  await vi.runAllTimersAsync();
+  expect(await result).toBe("ok");
+  expect(attempt).toHaveBeenCalledTimes(3);
+});
+
+test("attempts become rare, and end with the signal", async () => {
+  const attempt = vi.fn().mockRejectedValue(1);
+  const wanted = new AbortController();
+  const result = keepTrying(attempt, wanted.signal);
+  await vi.advanceTimersByTimeAsync(3_600_000);
+  wanted.abort();
+  await vi.runAllTimersAsync();
+  expect(await result).toBeUndefined();
+  expect(attempt.mock.calls.length).toBeLessThan(45);
+});

@@ -1,0 +1,84 @@
+/** A part that fails says so and comes back, and the rest works (docs/explanation/loading.md). */
+import { expect, type Page, test } from "@playwright/test";
+import { faults, type Gateway, startGateway } from "../support/gateway.ts";
+import { naraNameOn, navigateTo, neighbours, openView, visit } from "../support/nara-page.ts";
+import { serverForAllTests } from "../support/shared-server.ts";
+
+const server = serverForAllTests("--residents", "1");
+let gateway: Gateway;
+test.beforeEach(async () => {
+  gateway = await startGateway(server.url);
+});
+test.afterEach(() => gateway.stop());
+
+const notice = (page: Page) => page.getByRole("alert").filter({ hasText: /could not be/ });
+
+for (const fault of ["a lost connection", "half a script"] as const) {
+  test(`views come back after ${fault}`, async ({ page }, info) => {
+    await page.setViewportSize({ width: 390, height: 700 });
+    gateway.spoil(/later-views.*js/, faults[fault]);
+    const name = await visit(page, gateway.url);
+    gateway.spoil(/assets/, faults[fault]);
+    await openView(page, "/about");
+    await expect(page.getByRole("dialog").getByRole("alert")).toBeVisible();
+    await page.screenshot({ path: info.outputPath("sheet.png") });
+    await page.keyboard.press("Escape");
+    expect(await naraNameOn(page)).toBe(name);
+    await page.getByRole("link", { name: "Post", exact: true }).click();
+    await expect(notice(page)).toBeVisible();
+    await page.screenshot({ path: info.outputPath("page.png") });
+    gateway.repair();
+    await expect(page.getByLabel("Message")).toBeVisible();
+  });
+
+  test(`the page starts after ${fault} for its own script`, async ({ page }, info) => {
+    gateway.spoil(/assets\/index.*js/, faults[fault]);
+    await page.goto(gateway.url);
+    await expect(notice(page)).toBeVisible();
+    await page.screenshot({ path: info.outputPath("start.png") });
+    gateway.repair();
+    await naraNameOn(page);
+  });
+}
+
+for (const file of [/nara-worker/, /mqtt.*js/, /assets\/es-/, /index.*css/]) {
+  test(`nothing is missing after foreign pages for ${file.source}`, async ({ page }) => {
+    await page.addInitScript(() => localStorage.setItem("nara-tab:language", "es"));
+    gateway.spoil(file, faults["a foreign page"], 2);
+    await page.goto(gateway.url);
+    await expect(page.locator(".navigation")).toHaveCSS("display", "flex");
+    await navigateTo(page, "Vecinos");
+    await expect(page.locator(".neighbour-cards li").first()).toBeVisible();
+  });
+}
+
+test("a village appears although its frame was not loaded at first", async ({ page }) => {
+  gateway.spoil(/^\/village/, faults["a foreign page"], 1);
+  await page.goto(`${gateway.url}/healthz`);
+  await page.setContent(`<nara-embed></nara-embed><script src="/embed.js"></script>`);
+  await expect(page.locator("iframe")).toHaveCSS("opacity", "1");
+});
+
+for (const [what, selector] of [
+  ["a view", "[aria-labelledby=page-title]"],
+  ["a row", "li"],
+] as const) {
+  test(`${what} that throws says so, and can be shown again`, async ({ page }) => {
+    await visit(page, gateway.url);
+    await expect(neighbours(page).first()).toBeVisible();
+    await navigateTo(page, "Me");
+    // Solid makes all elements by cloning.
+    await page.evaluate((broken) => {
+      Element.prototype.cloneNode = function (this: Element, deep) {
+        if (this.matches(broken) && !this.matches(".broken")) throw new Error("broken");
+        return Node.prototype.cloneNode.call(this, deep);
+      };
+    }, selector);
+    await page.getByRole("link", { name: "Neighbours", exact: true }).click();
+    await expect(notice(page)).toBeVisible();
+    await expect(page.locator("#page-title")).toHaveCount(what === "a row" ? 1 : 0);
+    await page.evaluate(() => Reflect.deleteProperty(Element.prototype, "cloneNode"));
+    await page.getByRole("button", { name: "Try again" }).click();
+    await expect(page.locator(".neighbour-cards li a").first()).toBeVisible();
+  });
+}

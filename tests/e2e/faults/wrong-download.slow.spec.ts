@@ -1,0 +1,49 @@
+/** The service worker stores only the files of the build (docs/explanation/loading.md). */
+import { expect, type Page, test } from "@playwright/test";
+import { faults, type Gateway, startGateway } from "../support/gateway.ts";
+import { naraNameOn, navigateTo, visit } from "../support/nara-page.ts";
+import { serverForAllTests } from "../support/shared-server.ts";
+
+test.use({ serviceWorkers: "allow" });
+const server = serverForAllTests("--residents", "1");
+let gateway: Gateway;
+test.beforeEach(async () => {
+  gateway = await startGateway(server.url);
+});
+test.afterEach(() => gateway.stop());
+
+const appIsStored = (page: Page): Promise<void> =>
+  expect
+    .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state))
+    .toBe("activated");
+
+for (const [file, fault] of [
+  [/index\.html/, "a foreign page"],
+  [/assets\/es-/, "half a script"],
+  [/service-worker/, "a foreign page"],
+] as const) {
+  test(`the app is stored correctly after ${fault} for ${file.source}`, async ({ page }) => {
+    gateway.spoil(file, faults[fault], 1);
+    const name = await visit(page, gateway.url);
+    await appIsStored(page);
+    expect(gateway.spoiled()).toBe(1);
+    gateway.spoil(/./, faults["a lost connection"]);
+    await page.evaluate(() => localStorage.setItem("nara-tab:language", "es"));
+    await page.reload();
+    await expect(page.getByRole("link", { name: "Correo" })).toBeVisible();
+    await expect(page.getByRole("heading", { level: 1 })).toHaveText(name);
+  });
+}
+
+test("a view opens from the server when the browser has deleted the stored files", async ({
+  page,
+}) => {
+  const name = await visit(page, gateway.url);
+  await appIsStored(page);
+  await page.evaluate(async () =>
+    Promise.all((await caches.keys()).map((key) => caches.delete(key))),
+  );
+  await page.goto(`${gateway.url}/post`);
+  await navigateTo(page, "Home");
+  expect(await naraNameOn(page)).toBe(name);
+});
