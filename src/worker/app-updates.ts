@@ -34,7 +34,7 @@ export function installServiceWorker(
   signal: AbortSignal,
 ): void {
   const serviceWorkers = container();
-  if (serviceWorkers === undefined) return;
+  if (serviceWorkers === undefined || signal.aborted) return;
   // Some private windows forbid it. The page works without it.
   const register = () => serviceWorkers.register(`${import.meta.env.BASE_URL}service-worker.js`);
   let watched: ServiceWorkerRegistration | undefined;
@@ -43,6 +43,7 @@ export function installServiceWorker(
     const registration = await register();
     if (registration !== watched) watchVersions(registration, onWaiting, signal);
     watched = registration;
+    if (!navigator.onLine) return;
     if (registration.installing === null) await registration.update();
     await installed(registration.installing);
   };
@@ -50,11 +51,11 @@ export function installServiceWorker(
   const installLatest = (): void => {
     attempts.abort();
     attempts = new AbortController();
-    if (!signal.aborted && navigator.onLine) void keepTrying(install, attempts.signal);
+    void keepTrying(install, attempts.signal);
   };
   installLatest();
   signal.addEventListener("abort", () => attempts.abort());
-  for (const change of ["online", "offline"]) addEventListener(change, installLatest, { signal });
+  addEventListener("online", installLatest, { signal });
   // Browsers look for a new version when a page starts, but installed apps are often only resumed.
   const whenResumed = (): void => {
     if (document.visibilityState === "visible") installLatest();

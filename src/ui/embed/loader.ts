@@ -43,6 +43,7 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
   static readonly observedAttributes = ["nara", "village", "count", "lang"];
   readonly #content = document.createElement("slot");
   readonly #frame = document.createElement("iframe");
+  #address = "";
   #frameOrigin = "";
   #news = "";
   #patienceMs = firstPatienceMs;
@@ -89,7 +90,7 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     const tag = this.closest("[lang]")?.getAttribute("lang") ?? document.documentElement.lang;
     const language = languageForFrame(window, tag);
     const { href, origin } = new URL(withLanguage(path, language), script.src);
-    if (this.#frame.src === href) return;
+    if (this.#address === href) return;
     this.#setVisible(false);
     this.#content.name = "";
     this.#frame.remove();
@@ -103,6 +104,7 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
       "sandbox",
       `allow-scripts allow-popups allow-popups-to-escape-sandbox${nara === null ? " allow-same-origin" : ""}`,
     );
+    this.#address = href;
     this.#frame.src = href;
     this.#content.after(this.#frame);
   }
@@ -113,7 +115,11 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     this.#nextAttempt = window.setTimeout(() => {
       if (this.#hasHeardFrame || !this.#frame.isConnected) return;
       this.#patienceMs *= 2;
+      // The browser's cache may keep a wrong answer for the last address.
+      const next = new URL(this.#address);
+      next.searchParams.set("try", String(Date.now()));
       this.#frame.remove();
+      this.#frame.src = next.href;
       this.#content.after(this.#frame);
     }, this.#patienceMs);
   }

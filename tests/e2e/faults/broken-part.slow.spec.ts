@@ -3,6 +3,7 @@ import { expect, type Page, test } from "@playwright/test";
 import { faults, type Gateway, startGateway } from "../support/gateway.ts";
 import { naraNameOn, navigateTo, neighbours, openView, visit } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
+import { startWebsite } from "../support/website.ts";
 
 const server = serverForAllTests("--residents", "1");
 let gateway: Gateway;
@@ -52,12 +53,16 @@ for (const file of [/nara-worker/, /mqtt.*js/, /assets\/es-/, /index.*css/]) {
   });
 }
 
-test("a village appears although its frame was not loaded at first", async ({ page }) => {
-  gateway.spoil(/^\/village/, faults["a foreign page"], 1);
-  await page.goto(`${gateway.url}/healthz`);
-  await page.setContent(`<nara-embed></nara-embed><script src="/embed.js"></script>`);
-  await expect(page.locator("iframe")).toHaveCSS("opacity", "1");
-});
+for (const file of [/^\/village/, /village.*js/]) {
+  test(`a village appears after a foreign page for ${file.source}`, async ({ page }) => {
+    const website = await startWebsite();
+    website.html = `<script src="${gateway.url}/embed.js"></script>`;
+    gateway.spoil(file, faults["a foreign page"], 1);
+    await page.goto(website.url);
+    await expect(page.locator("iframe")).toHaveCSS("opacity", "1");
+    website.stop();
+  });
+}
 
 for (const [what, selector] of [
   ["a view", "[aria-labelledby=page-title]"],

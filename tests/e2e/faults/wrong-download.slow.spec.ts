@@ -2,6 +2,8 @@
 import { expect, type Page, test } from "@playwright/test";
 import { faults, type Gateway, startGateway } from "../support/gateway.ts";
 import { naraNameOn, navigateTo, visit } from "../support/nara-page.ts";
+import { copyAsNextBuild } from "../support/next-build.ts";
+import { startServerOf } from "../support/server.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
 
 test.use({ serviceWorkers: "allow" });
@@ -46,4 +48,19 @@ test("a view opens from the server when the browser has deleted the stored files
   await page.goto(`${gateway.url}/post`);
   await navigateTo(page, "Home");
   expect(await naraNameOn(page)).toBe(name);
+});
+
+test("an update that meets a foreign page is downloaded again", async ({ page }) => {
+  const name = await visit(page, gateway.url);
+  await appIsStored(page);
+  const next = await startServerOf(copyAsNextBuild(), "--residents", "0");
+  gateway.forwardTo(next.url);
+  gateway.spoil(/index\.html/, faults["a foreign page"], 1);
+  await page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
+  const isReloaded = page.waitForEvent("load");
+  await page.getByRole("button", { name: "Update" }).click();
+  await isReloaded;
+  expect(gateway.spoiled()).toBe(1);
+  expect(await naraNameOn(page)).toBe(name);
+  await next.stop();
 });

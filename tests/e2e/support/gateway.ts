@@ -21,11 +21,13 @@ export interface Gateway {
   spoiled(): number;
   spoil(paths: RegExp, fault: Fault, times?: number): void;
   repair(): void;
+  forwardTo(serverUrl: string): void;
   stop(): void;
 }
 
 export async function startGateway(serverUrl: string): Promise<Gateway> {
-  const { hostname: host, port } = new URL(serverUrl);
+  const host = "127.0.0.1";
+  let { port } = new URL(serverUrl);
   let rule: { paths: RegExp; fault: Fault; times: number } | undefined;
   let spoiled = 0;
   const gateway = createServer((asked, answer) => {
@@ -54,6 +56,9 @@ export async function startGateway(serverUrl: string): Promise<Gateway> {
     },
     repair: () => {
       rule = undefined;
+    },
+    forwardTo: (url) => {
+      port = new URL(url).port;
     },
     stop: () => gateway.close().closeAllConnections(),
   };

@@ -20,7 +20,7 @@ void translateDocument(window, languageOfFrame(window)).then((catalogue) => {
     () => (
       <PageContextProvider.Provider value={createPageContext(host, catalogue)}>
         <Part>
-          <Village name={village} isCount={location.search === "?count"} />
+          <Village name={village} isCount={new URLSearchParams(location.search).has("count")} />
         </Part>
       </PageContextProvider.Provider>
     ),

@@ -14,6 +14,7 @@ import {
   Show,
 } from "solid-js";
 import { useTexts } from "../../../app/page-context.ts";
+import { Part } from "../../../components/part.tsx";
 import { possibleRows, visibleRows } from "./visible-rows.ts";
 
 interface VirtualListProps {
@@ -97,7 +98,7 @@ export const VirtualList = (props: VirtualListProps) => {
               aria-setsize={props.total}
               style={{ transform: `translateY(${index * rowPx()}px)` }}
             >
-              {props.children(index)}
+              <Part>{props.children(index)}</Part>
             </li>
           )}
         </For>
