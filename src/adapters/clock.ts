@@ -62,7 +62,7 @@ export function createSystemClock(source: TimeSource = systemTime): Clock {
   };
 }
 
-const systemTime: TimeSource = {
+export const systemTime: TimeSource = {
   wallMs: () => Date.now(),
   monotonicMs: () => performance.now(),
 };

@@ -111,8 +111,8 @@ export interface Nara extends MemoryOwner {
    * Connects to the plaza, and runs until `stop`. If the connection is lost, it is opened again.
    */
   start(): void;
-  /** Sends a postcard. See services/postcards/postcards.ts. */
-  sendPostcard(message: string): Promise<Outcome<void>>;
+  /** Sends a postcard, and gives its id. See services/postcards/postcards.ts. */
+  sendPostcard(message: string): Promise<Outcome<string>>;
   /**
    * The note that other naras keep for this one. See services/stash/stash.ts. A refusal is a sentence
    * for people.
@@ -326,7 +326,7 @@ export function createNara(parts: NaraParts): Nara {
     },
     async sendPostcard(message) {
       const sent = refusalIfReadOnly() ?? (await services.postcards.send(message, texts()));
-      return sent.ok ? accept(undefined) : sent;
+      return sent.ok ? accept(sent.value.id) : sent;
     },
     stash: {
       async write(text) {

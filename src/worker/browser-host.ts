@@ -1,11 +1,13 @@
 /** Creates the host in a worker of a browser. */
-import { createSystemClock } from "../adapters/clock.ts";
+import { after, createSystemClock, systemTime } from "../adapters/clock.ts";
 import { chooseCrypto } from "../adapters/crypto/choose-crypto.ts";
 import { loadMqttJs } from "../adapters/plaza/mqtt-plaza.ts";
 import { createSystemRandom } from "../adapters/random.ts";
 import { connectToServer } from "../adapters/server-connection.ts";
-import type { Log, Ports } from "../nara/base/ports.ts";
+import { createServerTime, fetchTime, type ServerTime } from "../adapters/server-time.ts";
+import type { Cancel, Log, Ports } from "../nara/base/ports.ts";
 import type { CurrentTexts } from "../nara/base/texts.ts";
+import { waitAtMost } from "../nara/base/wait-at-most.ts";
 import { encodeBase64 } from "../nara/codec/base64.ts";
 import { unknownHost } from "../nara/identity/host.ts";
 import { createNara } from "../nara/nara.ts";
@@ -19,6 +21,7 @@ import { createIndexedDbValues, createValuesInMemory, type KeyValues } from "./k
 import { keepClout } from "./last-clout.ts";
 import type { Locks } from "./locks.ts";
 import { createOutbox } from "./outbox.ts";
+import { watchReachability } from "./reachability.ts";
 import { createSoulStore, withMemoryInstead } from "./soul-store.ts";
 import { fetchPlazaOfConfig } from "./static-config.ts";
 import { hasServer, plazaOfStaticPage } from "./static-host.ts";
@@ -37,7 +40,16 @@ export function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
   const { texts, chooseLanguage } = createHostLanguage((text) =>
     logToConsole({ level: "warn", service: "host", text }),
   );
-  const shared = { clock: createSystemClock(), random: createSystemRandom(), log: logToConsole };
+  const time = createServerTime({
+    device: systemTime,
+    after,
+    askServer: async () => (hasServer ? fetchTime("/healthz") : Date.now()),
+  });
+  const shared = {
+    clock: createSystemClock(time),
+    random: createSystemRandom(),
+    log: logToConsole,
+  };
   logUncaughtErrors(scope, shared.log);
   const stored = createIndexedDbValues(scope.name);
   const values = villageOf(scope.name) === "" ? stored : withMemoryInstead(stored);
@@ -48,11 +60,15 @@ export function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
     workerName: scope.name,
     store: createSoulStore(values, texts),
     locks,
-    maker: createNaraMaker({ ...shared, values, texts }, scope.crypto.subtle),
+    time,
+    maker: createNaraMaker({ ...shared, values, texts }, scope.crypto.subtle, time),
     deviceGib: (scope.navigator as { readonly deviceMemory?: number }).deviceMemory,
     close: () => scope.close(),
   });
 }
+
+/** If the server tells its time later and the clock was wrong, the nara starts again (host.ts). */
+const maxWaitForTimeMs = 300;
 
 type SharedPorts = Pick<Ports, "clock" | "random" | "log">;
 
@@ -63,8 +79,11 @@ async function createNaraMaker(
     ...shared
   }: SharedPorts & { readonly values: KeyValues; readonly texts: CurrentTexts },
   subtle: SubtleCrypto | undefined,
+  time: ServerTime,
 ): Promise<NaraMaker> {
+  const timeIsChecked = waitAtMost(shared.clock, maxWaitForTimeMs, time.check());
   const crypto = await chooseCrypto(subtle, shared.clock);
+  await timeIsChecked;
   const machine = createBrowserMachine(globalThis);
   const configuredPlaza = hasServer ? "" : await findPlazaOfStaticHost(shared.log);
   return {
@@ -83,6 +102,7 @@ async function createNaraMaker(
         texts,
         ...shared,
       });
+      const { plaza, ...reachability } = watchReachability(connection.plaza, shared.clock);
       const nara = createNara({
         identity,
         texts,
@@ -92,7 +112,7 @@ async function createNaraMaker(
         host: isInVillage ? unknownHost : machine,
         // Checkpoints are kept for a long time, and most pages are soon closed.
         checkpointSchedule: "when-asked",
-        ports: { ...shared, crypto, ...connection },
+        ports: { ...shared, crypto, ...connection, plaza },
       });
       const setPublicWebApi = (isPublic: boolean): void =>
         nara.setWebApi(isPublic ? createNaraWebApi : undefined);
@@ -101,10 +121,16 @@ async function createNaraMaker(
       const kept = { nara, identity, clock: shared.clock };
       const notes = isInVillage ? createValuesInMemory() : values;
       const visits = createVisits({ ...kept, values: notes });
-      const outbox = createOutbox({ ...kept, texts, values: notes });
+      const reachesOthers = () => reachability.reachesOthers(nara);
+      const outbox = createOutbox({ ...kept, texts, values: notes, reachesOthers });
+      // The relay refuses a nara with a wrong time.
+      const stopFollowingTime = time.onChange(connection.mesh.reconnectNow);
+      let stopWatching: Cancel = () => {};
       const endWith = (stopped: Promise<void>): Promise<void> => {
         visits.stop();
         outbox.stop();
+        stopFollowingTime();
+        stopWatching();
         return stopped.finally(connection.mesh.stop);
       };
       return {
@@ -112,10 +138,11 @@ async function createNaraMaker(
         ...(isInVillage && { memories: () => eventsAboutItself(nara) }),
         setPublicWebApi,
         visits,
-        sendPostcard: outbox.send,
-        waitingPostcards: outbox.waiting,
+        outbox,
+        reachesOthers,
         start() {
           nara.start();
+          stopWatching = nara.watch((delta) => delta.plaza?.state === "open" && void time.check());
           visits.start();
           outbox.start();
           void keepClout({ ...kept, values: notes });

@@ -50,6 +50,14 @@ export function createCommandHandlers(
       return atOnce(work)(input);
     };
 
+  /** For what the person does to others now. It must not seem to succeed, or blame a neighbour. */
+  const ifConnected = <Input, Result>(
+    work: (nara: HostedNara, input: Input) => CommandOutcome<Result>,
+  ) =>
+    afterChanges(async (nara, input: Input) =>
+      (await nara.reachesOthers()) ? work(nara, input) : refuse(texts().refusals.notConnected),
+    );
+
   const fromDetails = <Input, Result>(
     read: (details: Details, input: Input) => Result | Promise<Result>,
   ) => atOnce(async ({ recall }, input: Input) => accept(await read(recall.details, input)));
@@ -134,13 +142,17 @@ export function createCommandHandlers(
     "read-note": afterChanges(({ stash }) =>
       accept({ note: stash.note() ?? null, earlier: stash.earlier() ?? null }),
     ),
-    "send-postcard": afterChanges((nara, { message }) => nara.sendPostcard(message)),
-    "answer-postcard": afterChanges((nara, { id, stamp }) => nara.answerPostcard(id, stamp)),
-    "waiting-postcards": afterChanges(async (nara) => accept(await nara.waitingPostcards())),
-    tease: afterChanges((nara, { name }) => nara.tease(name)),
-    wave: afterChanges((nara, { name, reason }) => nara.wave(name, reason)),
-    play: afterChanges((nara, { name, hand }) => nara.play(name, hand)),
-    "propose-checkpoint": afterChanges(({ checkpoints }) => checkpoints.ask()),
+    "send-postcard": afterChanges((nara, { message }) => {
+      const state = runner.state();
+      const isReadOnly = state.status === "running" && state.settings.manners.readOnly;
+      return isReadOnly ? refuse(texts().refusals.readOnly) : nara.outbox.send(message);
+    }),
+    "answer-postcard": ifConnected((nara, { id, stamp }) => nara.answerPostcard(id, stamp)),
+    "discard-postcard": afterChanges((nara, { message }) => nara.outbox.discard(message)),
+    tease: ifConnected((nara, { name }) => nara.tease(name)),
+    wave: ifConnected((nara, { name, reason }) => nara.wave(name, reason)),
+    play: ifConnected((nara, { name, hand }) => nara.play(name, hand)),
+    "propose-checkpoint": ifConnected(({ checkpoints }) => checkpoints.ask()),
     "export-events": afterChanges(async (nara) => {
       const events = nara.memories();
       return accept({ dump: await exportEvents(events, clock), events: events.length });

@@ -26,7 +26,6 @@ import type {
   NaraLooks,
 } from "../nara/view/view.ts";
 import { isMovingCode } from "./moving/moving-code.ts";
-import type { SentPostcard } from "./outbox.ts";
 import { settingChange } from "./settings.ts";
 import type { NamedSoul } from "./soul-store.ts";
 import type { LastVisit } from "./visits.ts";
@@ -94,12 +93,12 @@ export const commands = {
   "unpack-nara": takes(parcelWithCode).returns<string>(),
   /** Takes effect immediately. */
   "change-setting": takes(settingChange).returns<void>(),
-  /** Writes a postcard, and gives it to the first neighbour when there is a connection. */
-  "send-postcard": takes(v.object({ message: text })).returns<SentPostcard>(),
+  /** Puts a postcard into the outbox, or sends a failed one again. */
+  "send-postcard": takes(v.object({ message: text })).returns<void>(),
   /** Answers a postcard that the nara has carried. */
   "answer-postcard": takes(v.object({ id: text, stamp: v.picklist(stamps) })).returns<Delivery>(),
-  /** The messages of postcards that wait for a connection. */
-  "waiting-postcards": takes(nothing).returns<readonly string[]>(),
+  /** Deletes a postcard from the outbox. */
+  "discard-postcard": takes(v.object({ message: text })).returns<void>(),
   /** Gives a note to confidants. It replaces the one before. */
   "write-note": takes(
     v.object({

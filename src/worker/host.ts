@@ -9,9 +9,11 @@
  * | the last page leaves, and the worker outlives it | waits {@link reloadWaitMs}, says chau, closes the worker |
  * | the last page leaves, and the worker ends with it | says chau immediately |
  * | the page that owns the worker leaves, and others remain | closes the worker without a chau; another page continues the nara |
+ * | the server's first answer shows that the nara has started with a wrong time | starts the nara again |
  * | a page with a newer protocol says hello | tells its pages, says chau and closes; the newer worker takes over |
  */
 import { bytesToHex } from "@noble/hashes/utils.js";
+import type { ServerTime } from "../adapters/server-time.ts";
 import { refuse } from "../nara/base/outcome.ts";
 import type { Cancel } from "../nara/base/ports.ts";
 import type { NaraViewDelta } from "../nara/view/view-parts.ts";
@@ -25,6 +27,8 @@ import { parseToHost } from "./parse-to-host.ts";
 import { type CommandCall, type PagePort, protocolVersion, type ToHost } from "./protocol.ts";
 
 export interface HostParts extends Omit<NaraRunnerParts, "onState" | "onDelta">, HostLanguage {
+  /** How the clock is corrected, if it is. */
+  readonly time?: Pick<ServerTime, "offsetMs" | "onChange">;
   /** Ends the worker. */
   close(): void;
 }
@@ -60,7 +64,8 @@ export function createHost(parts: HostParts): Host {
 
   const sendState = (page: ConnectedPage): void => {
     page.updates = "everything";
-    page.port.post({ type: "state", epoch, seq, state: runner.state() });
+    const clockOffsetMs = parts.time?.offsetMs() ?? 0;
+    page.port.post({ type: "state", epoch, seq, state: runner.state(), clockOffsetMs });
   };
 
   const sendFrame = (): void => {
@@ -93,6 +98,11 @@ export function createHost(parts: HostParts): Host {
       cancelFrame ??= clock.after(frameMs, sendFrame);
     },
     onState: sendStateToAll,
+  });
+
+  parts.time?.onChange(({ isFirstAnswer }) => {
+    sendStateToAll();
+    if (isFirstAnswer && runner.nara().ok) void runner.inTurn(runner.restart);
   });
 
   const handlers = createCommandHandlers(runner, parts);

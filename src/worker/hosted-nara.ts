@@ -20,9 +20,9 @@ export interface HostedNara extends Pick<Nara, MethodsUsedByHost> {
   /** Switches the public web API on or off. */
   setPublicWebApi(isPublic: boolean): void;
   readonly visits: Pick<Visits, "last">;
-  /** Sends a postcard, or keeps it until there is a connection. */
-  sendPostcard: Outbox["send"];
-  waitingPostcards: Outbox["waiting"];
+  readonly outbox: Omit<Outbox, "start" | "stop">;
+  /** See reachability.ts. */
+  reachesOthers(): Promise<boolean>;
 }
 
 /** Creates naras with the cryptography and the connections of this browser. */

@@ -45,7 +45,7 @@ export interface NaraRunnerParts {
   readonly maker: Promise<NaraMaker>;
   /** Memory of the device, GiB, rounded; undefined if the browser does not say it. */
   readonly deviceGib: number | undefined;
-  /** Called when the status changed, a setting changed, or another nara runs. */
+  /** Called when the status changed, a setting or the outbox changed, or another nara runs. */
   onState(): void;
   onDelta(delta: NaraViewDelta): void;
 }
@@ -79,6 +79,8 @@ export interface NaraRunner {
   goToVillage(village: string): Promise<Outcome<void>>;
   /** With it, another host continues the nara. Undefined if it does not run here. */
   copy(): Promise<NaraCopy | undefined>;
+  /** Starts the nara again, without its memories. Call it inside `inTurn` only. */
+  restart(): Promise<void>;
   /** Stores a setting and applies it to the running nara. Call it inside `inTurn` only. */
   changeSetting(change: SettingChange): Promise<Outcome<void>>;
 }
@@ -194,7 +196,10 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     nara.start();
     // Deletes replaced souls that nobody wanted back.
     void recentlyReplaced(store, msOf(clock.nowNs()));
-    const stopWatching = nara.watch(parts.onDelta);
+    const watches = [nara.watch(parts.onDelta), nara.outbox.onChange(parts.onState)];
+    const stopWatching = (): void => {
+      for (const cancel of watches) cancel();
+    };
     enter({ is: "running", identity, nara, settings, villageVisit, stopWatching, unlock });
     if (memories !== undefined) void importEvents(memories, nara, () => isRunning(nara), texts());
   };
@@ -311,6 +316,13 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     return read.is === "kept" && identityOf(read.kept).ok;
   };
 
+  const restart = async (): Promise<void> => {
+    const [old, stopsBefore] = [phase, stops];
+    if (old.is !== "running") return;
+    await stopNara(old);
+    await run(old.identity, old.unlock, stopsBefore, {}, old.villageVisit);
+  };
+
   const changeSetting = async ({ setting, value }: SettingChange): Promise<Outcome<void>> => {
     const stopsBefore = stops;
     const old = phase;
@@ -323,8 +335,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     const written = await store.writeSettings(settings);
     if (!written.ok || stopsBefore !== stops) return written;
     if (apply === "restart") {
-      await stopNara(old);
-      await run(old.identity, old.unlock, stopsBefore, {}, old.villageVisit);
+      await restart();
       return accept(undefined);
     }
     apply(old.nara, startSettingsOf(settings, old.villageVisit));
@@ -372,6 +383,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     bringHere,
     goToVillage,
     copy: async () => (phase.is === "running" ? copyOf(phase) : undefined),
+    restart,
     changeSetting,
   };
 }
@@ -397,6 +409,7 @@ function stateOf(phase: Phase): HostState {
     case "running":
       return {
         status: "running",
+        outbox: phase.nara.outbox.postcards(),
         view: phase.nara.view(),
         settings: phase.settings,
         village: phase.villageVisit?.village ?? "",

@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
-import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
+import { createListeners } from "../nara/base/listeners.ts";
+import { accept, refuse } from "../nara/base/outcome.ts";
 import { alwaysEnglish } from "../nara/base/texts.ts";
 import { createVirtualClock } from "../nara/testing/virtual-clock.ts";
+import type { NaraViewDelta } from "../nara/view/view-parts.ts";
 import { sampleView } from "../ui/testing/sample-view.ts";
 import { createOutbox } from "./outbox.ts";
 import { createMemoryValues } from "./testing/memory-values.ts";
@@ -9,52 +11,72 @@ import { createMemoryValues } from "./testing/memory-values.ts";
 /** A nara whose connection and neighbours a test can change. */
 function openPage(clock = createVirtualClock(), values = createMemoryValues(), id = "id") {
   const sent: string[] = [];
-  const connection = { isOpen: false, answer: accept(undefined) as Outcome<void> };
+  const world = { isConnected: false, answer: "comes home" as "comes home" | "none" | "refusal" };
   const sample = sampleView(3, 1e12);
+  const postcards = () => ({
+    ...sample.postcards,
+    underWay: [],
+    home: (world.answer === "none" ? [] : sent).map((message) => ({
+      id: message,
+      message,
+      sentAtMs: 0,
+      homeAtMs: 0,
+      hops: [],
+    })),
+  });
+  const changes = createListeners<NaraViewDelta>();
   const nara = {
-    view: () => ({
-      ...sample,
-      mesh: { ...sample.mesh, address: connection.isOpen ? "http://nara.example" : "" },
-      plaza: connection.isOpen
-        ? sample.plaza
-        : ({ state: "connecting", address: "wss://plaza.example", attempt: 2 } as const),
-    }),
-    sendPostcard: async (message: string) => {
-      if (connection.answer.ok) sent.push(message);
-      return connection.answer;
+    view: () => ({ ...sample, postcards: postcards() }),
+    watch: changes.add,
+    async sendPostcard(message: string) {
+      if (world.answer === "refusal") return refuse("nobody is here");
+      sent.push(message);
+      return accept(message);
     },
   };
-  const outbox = createOutbox({ nara, identity: { id }, values, clock, texts: alwaysEnglish });
+  const reachesOthers = async () => world.isConnected;
+  const outbox = createOutbox({
+    nara,
+    identity: { id },
+    values,
+    clock,
+    texts: alwaysEnglish,
+    reachesOthers,
+  });
   outbox.start();
-  return { outbox, sent, connection, clock, values };
+  return {
+    outbox,
+    sent,
+    world,
+    clock,
+    values,
+    notify: () => changes.notify({ postcards: postcards() }),
+  };
 }
 
-test("with a connection, a postcard is sent immediately, or the refusal says why not", async () => {
-  const { outbox, sent, connection } = openPage();
-  connection.isOpen = true;
-  expect(await outbox.send("hello")).toEqual(accept({ isWaiting: false }));
-  expect(sent).toEqual(["hello"]);
-  connection.answer = refuse("nobody is here");
-  expect(await outbox.send("hello")).toEqual(refuse("nobody is here"));
+test("postcards wait for a connection and for neighbours, and are sent once each, also after a restart", async () => {
+  const first = openPage();
+  for (const message of ["one", "two", "one"]) await first.outbox.send(message);
+  await first.clock.advance(600_000);
+  first.outbox.stop();
+  const { outbox, sent, world, clock } = openPage(first.clock, first.values);
+  Object.assign(world, { isConnected: true, answer: "refusal" });
+  await clock.advance(20_000);
+  world.answer = "comes home";
+  await clock.advance(60_000);
+  expect([first.sent, sent, outbox.postcards()]).toEqual([[], ["one", "two"], []]);
 });
 
-test("without a connection, postcards wait and are sent once each, in order, also after a restart", async () => {
-  const first = openPage();
-  for (const message of ["one", "two"]) {
-    expect(await first.outbox.send(message)).toEqual(accept({ isWaiting: true }));
-  }
-  await first.clock.advance(60_000);
-  first.outbox.stop();
-  expect(first.sent).toEqual([]);
-  expect(await first.outbox.waiting()).toEqual(["one", "two"]);
-  const { outbox, sent, connection, clock } = openPage(first.clock, first.values);
-  connection.isOpen = true;
-  connection.answer = refuse("nobody is here yet");
-  await clock.advance(30_000);
-  connection.answer = accept(undefined);
-  await clock.advance(60_000);
-  expect(sent).toEqual(["one", "two"]);
-  expect(await outbox.waiting()).toEqual([]);
+test("a postcard that may have arrived is not sent again, and is kept until it comes home", async () => {
+  const { outbox, sent, world, clock, notify } = openPage();
+  Object.assign(world, { isConnected: true, answer: "none" });
+  await outbox.send("one");
+  await clock.advance(600_000);
+  expect([sent, outbox.postcards()]).toMatchObject([["one"], [{ state: "failed" }]]);
+  world.answer = "comes home";
+  notify();
+  await clock.advance(1);
+  expect(outbox.postcards()).toEqual([]);
 });
 
 test("another nara does not send the postcards of this one", async () => {
@@ -62,17 +84,15 @@ test("another nara does not send the postcards of this one", async () => {
   await first.outbox.send("one");
   first.outbox.stop();
   const other = openPage(first.clock, first.values, "other");
-  other.connection.isOpen = true;
+  other.world.isConnected = true;
   await first.clock.advance(60_000);
   expect(other.sent).toEqual([]);
 });
 
-test("invalid postcards, too many, and those that cannot be stored are refused", async () => {
+test("invalid postcards and too many are refused, but not those that cannot be stored", async () => {
   const { outbox, values } = openPage();
-  expect((await outbox.send(" ")).ok).toBe(false);
-  for (let number = 0; number < 10; number++) await outbox.send(`postcard ${number}`);
-  expect(await outbox.send("one more")).toMatchObject({ ok: false });
-  values.stored.clear();
   values.failWith("no space");
-  expect(await outbox.send("hello")).toMatchObject({ ok: false });
+  expect((await outbox.send(" ")).ok).toBe(false);
+  for (let number = 0; number < 11; number++) await outbox.send(`postcard ${number}`);
+  expect(outbox.postcards()).toHaveLength(10);
 });

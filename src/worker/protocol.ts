@@ -23,6 +23,7 @@ import type { Outcome } from "../nara/base/outcome.ts";
 import type { NaraView, NaraViewDelta } from "../nara/view/view-parts.ts";
 import type { CommandInputs, CommandName } from "./commands.ts";
 import type { MovingNara } from "./moving/parcel.ts";
+import type { KeptPostcard } from "./outbox.ts";
 import type { Settings } from "./settings.ts";
 
 export { compareHands, handIcons, hands } from "../nara/base/hands.ts";
@@ -46,6 +47,7 @@ export { keepsSocial, remembersPostcards } from "../nara/trust/personality-filte
 export { viewParts, withDelta } from "../nara/view/view-parts.ts";
 export type * from "./commands.ts";
 export type { MemoryChoice } from "./memory-choice.ts";
+export type { KeptPostcard } from "./outbox.ts";
 export type { SettingChange, Settings } from "./settings.ts";
 
 /** Unix seconds, set by vite.config.ts. There is no such constant in tests. */
@@ -84,6 +86,8 @@ export type ToPage =
       readonly epoch: string;
       readonly seq: number;
       readonly state: HostState;
+      /** The time of the nara is that of the device plus this. The default is 0. */
+      readonly clockOffsetMs?: number;
     }
   | {
       readonly type: "delta";
@@ -116,21 +120,21 @@ export type CommandCall<Name extends CommandName = CommandName> = {
 /** How long a page waits for the answer to a command, ms. */
 const usualTimeoutMs = 20_000;
 const timeoutsMs: { readonly [Name in CommandName]?: number } = {
-  // Three neighbours are asked one after the other, 15 s each.
-  "send-postcard": 50_000,
   // Files with 320 000 events need much less.
   "export-events": 600_000,
   "import-events": 600_000,
 };
 export const commandTimeoutMs = (name: CommandName): number => timeoutsMs[name] ?? usualTimeoutMs;
 
-/** The state of the host. It is sent when the status or a setting changes. Deltas change only the view. */
+/** The state of the host. It is sent when the status, a setting, the outbox or the clock changes. Deltas change only the view. */
 export type HostState =
   | { readonly status: "starting" }
   | {
       readonly status: "running";
       readonly view: NaraView;
       readonly settings: Settings;
+      /** The postcards of the person that are not home yet. */
+      readonly outbox: readonly KeptPostcard[];
       /** The village of a website to which the person has brought the nara; "" for none. */
       readonly village: string;
     }

@@ -33,7 +33,7 @@ const frameOn = (page: Page) => page.frameLocator("nara-embed iframe");
 async function replaceNews(page: Page, changes: Partial<EmbeddedNara>): Promise<void> {
   const news = await fetch(`${server.url}/embed/${name}/news`);
   const reader = news.body?.pipeThrough(new TextDecoderStream()).getReader();
-  const nara = JSON.parse((await reader?.read())?.value?.replace("data:", "") ?? "");
+  const nara = JSON.parse((await reader?.read())?.value?.split("\ndata:").at(-1) ?? "");
   await reader?.cancel();
   await page.route("**/news", (route) =>
     route.fulfill({

@@ -146,6 +146,12 @@ function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink
           resolve(error == null && granted?.[0] !== undefined && granted[0].qos < refusedFilter);
         });
       }),
+    ping: () =>
+      new Promise((resolve) => {
+        if (client === undefined || life !== "open") return;
+        client.once("packetreceive", () => resolve());
+        client.sendPing();
+      }),
     publish: (topic, payload, qos) => {
       if (!client?.connected || life !== "open") return false;
       if (qos === 1 && unacknowledged >= maxUnacknowledged) return false;

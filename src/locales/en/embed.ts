@@ -8,6 +8,7 @@ export const embed = {
 /** The frame and the picture of one nara. */
 export const frame = {
   notMet: "Nobody here has met it yet.",
+  noConnection: "No connection.",
   asleep: "asleep",
   visit: "Visit",
   touch: (name: string) => `Pat ${name}`,
@@ -35,7 +36,6 @@ export const village = {
   readersHere: (count: number) => (count === 1 ? "1 reader is here" : `${count} readers are here`),
   you: "You",
   yourNaraNamed: (name: string) => `${name}, your nara`,
-  offline: "No connection to the others. Trying again…",
   nobodyMet: "Looking for the others…",
   /** Two or more naras do the same. They can be readers or residents. */
   crowds: {

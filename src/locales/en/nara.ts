@@ -255,8 +255,7 @@ export const host = {
   notASoul: "The stored value is not a soul with a name.",
   importStopped: "The import stopped before the end of the file. Please try again.",
   outboxFull: (most: number) =>
-    `There is no connection, and ${most} postcards wait already. Try again later.`,
-  noOutbox: "There is no connection, and this browser cannot keep the postcard. Try again later.",
+    `${most} postcards have not come back yet. Wait for them, or delete one.`,
 
   badAddress: "This is not the address of a plaza. Enter one like wss://plaza.example:9001/mqtt.",
   hashInAddress: (address: string) =>

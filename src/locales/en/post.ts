@@ -22,10 +22,12 @@ export const postcards = {
   lengthSlash: " of ",
   send: "Send",
   sending: "Sending…",
-  sent: "Sent.",
-  sentLater: "There is no connection. Your nara sends it later.",
-  underWayTitle: "On the way",
-  waitsForConnection: "It waits for a connection. Then your nara sends it.",
+  accepted: "Your nara has your postcard.",
+  underWayTitle: "Not back yet",
+  waits: "It waits until your nara can reach a neighbour. Then your nara sends it.",
+  notBack: "It has not come back. Perhaps nobody got it.",
+  sendAgain: "Send again",
+  discard: "Delete",
   perhapsLost: (since: string) =>
     `It has been away for ${since}. Perhaps it is lost, but it may still return.`,
   seenBy: (since: string, names: readonly string[]) =>
@@ -55,7 +57,7 @@ export const postcards = {
   sheetTitle: "Postcard",
   notFound:
     "Your nara does not remember this postcard, and it is not in your album. Only the browser that sent it can show it.",
-  cannotReturn: "A postcard could not find its way home now. Try again later.",
+  cannotReturn: "A postcard could not find its way home now.",
   keptInAlbum: <Part>(albumLink: (words: string) => Part) => [
     "Your ",
     albumLink("album"),

@@ -6,6 +6,7 @@ export const embed: typeof english.embed = {
 
 export const frame: typeof english.frame = {
   notMet: "Aquí nadie lo conoce todavía.",
+  noConnection: "Sin conexión.",
   asleep: "dormido",
   visit: "Visitar",
   touch: (name) => `Acariciar a ${name}`,
@@ -38,7 +39,6 @@ export const village: typeof english.village = {
   readersHere: (count) => (count === 1 ? "Hay 1 lector aquí" : `Hay ${count} lectores aquí`),
   you: "Tú",
   yourNaraNamed: (name) => `${name}, tu nara`,
-  offline: "Sin conexión con los demás. Reintentando…",
   nobodyMet: "Buscando a los demás…",
   crowds: {
     greet: (count) => `${count} naras vienen a verte`,

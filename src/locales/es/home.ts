@@ -92,6 +92,7 @@ export const notices: typeof english.notices = {
   notUpToDate: (why) => `Esta página no está al día. ${why}`,
   switchedOff: "Tu nara se mantiene apartado de los demás.",
   noConnection: "Sin conexión.",
+  failedPostcard: "Una de tus postales no ha vuelto.",
   offlineOnPurpose: "Lo elegiste bajo el capó.",
   nextTryIn: (offlineMs, waitMs) =>
     `Sin conexión desde hace ${duration(offlineMs)}. Próximo intento en ${duration(waitMs)}.`,

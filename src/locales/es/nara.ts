@@ -238,9 +238,7 @@ export const host: typeof english.host = {
     "El almacenamiento de este navegador perdió un alma recién guardada. Recarga la página.",
   notASoul: "Lo que está guardado no es un alma con nombre.",
   importStopped: "La importación se detuvo antes del final del archivo. Inténtalo de nuevo.",
-  outboxFull: (most) =>
-    `No hay conexión, y ya hay ${most} postales esperando. Inténtalo más tarde.`,
-  noOutbox: "No hay conexión, y este navegador no puede guardar la postal. Inténtalo más tarde.",
+  outboxFull: (most) => `${most} postales aún no han vuelto. Espéralas o borra una.`,
 
   badAddress: "Esta no es la dirección de una plaza. Revisa también el usuario y la contraseña.",
   hashInAddress: (address) => `La dirección «${address}» no puede contener «#». Quita esa parte.`,

@@ -88,6 +88,8 @@ export interface PlazaAttempt {
 export interface PlazaLink {
   /** Resolves to false if the broker refuses or the connection is closed. Never rejects. */
   subscribe(filter: string): Promise<boolean>;
+  /** Resolves when the broker is heard again. Never resolves if the connection is dead. */
+  ping?(): Promise<void>;
   /**
    * Sends a message that the broker must not store. Returns false if the connection is not open.
    * The message is lost then.

@@ -43,7 +43,7 @@ function openServer(isQuiet = () => false) {
       },
       sendPostcard: async (message) => {
         done.push(message.includes("carol") ? "postcard for carol" : message);
-        return accept(undefined);
+        return accept("id");
       },
       play: async (name, mine) => {
         done.push(`game with ${name}`);

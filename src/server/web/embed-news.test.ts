@@ -57,7 +57,8 @@ async function watch(name: string, from = "192.0.2.1") {
   const reader = answer.body?.pipeThrough(new TextDecoderStream()).getReader();
   return {
     status: answer.status,
-    next: async () => (await reader?.read())?.value ?? "",
+    next: async () =>
+      (await reader?.read())?.value?.replace(/^event: time\ndata: \d+\n\n/, "") ?? "",
     leave: () => visit.abort(),
   };
 }

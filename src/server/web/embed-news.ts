@@ -1,9 +1,11 @@
 /**
  * Tells embedded naras on other websites what is new: `GET /embed/NAME/news` answers with server-sent
  * events (docs/explanation/embedding.md). The data is a `EmbeddedNara`, or null while no resident has met it.
+ * Before each comes an event `time`, with the Unix milliseconds of the server.
  */
 import type { ServerResponse } from "node:http";
 import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";
+import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import type { EmbeddedNara } from "../../nara/view/view.ts";
@@ -14,7 +16,7 @@ import type { NetworkSource } from "../entry/sources.ts";
 import { embedWatchers, tcpProbeAfterMs } from "../limits.ts";
 
 export interface EmbedNewsParts {
-  readonly clock: Pick<Clock, "after">;
+  readonly clock: Pick<Clock, "after" | "nowNs">;
   readonly limits?: typeof embedWatchers;
   findNara(name: string): EmbeddedNara | undefined;
 }
@@ -48,11 +50,15 @@ export function createEmbedNews({ clock, findNara, limits }: EmbedNewsParts): Em
   const eventAbout = (name: string): string =>
     `data: ${JSON.stringify(findNara(name) ?? null)}\n\n`;
 
+  /** The clock of the reader may be wrong. */
+  const withTime = (event: string): string =>
+    `event: time\ndata: ${msOf(clock.nowNs())}\n\n${event}`;
+
   const lookUp = (name: string, nara: WatchedNara): void => {
     const event = eventAbout(name);
     if (event === nara.event) return;
     nara.event = event;
-    const bytes = Buffer.from(event);
+    const bytes = Buffer.from(withTime(event));
     for (const watcher of nara.watchers) {
       // It has not even read the last event.
       if (watcher.writableNeedDrain) watcher.destroy();
@@ -71,7 +77,7 @@ export function createEmbedNews({ clock, findNara, limits }: EmbedNewsParts): Em
     const nara = watched.get(name) ?? { event: eventAbout(name), watchers: new Set() };
     watched.set(name, nara);
     nara.watchers.add(watcher);
-    watcher.write(nara.event);
+    watcher.write(withTime(nara.event));
   };
   const remove = (name: string, watcher: ServerResponse): void => {
     const watchers = watched.get(name)?.watchers;

@@ -14,13 +14,13 @@ import { usePage } from "./page-context.ts";
 export const Announcements = () => {
   const { client, flags, ...page } = usePage();
   const [absence, setAbsence] = page.absence;
-  watchHiddenTime(document, setAbsence);
+  watchHiddenTime(document, setAbsence, client.nowMs);
   waveOnReturn(client, absence);
   keepSouvenirs(client, openAlbum());
   const [isReminding, setReminding] = createSignal(false);
   onMount(async () => {
     const { storage } = navigator;
-    setReminding(await isSoulAtRisk({ client, flags, storage, nowMs: Date.now() }));
+    setReminding(await isSoulAtRisk({ client, flags, storage, nowMs: client.nowMs() }));
   });
   const closeReminder = (): void => {
     flags.set("soul-reminder-closed", true);

@@ -16,6 +16,7 @@ import {
   type CommandResults,
   commandTimeoutMs,
   type HostState,
+  type KeptPostcard,
   type Settings,
   type ToHost,
   type ToPage,
@@ -40,7 +41,7 @@ export interface NaraClient {
   /** The state of the host, without the view. */
   readonly host: () =>
     | Exclude<HostState, { status: "running" }>
-    | Omit<Extract<HostState, { status: "running" }>, "view" | "settings">;
+    | Omit<Extract<HostState, { status: "running" }>, "view" | "settings" | "outbox">;
   /** Why the nara does not answer, in a sentence; undefined while it answers. */
   readonly trouble: () => string | undefined;
   /**
@@ -50,6 +51,12 @@ export interface NaraClient {
   readonly view: NaraView;
   /** What the person chose. The view shows what is in effect. */
   readonly settings: () => Settings;
+  /** The postcards of the person that are not home yet. A Solid store. */
+  readonly outbox: readonly KeptPostcard[];
+  /** The time of the nara minus that of the device. */
+  readonly clockOffsetMs: () => number;
+  /** The time of the nara, Unix milliseconds. Use it instead of `Date.now()`: the device may be wrong. */
+  readonly nowMs: () => number;
   /** Resolves with the host's answer. A refusal is a sentence for a person. Never rejects. */
   ask<Name extends CommandName>(
     name: Name,
@@ -65,6 +72,8 @@ export const createNaraClient = (
   const [host, setHost] = createSignal<ReturnType<NaraClient["host"]>>({ status: "starting" });
   const [view, setView] = createStore<Partial<NaraView>>({});
   const [settings, setSettings] = createSignal<Settings>();
+  const [outbox, setOutbox] = createStore<readonly KeptPostcard[]>([]);
+  const [clockOffsetMs, setClockOffsetMs] = createSignal(0);
   const notRunningYet = (): Error => new Error("no nara has run here yet");
   const [trouble, setTrouble] = createSignal<string | undefined>();
   const openCommands = new Map<number, (result: Outcome<unknown>) => void>();
@@ -106,6 +115,9 @@ export const createNaraClient = (
     batch(() => {
       showView(state.view, before.status === "running" ? before.view : undefined);
       setSettings(state.settings);
+      if (before.status !== "running" || before.outbox !== state.outbox) {
+        setOutbox(reconcile(structuredClone(state.outbox), { key: "message" }));
+      }
       const { status, village } = state;
       const shown = host();
       if (shown.status !== status || shown.village !== village) setHost({ status, village });
@@ -136,6 +148,7 @@ export const createNaraClient = (
       if (copy.epoch !== "" && step.copy.epoch !== copy.epoch) refuseOpenCommands();
       const before = copy.host;
       copy = step.copy;
+      if (message.type === "state") setClockOffsetMs(message.clockOffsetMs ?? 0);
       if (message.type !== "welcome") show(copy.host, before);
       isHelloSent = false;
     }
@@ -146,6 +159,9 @@ export const createNaraClient = (
   return {
     host,
     trouble,
+    outbox,
+    clockOffsetMs,
+    nowMs: () => Date.now() + untrack(clockOffsetMs),
     get view() {
       if (untrack(settings) === undefined) throw notRunningYet();
       return view as NaraView;

@@ -31,7 +31,7 @@ export interface PageContext {
   readonly startQueue: StartQueue;
   /** How my nara looked before this page was loaded. Undefined at the first visit. */
   readonly lastLooks: LastLooks | undefined;
-  /** Wall clock in ms, updated each second while the page is visible. */
+  /** `client.nowMs()`, updated each second while the page is visible. */
   readonly now: Accessor<number>;
   /** The person wants no animations. */
   readonly reducedMotion: boolean;
@@ -79,6 +79,7 @@ export const createPageContext = (host: Connection, catalogue: Catalogue): PageC
   );
   const people = rememberedPeople(window);
   const client = createNaraClient(host, catalogue.client, createKnownLooks(window));
+  const deviceNow = createClock(window);
   return {
     client,
     names: createNames(client, people),
@@ -88,7 +89,7 @@ export const createPageContext = (host: Connection, catalogue: Catalogue): PageC
     // Only the first visit may wait. Later visits show the stored colours immediately.
     startQueue: createStartQueue(betweenFrames(window, lastLooks === undefined)),
     lastLooks,
-    now: createClock(window),
+    now: () => deviceNow() + client.clockOffsetMs(),
     reducedMotion: window.matchMedia("(prefers-reduced-motion: reduce)").matches,
     flags,
     installer: createInstaller(window),

@@ -1,7 +1,7 @@
-/**
- * Whole minutes, rounded up; 0 or less if the time has come.
- *
- * @param nowMs the page's `now()`, which triggers updates, but may be behind the clock
- */
-export const minutesUntil = (atMs: number, nowMs: number): number =>
-  Math.ceil((atMs - Math.max(nowMs, Date.now())) / 60_000);
+import type { PageContext } from "../app/page-context.ts";
+
+/** Whole minutes, rounded up; 0 or less if the time has come. `now` triggers updates, but may be behind. */
+export const minutesUntil = (
+  atMs: number,
+  { now, client }: Pick<PageContext, "now" | "client">,
+): number => Math.ceil((atMs - Math.max(now(), client.nowMs())) / 60_000);

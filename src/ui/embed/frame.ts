@@ -56,6 +56,9 @@ document.adoptedStyleSheets = [styles];
 function createPlayer() {
   /** What the server said last. Null while it does not know the looks of the nara. */
   let latest: EmbeddedNara | null = null;
+  /** When the server said it, by its own clock. */
+  let toldAtMs = 0;
+  let isConnected = true;
   let shownActionAtMs: number | undefined;
   let isPlaying = false;
   let words = "";
@@ -75,7 +78,7 @@ function createPlayer() {
     if (isPlaying) return;
     const { aura = defaultAura, buzz = 0, isOnline, lastAction: last = null } = latest ?? {};
     const isNew =
-      last !== null && last.atMs !== shownActionAtMs && Date.now() - last.atMs < outdatedAfterMs;
+      last !== null && last.atMs !== shownActionAtMs && toldAtMs - last.atMs < outdatedAfterMs;
     shownActionAtMs = last?.atMs;
     // A nara that leaves falls asleep after its scene.
     const isAsleep = isOnline === false && !isNew;
@@ -87,7 +90,7 @@ function createPlayer() {
     creature.show(latest ?? unknownLooks, isAsleep ? "asleep" : "awake");
     if (answerTimer === undefined) bubble.textContent = words;
     find("#scenery").innerHTML = scenerySvg(aura, "auto");
-    find("#mood").textContent = mood;
+    find("#mood").textContent = isConnected ? mood : texts.noConnection;
     find("#visit").textContent = latest === null ? "" : texts.visit;
     toldNews = words || mood;
     tellHostPage(toldNews, leastHeight);
@@ -132,7 +135,13 @@ function createPlayer() {
     pointAt(): void {
       if (!latest?.isOnline && answerTimer === undefined) touch();
     },
-    show(nara: EmbeddedNara | null): void {
+    showLost(): void {
+      isConnected = false;
+      if (toldNews !== "") showLatest();
+    },
+    show(nara: EmbeddedNara | null, nowMs: number): void {
+      toldAtMs = nowMs;
+      isConnected = true;
       // After a restart, the server may not know the looks. So keep the last ones, and show the nara asleep.
       latest = nara?.aura.primary ? nara : latest && { ...latest, isOnline: false };
       showLatest();
@@ -162,7 +171,7 @@ function followWhileSeen(): void {
   const isSeen = isInView && document.visibilityState === "visible";
   if (isSeen === (stopFollowing !== undefined)) return;
   stopFollowing?.();
-  stopFollowing = isSeen ? followNews(location.pathname, player.show) : undefined;
+  stopFollowing = isSeen ? followNews(location.pathname, player.show, player.showLost) : undefined;
 }
 document.addEventListener("visibilitychange", followWhileSeen);
 new IntersectionObserver((entries) => {

@@ -75,13 +75,7 @@ export const createFakeHost = (first: HostState): FakeHost => {
         const outcome = ({ rock: "won", paper: "lost", scissors: "drawn" } as const)[hand];
         return accept({ name, mine: hand, theirs: "scissors", outcome });
       },
-      "send-postcard": () => accept({ isWaiting: false }),
-      "waiting-postcards": () =>
-        accept(
-          state.status === "running" && state.view.plaza.state === "offline"
-            ? ["Greetings from the train"]
-            : [],
-        ),
+      "send-postcard": () => accept(undefined),
       "inspect-soul": (typed) => {
         if (typed.soul.length < 40) return refuse("This is not a soul, because it is too short.");
         return accept({
@@ -144,6 +138,12 @@ export const runningState = (count: number, nowMs: number, mine?: number): HostS
   view: sampleView(count, nowMs, mine),
   settings: sampleSettings,
   village: "",
+  outbox: [
+    { message: "Greetings from the train", state: "waiting" },
+    ...sampleView(count, nowMs, mine).postcards.underWay.map(
+      ({ message }) => ({ message, state: "travelling" }) as const,
+    ),
+  ],
 });
 
 /** A new nara without neighbours. `sendDelta(greeting(…))` adds them one by one. */
@@ -153,6 +153,7 @@ export const newbornState = (nowMs: number, mine?: number): HostState => {
     status: "running",
     settings: sampleSettings,
     village: "",
+    outbox: [],
     view: { ...view, me: { ...view.me, lastStartAtMs: nowMs, booting: true }, drops: [] },
   };
 };

@@ -111,11 +111,14 @@ function createFakeNara(
     visits: {
       last: () => Promise.resolve(null),
     },
-    sendPostcard: (message) =>
-      Promise.resolve(
-        message === "" ? refuse("there is nothing on it") : accept({ isWaiting: false }),
-      ),
-    waitingPostcards: () => Promise.resolve([]),
+    outbox: {
+      send: async (message) =>
+        message === "" ? refuse("there is nothing on it") : accept(undefined),
+      discard: () => accept(undefined),
+      postcards: () => [],
+      onChange: () => () => {},
+    },
+    reachesOthers: async () => true,
     stash: {
       write: (text) => {
         note = { text, savedAtMs: 1_767_225_600_000 };

@@ -103,7 +103,10 @@ export function createPostcardHistory(
     carried(carriedCard, atMs) {
       const { id, originator, message } = carriedCard;
       carriedCount += 1;
-      const others = carriedCards.filter((card) => card.id !== id);
+      // A postcard that did not come home may be sent again, with another id.
+      const others = carriedCards.filter(
+        (card) => card.id !== id && (card.from !== originator || card.message !== message),
+      );
       const hops = shownHops(carriedCard);
       const card = { id, from: originator, message, atMs, answer: "", hops };
       carriedCards = [card, ...others].slice(0, maxCarried);

@@ -6,6 +6,7 @@ import { handIcons, hands } from "../../../worker/protocol.ts";
 import { usePage } from "../../app/page-context.ts";
 import type { CommandAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
+import { troublesOf } from "../../features/home/plaza-warnings.ts";
 import { gameResult } from "../../features/neighbours/game/game-result.ts";
 import { teaseResult } from "../../features/neighbours/profile/deed-results.ts";
 import { createScenePlayer } from "../../features/scene/scene-player.ts";
@@ -182,7 +183,8 @@ export const Readers = (props: ReadersProps) => {
         <div class="things" aria-hidden="true" ref={things} />
       </div>
       <p class="news" role="status">
-        {shown.newsIn(texts, scene, client.view, { played: played(), told: told() }, now())}
+        {troublesOf(catalogue.notices, client)[0] ??
+          shown.newsIn(texts, scene, client.view, { played: played(), told: told() }, now())}
       </p>
       {isChosenHere() ? (
         <footer>

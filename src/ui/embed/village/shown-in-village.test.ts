@@ -6,7 +6,6 @@ import { describeEvent, newSyncEvent, type SyncEvent } from "../../../nara/event
 import { lineOf } from "../../../nara/view/event-entries.ts";
 import { newsOf } from "../../features/scene/read-news.ts";
 import { isResultOfMyAction, type News, sceneNameOf, scenes } from "../../features/scene/scenes.ts";
-import { offlinePlaza } from "../../testing/fake-host.ts";
 import { sampleNeighbour, sampleView } from "../../testing/sample-view.ts";
 import { hereText, neighboursIn, newsIn, readersFirst, shownPartOf } from "./shown-in-village.ts";
 
@@ -69,12 +68,6 @@ test("readers stand before residents", () => {
   }));
   const names = readersFirst(naras).map(({ name }) => name);
   expect(names).toEqual(["shy-cat-007", fox.name, "calm-owl", "slow-bear"]);
-});
-
-test("without a connection, the village says so, also while a nara is chosen", () => {
-  const offline = { ...view, plaza: offlinePlaza(nowMs) };
-  const chosen = { ...afterHowdy, told: "calm-owl lives here" };
-  expect(newsIn(villageTexts, sceneTexts, offline, chosen, nowMs)).toContain("No connection");
 });
 
 test("after a minute, the village shows no news, but what a reader can do", () => {

@@ -73,11 +73,10 @@ interface Happenings {
 export const newsIn = (
   texts: VillageTexts,
   scene: Catalogue["scene"],
-  { me, neighbours, plaza }: Pick<NaraView, "me" | "neighbours" | "plaza">,
+  { me, neighbours }: Pick<NaraView, "me" | "neighbours">,
   { played, told }: Happenings,
   nowMs: number,
 ): string => {
-  if (plaza.state === "offline") return texts.offline;
   if (told !== "") return told;
   if (played.some(({ atMs }) => nowMs - atMs < outdatedAfterMs))
     return sentenceIn(texts, scene, played, me.name);

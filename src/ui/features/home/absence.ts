@@ -15,7 +15,7 @@ export interface Absence {
 export const watchHiddenTime = (
   page: Pick<Document, "visibilityState" | "addEventListener" | "removeEventListener">,
   onReturn: (absence: Absence) => void,
-  nowMs: () => number = Date.now,
+  nowMs: () => number,
 ): void => {
   let leftAtMs: number | undefined;
   const check = (): void => {

@@ -1,10 +1,10 @@
-/** Warns about a lost connection, a note that nobody keeps, and a wrong clock. */
-import { createMemo, Show } from "solid-js";
-import { HoodLink } from "../../app/navigation.tsx";
+/** Warns about a lost connection, a note that nobody keeps, a failed postcard, and a wrong clock. */
+import { createMemo, For, Show } from "solid-js";
+import { HoodLink, Link } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { isLeftOnPurpose } from "../../components/left-on-purpose.ts";
 import { NoteNotice } from "./note-notice.tsx";
-import { clockSkewText, offlineText } from "./plaza-warnings.ts";
+import { offlineText, troublesOf } from "./plaza-warnings.ts";
 
 export const PlazaNotice = () => {
   const { client, now } = usePage();
@@ -13,20 +13,16 @@ export const PlazaNotice = () => {
     const { plaza } = client.view;
     return plaza.state === "offline" ? plaza : undefined;
   });
-  const skew = (): string | undefined => clockSkewText(texts, client.view.clockSkewMs);
   return (
     <>
       <div role="status">
         <NoteNotice />
-        <Show when={client.trouble()}>
-          {(why) => <p class="notice">{texts.notUpToDate(why())}</p>}
-        </Show>
-        <Show when={offline()}>
+        <For each={troublesOf(texts, client)}>{(line) => <p class="notice">{line}</p>}</For>
+        <Show when={client.outbox.some(({ state }) => state === "failed")}>
           <p class="notice">
-            {isLeftOnPurpose(offline()) ? texts.switchedOff : texts.noConnection}
+            <Link view="post">{texts.failedPostcard}</Link>
           </p>
         </Show>
-        <Show when={skew()}>{(line) => <p class="notice">{line()}</p>}</Show>
       </div>
       <Show when={offline()}>
         {(plaza) => (

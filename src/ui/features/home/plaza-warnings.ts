@@ -1,7 +1,8 @@
-/** Decides what the page says about a lost connection and a wrong clock. */
+/** Decides what the page and the village say about a silent worker, a lost connection and a wrong clock. */
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { PlazaView } from "../../../nara/view/view.ts";
+import type { NaraClient } from "../../app/nara-client.ts";
 import { isLeftOnPurpose } from "../../components/left-on-purpose.ts";
 
 type OfflinePlaza = Extract<PlazaView, { state: "offline" }>;
@@ -10,6 +11,19 @@ type OfflinePlaza = Extract<PlazaView, { state: "offline" }>;
 const roundUpToSecondMs = 999;
 /** A smaller difference between clocks does no harm. Events more than 60 s ahead are refused. */
 const minShownSkewMs = 20_000;
+
+/** All reasons why the nara cannot do its work now, the most important first. */
+export const troublesOf = (
+  texts: Catalogue["notices"],
+  { trouble, view }: Pick<NaraClient, "trouble" | "view">,
+): readonly string[] => {
+  const [why, { plaza }] = [trouble(), view];
+  return [
+    why && texts.notUpToDate(why),
+    plaza.state === "offline" && (isLeftOnPurpose(plaza) ? texts.switchedOff : texts.noConnection),
+    clockSkewText(texts, view.clockSkewMs),
+  ].filter((line) => typeof line === "string");
+};
 
 export const offlineText = (
   texts: Catalogue["notices"],

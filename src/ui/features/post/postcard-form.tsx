@@ -10,7 +10,7 @@ import { Creature } from "../../components/creature/creature.tsx";
 import { shownOnline } from "../../components/shown-online.ts";
 import { createJustFocused, lengthOf, messageError, sharedText } from "./draft.ts";
 
-export const PostcardForm = (props: { readonly onSent: () => void }) => {
+export const PostcardForm = () => {
   const { client, names } = usePage();
   const texts = useTexts("postcards");
   const { replace } = useViews();
@@ -58,10 +58,9 @@ export const PostcardForm = (props: { readonly onSent: () => void }) => {
     if (!result.ok) return;
     if (message() === written) setMessage("");
     setHasTriedToSend(false);
-    props.onSent();
     // Else the shared text would be there again when the page is loaded again.
     if (address.search !== "") replace("post");
-    answer.show(result.value.isWaiting ? texts.sentLater : texts.sent);
+    answer.show(texts.accepted);
   };
 
   return (

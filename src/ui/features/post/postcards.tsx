@@ -3,9 +3,11 @@
 import { useLocation } from "@solidjs/router";
 import { createEffect, createMemo, createResource, For, type JSX, on, Show } from "solid-js";
 import type { PostcardUnderWay } from "../../../nara/view/view.ts";
+import type { KeptPostcard } from "../../../worker/protocol.ts";
 import { Link } from "../../app/navigation.tsx";
 import { Page } from "../../app/page.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
+import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Dialog } from "../../components/dialog.tsx";
 import { NamesIn } from "../../components/nara-name.tsx";
 import { openAlbum } from "./album/album.ts";
@@ -25,15 +27,6 @@ export const Postcards = () => {
   const { client, names, now } = usePage();
   const texts = useTexts("postcards");
   const cards = () => client.view.postcards;
-  /** Postcards stop waiting when they are under way. */
-  const underWayIds = () =>
-    cards()
-      .underWay.map(({ id }) => id)
-      .join();
-  const [waiting, { refetch }] = createResource(underWayIds, async () => {
-    const answer = await client.ask("waiting-postcards", {});
-    return answer.ok ? answer.value : [];
-  });
   let returned!: HTMLUListElement;
   /** Most postcards return within seconds, while the person who sent them still looks at the form. */
   const showReturned = (): void => {
@@ -64,14 +57,11 @@ export const Postcards = () => {
           </ul>
         )}
       </Show>
-      <PostcardForm onSent={() => void refetch()} />
-      <Show when={cards().underWay.length + (waiting.latest?.length ?? 0) > 0}>
+      <PostcardForm />
+      <Show when={client.outbox.length > 0}>
         <Section title={texts.underWayTitle}>
           <ul class="travellers">
-            <For each={waiting.latest}>
-              {(message) => <Traveller message={message}>{texts.waitsForConnection}</Traveller>}
-            </For>
-            <For each={cards().underWay}>{(card) => <UnderWay card={card} />}</For>
+            <For each={client.outbox}>{(kept) => <Kept kept={kept} />}</For>
           </ul>
         </Section>
       </Show>
@@ -141,6 +131,50 @@ const Section = (props: { readonly title: string; readonly children: JSX.Element
   </section>
 );
 
+const Kept = (props: { readonly kept: KeptPostcard }) => {
+  const { client } = usePage();
+  const texts = useTexts("postcards");
+  const answer = createAnswer();
+  const { message } = props.kept;
+  const isTravelling = (): boolean => props.kept.state === "travelling";
+  const underWay = () => client.view.postcards.underWay.find((one) => one.message === message);
+  const status = (): string =>
+    ({
+      waiting: texts.waits,
+      travelling: texts.sending,
+      failed: props.kept.refusal ?? texts.notBack,
+    })[props.kept.state];
+  const ask = (name: "send-postcard" | "discard-postcard") => () =>
+    void answer.waitFor(client.ask(name, { message }));
+  const buttons = (
+    <Show when={!isTravelling()}>
+      <p class="buttons">
+        <Show when={props.kept.state === "failed"}>
+          <button type="button" onClick={ask("send-postcard")}>
+            {texts.sendAgain}
+          </button>
+        </Show>
+        <button type="button" onClick={ask("discard-postcard")}>
+          {texts.discard}
+        </button>
+      </p>
+      <Answer answer={answer} />
+    </Show>
+  );
+  return (
+    <Show
+      when={isTravelling() && underWay()}
+      fallback={
+        <Traveller message={message} buttons={buttons}>
+          {status()}
+        </Traveller>
+      }
+    >
+      {(card) => <UnderWay card={card()} />}
+    </Show>
+  );
+};
+
 const UnderWay = (props: { readonly card: PostcardUnderWay }) => {
   const { now } = usePage();
   const texts = useTexts("postcards");
@@ -155,13 +189,18 @@ const UnderWay = (props: { readonly card: PostcardUnderWay }) => {
   );
 };
 
-const Traveller = (props: { readonly message: string; readonly children: JSX.Element }) => (
+const Traveller = (props: {
+  readonly message: string;
+  readonly buttons?: JSX.Element;
+  readonly children: JSX.Element;
+}) => (
   <li class="traveller">
     <div>
       <p class="traveller-message" dir="auto">
         {props.message}
       </p>
       <p class="help">{props.children}</p>
+      {props.buttons}
     </div>
   </li>
 );

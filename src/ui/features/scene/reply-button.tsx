@@ -31,7 +31,7 @@ export const ReplyButton = (props: ReplyButtonProps) => {
   const answer = createAnswer();
   const [wasClicked, setClicked] = createSignal(false);
   const isSent = (): boolean => wasClicked() && !answer.refused();
-  const minutesLeft = (): number => minutesUntil(nextTeaseAtMs, now());
+  const minutesLeft = (): number => minutesUntil(nextTeaseAtMs, { now, client });
   const send = (): void => {
     if (isSent()) return;
     setClicked(true);

@@ -64,7 +64,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
   const { client, creatures, reducedMotion } = usePage();
   const { spoken } = useTexts("scene");
   const jokes = useTexts("jokes");
-  const nextOf = createLinePicker(Date.now());
+  const nextOf = createLinePicker(client.nowMs());
   const { view } = client;
   const { places, idleAnimation, shownPartOf = (news) => news } = parts;
   const me = view.me.name;
@@ -136,7 +136,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
       if (stage !== undefined) end();
       return;
     }
-    const crowd = idleAnimation?.goesFirst() ? undefined : queue.next(Date.now());
+    const crowd = idleAnimation?.goesFirst() ? undefined : queue.next(client.nowMs());
     if (crowd?.[0] !== undefined) {
       start(crowd, sceneOf(crowd[0]).lastsMs);
       return;
@@ -144,13 +144,13 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     if (stage !== undefined) return;
     window.clearTimeout(timer);
     updateCast();
-    if (idleAnimation !== undefined && Date.now() >= idleAnimation.atMs()) {
+    if (idleAnimation !== undefined && client.nowMs() >= idleAnimation.atMs()) {
       idleAnimation.play(openStage(idleAnimation.lastsMs), nextOf);
       return;
     }
     const times = [queue.nextAtMs(), idleAnimation?.atMs()].filter((atMs) => atMs !== undefined);
     if (times.length === 0) return;
-    timer = window.setTimeout(continueQueue, Math.max(50, Math.min(...times) - Date.now()));
+    timer = window.setTimeout(continueQueue, Math.max(50, Math.min(...times) - client.nowMs()));
   };
 
   /** True if the nara is on the hill, has just left it, or has a scene waiting. */
@@ -161,7 +161,7 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
   createEffect(() => {
     const { me, timeline, postcards, mesh } = view;
     const seen = { me, timeline, postcards, mesh, neighbours: onStage() };
-    const shown = readNews(seen, Date.now()).flatMap((news) => shownPartOf(news) ?? []);
+    const shown = readNews(seen, client.nowMs()).flatMap((news) => shownPartOf(news) ?? []);
     for (const news of shown) {
       if (!isGoodbyeOfStranger(news, isOnHill)) queue.add(news, parts.isAwaited?.(news));
     }

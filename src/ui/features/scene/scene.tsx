@@ -58,9 +58,9 @@ export const Scene = (props: SceneProps) => {
   let habitCount = 0;
   let hasPersonReturned = false;
   let newsWaitsUntilMs = 0;
-  let habitAtMs = Date.now() + habitPauseMs;
+  let habitAtMs = client.nowMs() + habitPauseMs;
 
-  const changeSpirits = (change: number): void => spirits.change(change, Date.now());
+  const changeSpirits = (change: number): void => spirits.change(change, client.nowMs());
   createEffect(() => props.onMood(moodOf(spirits.at(now()))));
 
   const bodyOf = (name: string): HTMLElement | undefined =>
@@ -77,7 +77,7 @@ export const Scene = (props: SceneProps) => {
   const isAwaited = (news: News): boolean => isResultOfMyAction(news, me, repliedTo);
 
   const onScene = (news: readonly News[]): void => {
-    habitAtMs = Date.now() + habitPauseMs;
+    habitAtMs = client.nowMs() + habitPauseMs;
     if (news.some(isAwaited)) repliedTo = "";
     setLastScene(news);
     if (news.some(({ isMine }) => isMine)) setLastSceneAboutMe(news);
@@ -89,9 +89,11 @@ export const Scene = (props: SceneProps) => {
   };
 
   const startHabit = (stage: Stage, nextOf: LinePicker): void => {
-    habitAtMs = Date.now() + habitPauseMs;
+    habitAtMs = client.nowMs() + habitPauseMs;
     const body = bodyOf(me);
-    const habit = hasPersonReturned ? "notice-person" : habitAt(new Date().getHours(), habitCount);
+    const habit = hasPersonReturned
+      ? "notice-person"
+      : habitAt(new Date(client.nowMs()).getHours(), habitCount);
     hasPersonReturned = false;
     habitCount += 1;
     if (body !== undefined)
@@ -100,10 +102,10 @@ export const Scene = (props: SceneProps) => {
   /** My nara greets a person who returns, but not on the first visit. */
   createEffect(() => {
     const hidden = absence[0]();
-    const returnedAtMs = hidden?.returnedAtMs ?? performance.timeOrigin;
-    if (Date.now() - returnedAtMs > justReturnedMs || (!hidden && isNew())) return;
+    const returnedAtMs = hidden?.returnedAtMs ?? client.nowMs() - performance.now();
+    if (client.nowMs() - returnedAtMs > justReturnedMs || (!hidden && isNew())) return;
     hasPersonReturned = true;
-    habitAtMs = Date.now();
+    habitAtMs = client.nowMs();
     // The news that has piled up in a hidden page must wait until the greeting is over.
     if (hidden) newsWaitsUntilMs = habitAtMs + habitLastsMs;
   });
@@ -127,7 +129,7 @@ export const Scene = (props: SceneProps) => {
     onScene,
     idleAnimation: {
       atMs: () => habitAtMs,
-      goesFirst: () => Date.now() < newsWaitsUntilMs,
+      goesFirst: () => client.nowMs() < newsWaitsUntilMs,
       lastsMs: habitLastsMs,
       play: startHabit,
     },

@@ -80,7 +80,7 @@ export const Sentence = (props: SentenceProps) => {
     // The button would show the result before the scene does.
     return isOpening() && sceneOf(one).opening
       ? undefined
-      : replyTo(one, client.view, Date.now(), nextTeaseAtMs(one.actor));
+      : replyTo(one, client.view, client.nowMs(), nextTeaseAtMs(one.actor));
   };
   const offer = createReplyOffer();
   const onSend = (name: string): void => {

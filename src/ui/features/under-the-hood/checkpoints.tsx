@@ -83,7 +83,7 @@ const Ballot = (props: { readonly chain: readonly CheckpointView[] }) => {
   const answer = createAnswer();
   const ballot = () => client.view.checkpoints.ballot;
   const isOpen = (): boolean => ballot()?.outcome === null;
-  const minutesLeft = (atMs: number): number => minutesUntil(atMs, now());
+  const minutesLeft = (atMs: number): number => minutesUntil(atMs, { now, client });
   /** After the first vote, the page no longer shows the wait that follows a start. */
   const startAtMs = (): number => (ballot() === null ? client.view.me.lastStartAtMs : 0);
   return (

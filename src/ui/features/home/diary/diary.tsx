@@ -89,7 +89,7 @@ export const useStories = (): Accessor<readonly ToldStory[]> => {
       timeline: [...(lastVisit()?.news ?? []), ...view.timeline],
       postcards: view.postcards,
       souvenirs: souvenirsOf(album.latest, view.me.id).filter(
-        ({ atMs }) => Date.now() - atMs < souvenirsForMs,
+        ({ atMs }) => client.nowMs() - atMs < souvenirsForMs,
       ),
       kindOf: names.kindOf,
     });

@@ -4,6 +4,9 @@ import type { Outcome } from "../../../../nara/base/outcome.ts";
 import { meetingPlaceOf } from "../../../../worker/moving/moving-secrets.ts";
 
 const askAgainAfterMs = 1500;
+const answerTimeoutMs = 20_000;
+/** 80 kbit/s. */
+const slowestBytesPerMs = 10;
 
 export async function leaveParcel(
   texts: Catalogue["meetingPlace"],
@@ -27,6 +30,7 @@ export async function waitForParcel(
   signal: AbortSignal,
 ): Promise<Outcome<Blob> | undefined> {
   for (;;) {
+    if (signal.aborted) return undefined;
     const answer = await request(code, { signal });
     if (signal.aborted) return undefined;
     if (answer === undefined) return { ok: false, refusal: texts.noConnection };
@@ -48,11 +52,20 @@ const refusalOf = (texts: Catalogue["meetingPlace"], status: number): string =>
 /** Servers without meeting places may answer with a page. */
 const parcelType = "application/octet-stream";
 
-const request = (code: string, options: RequestInit): Promise<Response | undefined> =>
-  fetch(`${import.meta.env.BASE_URL}moving/${meetingPlaceOf(code)}`, {
-    ...options,
-    cache: "no-store",
-  }).catch(() => undefined);
+/** Undefined without a connection, also if it has died without notice. */
+async function request(code: string, options: RequestInit): Promise<Response | undefined> {
+  const url = `${import.meta.env.BASE_URL}moving/${meetingPlaceOf(code)}`;
+  const controller = new AbortController();
+  const abort = (): void => controller.abort();
+  const bytes = options.body instanceof Blob ? options.body.size : 0;
+  const deadline = setTimeout(abort, answerTimeoutMs + bytes / slowestBytesPerMs);
+  options.signal?.addEventListener("abort", abort);
+  const { signal } = controller;
+  const answer = await fetch(url, { ...options, signal, cache: "no-store" }).catch(() => undefined);
+  clearTimeout(deadline);
+  options.signal?.removeEventListener("abort", abort);
+  return answer;
+}
 
 /** Whether a host name means the device itself. On another device it leads nowhere. */
 export const isOnlyOnThisComputer = (hostname: string): boolean =>

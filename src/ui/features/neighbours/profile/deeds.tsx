@@ -32,7 +32,7 @@ export const Deeds = (props: DeedsProps) => {
     );
     if (sent?.isKept) props.onReceived();
   };
-  const minutesToWait = (): number => minutesUntil(props.mayTeaseAtMs, now());
+  const minutesToWait = (): number => minutesUntil(props.mayTeaseAtMs, { now, client });
   const mustWait = (): boolean => minutesToWait() > 0;
   const tease = async (): Promise<void> => {
     if (mustWait()) return;

@@ -1,0 +1,40 @@
+import { expect, test } from "vitest";
+import { createVirtualClock } from "../nara/testing/virtual-clock.ts";
+import { createServerTime } from "./server-time.ts";
+
+function openDevice(aheadMs: number) {
+  const clock = createVirtualClock();
+  const trueMs = (): number => 1e12 + clock.monotonicMs();
+  const world = { aheadMs, isOnline: true };
+  const time = createServerTime({
+    after: clock.after,
+    device: { wallMs: () => trueMs() + world.aheadMs, monotonicMs: clock.monotonicMs },
+    askServer: async () => (world.isOnline ? trueMs() : undefined),
+  });
+  const changes: boolean[] = [];
+  time.onChange(({ isFirstAnswer }) => changes.push(isFirstAnswer));
+  return { clock, time, world, changes, errorMs: () => time.wallMs() - trueMs() };
+}
+
+test("a small difference is left alone", async () => {
+  const { time, errorMs, changes } = openDevice(2000);
+  await time.check();
+  expect([errorMs(), changes]).toEqual([2000, []]);
+});
+
+test("the time is corrected when the server answers at last, and again after each jump", async () => {
+  const { clock, time, world, errorMs, changes } = openDevice(180_000);
+  world.isOnline = false;
+  await time.check();
+  expect(errorMs()).toBe(180_000);
+  world.isOnline = true;
+  await clock.advance(15_000);
+  expect(errorMs()).toBe(0);
+  for (const aheadMs of [-1e11, 0]) {
+    world.aheadMs = aheadMs;
+    time.wallMs();
+    await clock.advance(1);
+    expect(errorMs()).toBe(0);
+  }
+  expect(changes).toEqual([true, false, false]);
+});
