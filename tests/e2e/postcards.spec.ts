@@ -109,7 +109,7 @@ test("the page says why a postcard cannot be sent", async ({ page }) => {
   await expect(desk.getByText("The message is 3 characters too long.")).toBeVisible();
   await desk.getByLabel("Message").fill("hello?");
   await desk.getByRole("button", { name: "Send" }).click();
-  await expect(desk.getByRole("status")).toContainText(/can carry a postcard|could not return/);
+  await expect(desk.getByText("It waits until your nara can reach a neighbour.")).toBeVisible();
   await expect(home(page)).toHaveCount(0);
   expect(await complaintsOf(page)).toEqual([]);
 });

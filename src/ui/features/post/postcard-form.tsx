@@ -35,6 +35,10 @@ export const PostcardForm = () => {
   );
   const [hasTriedToSend, setHasTriedToSend] = createSignal(false);
   const answer = createAnswer();
+  const { failedPostcard } = useTexts("notices");
+  // The list of such postcards may be below the edge of the screen.
+  const hasFailed = createMemo(() => client.outbox.some(({ state }) => state === "failed"));
+  createEffect(on(hasFailed, (failed) => answer.show(failed ? failedPostcard : "")));
   const isTooLong = (): boolean => lengthOf(message()) > longestPostcard;
   const trouble = (): string | undefined =>
     hasTriedToSend() || isTooLong() ? messageError(texts, message()) : undefined;
