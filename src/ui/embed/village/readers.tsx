@@ -7,6 +7,7 @@ import { usePage } from "../../app/page-context.ts";
 import type { CommandAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
 import { Rows } from "../../components/part.tsx";
+import { troublesOf } from "../../features/home/plaza-warnings.ts";
 import { gameResult } from "../../features/neighbours/game/game-result.ts";
 import { teaseResult } from "../../features/neighbours/profile/deed-results.ts";
 import { createScenePlayer } from "../../features/scene/scene-player.ts";
@@ -183,7 +184,8 @@ export const Readers = (props: ReadersProps) => {
         <div class="things" aria-hidden="true" ref={things} />
       </div>
       <p class="news" role="status">
-        {shown.newsIn(texts, scene, client.view, { played: played(), told: told() }, now())}
+        {troublesOf(catalogue.notices, client)[0] ??
+          shown.newsIn(texts, scene, client.view, { played: played(), told: told() }, now())}
       </p>
       {isChosenHere() ? (
         <footer>
