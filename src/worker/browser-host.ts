@@ -19,11 +19,11 @@ import { createIndexedDbValues, createValuesInMemory, type KeyValues } from "./k
 import { keepClout } from "./last-clout.ts";
 import type { Locks } from "./locks.ts";
 import { createOutbox } from "./outbox.ts";
-import { createSoulStore, withMemoryInstead } from "./soul-store.ts";
+import { createSoulStore } from "./soul-store.ts";
 import { fetchPlazaOfConfig } from "./static-config.ts";
 import { hasServer, plazaOfStaticPage } from "./static-host.ts";
+import { createHostStorage } from "./storage.ts";
 import { createVisits } from "./visits.ts";
-import { villageOf } from "./worker-names.ts";
 
 /** The scope of a shared or a dedicated worker. */
 export type WorkerScope = Pick<WorkerGlobalScope, "addEventListener" | "crypto" | "navigator"> & {
@@ -39,16 +39,16 @@ export function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
   );
   const shared = { clock: createSystemClock(), random: createSystemRandom(), log: logToConsole };
   logUncaughtErrors(scope, shared.log);
-  const stored = createIndexedDbValues(scope.name);
-  const values = villageOf(scope.name) === "" ? stored : withMemoryInstead(stored);
+  const storage = createHostStorage(createIndexedDbValues(scope.name, () => void storage.check()));
   return createHost({
     ...shared,
     texts,
     chooseLanguage,
     workerName: scope.name,
-    store: createSoulStore(values, texts),
+    storage,
+    store: createSoulStore(storage, texts),
     locks,
-    maker: createNaraMaker({ ...shared, values, texts }, scope.crypto.subtle),
+    maker: createNaraMaker({ ...shared, values: storage, texts }, scope.crypto.subtle),
     deviceGib: (scope.navigator as { readonly deviceMemory?: number }).deviceMemory,
     close: () => scope.close(),
   });

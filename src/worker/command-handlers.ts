@@ -22,7 +22,7 @@ export type CommandHandlers = {
 
 export function createCommandHandlers(
   runner: NaraRunner,
-  parts: Pick<NaraRunnerParts, "clock" | "random" | "store" | "texts">,
+  parts: Pick<NaraRunnerParts, "clock" | "random" | "storage" | "store" | "texts">,
 ): CommandHandlers {
   const { clock, random, store, texts } = parts;
 
@@ -99,6 +99,7 @@ export function createCommandHandlers(
       if (!present.ok) return present;
       return accept({ soul: present.value.soulText, name: present.value.name });
     }),
+    "store-again": async () => accept(await parts.storage.storeAgain()),
     "inspect-soul": inTurn(async ({ soul, name }) => {
       const identity = identityOf({ soul: soul.trim(), name: name.trim() }, texts());
       return identity.ok ? accept(describeSoul(identity.value)) : identity;

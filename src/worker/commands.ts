@@ -67,6 +67,8 @@ export const commands = {
   /** Starts over under another name, with another key. */
   rename: takes(nameOfNara).returns<void>(),
   "export-soul": takes(nothing).returns<NamedSoul>(),
+  /** Stores the nara after the browser has deleted it. The state of the host says whether that worked. */
+  "store-again": takes(nothing).returns<void>(),
   /** Says what importing a soul would do, and changes nothing. */
   "inspect-soul": takes(soulWithName).returns<InspectedSoul>(),
   /** Replaces the soul that is stored. */

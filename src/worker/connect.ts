@@ -59,8 +59,13 @@ export function connectToHost(
     onTrouble: link.onTrouble,
     hello: link.hello,
     reload: () => {
-      if (sessionStorage.getItem(reloadedAtProtocol) === String(protocolVersion)) return false;
-      sessionStorage.setItem(reloadedAtProtocol, String(protocolVersion));
+      try {
+        if (sessionStorage.getItem(reloadedAtProtocol) === String(protocolVersion)) return false;
+        sessionStorage.setItem(reloadedAtProtocol, String(protocolVersion));
+      } catch {
+        // Without storage, the page could reload for ever.
+        return false;
+      }
       location.reload();
       return true;
     },

@@ -95,6 +95,8 @@ export function createHost(parts: HostParts): Host {
     onState: sendStateToAll,
   });
 
+  parts.storage.onState(sendStateToAll);
+
   const handlers = createCommandHandlers(runner, parts);
   const copies = createNaraCopies({
     clock,
@@ -140,6 +142,8 @@ export function createHost(parts: HostParts): Host {
     page.stopWatching();
     page.stopWatching = watchPage(page, hello.pageLock);
     if (parts.chooseLanguage(hello.language)) sendStateToAll();
+    // A page also says hello when it becomes visible.
+    if (runner.nara().ok) void parts.storage.check();
     runner.start(hello);
     copies.receiveHello(page.port, hello.copy);
     if (pendingDeltas.length === 0) sendState(page);

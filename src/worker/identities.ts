@@ -20,14 +20,11 @@ export async function loadIdentity(
   let minted: Identity | undefined;
   if (read.is === "none") {
     minted = mintIdentity(random.bytes(32));
-    const written = await store.writeIfNone(namedSoulOf(minted));
-    if (!written.ok) return refuse({ stored: "", why: written.refusal });
+    await store.writeIfNone(namedSoulOf(minted));
     // Another tab may have stored its soul first. The stored one counts.
     read = await store.read();
   }
-  if (read.is === "none") {
-    return refuse({ stored: "", why: texts.host.lostSoul });
-  }
+  if (read.is === "none") return refuse({ stored: "", why: texts.host.cannotRead });
   if (read.is === "unreadable") return refuse({ stored: read.stored, why: read.why });
   if (read.kept.soul === minted?.soulText) return accept(minted);
   const identity = identityOf(read.kept, texts);
@@ -64,7 +61,8 @@ export async function keepReplaced(
   if (recent.filter((one) => isOther(one) && !isSameSoul(one, next)).length >= maxReplaced) {
     return refuse(texts.host.tooManyReplaced(maxReplaced));
   }
-  return store.changeReplaced((all) => [replaced, ...all.filter(isOther)]);
+  await store.changeReplaced((all) => [replaced, ...all.filter(isOther)]);
+  return accept(undefined);
 }
 
 export const isSameIdentity = (a: Identity, b: Identity): boolean =>

@@ -1,5 +1,5 @@
 /** Stores what a browser keeps: the soul, the settings, the souvenirs and more. */
-import { createStore, get, set, update } from "idb-keyval";
+import { get, promisifyRequest, set, type UseStore, update } from "idb-keyval";
 
 /** A key-value store, such as an object store of IndexedDB. */
 export interface KeyValues {
@@ -9,9 +9,39 @@ export interface KeyValues {
   update(key: string, change: (value: unknown) => unknown): Promise<void>;
 }
 
-/** Uses IndexedDB, which is opened at the first use. */
-export function createIndexedDbValues(database: string): KeyValues {
-  const store = createStore(database, "keep");
+const storeName = "keep";
+
+/**
+ * Uses IndexedDB, with one connection that is opened when it is needed. Call it once for each page or worker.
+ *
+ * @param onClosed the browser has closed the connection, or somebody deletes the database.
+ */
+export function createIndexedDbValues(name: string, onClosed = (): void => {}): KeyValues {
+  let connection: Promise<IDBDatabase> | undefined;
+  const open = async (): Promise<IDBDatabase> => {
+    const request = indexedDB.open(name);
+    request.onupgradeneeded = () => request.result.createObjectStore(storeName);
+    const database = await promisifyRequest(request);
+    database.onclose = database.onversionchange = () => {
+      database.close();
+      connection = undefined;
+      onClosed();
+    };
+    return database;
+  };
+  const tryOnce: UseStore = async (mode, use) => {
+    connection ??= open();
+    const used = connection;
+    try {
+      return await use((await used).transaction(storeName, mode).objectStore(storeName));
+    } catch (error) {
+      if (connection === used) connection = undefined;
+      used.then((database) => database.close()).catch(() => {});
+      throw error;
+    }
+  };
+  // Safari loses connections without an event, so a new one gets a second try.
+  const store: UseStore = (mode, use) => tryOnce(mode, use).catch(() => tryOnce(mode, use));
   return {
     get: (key) => get<unknown>(key, store),
     set: (key, value) => set(key, value, store),

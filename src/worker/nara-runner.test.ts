@@ -177,20 +177,18 @@ test("of two tabs that show an unreadable soul, the second choice does not undo 
   expect(stateOf(second)).toMatchObject({ status: "elsewhere" });
 });
 
-test("no nara runs if the storage cannot be read or written, and the page learns why", async () => {
+test("no nara is born over a damaged database until the person wants one, which lives in memory", async () => {
   const profile = createProfile();
-  profile.values.failWith("quota exceeded");
+  profile.values.failWith("Internal error");
   const host = createTestHost(profile);
   const page = await visit(host);
   expect(stateOf(page)).toMatchObject({
     status: "soul-unreadable",
     why: expect.stringContaining("cannot be read"),
   });
-  expect(await ask(host, page, "start-anew", {})).toEqual({
-    ok: false,
-    refusal: "The storage of this browser cannot be written. Free some space and try again.",
-  });
   expect(host.naras.all).toEqual([]);
+  await ask(host, page, "start-anew", {});
+  expect(stateOf(page)).toMatchObject({ status: "running", storage: "damaged" });
 });
 
 test("renaming makes a new seed and bond, and says chau under the old name", async () => {
@@ -318,16 +316,18 @@ test("renaming to the present name changes nothing", async () => {
   expect(host.naras.all).toHaveLength(1);
 });
 
-test("the nara keeps its name if the new one cannot be stored", async () => {
+test("a page learns that its soul was deleted when it says hello again", async () => {
   const profile = createProfile();
   const host = createTestHost(profile);
   const page = await visit(host);
-  profile.values.failWith("disk full");
-  expect(await ask(host, page, "rename", { name: "fox" })).toMatchObject({
-    refusal: expect.stringContaining("cannot be written"),
-  });
-  expect(host.naras.running()).toHaveLength(1);
-  expect(host.naras.first().calls).toEqual(["start"]);
+  const soul = profile.values.stored.get("soul");
+  profile.values.stored.clear();
+  page.send(hello);
+  await host.pass(20);
+  expect(stateOf(page)).toMatchObject({ status: "running", storage: "cleared" });
+  await ask(host, page, "store-again", {});
+  expect(stateOf(page)).toMatchObject({ storage: "working" });
+  expect(profile.values.stored.get("soul")).toEqual(soul);
 });
 
 test("a soul is exported and imported again, also with white space around it", async () => {

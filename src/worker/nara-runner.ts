@@ -29,6 +29,7 @@ import { checkPlazaUrl } from "./plaza-choice.ts";
 import type { HostState, NaraCopy, ToHost } from "./protocol.ts";
 import type { SettingChange, Settings } from "./settings.ts";
 import type { SoulStore } from "./soul-store.ts";
+import type { HostStorage, StorageState } from "./storage.ts";
 import { createWorkQueue } from "./work-queue.ts";
 import { villageOf } from "./worker-names.ts";
 
@@ -39,6 +40,7 @@ export interface NaraRunnerParts {
   readonly random: Random;
   readonly log: Log;
   readonly texts: CurrentTexts;
+  readonly storage: HostStorage;
   readonly store: SoulStore;
   readonly locks: Locks;
   /** A promise, because it takes time to find out which cryptography the browser supports. */
@@ -301,8 +303,9 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
       const kept = await keepReplaced(store, replaced, namedSoulOf(next), texts());
       if (!kept.ok) return kept;
     }
-    const written = await store.write(namedSoulOf(next));
-    return written.ok && nextSettings !== undefined ? store.writeSettings(nextSettings) : written;
+    await store.write(namedSoulOf(next));
+    if (nextSettings !== undefined) await store.writeSettings(nextSettings);
+    return accept(undefined);
   };
 
   /** Another tab may have stored a soul in the meantime. */
@@ -320,8 +323,8 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
     if (!plaza.ok) return plaza;
     const apply = howToApply[setting];
     if (apply === "restart" && value === old.settings[setting]) return accept(undefined);
-    const written = await store.writeSettings(settings);
-    if (!written.ok || stopsBefore !== stops) return written;
+    await store.writeSettings(settings);
+    if (stopsBefore !== stops) return accept(undefined);
     if (apply === "restart") {
       await stopNara(old);
       await run(old.identity, old.unlock, stopsBefore, {}, old.villageVisit);
@@ -333,7 +336,7 @@ export function createNaraRunner(parts: NaraRunnerParts): NaraRunner {
   };
 
   return {
-    state: () => stateOf(phase),
+    state: () => stateOf(phase, parts.storage.state()),
 
     start: (hello) => {
       if (isStarted) return;
@@ -382,7 +385,7 @@ function whyNoNara(phase: Phase, { host }: Texts): string {
   return phase.is === "soul-unreadable" || phase.is === "no-nara" ? host.noNara : host.starting;
 }
 
-function stateOf(phase: Phase): HostState {
+function stateOf(phase: Phase, storage: StorageState): HostState {
   switch (phase.is) {
     case "stopped":
       return { status: "starting" };
@@ -399,6 +402,7 @@ function stateOf(phase: Phase): HostState {
         status: "running",
         view: phase.nara.view(),
         settings: phase.settings,
+        storage,
         village: phase.villageVisit?.village ?? "",
       };
   }

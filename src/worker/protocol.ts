@@ -24,6 +24,7 @@ import type { NaraView, NaraViewDelta } from "../nara/view/view-parts.ts";
 import type { CommandInputs, CommandName } from "./commands.ts";
 import type { MovingNara } from "./moving/parcel.ts";
 import type { Settings } from "./settings.ts";
+import type { StorageState } from "./storage.ts";
 
 export { compareHands, handIcons, hands } from "../nara/base/hands.ts";
 export { minAbsenceMs } from "../nara/base/limits.ts";
@@ -47,6 +48,7 @@ export { viewParts, withDelta } from "../nara/view/view-parts.ts";
 export type * from "./commands.ts";
 export type { MemoryChoice } from "./memory-choice.ts";
 export type { SettingChange, Settings } from "./settings.ts";
+export type { StorageState } from "./storage.ts";
 
 /** Unix seconds, set by vite.config.ts. There is no such constant in tests. */
 declare const buildTimeS: number;
@@ -131,6 +133,7 @@ export type HostState =
       readonly status: "running";
       readonly view: NaraView;
       readonly settings: Settings;
+      readonly storage: StorageState;
       /** The village of a website to which the person has brought the nara; "" for none. */
       readonly village: string;
     }

@@ -4,11 +4,9 @@
  */
 
 import * as v from "valibot";
-import { errorMessage } from "../nara/base/error-message.ts";
-import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
-import { type CurrentTexts, type Texts, withDetail } from "../nara/base/texts.ts";
-import { createValuesInMemory, type KeyValues } from "./key-values.ts";
+import type { CurrentTexts, Texts } from "../nara/base/texts.ts";
 import { parseSettings, type Settings } from "./settings.ts";
+import { type HostStorage, namedSoul, soulKey } from "./storage.ts";
 
 /** The text of a soul, and the name of its nara. */
 export interface NamedSoul {
@@ -29,84 +27,49 @@ export interface ReplacedSoul extends NamedSoul {
   readonly replacedAtMs: number;
 }
 
-/** Refusals are sentences for a person. The promises never reject. */
+/** The promises never reject. The state of the storage says whether what was written will last. */
 export interface SoulStore {
   read(): Promise<StoredSoul>;
-  write(kept: NamedSoul): Promise<Outcome<undefined>>;
+  write(kept: NamedSoul): Promise<void>;
   /** Writes if nothing is stored yet. This is atomic, also between tabs. */
-  writeIfNone(kept: NamedSoul): Promise<Outcome<undefined>>;
+  writeIfNone(kept: NamedSoul): Promise<void>;
   /** The souls that were replaced, without those that cannot be read. */
   readReplaced(): Promise<readonly ReplacedSoul[]>;
   /** Replaces the list of replaced souls by what `change` makes of it. This is atomic, also between tabs. */
   changeReplaced(
     change: (replaced: readonly ReplacedSoul[]) => readonly ReplacedSoul[],
-  ): Promise<Outcome<undefined>>;
+  ): Promise<void>;
   /** A setting that cannot be read has its initial value. */
   readSettings(): Promise<Settings>;
-  writeSettings(settings: Settings): Promise<Outcome<undefined>>;
+  writeSettings(settings: Settings): Promise<void>;
 }
 
-const soulKey = "soul";
 const replacedSoulsKey = "replaced soul";
 const settingsKey = "settings";
 /** Characters of an unreadable value that are shown to the person. */
 const maxShownCharacters = 4096;
 
-const namedSoul = v.object({ soul: v.string(), name: v.string() });
 const replacedSoul = v.object({
   ...namedSoul.entries,
   settings: v.optional(v.unknown()),
   replacedAtMs: v.number(),
 });
 
-export function createSoulStore(values: KeyValues, texts: CurrentTexts): SoulStore {
-  const tryToWrite = async (work: () => Promise<unknown>): Promise<Outcome<undefined>> => {
-    const outcome = await attempt(work);
-    return outcome.ok
-      ? accept(undefined)
-      : refuse(withDetail(texts(), texts().host.cannotWrite, outcome.refusal));
-  };
+export function createSoulStore(storage: HostStorage, texts: CurrentTexts): SoulStore {
   return {
-    read: async () => {
-      const stored = await attempt(() => values.get(soulKey));
-      if (!stored.ok) {
-        const why = withDetail(texts(), texts().host.cannotRead, stored.refusal);
-        return { is: "unreadable", stored: "", why };
-      }
-      return readSoul(stored.value, texts());
-    },
-    write: (kept) => tryToWrite(() => values.set(soulKey, { ...kept })),
+    read: () =>
+      storage.get(soulKey).then(
+        (stored) => readSoul(stored, texts()),
+        () => ({ is: "unreadable", stored: "", why: texts().host.cannotRead }),
+      ),
+    write: (kept) => storage.set(soulKey, { ...kept }),
     writeIfNone: (kept) =>
-      tryToWrite(() =>
-        values.update(soulKey, (there) => (there === undefined ? { ...kept } : there)),
-      ),
-    readReplaced: async () => {
-      const stored = await attempt(() => values.get(replacedSoulsKey));
-      return stored.ok ? parseReplacedSouls(stored.value) : [];
-    },
+      storage.update(soulKey, (there) => (there === undefined ? { ...kept } : there)),
+    readReplaced: async () => parseReplacedSouls(await storage.get(replacedSoulsKey)),
     changeReplaced: (change) =>
-      tryToWrite(() =>
-        values.update(replacedSoulsKey, (stored) => change(parseReplacedSouls(stored))),
-      ),
-    readSettings: async () => {
-      const stored = await attempt(() => values.get(settingsKey));
-      return parseSettings(stored.ok ? stored.value : undefined);
-    },
-    writeSettings: (next) => tryToWrite(() => values.set(settingsKey, { ...next })),
-  };
-}
-
-/** For guests: if the browser forbids a frame to store anything, its nara lives as long as the frame. */
-export function withMemoryInstead(values: KeyValues): KeyValues {
-  const inMemory = createValuesInMemory();
-  const chosen = values.get(soulKey).then(
-    () => values,
-    () => inMemory,
-  );
-  return {
-    get: async (key) => (await chosen).get(key),
-    set: async (key, value) => (await chosen).set(key, value),
-    update: async (key, change) => (await chosen).update(key, change),
+      storage.update(replacedSoulsKey, (stored) => change(parseReplacedSouls(stored))),
+    readSettings: async () => parseSettings(await storage.get(settingsKey)),
+    writeSettings: (next) => storage.set(settingsKey, { ...next }),
   };
 }
 
@@ -129,12 +92,4 @@ function parseReplacedSouls(stored: unknown): readonly ReplacedSoul[] {
 function printable(stored: unknown): string {
   const text = typeof stored === "string" ? stored : (JSON.stringify(stored) ?? String(stored));
   return text.slice(0, maxShownCharacters);
-}
-
-async function attempt<T>(work: () => Promise<T>): Promise<Outcome<T>> {
-  try {
-    return accept(await work());
-  } catch (error) {
-    return refuse(errorMessage(error));
-  }
 }

@@ -132,6 +132,17 @@ export const install = {
     "To put your nara on the home screen, tap Share, then “Add to Home Screen”. The new app asks for a code: copy it here from Me › Settings › Move to another device.",
 };
 
+/** The notice that says why the nara is not stored. */
+export const storage = {
+  denied:
+    "This browser does not let this page store anything, so your nara lives only until you close it. To keep your nara, save a backup, allow cookies here, and restore the backup.",
+  full: "This browser has no space left. Your nara or its latest changes may be lost when you close this page. Free some space.",
+  damaged:
+    "The storage of this browser is damaged, or holds another nara. Your nara may be lost when you close this page.",
+  cleared: "This browser has deleted your nara. It lives only until you close this page.",
+  storeAgain: "Store it again",
+};
+
 /** The notice that reminds a person to save a backup. */
 export const soulReminder = {
   warning: "If you stay away, the browser may delete your nara.",

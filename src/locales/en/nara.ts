@@ -250,8 +250,6 @@ export const host = {
     "What arrived is not a nara, or this version of the page is older than the other one. Reload both pages and try again with a new code.",
 
   cannotRead: "The storage of this browser cannot be read. Load the page again.",
-  cannotWrite: "The storage of this browser cannot be written. Free some space and try again.",
-  lostSoul: "The storage of this browser lost a soul that was just written. Load the page again.",
   notASoul: "The stored value is not a soul with a name.",
   importStopped: "The import stopped before the end of the file. Please try again.",
   outboxFull: (most: number) =>

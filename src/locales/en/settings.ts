@@ -6,6 +6,7 @@ export const settings = {
   nickname: "Nickname",
   nicknameHint: "Everybody sees it before the name.",
   saved: "Saved.",
+  notSaved: "Changed, but not saved. It lasts until you close this page.",
   manners: "What it does by itself",
   teasesOthers: { label: "Tease others" },
   followsTrends: { label: "Follow trends" },

@@ -117,6 +117,16 @@ export const install: typeof english.install = {
     "Para tener a tu nara en la pantalla de inicio, toca Compartir y luego “Añadir a pantalla de inicio”. La nueva app pide un código: cópialo aquí, en Yo › Ajustes › Mudar a otro dispositivo.",
 };
 
+export const storage: typeof english.storage = {
+  denied:
+    "Este navegador no deja que esta página guarde nada, así que tu nara solo vive hasta que la cierres. Para conservarlo, guarda una copia, permite las cookies aquí y restaura la copia.",
+  full: "Este navegador no tiene espacio. Tu nara o sus últimos cambios pueden perderse al cerrar esta página. Libera espacio.",
+  damaged:
+    "El almacenamiento de este navegador está dañado o tiene otro nara. Tu nara puede perderse al cerrar esta página.",
+  cleared: "Este navegador ha borrado a tu nara. Solo vive hasta que cierres esta página.",
+  storeAgain: "Guardarlo de nuevo",
+};
+
 export const soulReminder: typeof english.soulReminder = {
   warning: "Si tardas en volver, el navegador puede borrar a tu nara.",
   save: "Guardar una copia",

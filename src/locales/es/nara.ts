@@ -232,10 +232,6 @@ export const host: typeof english.host = {
     "Lo que llegó no es un nara, o esta versión de la página es más antigua que la otra. Recarga ambas páginas e inténtalo con un código nuevo.",
 
   cannotRead: "No se puede leer el almacenamiento de este navegador.",
-  cannotWrite:
-    "No se puede escribir en el almacenamiento de este navegador. Libera espacio e inténtalo de nuevo.",
-  lostSoul:
-    "El almacenamiento de este navegador perdió un alma recién guardada. Recarga la página.",
   notASoul: "Lo que está guardado no es un alma con nombre.",
   importStopped: "La importación se detuvo antes del final del archivo. Inténtalo de nuevo.",
   outboxFull: (most) =>

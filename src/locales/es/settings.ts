@@ -5,6 +5,7 @@ export const settings: typeof english.settings = {
   nickname: "Apodo",
   nicknameHint: "Todos lo ven antes que el nombre.",
   saved: "Guardado.",
+  notSaved: "Cambiado, pero sin guardar. Dura hasta que cierres esta página.",
   manners: "Lo que hace por su cuenta",
   teasesOthers: { label: "Hacer bromas" },
   followsTrends: { label: "Seguir modas" },

@@ -5,10 +5,10 @@
 import { createSignal, onMount, Show } from "solid-js";
 import { watchHiddenTime, waveOnReturn } from "../features/home/absence.ts";
 import { UpdateNotice } from "../features/home/update-notice.tsx";
-import { openAlbum } from "../features/post/album/album.ts";
 import { keepSouvenirs } from "../features/post/album/keep-souvenirs.ts";
 import { isSoulAtRisk } from "../features/settings/soul-at-risk.ts";
 import { SoulReminder } from "../features/settings/soul-reminder.tsx";
+import { StorageNotice } from "../features/settings/storage-notice.tsx";
 import { usePage } from "./page-context.ts";
 
 export const Announcements = () => {
@@ -16,7 +16,7 @@ export const Announcements = () => {
   const [absence, setAbsence] = page.absence;
   watchHiddenTime(document, setAbsence);
   waveOnReturn(client, absence);
-  keepSouvenirs(client, openAlbum());
+  keepSouvenirs(client, page.album);
   const [isReminding, setReminding] = createSignal(false);
   onMount(async () => {
     const { storage } = navigator;
@@ -28,8 +28,9 @@ export const Announcements = () => {
   };
   return (
     <>
+      <StorageNotice />
       <UpdateNotice />
-      <Show when={isReminding()}>
+      <Show when={isReminding() && client.storage() === "working"}>
         <SoulReminder onClose={closeReminder} />
       </Show>
     </>

@@ -28,7 +28,7 @@ export const App = (props: { readonly host: Connection; readonly catalogue: Cata
 };
 
 const Screen = () => {
-  const { client, lastLooks, startQueue } = usePage();
+  const { client, lastLooks, startQueue, values } = usePage();
   createEffect(() => {
     const isRunning = client.host().status === "running";
     const { name, aura } = isRunning ? client.view.me : (lastLooks ?? {});
@@ -37,7 +37,7 @@ const Screen = () => {
     startQueue.add("first", () =>
       tintBrowserFrame(document, applyAura(document.documentElement.style, { primary, secondary })),
     );
-    if (isRunning) writeLastLooks(window, { name, aura: { primary, secondary } });
+    if (isRunning) writeLastLooks(values, { name, aura: { primary, secondary } });
   });
   const waking = <Waking name={lastLooks?.name} trouble={client.trouble()} />;
   return (

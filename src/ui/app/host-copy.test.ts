@@ -8,7 +8,13 @@ const snapshot: ToPage = {
   type: "state",
   epoch: "a",
   seq: 3,
-  state: { status: "running", view: sampleView(3, now), settings: sampleSettings, village: "" },
+  state: {
+    status: "running",
+    view: sampleView(3, now),
+    settings: sampleSettings,
+    village: "",
+    storage: "working",
+  },
 };
 const after = (...messages: readonly ToPage[]): HostCopy => {
   let known = emptyCopy;

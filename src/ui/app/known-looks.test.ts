@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { NeighbourView } from "../../nara/view/view.ts";
+import { openBrowser, openForbiddingBrowser } from "../testing/memory-page-values.ts";
 import { sampleView } from "../testing/sample-view.ts";
 import { createKnownLooks, maxKnownLooks, rememberedPeople } from "./known-looks.ts";
 
@@ -10,16 +11,6 @@ const beforeNewspaper = (one: NeighbourView): NeighbourView => ({
   aura: { primary: "", secondary: "" },
   personality: { agreeableness: 0, sociability: 0, chill: 0 },
 });
-
-function openBrowser() {
-  const values = new Map<string, string>();
-  return {
-    localStorage: {
-      getItem: (key: string) => values.get(key) ?? null,
-      setItem: (key: string, value: string) => void values.set(key, value),
-    },
-  };
-}
 
 test("at the next visit, a neighbour has its looks before its newspaper arrives", () => {
   const browser = openBrowser();
@@ -51,11 +42,7 @@ test("the oldest looks are forgotten when there are too many", () => {
 });
 
 test("a browser that forbids storage shows the neighbours as they are", () => {
-  const withKnownLooks = createKnownLooks({
-    get localStorage(): Storage {
-      throw new Error("forbidden");
-    },
-  });
+  const withKnownLooks = createKnownLooks(openForbiddingBrowser());
   expect(withKnownLooks([fox])).toEqual([fox]);
 });
 
@@ -78,6 +65,6 @@ test("stored looks change nothing but the looks", () => {
 function browserWith(looksOfFox: unknown) {
   const browser = openBrowser();
   const stored = [[`${fox.publicKey} ${fox.name}`, JSON.stringify(looksOfFox)]];
-  browser.localStorage.setItem("nara-tab:known-looks", JSON.stringify(stored));
+  browser.write("known-looks", JSON.stringify(stored));
   return browser;
 }

@@ -6,33 +6,30 @@
 import * as v from "valibot";
 import type { NaraLooks, NeighbourView } from "../../nara/view/view.ts";
 import { browserBadge } from "./names.ts";
+import { type PageValues, parseJson } from "./page-values.ts";
 
 /** Remembers the looks that are known, and fills in those that are missing. */
 export type WithKnownLooks = (neighbours: readonly NeighbourView[]) => readonly NeighbourView[];
 
 type Looks = Pick<NeighbourView, "id" | "aura" | "personality" | "nickname" | "flair">;
 
-const storageKey = "nara-tab:known-looks";
+const storageKey = "known-looks";
 export const maxKnownLooks = 100;
 
 /** All traits are 0 as long as my nara has only heard of another one, and has no status of it. */
 export const isCharacterKnown = ({ personality }: Pick<NaraLooks, "personality">): boolean =>
   personality.agreeableness + personality.sociability + personality.chill > 0;
 
-interface WithStorage {
-  readonly localStorage: Pick<Storage, "getItem" | "setItem">;
-}
-
 export type RememberedPerson = Looks & { readonly name: string };
 
 /** The naras of the people whom this browser has met on earlier visits. My nara may have forgotten them. */
-export const rememberedPeople = (page: WithStorage): readonly RememberedPerson[] =>
-  [...readKnownLooks(page)]
+export const rememberedPeople = (values: PageValues): readonly RememberedPerson[] =>
+  [...readKnownLooks(values)]
     .map(([key, looks]): RememberedPerson => ({ ...JSON.parse(looks), name: nameIn(key) }))
     .filter(({ flair }) => flair === browserBadge);
 
-export const createKnownLooks = (page: WithStorage): WithKnownLooks => {
-  let known = readKnownLooks(page);
+export const createKnownLooks = (values: PageValues): WithKnownLooks => {
+  let known = readKnownLooks(values);
 
   const remember = (neighbours: readonly NeighbourView[]): void => {
     const added = neighbours
@@ -42,11 +39,7 @@ export const createKnownLooks = (page: WithStorage): WithKnownLooks => {
       .filter(([key, looks]) => known.get(key) !== looks);
     if (added.length === 0) return;
     known = new Map([...known, ...added].slice(-maxKnownLooks));
-    try {
-      page.localStorage.setItem(storageKey, JSON.stringify([...known]));
-    } catch {
-      // Storage is blocked or full. The looks are then remembered until the page closes.
-    }
+    values.write(storageKey, JSON.stringify([...known]));
   };
 
   return (neighbours) => {
@@ -81,15 +74,12 @@ const storedLooks = v.object({
  * The looks as JSON, because the page's store changes the objects that it gets. The newest are last.
  * Leaves out looks with a wrong form.
  */
-const readKnownLooks = (page: WithStorage): Map<string, string> => {
+const readKnownLooks = (values: PageValues): Map<string, string> => {
   const known = new Map<string, string>();
-  try {
-    for (const [key, json] of JSON.parse(page.localStorage.getItem(storageKey) ?? "[]")) {
-      const looks = v.safeParse(storedLooks, JSON.parse(json));
-      if (looks.success) known.set(String(key), looksOf(looks.output));
-    }
-  } catch {
-    // Storage is blocked or damaged. The looks then come with the newspapers.
+  const stored = parseJson(values.read(storageKey));
+  for (const [key, json] of v.is(v.array(v.array(v.string())), stored) ? stored : []) {
+    const looks = v.safeParse(storedLooks, parseJson(json));
+    if (looks.success) known.set(String(key), looksOf(looks.output));
   }
   return known;
 };

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
+import { openBrowser } from "../testing/memory-page-values.ts";
 import { readLastLooks } from "./last-looks.ts";
 
-const pageThatStores = (text: string) => ({ localStorage: { getItem: () => text } });
+const pageThatStores = (text: string) => ({ ...openBrowser(), read: () => text });
 
 test("stored looks are read, and damaged ones are ignored", () => {
   const looks = { name: "alice", aura: { primary: "#112233", secondary: "#445566" } };

@@ -1,13 +1,14 @@
 /** Stores the name and the colours of my nara, so that the next start can show them immediately. */
 import * as v from "valibot";
 import type { Aura } from "../../nara/view/view.ts";
+import { type PageValues, parseJson } from "./page-values.ts";
 
 export interface LastLooks {
   readonly name: string;
   readonly aura: Aura;
 }
 
-const key = "nara-tab:looks";
+const key = "looks";
 
 const lastLooks = v.object({
   name: v.string(),
@@ -15,20 +16,11 @@ const lastLooks = v.object({
 });
 
 /** Undefined at the first start, if the stored text is damaged, and if the browser forbids storage. */
-export const readLastLooks = (page: {
-  readonly localStorage: Pick<Storage, "getItem">;
-}): LastLooks | undefined => {
-  try {
-    return v.parse(lastLooks, JSON.parse(page.localStorage.getItem(key) ?? "null"));
-  } catch {
-    return undefined;
-  }
+export const readLastLooks = (values: PageValues): LastLooks | undefined => {
+  const stored = v.safeParse(lastLooks, parseJson(values.read(key)));
+  return stored.success ? stored.output : undefined;
 };
 
-export const writeLastLooks = (page: Window, looks: LastLooks): void => {
-  try {
-    page.localStorage.setItem(key, JSON.stringify(looks));
-  } catch {
-    // Storage is blocked or full. The next start then shows the default colours.
-  }
+export const writeLastLooks = (values: PageValues, looks: LastLooks): void => {
+  values.write(key, JSON.stringify(looks));
 };

@@ -17,6 +17,7 @@ import {
   commandTimeoutMs,
   type HostState,
   type Settings,
+  type StorageState,
   type ToHost,
   type ToPage,
   viewParts,
@@ -40,7 +41,7 @@ export interface NaraClient {
   /** The state of the host, without the view. */
   readonly host: () =>
     | Exclude<HostState, { status: "running" }>
-    | Omit<Extract<HostState, { status: "running" }>, "view" | "settings">;
+    | Omit<Extract<HostState, { status: "running" }>, "view" | "settings" | "storage">;
   /** Why the nara does not answer, in a sentence; undefined while it answers. */
   readonly trouble: () => string | undefined;
   /**
@@ -50,6 +51,8 @@ export interface NaraClient {
   readonly view: NaraView;
   /** What the person chose. The view shows what is in effect. */
   readonly settings: () => Settings;
+  /** Unless it is "working", the nara and all changes are only in memory. */
+  readonly storage: () => StorageState;
   /** Resolves with the host's answer. A refusal is a sentence for a person. Never rejects. */
   ask<Name extends CommandName>(
     name: Name,
@@ -65,6 +68,7 @@ export const createNaraClient = (
   const [host, setHost] = createSignal<ReturnType<NaraClient["host"]>>({ status: "starting" });
   const [view, setView] = createStore<Partial<NaraView>>({});
   const [settings, setSettings] = createSignal<Settings>();
+  const [storage, setStorage] = createSignal<StorageState>("working");
   const notRunningYet = (): Error => new Error("no nara has run here yet");
   const [trouble, setTrouble] = createSignal<string | undefined>();
   const openCommands = new Map<number, (result: Outcome<unknown>) => void>();
@@ -106,6 +110,7 @@ export const createNaraClient = (
     batch(() => {
       showView(state.view, before.status === "running" ? before.view : undefined);
       setSettings(state.settings);
+      setStorage(state.storage);
       const { status, village } = state;
       const shown = host();
       if (shown.status !== status || shown.village !== village) setHost({ status, village });
@@ -146,6 +151,7 @@ export const createNaraClient = (
   return {
     host,
     trouble,
+    storage,
     get view() {
       if (untrack(settings) === undefined) throw notRunningYet();
       return view as NaraView;

@@ -11,15 +11,19 @@ import {
 } from "solid-js";
 import { createStore } from "solid-js/store";
 import type { Catalogue } from "../../locales/catalogue.ts";
+import { createIndexedDbValues } from "../../worker/key-values.ts";
+import { ownWorker } from "../../worker/worker-names.ts";
 import { type Creatures, createCreatures } from "../components/creature/creatures.ts";
 import type { Absence } from "../features/home/absence.ts";
 import { createInstaller, type Installer } from "../features/home/install/installer.ts";
 import type { NoteDraft } from "../features/me/notebook/note-status.ts";
+import { type Album, createAlbum } from "../features/post/album/album.ts";
 import { createLandscapeMotion } from "../features/scene/landscape-motion.ts";
 import { createKnownLooks, type RememberedPerson, rememberedPeople } from "./known-looks.ts";
 import { type LastLooks, readLastLooks } from "./last-looks.ts";
 import { createNames, type NaraNames } from "./names.ts";
 import { type Connection, createNaraClient, type NaraClient } from "./nara-client.ts";
+import { createPageValues, type PageValues } from "./page-values.ts";
 import { betweenFrames, createStartQueue, type StartQueue } from "./start-queue.ts";
 
 export interface PageContext {
@@ -28,6 +32,7 @@ export interface PageContext {
   readonly catalogue: Catalogue;
   readonly rememberedPeople: readonly RememberedPerson[];
   readonly creatures: Creatures;
+  readonly album: Album;
   readonly startQueue: StartQueue;
   /** How my nara looked before this page was loaded. Undefined at the first visit. */
   readonly lastLooks: LastLooks | undefined;
@@ -37,6 +42,7 @@ export interface PageContext {
   readonly reducedMotion: boolean;
   /** What the page remembers between visits. */
   readonly flags: PageFlags;
+  readonly values: PageValues;
   readonly installer: Installer;
   /** The latest time in which this page was hidden for long. Undefined if there was none. */
   readonly absence: Signal<Absence | undefined>;
@@ -47,7 +53,8 @@ export interface PageContext {
 /** Yes-or-no values that are stored in this browser. Components follow their changes. */
 export interface PageFlags {
   has(flag: PageFlag): boolean;
-  set(flag: PageFlag, yes: boolean): void;
+  /** @returns false if it lasts only until the page closes */
+  set(flag: PageFlag, yes: boolean): boolean;
 }
 
 /** What this browser has seen already, and what the person has chosen in it. */
@@ -72,18 +79,20 @@ export type PageFlag =
 export const PageContextProvider = createContext<PageContext>();
 
 export const createPageContext = (host: Connection, catalogue: Catalogue): PageContext => {
-  const lastLooks = readLastLooks(window);
-  const flags = createPageFlags(window);
+  const values = createPageValues(window);
+  const lastLooks = readLastLooks(values);
+  const flags = createPageFlags(values);
   createEffect(() =>
     document.documentElement.toggleAttribute("data-without-eyes", flags.has("without-eyes")),
   );
-  const people = rememberedPeople(window);
-  const client = createNaraClient(host, catalogue.client, createKnownLooks(window));
+  const people = rememberedPeople(values);
+  const client = createNaraClient(host, catalogue.client, createKnownLooks(values));
   return {
     client,
     names: createNames(client, people),
     rememberedPeople: people,
     catalogue,
+    album: createAlbum(createIndexedDbValues(ownWorker)),
     creatures: createCreatures(window, createLandscapeMotion(document)),
     // Only the first visit may wait. Later visits show the stored colours immediately.
     startQueue: createStartQueue(betweenFrames(window, lastLooks === undefined)),
@@ -91,6 +100,7 @@ export const createPageContext = (host: Connection, catalogue: Catalogue): PageC
     now: createClock(window),
     reducedMotion: window.matchMedia("(prefers-reduced-motion: reduce)").matches,
     flags,
+    values,
     installer: createInstaller(window),
     absence: createSignal(),
     noteDraft: createSignal(),
@@ -125,25 +135,13 @@ const createClock = (page: Window): Accessor<number> => {
   return now;
 };
 
-/** Stored in local storage. If the browser forbids that, flags last until the page closes. */
-function createPageFlags(page: Window): PageFlags {
+function createPageFlags(values: PageValues): PageFlags {
   const [changed, setChanged] = createStore<Partial<Record<PageFlag, boolean>>>({});
   return {
-    has(flag) {
-      try {
-        return changed[flag] ?? page.localStorage.getItem(`nara-tab:${flag}`) !== null;
-      } catch {
-        return false;
-      }
-    },
+    has: (flag) => changed[flag] ?? values.read(flag) !== undefined,
     set(flag, yes) {
       setChanged(flag, yes);
-      try {
-        if (yes) page.localStorage.setItem(`nara-tab:${flag}`, "yes");
-        else page.localStorage.removeItem(`nara-tab:${flag}`);
-      } catch {
-        // The flag is only in `changed`.
-      }
+      return values.write(flag, yes ? "yes" : undefined);
     },
   };
 }

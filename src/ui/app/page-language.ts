@@ -3,12 +3,16 @@
 import { type Catalogue, languages, loadCatalogue } from "../../locales/catalogue.ts";
 import { firstLanguageIn } from "../../locales/language-tags.ts";
 import type { Language } from "../../locales/languages.ts";
+import { createPageValues, type PageValues } from "./page-values.ts";
 
-const storageKey = "nara-tab:language";
+const storageKey = "language";
 
 /** What the person has chosen, or else what the browser prefers. */
 export const preferredLanguage = (page: Window): Language =>
-  firstLanguageIn(languages, [storedLanguage(page), ...page.navigator.languages]);
+  firstLanguageIn(languages, [
+    createPageValues(page).read(storageKey) ?? "",
+    ...page.navigator.languages,
+  ]);
 
 /** Loads the texts, and tells the browser the language and the direction of the document. */
 export async function translateDocument(page: Window, language: Language): Promise<Catalogue> {
@@ -22,19 +26,5 @@ export async function translateDocument(page: Window, language: Language): Promi
 }
 
 /** It applies to pages that are loaded afterwards. @returns false if the browser forbids storage */
-export function storeLanguage(page: Window, language: Language): boolean {
-  try {
-    page.localStorage.setItem(storageKey, language);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-function storedLanguage(page: Window): string {
-  try {
-    return page.localStorage.getItem(storageKey) ?? "";
-  } catch {
-    return "";
-  }
-}
+export const storeLanguage = (values: PageValues, language: Language): boolean =>
+  values.write(storageKey, language);

@@ -141,6 +141,7 @@ const inspectedNara = (name: string): CommandResults["inspect-soul"] => {
 /** A running nara with `count` neighbours. `mine` is the seed of its looks. */
 export const runningState = (count: number, nowMs: number, mine?: number): HostState => ({
   status: "running",
+  storage: "working",
   view: sampleView(count, nowMs, mine),
   settings: sampleSettings,
   village: "",
@@ -151,6 +152,7 @@ export const newbornState = (nowMs: number, mine?: number): HostState => {
   const view = sampleView(0, nowMs, mine);
   return {
     status: "running",
+    storage: "working",
     settings: sampleSettings,
     village: "",
     view: { ...view, me: { ...view.me, lastStartAtMs: nowMs, booting: true }, drops: [] },

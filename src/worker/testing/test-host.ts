@@ -7,6 +7,7 @@ import { createHostLanguage } from "../host-language.ts";
 import type { Locks } from "../locks.ts";
 import { type HostState, protocolVersion, type ToLink, type ToPage } from "../protocol.ts";
 import { createSoulStore } from "../soul-store.ts";
+import { createHostStorage } from "../storage.ts";
 import { ownWorker } from "../worker-names.ts";
 import { createFakeNaras, type FakeNaras } from "./fake-naras.ts";
 import { createMemoryLocks } from "./memory-locks.ts";
@@ -62,6 +63,7 @@ export function createTestHost(
 ): ConnectableTestHost {
   let closed = 0;
   const language = createHostLanguage(() => {});
+  const storage = createHostStorage(profile.values);
   const host = createHost({
     ...language,
     workerName: ownWorker,
@@ -73,7 +75,8 @@ export function createTestHost(
     log: ({ level, text }) => {
       if (level === "error") throw new Error(text);
     },
-    store: createSoulStore(profile.values, language.texts),
+    storage,
+    store: createSoulStore(storage, language.texts),
     locks: profile.locks,
     maker: Promise.resolve(naras.maker),
     deviceGib: profile.deviceGib,

@@ -5,15 +5,15 @@ import { usePage, useTexts } from "../../app/page-context.ts";
 import { createAnswer } from "../../components/answer.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { UnsavedText } from "../../features/me/notebook/unsaved-text.tsx";
-import { openAlbum } from "../../features/post/album/album.ts";
 import { keepSouvenirs } from "../../features/post/album/keep-souvenirs.ts";
+import { StorageNotice } from "../../features/settings/storage-notice.tsx";
 import { Readers } from "./readers.tsx";
 
 export const AmongReaders = (props: { readonly website: string }) => {
-  const { client } = usePage();
+  const { client, album } = usePage();
   const texts = useTexts("village");
   const answer = createAnswer();
-  keepSouvenirs(client, openAlbum());
+  keepSouvenirs(client, album);
   // A sheet that was open must not open again when the nara is back from the website.
   onMount(() => history.replaceState({ sheets: 0 }, "", homeHref));
   return (
@@ -34,6 +34,7 @@ export const AmongReaders = (props: { readonly website: string }) => {
           </button>
         }
       />
+      <StorageNotice />
       <UnsavedText />
     </main>
   );

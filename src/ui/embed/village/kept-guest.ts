@@ -26,10 +26,11 @@ export interface KeptGuest {
  * replaces it. It does not wait while nobody sees the frame.
  */
 export function createKeptGuest(
-  { client, flags, catalogue }: Pick<PageContext, "client" | "flags" | "catalogue">,
+  page: Pick<PageContext, "client" | "flags" | "catalogue" | "album">,
   answer: CommandAnswer,
   isRunning: () => boolean,
 ): KeptGuest {
+  const { client, flags, catalogue } = page;
   const texts = catalogue.village;
   let stopNews: Cancel | undefined;
 
@@ -60,7 +61,7 @@ export function createKeptGuest(
       const code = newMovingCode();
       window.open(linkWithCode("keep", code), "_blank", "noopener");
       flags.set("guest-kept", true);
-      const sending = sendNara(catalogue.meetingPlace, client, code);
+      const sending = sendNara(page, code);
       if (!(await answer.waitFor(sending)).ok) return;
       answer.show(texts.continueInWindow(client.view.me.name));
       follow();

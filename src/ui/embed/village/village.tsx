@@ -49,10 +49,21 @@ export const Village = (props: { readonly name: string; readonly isCount: boolea
     dialog.showModal();
     setDialogHeight(dialog.scrollHeight);
   };
+  const Absent = () => (
+    <Show
+      when={client.host().status === "soul-unreadable"}
+      fallback={<p role="status">{client.trouble() ?? texts.starting}</p>}
+    >
+      <p role="status">{page.catalogue.unreadable.title}</p>
+      <button type="button" onClick={() => void client.ask("start-anew", {})}>
+        {page.catalogue.unreadable.confirm}
+      </button>
+    </Show>
+  );
   const areOthersHidden = (): boolean => flags.has("others-hidden");
   return (
     <main ref={main}>
-      <Show when={isHere()} fallback={<p role="status">{client.trouble() ?? texts.starting}</p>}>
+      <Show when={isHere()} fallback={<Absent />}>
         <div
           class="scenery"
           aria-hidden="true"

@@ -8,7 +8,6 @@ import { Page } from "../../app/page.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Dialog } from "../../components/dialog.tsx";
 import { NamesIn } from "../../components/nara-name.tsx";
-import { openAlbum } from "./album/album.ts";
 import { postcardOf, returnedCards, souvenirsOf } from "./album/souvenir.ts";
 import { CarriedPostcard } from "./carried-postcard.tsx";
 import { travelStatus } from "./journey.ts";
@@ -108,7 +107,7 @@ export const Postcards = () => {
 export const Postcard = (props: { readonly id: string }) => {
   const { view } = usePage().client;
   const texts = useTexts("postcards");
-  const [album] = createResource(openAlbum().read, { initialValue: [] });
+  const [album] = createResource(usePage().album.read, { initialValue: [] });
   const hasId = ({ id }: { readonly id: string }): boolean => id === props.id;
   const returned = createMemo(() => returnedCards(album.latest, view.postcards.home).find(hasId));
   const underWay = () => view.postcards.underWay.find(hasId);

@@ -1,11 +1,6 @@
 import { expect, test } from "vitest";
+import { openBrowser, openForbiddingBrowser } from "../../testing/memory-page-values.ts";
 import { dayOf, visitGarden } from "./garden.ts";
-
-const openBrowser = () => {
-  const stored = new Map<string, string>();
-  const getItem = (key: string) => stored.get(key) ?? null;
-  return { localStorage: { getItem, setItem: stored.set.bind(stored) } };
-};
 
 test("the plant grows one step on each new day, however long the person was away", () => {
   const page = openBrowser();
@@ -28,10 +23,7 @@ test("another nara begins with a seed", () => {
 });
 
 test("a browser that stores nothing gets no promise for tomorrow", () => {
-  const setItem = (): void => {
-    throw new Error("forbidden");
-  };
-  expect(visitGarden({ localStorage: { getItem: () => null, setItem } }, "id", 1)).toBeUndefined();
+  expect(visitGarden(openForbiddingBrowser(), "id", 1)).toBeUndefined();
 });
 
 test("a new day begins at midnight of the person's clock", () => {

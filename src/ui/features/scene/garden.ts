@@ -2,7 +2,9 @@
  * A plant beside my nara grows one step on each new day on which the person comes. It is part of the
  * picture, like a habit, and is stored in this browser only (docs/explanation/living-scene.md).
  */
+import * as v from "valibot";
 import { disc, outlined, shape } from "../../../shared/creature/worn.ts";
+import { type PageValues, parseJson } from "../../app/page-values.ts";
 
 export type PlantStage = "seed" | "sprout" | "leaves" | "flower";
 
@@ -20,7 +22,8 @@ interface Growth {
   readonly steps: number;
 }
 
-const key = "nara-tab:garden";
+const key = "garden";
+const storedGrowth = v.object({ naraId: v.string(), day: v.number(), steps: v.number() });
 const stepsToFlower = 3;
 const flowerColours = ["pink", "yellow", "red", "blue", "violet"] as const;
 type FlowerColour = (typeof flowerColours)[number];
@@ -32,19 +35,15 @@ export const dayOf = (atMs: number): number =>
 
 /** Lets the plant grow if this is a new day. Undefined if the browser stores nothing, because then it never grows. */
 export const visitGarden = (
-  page: { readonly localStorage: Pick<Storage, "getItem" | "setItem"> },
+  values: PageValues,
   naraId: string,
   day: number,
 ): Garden | undefined => {
-  try {
-    const stored: Growth | null = JSON.parse(page.localStorage.getItem(key) ?? "null");
-    const before = stored?.naraId === naraId ? stored : { naraId, day, steps: 0 };
-    const growth = day > before.day ? { naraId, day, steps: before.steps + 1 } : before;
-    page.localStorage.setItem(key, JSON.stringify(growth));
-    return gardenOf(growth);
-  } catch {
-    return undefined;
-  }
+  const stored = parseJson(values.read(key));
+  const isKnown = v.is(storedGrowth, stored) && stored.naraId === naraId;
+  const before = isKnown ? stored : { naraId, day, steps: 0 };
+  const growth = day > before.day ? { naraId, day, steps: before.steps + 1 } : before;
+  return values.write(key, JSON.stringify(growth)) ? gardenOf(growth) : undefined;
 };
 
 const gardenOf = ({ naraId, steps }: Growth): Garden => {

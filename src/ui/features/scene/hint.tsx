@@ -23,7 +23,8 @@ export const Hint = (props: HintProps) => {
   const { client, flags, now } = usePage();
   const texts = useTexts("scene");
   const day = createMemo(() => dayOf(now()));
-  const garden = createMemo(() => visitGarden(window, client.view.me.id, day()));
+  const { values } = usePage();
+  const garden = createMemo(() => visitGarden(values, client.view.me.id, day()));
   const [past, setPast] = createSignal<readonly string[]>([]);
   const hint = createMemo(() => {
     const isDue = {

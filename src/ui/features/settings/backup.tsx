@@ -1,22 +1,13 @@
 /** A backup is a file with the soul of a nara. Restoring one first shows whose it is, and warns. */
 import { createSignal, Show } from "solid-js";
 import type { CommandResults } from "../../../worker/protocol.ts";
-import { type PageContext, usePage, useTexts } from "../../app/page-context.ts";
-import { Answer, type CommandAnswer, createAnswer } from "../../components/answer.tsx";
+import { usePage, useTexts } from "../../app/page-context.ts";
+import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
 import { TextField } from "../../components/fields.tsx";
 import { NoteLossWarning } from "../me/notebook/note-loss-warning.tsx";
-import { downloadFile } from "./download-file.ts";
-import { largestSoulFileBytes, readSoulFile, soulFileName } from "./soul-file.ts";
-
-export async function saveBackup(page: PageContext, answer: CommandAnswer): Promise<void> {
-  const exported = await answer.waitFor(page.client.ask("export-soul", {}));
-  if (!exported.ok) return;
-  const file = soulFileName(exported.value.name);
-  downloadFile(file, new Blob([`${exported.value.soul}\n`], { type: "text/plain" }));
-  page.flags.set("soul-reminder-closed", true);
-  answer.show(page.catalogue.backup.downloaded(file));
-}
+import { saveBackup } from "./save-backup.ts";
+import { largestSoulFileBytes, readSoulFile } from "./soul-file.ts";
 
 interface ImportSoulProps {
   /** Name of the nara that the import replaces; "" for none. */

@@ -12,8 +12,9 @@ import { Dialog } from "../../components/dialog.tsx";
 import { createSettingChanges, Fold, Select, TextField, Toggle } from "../../components/fields.tsx";
 import { BringHere } from "../me/moving/bring-here.tsx";
 import { MoveAway } from "../me/moving/move-away.tsx";
-import { ImportSoul, saveBackup } from "./backup.tsx";
+import { ImportSoul } from "./backup.tsx";
 import { formatMinute, parseMinute } from "./clock-time.ts";
+import { saveBackup } from "./save-backup.ts";
 import { ReplacedNaras, StartOver } from "./start-over.tsx";
 
 /** With `?backup` in the address, the button for the backup has the focus. */
@@ -76,7 +77,7 @@ const Nickname = () => {
     event.preventDefault();
     if (isTooLong() || !(await changeManners({ nickname: typed() }))) return;
     setTyped(saved());
-    answer.show(texts.saved);
+    answer.show(client.storage() === "working" ? texts.saved : texts.notSaved);
   };
   return (
     <form onSubmit={submit}>
@@ -150,7 +151,7 @@ const Manners = () => {
 
 /** These belong to the browser, and do not move with the nara. */
 const ThisDevice = () => {
-  const { flags, catalogue } = usePage();
+  const { flags, catalogue, values } = usePage();
   const texts = useTexts("settings");
   const answer = createAnswer();
   const offered = (["without-eyes", "sound", "vibration"] as const).filter(
@@ -158,7 +159,7 @@ const ThisDevice = () => {
   );
   /** A page has one language as long as it is open (docs/explanation/texts.md). */
   const chooseLanguage = (chosen: Language): void => {
-    if (storeLanguage(window, chosen)) location.reload();
+    if (storeLanguage(values, chosen)) location.reload();
     else answer.show(texts.languageNotStored);
   };
   return (
@@ -173,7 +174,11 @@ const ThisDevice = () => {
       />
       <For each={offered}>
         {(flag) => (
-          <Toggle {...texts[flag]} isOn={flags.has(flag)} onChange={(on) => flags.set(flag, on)} />
+          <Toggle
+            {...texts[flag]}
+            isOn={flags.has(flag)}
+            onChange={(on) => answer.show(flags.set(flag, on) ? "" : texts.notSaved)}
+          />
         )}
       </For>
       <Answer answer={answer} />

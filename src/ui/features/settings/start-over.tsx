@@ -34,7 +34,7 @@ export const StartOver = () => {
     // The home page shows the birth of the new body.
     flags.set("birth-shown", false);
     const result = await answer.waitFor(client.ask("rename", { name: name() }));
-    if (!result.ok) return flags.set("birth-shown", true);
+    if (!result.ok) return void flags.set("birth-shown", true);
     flags.set("soul-reminder-closed", false);
     open("home");
   };

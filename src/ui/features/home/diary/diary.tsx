@@ -9,7 +9,6 @@ import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Face } from "../../../components/creature/creature.tsx";
 import { NamesIn } from "../../../components/nara-name.tsx";
 import { Time } from "../../../components/time.tsx";
-import { openAlbum } from "../../post/album/album.ts";
 import { souvenirsOf } from "../../post/album/souvenir.ts";
 import { byImportance, dayOf, type Story, storiesOf } from "./stories.ts";
 
@@ -75,7 +74,7 @@ export interface ToldStory extends Story {
 export const useStories = (): Accessor<readonly ToldStory[]> => {
   const { client, catalogue, names, absence } = usePage();
   const { view } = client;
-  const [album] = createResource(openAlbum().read, { initialValue: [] });
+  const [album] = createResource(usePage().album.read, { initialValue: [] });
   const lastVisit = askNara("last-visit", () => ({})).value;
   return createMemo(() => {
     const { leftAtMs, returnedAtMs } = absence[0]() ?? {

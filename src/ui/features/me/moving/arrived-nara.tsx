@@ -6,7 +6,6 @@ import { Creature } from "../../../components/creature/creature.tsx";
 import { GuardedButton } from "../../../components/guarded-button.tsx";
 import { addressOfFrame } from "../../../embed/embed-line.ts";
 import { followNews } from "../../../embed/follow-news.ts";
-import { openAlbum } from "../../post/album/album.ts";
 import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
 
 export interface ArrivedParcel {
@@ -31,7 +30,7 @@ function letServerRemember(name: string): void {
 }
 
 export const ArrivedNara = (props: ArrivedNaraProps) => {
-  const { client, flags } = usePage();
+  const { client, flags, album } = usePage();
   const texts = useTexts("moving");
   const question = props.isKeptGuest ? texts.kept : texts.arrived;
   const answer = createAnswer();
@@ -55,7 +54,7 @@ export const ArrivedNara = (props: ArrivedNaraProps) => {
     setDone(true);
     const name = arrived()?.name;
     if (props.isKeptGuest && name !== undefined) letServerRemember(name);
-    const stored = openAlbum().unpack(unpacked.value);
+    const stored = album.unpack(unpacked.value);
     stored.catch(() => answer.show(texts.arrived.souvenirsNotStored));
   };
 

@@ -13,9 +13,8 @@ import { sendNara } from "./send-nara.ts";
 const codeLastsMs = 5 * 60_000;
 
 export const MoveAway = () => {
-  const { client } = usePage();
+  const page = usePage();
   const texts = useTexts("moving");
-  const refusals = useTexts("meetingPlace");
   const [code, setCode] = createSignal<string>();
   const shown = createAnswer();
   const entered = createAnswer();
@@ -25,12 +24,12 @@ export const MoveAway = () => {
 
   const showCode = async (): Promise<void> => {
     const next = newMovingCode();
-    if (!(await shown.waitFor(sendNara(refusals, client, next))).ok) return;
+    if (!(await shown.waitFor(sendNara(page, next))).ok) return;
     setCode(next);
     expiry = window.setTimeout(() => setCode(undefined), codeLastsMs);
   };
   const sendToEntered = async (to: string): Promise<void> => {
-    const sent = await entered.waitFor(sendNara(refusals, client, to), texts.away.sending);
+    const sent = await entered.waitFor(sendNara(page, to), texts.away.sending);
     if (sent.ok) entered.show(texts.away.sent);
   };
   onMount(showCode);

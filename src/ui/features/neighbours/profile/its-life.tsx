@@ -7,7 +7,6 @@ import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { NaraName } from "../../../components/nara-name.tsx";
 import { latestFirst, Stories, useStories } from "../../home/diary/diary.tsx";
-import { openAlbum } from "../../post/album/album.ts";
 import { souvenirsOf } from "../../post/album/souvenir.ts";
 import { type AwakeDay, awakeDays } from "./awake-days.ts";
 import { sharedMemories } from "./shared-memories.ts";
@@ -43,7 +42,7 @@ export const YouTwo = (props: { readonly name: string; readonly knowsCharacter: 
     again: () => view.timeline.findLast(({ isMine }) => isMine)?.id,
     everyMs: askEveryMs,
   });
-  const [album] = createResource(openAlbum().read, { initialValue: [] });
+  const [album] = createResource(usePage().album.read, { initialValue: [] });
   const lines = (): readonly string[] => {
     const found = acquaintance.value();
     if (found === undefined) return [];

@@ -6,7 +6,7 @@ import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Dialog } from "../../../components/dialog.tsx";
 import { hiddenWords } from "../../../components/hidden-words.tsx";
-import { maxOfKind, openAlbum } from "./album.ts";
+import { maxOfKind } from "./album.ts";
 import { type DrawingStyle, drawSouvenir } from "./draw-souvenir.ts";
 import { keepSouvenirs } from "./keep-souvenirs.ts";
 import { shareSouvenir } from "./share-souvenir.ts";
@@ -17,9 +17,8 @@ import "./album.css";
 const perPage = 12;
 
 export const AlbumSheet = () => {
-  const { client } = usePage();
+  const { client, album } = usePage();
   const texts = useTexts("album");
-  const album = openAlbum();
   const [kept, setKept] = createStore<{ souvenirs: readonly Souvenir[] }>({ souvenirs: [] });
   /** Undefined until the present souvenirs of the nara were added. */
   const [isStored, setStored] = createSignal<boolean>();

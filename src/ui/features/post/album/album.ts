@@ -3,8 +3,7 @@
  * its own memory, and forgets.
  */
 import * as v from "valibot";
-import { createIndexedDbValues, type KeyValues } from "../../../../worker/key-values.ts";
-import { ownWorker } from "../../../../worker/worker-names.ts";
+import type { KeyValues } from "../../../../worker/key-values.ts";
 import { type Souvenir, souvenir } from "./souvenir.ts";
 
 /** If the browser refuses to store anything, all promises reject, except that of `read`. */
@@ -16,6 +15,8 @@ export interface Album {
    * souvenir, and the others leave it as it is.
    */
   add(found: readonly Souvenir[]): Promise<void>;
+  /** Adds all that this page has seen, after the browser has deleted them. */
+  storeAgain(): Promise<void>;
   /** The souvenirs as text, for another device. If they are too many, the oldest ones are missing. */
   pack(): Promise<string>;
   /** Adds the souvenirs of another device. */
@@ -30,15 +31,22 @@ const maxPackedCharacters = 600_000;
 const albumKey = "souvenirs";
 
 export const createAlbum = (values: KeyValues): Album => {
-  const read = async (): Promise<readonly Souvenir[]> => parseAlbum(await values.get(albumKey));
+  let seen: readonly Souvenir[] = [];
+  const read = async (): Promise<readonly Souvenir[]> => {
+    const stored = parseAlbum(await values.get(albumKey));
+    seen = withAdded(structuredClone(stored), seen);
+    return stored;
+  };
   const add = async (found: readonly Souvenir[]): Promise<void> => {
     const kept = new Set((await read()).map(({ id }) => id));
     if (found.every(({ id }) => kept.has(id))) return;
     await values.update(albumKey, (stored) => withAdded(parseAlbum(stored), found));
+    await read();
   };
   return {
     read: () => read().catch(() => []),
     add,
+    storeAgain: () => add(seen),
     async pack() {
       for (let packed = await read(); ; packed = packed.slice(0, packed.length * 0.9)) {
         const text = JSON.stringify(packed);
@@ -50,8 +58,6 @@ export const createAlbum = (values: KeyValues): Album => {
     },
   };
 };
-
-export const openAlbum = (): Album => createAlbum(createIndexedDbValues(ownWorker));
 
 const withAdded = (kept: readonly Souvenir[], found: readonly Souvenir[]): readonly Souvenir[] => {
   const byId = new Map([...found, ...kept].map((one) => [one.id, one]));

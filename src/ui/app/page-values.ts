@@ -1,0 +1,55 @@
+/** Small texts that a page keeps in local storage. Nothing here throws, whatever the browser forbids. */
+export interface PageValues {
+  read(name: string): string | undefined;
+  /** Undefined deletes it. @returns false if storage is denied or full */
+  write(name: string, text: string | undefined): boolean;
+  /** Writes all that was stored when this page opened, and its changes, after the browser has deleted it. */
+  storeAgain(): void;
+}
+
+const prefix = "nara-tab:";
+
+export function createPageValues(page: {
+  readonly localStorage: Pick<Storage, "getItem" | "setItem" | "removeItem">;
+}): PageValues {
+  const seen = new Map<string, string | undefined>();
+  try {
+    for (const [key, text] of Object.entries(page.localStorage)) {
+      if (key.startsWith(prefix)) seen.set(key.slice(prefix.length), String(text));
+    }
+  } catch {
+    // Storage is denied, so nothing is stored.
+  }
+  const write: PageValues["write"] = (name, text) => {
+    seen.set(name, text);
+    try {
+      if (text === undefined) page.localStorage.removeItem(prefix + name);
+      else page.localStorage.setItem(prefix + name, text);
+      return true;
+    } catch {
+      return false;
+    }
+  };
+  return {
+    read(name) {
+      try {
+        return page.localStorage.getItem(prefix + name) ?? undefined;
+      } catch {
+        return undefined;
+      }
+    },
+    write,
+    storeAgain() {
+      for (const [name, text] of seen) write(name, text);
+    },
+  };
+}
+
+/** Undefined if the text is missing or damaged. */
+export function parseJson(text: string | undefined): unknown {
+  try {
+    return JSON.parse(text ?? "");
+  } catch {
+    return undefined;
+  }
+}

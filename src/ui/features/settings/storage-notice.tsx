@@ -1,0 +1,47 @@
+/** Says why the nara is not stored, and offers what helps. The states are in src/worker/storage.ts. */
+import { createSignal, Show } from "solid-js";
+import { usePage, useTexts } from "../../app/page-context.ts";
+import { Answer, createAnswer } from "../../components/answer.tsx";
+import { saveBackup } from "./save-backup.ts";
+
+export const StorageNotice = () => {
+  const page = usePage();
+  const { client, album } = page;
+  const texts = useTexts("storage");
+  const reminder = useTexts("soulReminder");
+  const answer = createAnswer();
+  const [dismissed, setDismissed] = createSignal<string>();
+  const trouble = () => {
+    const state = client.storage();
+    return state === "working" || state === dismissed() ? undefined : state;
+  };
+  const storeAgain = async (): Promise<void> => {
+    page.values.storeAgain();
+    // The album says itself if it cannot be stored.
+    await album.storeAgain().catch(() => {});
+    await answer.waitFor(client.ask("store-again", {}));
+  };
+  return (
+    <Show when={trouble()}>
+      {(state) => (
+        <div class="notice" role="alert">
+          <span>{texts[state()]}</span>{" "}
+          <Show when={state() === "cleared"}>
+            <button type="button" class="link" onClick={() => void storeAgain()}>
+              {texts.storeAgain}
+            </button>{" "}
+          </Show>
+          <button type="button" class="link" onClick={() => void saveBackup(page, answer)}>
+            {reminder.save}
+          </button>{" "}
+          <Show when={state() !== "cleared"}>
+            <button type="button" class="link" onClick={() => setDismissed(state())}>
+              {reminder.notNow}
+            </button>
+          </Show>
+          <Answer answer={answer} />
+        </div>
+      )}
+    </Show>
+  );
+};

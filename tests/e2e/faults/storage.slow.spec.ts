@@ -1,0 +1,91 @@
+/** Storage that is denied, full, damaged or cleared: the nara lives on, and the page says what is true. */
+import { mkdirSync, writeFileSync } from "node:fs";
+import { expect, type Page, test } from "@playwright/test";
+import { naraNameOn, openView, visitAfterBirth } from "../support/nara-page.ts";
+import { serverForAllTests } from "../support/shared-server.ts";
+import { storeValue } from "../support/souls.ts";
+
+const server = serverForAllTests("--residents", "1", "--calm-residents");
+
+const notice = (page: Page) => page.getByRole("alert");
+
+async function expectNicknameAnswer(page: Page, answer: RegExp): Promise<void> {
+  await openView(page, "/settings");
+  await page.getByLabel("Nickname").fill("Ada");
+  await page.getByRole("button", { name: "Save", exact: true }).click();
+  await expect(page.getByRole("dialog").getByText(answer)).toBeVisible();
+  await page.keyboard.press("Escape");
+}
+
+/** Ends the worker too, so that only what is stored comes back. */
+async function nameAtNextVisit(page: Page): Promise<string> {
+  const cdp = await page.context().newCDPSession(page);
+  await page.goto(`${server.url}/healthz`);
+  const { targetInfos } = await cdp.send("Target.getTargets");
+  for (const { type, targetId } of targetInfos) {
+    if (type === "shared_worker") await cdp.send("Target.closeTarget", { targetId });
+  }
+  await page.goto(server.url);
+  return naraNameOn(page);
+}
+
+test("with all cookies blocked, a nara lives in memory and offers a backup", async ({
+  playwright,
+  launchOptions,
+}, info) => {
+  const profile = info.outputPath("profile");
+  mkdirSync(`${profile}/Default`, { recursive: true });
+  const blocked = { profile: { default_content_setting_values: { cookies: 2 } } };
+  writeFileSync(`${profile}/Default/Preferences`, JSON.stringify(blocked));
+  await using context = await playwright.chromium.launchPersistentContext(profile, launchOptions);
+  const page = await context.newPage();
+  const errors: Error[] = [];
+  page.on("pageerror", (error) => errors.push(error));
+
+  const name = await visitAfterBirth(page, server.url);
+  await expect(notice(page)).toContainText("does not let this page store anything");
+  await expectNicknameAnswer(page, /Changed, but not saved/);
+  const download = page.waitForEvent("download");
+  await notice(page).getByRole("button", { name: "Save a backup" }).click();
+  expect((await download).suggestedFilename()).toBe(`${name}.soul.txt`);
+  expect(errors).toEqual([]);
+});
+
+test("a nara that is born in a full browser is stored when there is space", async ({ page }) => {
+  const cdp = await page.context().newCDPSession(page);
+  await page.goto(`${server.url}/healthz`);
+  await cdp.send("Storage.overrideQuotaForOrigin", { origin: server.url, quotaSize: 1 });
+  const name = await visitAfterBirth(page, server.url);
+  await expect(notice(page)).toContainText("no space left");
+
+  await cdp.send("Storage.overrideQuotaForOrigin", { origin: server.url });
+  await page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
+  await expect(notice(page)).toHaveCount(0);
+  expect(await nameAtNextVisit(page)).toBe(name);
+});
+
+test("a page whose data are cleared says so, and stores its nara again", async ({ page }) => {
+  const name = await visitAfterBirth(page, server.url);
+  const cdp = await page.context().newCDPSession(page);
+  await cdp.send("Storage.clearDataForOrigin", { origin: server.url, storageTypes: "all" });
+  await expect(notice(page)).toContainText("has deleted your nara");
+  await page.setViewportSize({ width: 390, height: 800 });
+  await expectNicknameAnswer(page, /Changed, but not saved/);
+
+  await notice(page).getByRole("button", { name: "Store it again" }).click();
+  await expect(notice(page)).toHaveCount(0);
+  await expectNicknameAnswer(page, /^Saved/);
+  await nameAtNextVisit(page);
+  await openView(page, "/settings");
+  await expect(page.getByLabel("Nickname")).toHaveValue("Ada");
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Save a backup" }).click();
+  expect((await download).suggestedFilename()).toBe(`${name}.soul.txt`);
+});
+
+test("a soul that is damaged while the page is open is not overwritten", async ({ page }) => {
+  await visitAfterBirth(page, server.url);
+  await storeValue(page, "soul", "garbage");
+  await expectNicknameAnswer(page, /Changed, but not saved/);
+  await expect(notice(page)).toContainText("is damaged");
+});
