@@ -39,7 +39,9 @@ export const StorageNotice = () => {
               {reminder.notNow}
             </button>
           </Show>
-          <Answer answer={answer} />
+          <Show when={answer.text()}>
+            <Answer answer={answer} />
+          </Show>
         </div>
       )}
     </Show>

@@ -1,0 +1,76 @@
+/** Connections, listeners, timers and nodes stay flat, however many views a person opens. */
+import { type CDPSession, expect, type Page, test } from "@playwright/test";
+import { addresses, addressOf, isPage, type ViewName } from "../../../src/shared/addresses.ts";
+import { firstNeighbourName, openView, visitAfterBirth } from "../support/nara-page.ts";
+import { serverForAllTests } from "../support/shared-server.ts";
+
+const server = serverForAllTests("--residents", "2", "--calm-residents");
+
+const hoodTabs = ["nara", "table", "events", "memory", "connection"];
+/** In the first rounds, the views load and the diary fills. */
+const firstRounds = 3;
+const rounds = 5;
+
+test.describe.configure({ timeout: 480_000 });
+
+/** Runs in the page. `pendingTimers` has those that have neither run nor been cleared. */
+function watchTimers(): void {
+  const pendingTimers = new Set<number>();
+  const { setTimeout, setInterval, clearTimeout } = window as Window;
+  const clear = (id: number): void => {
+    pendingTimers.delete(id);
+    clearTimeout(id);
+  };
+  const watch = (start: typeof setTimeout) => (run: () => void, ms: number) => {
+    const id = start(() => {
+      if (start === setTimeout) pendingTimers.delete(id);
+      run();
+    }, ms);
+    pendingTimers.add(id);
+    return id;
+  };
+  Object.assign(window, { pendingTimers, clearTimeout: clear, clearInterval: clear });
+  Object.assign(window, { setTimeout: watch(setTimeout), setInterval: watch(setInterval) });
+}
+
+async function countOpenThings(cdp: CDPSession) {
+  const evaluate = async (expression: string) =>
+    (await cdp.send("Runtime.evaluate", { expression })).result;
+  const { objectId: prototypeObjectId = "" } = await evaluate("IDBDatabase.prototype");
+  const { objects } = await cdp.send("Runtime.queryObjects", { prototypeObjectId });
+  await cdp.send("HeapProfiler.collectGarbage");
+  const { nodes, jsEventListeners: listeners } = await cdp.send("Memory.getDOMCounters");
+  const timers: number = (await evaluate("pendingTimers.size")).value;
+  return { connections: Number(objects.description?.match(/\d+/)), listeners, timers, nodes };
+}
+
+/** It holds no locator's element, because that would keep its nodes alive. */
+async function visitAllViews(page: Page, neighbour: string): Promise<void> {
+  for (const name of (Object.keys(addresses) as ViewName[]).reverse()) {
+    for (const subject of name === "hood" ? hoodTabs : [neighbour]) {
+      await openView(page, addressOf(name, subject));
+      const shown = isPage(name) ? `html[data-page=${name}] h1` : "dialog[open]";
+      await page.waitForFunction((one) => document.querySelector(one) !== null, shown);
+      if (isPage(name)) continue;
+      await page.keyboard.press("Escape");
+      await page.waitForFunction(() => document.querySelector("dialog") === null);
+    }
+  }
+}
+
+test("nothing piles up in many rounds through all views", async ({ page, context }) => {
+  await page.addInitScript(watchTimers);
+  await visitAfterBirth(page, server.url);
+  const neighbour = await firstNeighbourName(page);
+  const cdp = await context.newCDPSession(page);
+  for (let round = 0; round < firstRounds; round++) await visitAllViews(page, neighbour);
+  const before = await countOpenThings(cdp);
+  for (let round = 0; round < rounds; round++) await visitAllViews(page, neighbour);
+  const after = await countOpenThings(cdp);
+
+  expect.soft(after.connections).toBe(1);
+  // The nara lives on meanwhile, so its scene and its diary change a little.
+  expect.soft(after.listeners - before.listeners).toBeLessThan(rounds);
+  expect.soft(after.timers - before.timers).toBeLessThan(rounds);
+  expect.soft(after.nodes - before.nodes).toBeLessThan(200);
+});
