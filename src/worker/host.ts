@@ -104,6 +104,7 @@ export function createHost(parts: HostParts): Host {
     sendStateToAll();
     if (isFirstAnswer && runner.nara().ok) void runner.inTurn(runner.restart);
   });
+  parts.storage.onState(sendStateToAll);
 
   const handlers = createCommandHandlers(runner, parts);
   const copies = createNaraCopies({
@@ -150,6 +151,8 @@ export function createHost(parts: HostParts): Host {
     page.stopWatching();
     page.stopWatching = watchPage(page, hello.pageLock);
     if (parts.chooseLanguage(hello.language)) sendStateToAll();
+    // A page also says hello when it becomes visible.
+    if (runner.nara().ok) void parts.storage.check();
     runner.start(hello);
     copies.receiveHello(page.port, hello.copy);
     if (pendingDeltas.length === 0) sendState(page);

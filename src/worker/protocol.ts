@@ -25,6 +25,7 @@ import type { CommandInputs, CommandName } from "./commands.ts";
 import type { MovingNara } from "./moving/parcel.ts";
 import type { KeptPostcard } from "./outbox.ts";
 import type { Settings } from "./settings.ts";
+import type { StorageState } from "./storage.ts";
 
 export { compareHands, handIcons, hands } from "../nara/base/hands.ts";
 export { minAbsenceMs } from "../nara/base/limits.ts";
@@ -49,6 +50,7 @@ export type * from "./commands.ts";
 export type { MemoryChoice } from "./memory-choice.ts";
 export type { KeptPostcard } from "./outbox.ts";
 export type { SettingChange, Settings } from "./settings.ts";
+export type { StorageState } from "./storage.ts";
 
 /** Unix seconds, set by vite.config.ts. There is no such constant in tests. */
 declare const buildTimeS: number;
@@ -135,6 +137,7 @@ export type HostState =
       readonly settings: Settings;
       /** The postcards of the person that are not home yet. */
       readonly outbox: readonly KeptPostcard[];
+      readonly storage: StorageState;
       /** The village of a website to which the person has brought the nara; "" for none. */
       readonly village: string;
     }

@@ -14,6 +14,7 @@ const snapshot: ToPage = {
     settings: sampleSettings,
     village: "",
     outbox: [],
+    storage: "working",
   },
 };
 const after = (...messages: readonly ToPage[]): HostCopy => {

@@ -18,6 +18,7 @@ import {
   type HostState,
   type KeptPostcard,
   type Settings,
+  type StorageState,
   type ToHost,
   type ToPage,
   viewParts,
@@ -41,7 +42,7 @@ export interface NaraClient {
   /** The state of the host, without the view. */
   readonly host: () =>
     | Exclude<HostState, { status: "running" }>
-    | Omit<Extract<HostState, { status: "running" }>, "view" | "settings" | "outbox">;
+    | Omit<Extract<HostState, { status: "running" }>, "view" | "settings" | "outbox" | "storage">;
   /** Why the nara does not answer, in a sentence; undefined while it answers. */
   readonly trouble: () => string | undefined;
   /**
@@ -57,6 +58,8 @@ export interface NaraClient {
   readonly clockOffsetMs: () => number;
   /** The time of the nara, Unix milliseconds. Use it instead of `Date.now()`: the device may be wrong. */
   readonly nowMs: () => number;
+  /** Unless it is "working", the nara and all changes are only in memory. */
+  readonly storage: () => StorageState;
   /** Resolves with the host's answer. A refusal is a sentence for a person. Never rejects. */
   ask<Name extends CommandName>(
     name: Name,
@@ -74,6 +77,7 @@ export const createNaraClient = (
   const [settings, setSettings] = createSignal<Settings>();
   const [outbox, setOutbox] = createStore<readonly KeptPostcard[]>([]);
   const [clockOffsetMs, setClockOffsetMs] = createSignal(0);
+  const [storage, setStorage] = createSignal<StorageState>("working");
   const notRunningYet = (): Error => new Error("no nara has run here yet");
   const [trouble, setTrouble] = createSignal<string | undefined>();
   const openCommands = new Map<number, (result: Outcome<unknown>) => void>();
@@ -118,6 +122,7 @@ export const createNaraClient = (
       if (before.status !== "running" || before.outbox !== state.outbox) {
         setOutbox(reconcile(structuredClone(state.outbox), { key: "message" }));
       }
+      setStorage(state.storage);
       const { status, village } = state;
       const shown = host();
       if (shown.status !== status || shown.village !== village) setHost({ status, village });
@@ -162,6 +167,7 @@ export const createNaraClient = (
     outbox,
     clockOffsetMs,
     nowMs: () => Date.now() + untrack(clockOffsetMs),
+    storage,
     get view() {
       if (untrack(settings) === undefined) throw notRunningYet();
       return view as NaraView;
