@@ -41,7 +41,7 @@ const embedScript = (input: string, fileName: string): EnvironmentOptions => ({
 });
 
 export default defineConfig({
-  plugins: [solid(), serviceWorker],
+  plugins: [solid({ solid: { moduleName: "/src/ui/app/own-nodes.ts" } }), serviceWorker],
   // The version of the protocol between pages and their worker (src/worker/protocol.ts).
   define: { buildTimeS: Math.floor(Date.now() / 1000) },
   builder: {},

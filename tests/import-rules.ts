@@ -42,7 +42,7 @@ const workerFilesForPages = [
 
 /** Rules that the nara and the page must apply in the same way. They import nothing but types and texts. */
 const naraFilesForPages = [
-  "src/nara/base/has-words.ts",
+  "src/nara/codec/written-text.ts",
   "src/nara/base/trend-founder.ts",
   "src/nara/events/quips.ts",
   "src/nara/view/personal-entries.ts",

@@ -32,14 +32,13 @@ export { founderOf, trendNameOf } from "../nara/base/trend-founder.ts";
 export { jokeKeyOfIndex } from "../nara/events/joke-keys.ts";
 export { stamps } from "../nara/events/stamps.ts";
 export { maxMemoryEvents, minMemoryEvents } from "../nara/identity/memory-bounds.ts";
-export { maxNicknameCharacters } from "../nara/identity/nickname.ts";
+export { nicknameLimit } from "../nara/identity/nickname.ts";
 export { transportChoices } from "../nara/mesh/transport-mode.ts";
 export {
   maxWaitForFirstReportMs,
   minCheckpointIntervalS,
 } from "../nara/services/checkpoints/waiting-times.ts";
-/** Characters of a postcard's message. */
-export { maxMessageCharacters as longestPostcard } from "../nara/services/postcards/postcard-text.ts";
+export { postcardLimit } from "../nara/services/postcards/postcard-text.ts";
 /** UTF-8 bytes of a note. */
 export { maxNoteBytes as longestNoteBytes } from "../nara/services/stash/note-size.ts";
 export { keepsSocial, remembersPostcards } from "../nara/trust/personality-filter.ts";

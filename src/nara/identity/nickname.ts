@@ -2,18 +2,18 @@
  * A nickname is free text that a person gives to a nara. Anybody can choose any nickname, so pages
  * keep the real name beside it or one tap away.
  */
+import { cleanText, cutText, isBlank, type TextLimit } from "../codec/written-text.ts";
 
-/** Code points. */
-export const maxNicknameCharacters = 32;
+/** The bytes are enough for 32 flags or families. */
+export const nicknameLimit: TextLimit = { characters: 32, bytes: 1024 };
 
-/**
- * Characters that are not visible or change the direction of the text around them. The zero width
- * joiner is allowed, because it is part of many emoji.
- */
-const hiddenCharacters = /(?!\u200d)[\p{C}\p{Zl}\p{Zp}]/gu;
+/** Scripts without spaces end words with a zero width space. Elsewhere it only disguises a nickname. */
+const needlessBreak = /(?<![\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}])\u200b/gu;
+/** Mongolian spells endings with the narrow space. */
+const spaces = /[^\S\u202f]+/gu;
 
 /** The nickname as it is shown. Everybody cleans the nicknames of others too. */
 export function cleanNickname(text: string): string {
-  const visible = text.replace(hiddenCharacters, "").replace(/\s+/gu, " ").trim();
-  return [...visible].slice(0, maxNicknameCharacters).join("").trimEnd();
+  const line = cleanText(text.replace(needlessBreak, "")).replace(spaces, " ");
+  return isBlank(line) ? "" : cutText(line, nicknameLimit).trimEnd();
 }

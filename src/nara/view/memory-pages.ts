@@ -1,6 +1,7 @@
 /** All events that a nara remembers, page by page, with filters and a search. */
-import { hasWords } from "../base/has-words.ts";
+
 import type { Texts } from "../base/texts.ts";
+import { hasWords } from "../codec/written-text.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { descriptionOf, type EntryParts, entryOf, jokeKeyOfEvent } from "./event-entries.ts";

@@ -2,8 +2,10 @@
  * Draws the picture of a nara for other websites: its creature between hills, in the colours of its
  * aura. By day it is awake, and at night it sleeps.
  */
+
 import { createRequire } from "node:module";
 import type { SKRSContext2D } from "@napi-rs/canvas";
+import { charactersOf } from "../../nara/codec/written-text.ts";
 import { type CreatureLooks, creatureSvg, unknownLooks } from "../../shared/creature/drawing.ts";
 import { scenerySvg } from "../../shared/creature/scenery.ts";
 import { defaultAura, type Tokens, tokensFromAura } from "../../shared/tokens.ts";
@@ -87,7 +89,7 @@ function drawLine(
   const widthOf = (line: string): number => context.measureText(line).width;
   setSize(style.size);
   setSize(Math.max(style.smallest, style.size * Math.min(1, textRoom / widthOf(text))));
-  const letters = [...text];
+  const letters = charactersOf(text);
   let line = text;
   while (widthOf(line) > textRoom + 1) {
     letters.pop();

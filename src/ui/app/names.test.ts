@@ -52,3 +52,10 @@ test("only a nara that lives in a browser belongs to a person", () => {
   expect(kindOfNeighbour({ isGuide: true, flair: "" })).toBe("resident");
   expect(kindOfNeighbour({ isGuide: false, flair: "" })).toBe("unknown");
 });
+
+test("a joiner is spelling in a Persian nickname, and makes no second nickname", () => {
+  const ali = { name: "a-b-1", nickname: "علی\u200cرضا", kind: "person" } as const;
+  const twin = { ...ali, name: "a-b-2", nickname: "علیرضا" };
+  expect(withShownNames([ali]).get(ali.name)?.shown).not.toContain(ali.name);
+  expect(withShownNames([ali, twin]).get(ali.name)?.shown).toContain(ali.name);
+});

@@ -4,7 +4,9 @@
  * A nickname stands first, but anybody can choose any nickname. So it stands alone only if it is plain
  * and no other nara has a similar one. Otherwise the real name follows it.
  */
+
 import { createMemo } from "solid-js";
+import { rightToLeft } from "../../nara/codec/written-text.ts";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
 import type { Settings } from "../../worker/protocol.ts";
@@ -120,10 +122,13 @@ export function withShownNames(naras: readonly Named[]): Map<string, Named & { s
  * a generated name, nor hide a foreign letter among Latin ones.
  */
 const isPlain = (nickname: string): boolean => {
-  const letters = nickname.normalize("NFC").replace(spacesAndEmoji, "");
+  const letters = nickname.normalize("NFC").replace(spacesAndEmoji, "").replace(spellingAids, "");
   return /^(\p{Script=Latin}+|((?!\p{Script=Latin}|\p{DI})[\p{L}\p{M}])+)$/u.test(letters);
 };
-const spacesAndEmoji = / |\p{Extended_Pictographic}|\p{Emoji_Modifier}|\ufe0f|\u200d/gu;
+const spacesAndEmoji =
+  / |\p{Extended_Pictographic}|\p{Emoji_Modifier}|\p{RI}|\p{VS}|[\u{e0020}-\u{e007f}]|\u200d/gu;
+/** Invisible, but part of the spelling after a letter that is not Latin. */
+const spellingAids = /(?<!\p{Script=Latin})[\u180e\u200b\u200c\u202f]/gu;
 
 /** The same for "Ben", "ben!" and "Bén". */
 const simplified = (text: string): string =>
@@ -131,8 +136,6 @@ const simplified = (text: string): string =>
     .normalize("NFKD")
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]/gu, "") || text;
-
-const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
 /** Does the work of `<bdi>` in plain text, such as a title: the words around it keep their order. */
 const isolated = (text: string): string => (rightToLeft.test(text) ? `\u2068${text}\u2069` : text);

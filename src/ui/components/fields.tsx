@@ -52,6 +52,8 @@ interface SelectProps<Value extends string> {
   readonly values: readonly Value[];
   readonly labelOf: (value: Value) => string;
   readonly chosen: Value;
+  /** "no" for a list of names. */
+  readonly translate?: "no";
   readonly onChoose: (value: Value) => unknown;
 }
 
@@ -59,6 +61,7 @@ export const Select = <Value extends string>(props: SelectProps<Value>) => (
   <label class="setting">
     <span>{props.label}</span>
     <select
+      translate={props.translate}
       onChange={async ({ currentTarget }) => {
         await props.onChoose(currentTarget.value as Value);
         currentTarget.value = props.chosen;
@@ -95,6 +98,7 @@ export const TextField = (props: TextFieldProps) => {
         <input
           id={id}
           value={props.value}
+          dir="auto"
           maxlength="2000"
           autocomplete="off"
           autocapitalize="none"

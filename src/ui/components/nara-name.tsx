@@ -14,6 +14,7 @@ export const NaraName = (props: { readonly name: string; readonly withRealName?:
   return (
     <>
       <bdi
+        translate="no"
         class="nara-name"
         classList={{ person: kindOf(props.name) === "person" }}
         data-me={nickname() ? undefined : mark()}
@@ -22,7 +23,7 @@ export const NaraName = (props: { readonly name: string; readonly withRealName?:
       </bdi>
       <Show when={nickname()}>
         {" "}
-        <bdi class="real-name" data-me={mark()}>
+        <bdi translate="no" class="real-name" data-me={mark()}>
           {props.name}
         </bdi>
       </Show>
@@ -48,9 +49,27 @@ export const NamesIn = (props: {
   const isName = (part: string) => part !== "" && (props.among?.includes(part) ?? isKnown(part));
   return (
     <bdi>
+      {props.text.split(word).map((part) =>
+        isName(part) ? (
+          <b class="nara-name" translate="no">
+            {shownName(part)}
+          </b>
+        ) : (
+          part
+        ),
+      )}
+    </bdi>
+  );
+};
+
+/** Like {@link NamesIn}, but the names look like the other words. They are only kept from being translated. */
+export const PlainNamesIn = (props: { readonly text: string }) => {
+  const { isKnown } = useNames();
+  return (
+    <>
       {props.text
         .split(word)
-        .map((part) => (isName(part) ? <b class="nara-name">{shownName(part)}</b> : part))}
-    </bdi>
+        .map((part) => (isKnown(part) ? <span translate="no">{part}</span> : part))}
+    </>
   );
 };

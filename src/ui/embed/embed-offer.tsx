@@ -26,14 +26,20 @@ export const EmbedOffer = (props: { readonly name: string }) => {
         />
         <label>
           {texts.copyLine}
-          <textarea readOnly rows="5" onFocus={(event) => event.currentTarget.select()}>
+          <textarea
+            translate="no"
+            readOnly
+            rows="5"
+            onFocus={(event) => event.currentTarget.select()}
+          >
             {embedLine(props.name, location.origin)}
           </textarea>
         </label>
         <CopyButton text={embedLine(props.name, location.origin)} />
         <p>{texts.sleepsWhileClosed}</p>
         <p>
-          {texts.villageLine(<code>{lineOfVillage}</code>)} <CopyButton text={lineOfVillage} />
+          {texts.villageLine(<code translate="no">{lineOfVillage}</code>)}{" "}
+          <CopyButton text={lineOfVillage} />
         </p>
       </details>
     </Show>

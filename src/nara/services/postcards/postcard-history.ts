@@ -4,6 +4,7 @@
  * comes home.
  */
 
+import { cleanText } from "../../codec/written-text.ts";
 import type { Postcard } from "../../mesh/wire/postcard.ts";
 import { hopsOf } from "./chain.ts";
 import { type Journeys, journeyTimeoutMs } from "./journeys.ts";
@@ -101,7 +102,8 @@ export function createPostcardHistory(
       return lost.length > 0;
     },
     carried(carriedCard, atMs) {
-      const { id, originator, message } = carriedCard;
+      const { id, originator } = carriedCard;
+      const message = cleanText(carriedCard.message);
       carriedCount += 1;
       const others = carriedCards.filter((card) => card.id !== id);
       const hops = shownHops(carriedCard);

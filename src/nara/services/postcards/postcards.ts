@@ -20,6 +20,7 @@ import type { Crypto, KeyPair } from "../../base/ports.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
 import { english, type Texts, withDetail } from "../../base/texts.ts";
 import { decodeBase64 } from "../../codec/base64.ts";
+import { cleanText } from "../../codec/written-text.ts";
 import { social } from "../../events/social.ts";
 import type { Stamp } from "../../events/stamps.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
@@ -216,7 +217,7 @@ export function createPostcards(parts: PostcardsParts): Postcards {
     };
 
     const send: Postcards["send"] = async (text, texts = english) => {
-      const message = text.trim();
+      const message = cleanText(text);
       const why = whyInvalidMessage(message, texts);
       if (why !== undefined) return refuse(why);
       if (mesh.address() === "") {

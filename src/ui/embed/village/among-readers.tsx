@@ -19,7 +19,10 @@ export const AmongReaders = (props: { readonly website: string }) => {
   return (
     <main class="among-readers">
       <h1>
-        {texts.amongReaders(<NaraName name={client.view.me.name} />, <bdi>{props.website}</bdi>)}
+        {texts.amongReaders(
+          <NaraName name={client.view.me.name} />,
+          <bdi translate="no">{props.website}</bdi>,
+        )}
       </h1>
       <p>{texts.keepPageOpen}</p>
       <Readers

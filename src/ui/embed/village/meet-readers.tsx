@@ -20,7 +20,7 @@ export const MeetReaders = (props: { readonly website: string }) => {
   const answer = createAnswer();
   const go = () => answer.waitFor(client.ask("go-to-village", { village: props.website }));
   return (
-    <Dialog id="readers" title={texts.meetReaders(<bdi>{props.website}</bdi>)}>
+    <Dialog id="readers" title={texts.meetReaders(<bdi translate="no">{props.website}</bdi>)}>
       <section class="found" aria-label={firstScreen.yourNara}>
         <Creature looks={me} />
         <p>{texts.meetExplanation(<NaraName name={me.name} withRealName />)}</p>

@@ -6,6 +6,7 @@ import { handIcons, hands } from "../../../worker/protocol.ts";
 import { usePage } from "../../app/page-context.ts";
 import type { CommandAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
+import { PlainNamesIn } from "../../components/nara-name.tsx";
 import { gameResult } from "../../features/neighbours/game/game-result.ts";
 import { teaseResult } from "../../features/neighbours/profile/deed-results.ts";
 import { createScenePlayer } from "../../features/scene/scene-player.ts";
@@ -143,11 +144,17 @@ export const Readers = (props: ReadersProps) => {
         >
           <span class="figure" aria-hidden="true">
             <Creature looks={one.looks} />
-            <span class="name" classList={{ person: shown.isReader(name()) }}>
+            <span
+              class="name"
+              translate={isMe ? "yes" : "no"}
+              classList={{ person: shown.isReader(name()) }}
+            >
               {isMe ? `${texts.you}${props.isWaving ? " 👋" : ""}` : name()}
             </span>
           </span>
-          <span class="hidden">{isMe ? texts.yourNaraNamed(name()) : name()}</span>
+          <span class="hidden">
+            <PlainNamesIn text={isMe ? texts.yourNaraNamed(name()) : name()} />
+          </span>
         </button>
       </li>
     );
@@ -182,7 +189,9 @@ export const Readers = (props: ReadersProps) => {
         <div class="things" aria-hidden="true" ref={things} />
       </div>
       <p class="news" role="status">
-        {shown.newsIn(texts, scene, client.view, { played: played(), told: told() }, now())}
+        <PlainNamesIn
+          text={shown.newsIn(texts, scene, client.view, { played: played(), told: told() }, now())}
+        />
       </p>
       {isChosenHere() ? (
         <footer>

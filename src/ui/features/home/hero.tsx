@@ -27,8 +27,8 @@ export const Hero = (props: { readonly birth: BirthSteps }) => {
       </button>
       <div class="plate">
         <h1 class="my-name" aria-label={isBeingBorn() ? me.name : undefined}>
-          <Show when={nickname() === ""} fallback={<bdi>{nickname()}</bdi>}>
-            <bdi data-me dir="ltr">
+          <Show when={nickname() === ""} fallback={<bdi translate="no">{nickname()}</bdi>}>
+            <bdi translate="no" data-me dir="ltr">
               <Show when={isBeingBorn()} fallback={me.name}>
                 <For each={me.name.split(/(?<=-)/)}>
                   {(word, at) => <span style={{ "--at": at() }}>{word}</span>}
@@ -39,7 +39,9 @@ export const Hero = (props: { readonly birth: BirthSteps }) => {
         </h1>
         <p class="identity">
           <Show when={nickname() !== ""}>
-            <bdi data-me>{me.name}</bdi>
+            <bdi translate="no" data-me>
+              {me.name}
+            </bdi>
             {" · "}
           </Show>
           {common.character(me.personality).join(", ")}

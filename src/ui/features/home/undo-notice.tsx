@@ -25,9 +25,12 @@ export const UndoNotice = () => {
     <Show when={recent()}>
       {(nara) => (
         <p class="notice">
-          {texts.replaced(<bdi>{client.view.me.name}</bdi>, <bdi>{nara().name}</bdi>)}{" "}
+          {texts.replaced(
+            <bdi translate="no">{client.view.me.name}</bdi>,
+            <bdi translate="no">{nara().name}</bdi>,
+          )}{" "}
           <Link view="settings" class="link">
-            {texts.bringBack(<bdi>{nara().name}</bdi>)}
+            {texts.bringBack(<bdi translate="no">{nara().name}</bdi>)}
           </Link>{" "}
           <button type="button" onClick={() => close(nara().replacedAtMs)}>
             {texts.dismiss}

@@ -1,7 +1,7 @@
 /** The page with all neighbours: people first, then residents. */
 
 import { createMemo, createSignal, For, type JSX, Show } from "solid-js";
-import { hasWords } from "../../../nara/base/has-words.ts";
+import { hasWords } from "../../../nara/codec/written-text.ts";
 import type { NeighbourView } from "../../../nara/view/view.ts";
 import type { CreatureLooks } from "../../../shared/creature/drawing.ts";
 import { askNara } from "../../app/ask-nara.ts";
@@ -49,6 +49,7 @@ export const Neighbours = () => {
         <Show when={view.neighbours.length >= searchFrom || words() !== ""}>
           <input
             type="search"
+            dir="auto"
             aria-label={texts.search}
             placeholder={texts.search}
             autocomplete="off"

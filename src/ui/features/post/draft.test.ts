@@ -1,15 +1,15 @@
 import { expect, test } from "vitest";
 import { postcards as postcardTexts } from "../../../locales/en/post.ts";
-import { longestPostcard } from "../../../worker/protocol.ts";
+import { postcardLimit } from "../../../worker/protocol.ts";
 import { messageError, sharedText } from "./draft.ts";
 
 test("a message must not be empty or too long, and spaces at both ends do not count", () => {
   expect(messageError(postcardTexts, " \n ")).toBe("Write a message first.");
-  expect(messageError(postcardTexts, ` ${"💌".repeat(longestPostcard)} `)).toBeUndefined();
-  expect(messageError(postcardTexts, "x".repeat(longestPostcard + 1))).toBe(
+  expect(messageError(postcardTexts, ` ${"💌".repeat(postcardLimit.characters)} `)).toBeUndefined();
+  expect(messageError(postcardTexts, "x".repeat(postcardLimit.characters + 1))).toBe(
     "The message is 1 character too long.",
   );
-  expect(messageError(postcardTexts, "x".repeat(longestPostcard + 7))).toBe(
+  expect(messageError(postcardTexts, "x".repeat(postcardLimit.characters + 7))).toBe(
     "The message is 7 characters too long.",
   );
 });

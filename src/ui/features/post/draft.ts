@@ -1,23 +1,34 @@
 /** The message of a postcard before it is sent: where it comes from, and whether it can be sent. */
+
 import { type Accessor, createSignal, onCleanup } from "solid-js";
 import type { Catalogue } from "../../../locales/catalogue.ts";
-import { longestPostcard } from "../../../worker/protocol.ts";
+import {
+  charactersOf,
+  cleanText,
+  cutText,
+  excessCharacters,
+  isBlank,
+} from "../../../nara/codec/written-text.ts";
+import { postcardLimit } from "../../../worker/protocol.ts";
 
-/** Length in code points, without spaces at both ends, as the nara counts it. */
-export const lengthOf = (message: string): number => [...message.trim()].length;
+/** Characters, as the nara counts them. */
+export const lengthOf = (message: string): number => charactersOf(cleanText(message)).length;
+
+export const excessOf = (message: string): number =>
+  excessCharacters(cleanText(message), postcardLimit);
 
 /** Undefined for a good message. */
 export const messageError = (
   texts: Catalogue["postcards"],
   message: string,
 ): string | undefined => {
-  const length = lengthOf(message);
-  if (length === 0) return texts.emptyMessage;
-  return length > longestPostcard ? texts.tooLong(length - longestPostcard) : undefined;
+  if (isBlank(cleanText(message))) return texts.emptyMessage;
+  const excess = excessOf(message);
+  return excess > 0 ? texts.tooLong(excess) : undefined;
 };
 
 /** More than a postcard holds, so that the person can choose what to delete. */
-const maxDraftCharacters = 2000;
+const draftLimit = { characters: 2000, bytes: 4 * postcardLimit.bytes };
 
 /**
  * Text that another app shares with the installed one becomes the draft.
@@ -30,7 +41,7 @@ export const sharedText = (search: string): string => {
   const query = new URLSearchParams(search);
   const parts = ["text", "url"].map((field) => query.get(field)?.trim() ?? "");
   const text = parts.filter((part) => part !== "").join(" ");
-  return [...text].slice(0, maxDraftCharacters).join("");
+  return cutText(cleanText(text), draftLimit);
 };
 
 const pauseMs = 1000;

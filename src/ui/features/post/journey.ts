@@ -1,6 +1,7 @@
 /** What is known about the journey of a postcard, and what fits on its postmarks. */
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
+import { charactersOf, cleanText } from "../../../nara/codec/written-text.ts";
 import type { PostcardHome, PostcardHop, PostcardUnderWay } from "../../../nara/view/view.ts";
 
 /**
@@ -36,13 +37,17 @@ export const sinceLastHop = (
 };
 
 /** The first character of a stamp, because other naras may send any text as a stamp. */
-export const firstCharacter = ({ stamp }: Pick<PostcardHop, "stamp">): string => {
-  const [first] = new Intl.Segmenter(undefined, { granularity: "grapheme" }).segment(stamp);
-  return first?.segment ?? "";
-};
+export const firstCharacter = ({ stamp }: Pick<PostcardHop, "stamp">): string =>
+  charactersOf(stamp)[0] ?? "";
 
 /** Shortens a name so that it fits on a postmark. */
-export const postmarkName = (name: string): string =>
-  [...name].length <= maxNameLength ? name : `${[...name].slice(0, maxNameLength - 1).join("")}…`;
+export const postmarkName = (name: string): string => {
+  const characters = charactersOf(cleanText(name));
+  return (
+    characters.length <= maxNameLength
+      ? characters
+      : [...characters.slice(0, maxNameLength - 1), "…"]
+  ).join("");
+};
 
 const maxNameLength = 17;

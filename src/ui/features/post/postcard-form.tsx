@@ -2,13 +2,14 @@
 
 import { useLocation } from "@solidjs/router";
 import { createEffect, createMemo, createSignal, For, on } from "solid-js";
-import { longestPostcard } from "../../../worker/protocol.ts";
+import { postcardLimit } from "../../../worker/protocol.ts";
 import { useViews } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
+import { NamesIn } from "../../components/nara-name.tsx";
 import { shownOnline } from "../../components/shown-online.ts";
-import { createJustFocused, lengthOf, messageError, sharedText } from "./draft.ts";
+import { createJustFocused, excessOf, lengthOf, messageError, sharedText } from "./draft.ts";
 
 export const PostcardForm = (props: { readonly onSent: () => void }) => {
   const { client, names } = usePage();
@@ -35,7 +36,7 @@ export const PostcardForm = (props: { readonly onSent: () => void }) => {
   );
   const [hasTriedToSend, setHasTriedToSend] = createSignal(false);
   const answer = createAnswer();
-  const isTooLong = (): boolean => lengthOf(message()) > longestPostcard;
+  const isTooLong = (): boolean => excessOf(message()) > 0;
   const trouble = (): string | undefined =>
     hasTriedToSend() || isTooLong() ? messageError(texts, message()) : undefined;
 
@@ -45,8 +46,8 @@ export const PostcardForm = (props: { readonly onSent: () => void }) => {
     const neighbour = reader();
     if (neighbour === undefined) return texts.everybodyReads;
     return shownOnline(neighbour, view) === "ONLINE"
-      ? texts.notOnlyFor(names.shownName(neighbour.name))
-      : texts.readerIsAway(names.shownName(neighbour.name));
+      ? texts.notOnlyFor(neighbour.name)
+      : texts.readerIsAway(neighbour.name);
   };
 
   const submit = async (event: SubmitEvent): Promise<void> => {
@@ -70,8 +71,10 @@ export const PostcardForm = (props: { readonly onSent: () => void }) => {
         <div class="postcard-field">
           <label for="postcard-message">{texts.message}</label>
           <textarea
+            translate="no"
             id="postcard-message"
             rows="4"
+            dir="auto"
             value={message()}
             placeholder={texts.messagePlaceholder}
             aria-invalid={trouble() !== undefined}
@@ -84,7 +87,7 @@ export const PostcardForm = (props: { readonly onSent: () => void }) => {
         </span>
         <p class="postcard-address">
           <For each={texts.address}>{(line) => <span>{line}</span>}</For>
-          <bdi>{names.shownName(client.view.me.name)}</bdi>
+          <bdi translate="no">{names.shownName(client.view.me.name)}</bdi>
         </p>
       </div>
       <div class="postcard-actions">
@@ -94,13 +97,13 @@ export const PostcardForm = (props: { readonly onSent: () => void }) => {
           classList={{ trouble: trouble() !== undefined }}
           aria-live="polite"
         >
-          {trouble() ?? hint()}
+          {trouble() ?? <NamesIn text={hint()} among={[reader()?.name]} />}
         </p>
         <span class="postcard-length" classList={{ over: isTooLong() }}>
           {lengthOf(message())}
           <span class="hidden">{texts.lengthSlash}</span>
           <span aria-hidden="true">/</span>
-          {longestPostcard}
+          {postcardLimit.characters}
         </span>
         <button type="submit" class="primary" disabled={answer.busy() || isTooEarly()}>
           {answer.busy() ? texts.sending : texts.send}

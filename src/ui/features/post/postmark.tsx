@@ -29,7 +29,7 @@ export const Postmark = (props: PostmarkProps) => {
     mark.style.setProperty("--mark", `light-dark(${light["accent-text"]}, ${dark["accent-text"]})`);
   };
   return (
-    <span class="postmark" ref={applyStyle}>
+    <span class="postmark" translate="no" ref={applyStyle}>
       <svg viewBox="0 0 100 100" aria-hidden="true">
         <circle cx="50" cy="50" r="48" />
         <circle cx="50" cy="50" r="29" />

@@ -38,7 +38,7 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
   return (
     <li class="card-home">
       <article class="postcard" aria-labelledby={`${props.id}-message`}>
-        <p class="card-message" id={`${props.id}-message`}>
+        <p class="card-message" id={`${props.id}-message`} dir="auto">
           {props.card.message}
         </p>
         <span class="card-stamp">
@@ -89,7 +89,7 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
                 <Time atMs={hop.atMs}>{timeWithSeconds(hop.atMs)}</Time>
                 <span class="receipt-signature">
                   <span aria-hidden="true">✓</span> {texts.signed}{" "}
-                  <code>{shortened(hop.signature)}</code>
+                  <code translate="no">{shortened(hop.signature)}</code>
                   <span class="soft"> {sinceLastHop(common, props.card.hops, at())}</span>
                 </span>
               </li>

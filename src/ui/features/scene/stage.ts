@@ -140,6 +140,7 @@ export const createStage = ({
     const thing = document.createElement("span");
     thing.className = "thing";
     thing.dataset.kind = kind;
+    thing.dir = "auto";
     thing.textContent = text;
     things.append(thing);
     return thing;

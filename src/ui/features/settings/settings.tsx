@@ -1,9 +1,11 @@
 /** The everyday settings, on one page. Rare steps are folded. Technical settings are under the hood. */
+
 import { useSearchParams } from "@solidjs/router";
 import { createEffect, createMemo, createSignal, For, on, Show } from "solid-js";
 import { languages } from "../../../locales/catalogue.ts";
 import type { Language } from "../../../locales/languages.ts";
-import { maxNicknameCharacters } from "../../../worker/protocol.ts";
+import { cleanText, excessCharacters } from "../../../nara/codec/written-text.ts";
+import { nicknameLimit } from "../../../worker/protocol.ts";
 import { useViews } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { storeLanguage } from "../../app/page-language.ts";
@@ -69,7 +71,7 @@ const Nickname = () => {
   const { answer, changeManners } = createSettingChanges();
   const saved = createMemo(() => client.settings().manners.nickname);
   const [typed, setTyped] = createSignal(saved());
-  const isTooLong = (): boolean => [...typed().trim()].length > maxNicknameCharacters;
+  const isTooLong = (): boolean => excessCharacters(cleanText(typed()), nicknameLimit) > 0;
   // A nara that comes back brings its own nickname.
   createEffect(on(saved, setTyped));
   const submit = async (event: SubmitEvent): Promise<void> => {
@@ -85,7 +87,7 @@ const Nickname = () => {
         value={typed()}
         onInput={setTyped}
         hint={texts.nicknameHint}
-        trouble={isTooLong() ? tooLong(maxNicknameCharacters) : undefined}
+        trouble={isTooLong() ? tooLong(nicknameLimit.characters) : undefined}
       >
         <button type="submit">{useTexts("common").save}</button>
       </TextField>

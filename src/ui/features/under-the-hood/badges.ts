@@ -1,5 +1,7 @@
 /** Finds the meaning of each emoji in a flair (docs/reference/protocol/identity.md §4; docs/reference/differences.md). */
+
 import type { Catalogue } from "../../../locales/catalogue.ts";
+import { charactersOf } from "../../../nara/codec/written-text.ts";
 import type { OnlineState } from "../../../nara/view/view.ts";
 
 export interface FlairMark {
@@ -73,4 +75,4 @@ export const shownFlair = (nara: NaraWithFlair): string =>
 
 /** The first emojis of a flair. */
 const firstMarks = (flair: string, count: number): readonly string[] =>
-  [...new Intl.Segmenter().segment(flair)].slice(0, count).map(({ segment }) => segment);
+  charactersOf(flair).slice(0, count);

@@ -32,9 +32,9 @@ export const Checkpoints = (props: { readonly name: string }) => {
   const chain = (): readonly CheckpointView[] => answer.value() ?? [];
   const Signer = (voter: VoterView) => (
     <li>
-      ✓ <bdi>{voter.name || texts.unknownSigner}</bdi>{" "}
+      ✓ <bdi translate="no">{voter.name || texts.unknownSigner}</bdi>{" "}
       {voter.isSubject ? texts.signerIsSubject : texts.signerVerified}{" "}
-      <code>{shortened(voter.id)}</code>
+      <code translate="no">{shortened(voter.id)}</code>
     </li>
   );
   return (
@@ -113,7 +113,8 @@ const Ballot = (props: { readonly chain: readonly CheckpointView[] }) => {
               <For each={open().votes}>
                 {(vote) => (
                   <li>
-                    {isInFavour(vote) ? "✓" : "≠"} <bdi>{vote.name}</bdi> {voteText(texts, vote)}
+                    {isInFavour(vote) ? "✓" : "≠"} <bdi translate="no">{vote.name}</bdi>{" "}
+                    {voteText(texts, vote)}
                   </li>
                 )}
               </For>

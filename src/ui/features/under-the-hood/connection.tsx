@@ -45,7 +45,7 @@ const Plaza = () => {
   return (
     <Section title={texts.title} help={texts.introduction}>
       <p data-plaza={client.view.plaza.state}>
-        <code>{client.view.plaza.address}</code> · {state()}
+        <code translate="no">{client.view.plaza.address}</code> · {state()}
       </p>
       <form onSubmit={submit}>
         <TextField label={texts.another} hint={texts.addressHint} value={url()} onInput={setUrl}>
@@ -71,7 +71,7 @@ const Mesh = () => {
     <Section title={texts.title} help={texts.introduction}>
       <dl class="facts">
         <Fact name={texts.address}>
-          <code>{mesh.address || "–"}</code> <small>{mesh.trouble}</small>
+          <code translate="no">{mesh.address || "–"}</code> <small>{mesh.trouble}</small>
         </Fact>
         <Fact name={texts.peers}>{common.count(mesh.peers)}</Fact>
         <Fact name={texts.zinesSent}>
@@ -126,7 +126,9 @@ const Privacy = () => {
       </div>
       <Show when={mesh.isWebApiOn}>
         <p class="web-api">
-          {mesh.address ? texts.openAt(<code>{webApiUrl(mesh.address)}</code>) : texts.notOpenYet}
+          {mesh.address
+            ? texts.openAt(<code translate="no">{webApiUrl(mesh.address)}</code>)
+            : texts.notOpenYet}
         </p>
       </Show>
       <Answer answer={answer} />

@@ -35,6 +35,7 @@ export const OneNara = (props: { readonly name: string }) => {
         <Select
           label={texts.inspected}
           values={names()}
+          translate="no"
           labelOf={(one) => (nicknameOf(one) ? `${nicknameOf(one)} (${one})` : one)}
           chosen={name()}
           onChoose={(chosen) => replace("hood", "nara", nameSearch(chosen))}
@@ -87,10 +88,10 @@ const Details = (props: { readonly nara: MeView | NeighbourView }) => {
       <Section title={texts.keys}>
         <dl class="facts wide">
           <Fact name={texts.publicKey}>
-            <code>{props.nara.publicKey || texts.unknown}</code>
+            <code translate="no">{props.nara.publicKey || texts.unknown}</code>
           </Fact>
           <Fact name={texts.id}>
-            <code>{props.nara.id || texts.unknown}</code>
+            <code translate="no">{props.nara.id || texts.unknown}</code>
           </Fact>
           <Show when={neighbour()} fallback={<Soul />}>
             {(one) => (
@@ -123,7 +124,10 @@ const Soul = () => {
         {soul() ? texts.hide : texts.show}
       </button>{" "}
       <Show when={soul()}>
-        <code class="soul">{soul()}</code> <CopyButton text={soul()} />
+        <code translate="no" class="soul">
+          {soul()}
+        </code>{" "}
+        <CopyButton text={soul()} />
         <small>{texts.soulWarning}</small>
       </Show>
       <Answer answer={answer} />

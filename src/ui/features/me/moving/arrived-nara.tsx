@@ -80,7 +80,7 @@ export const ArrivedNara = (props: ArrivedNaraProps) => {
             >
               <p>{question.ready(nara().name)}</p>
               <Show when={nara().plazaUrl}>
-                {(url) => <p>{texts.arrived.plaza(<code>{url()}</code>)}</p>}
+                {(url) => <p>{texts.arrived.plaza(<code translate="no">{url()}</code>)}</p>}
               </Show>
               <Show when={replacedName()}>
                 <p>{texts.arrived.replaces(replacedName())}</p>

@@ -39,7 +39,7 @@ export const ShownCode = (props: ShownCodeProps) => {
       </Show>
       <figcaption>
         {props.children}
-        <code>{props.code}</code>
+        <code translate="no">{props.code}</code>
         <CopyButton text={props.code} />
       </figcaption>
     </figure>

@@ -41,7 +41,10 @@ export const MoveAway = () => {
         when={canPhoneOpenLink}
         fallback={
           <p class="notice">
-            {texts.away.onlyThisComputer(location.host, <code>npm start -- --lan</code>)}
+            {texts.away.onlyThisComputer(
+              location.host,
+              <code translate="no">npm start -- --lan</code>,
+            )}
           </p>
         }
       >

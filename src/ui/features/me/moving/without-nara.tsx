@@ -108,7 +108,7 @@ export const SoulUnreadable = (props: { readonly stored: string; readonly why: s
         </p>
         <Show when={props.stored !== ""}>
           <label for="stored-soul">{texts.stored}</label>
-          <textarea id="stored-soul" readonly rows="3" value={props.stored} />
+          <textarea translate="no" id="stored-soul" readonly rows="3" value={props.stored} />
         </Show>
         <h2>{texts.importTitle}</h2>
         <ImportSoul presentName="" />

@@ -74,9 +74,11 @@ export const Notebook = () => {
       <form onSubmit={save}>
         <label for="note-text">{texts.note}</label>
         <textarea
+          translate="no"
           id="note-text"
           ref={field}
           rows="8"
+          dir="auto"
           value={shownText()}
           aria-describedby="note-safety"
           onInput={({ currentTarget }) => edit(currentTarget.value)}
@@ -112,7 +114,9 @@ export const Notebook = () => {
         {(text) => (
           <section class="found" aria-labelledby="earlier-title">
             <h3 id="earlier-title">{texts.earlierFound}</h3>
-            <p class="earlier-text">{text()}</p>
+            <p class="earlier-text" dir="auto" translate="no">
+              {text()}
+            </p>
             <p class="help">{texts.earlierIsNotKept}</p>
             <button type="button" onClick={() => edit(text())}>
               {texts.useEarlier}

@@ -10,7 +10,7 @@ export const UnsavedText = () => {
       {(text) => (
         <div class="leaf">
           <label for="unsaved-text">{texts.unsavedText}</label>
-          <textarea id="unsaved-text" readonly rows="4" value={text()} />
+          <textarea translate="no" id="unsaved-text" readonly rows="4" dir="auto" value={text()} />
         </div>
       )}
     </Show>

@@ -9,12 +9,12 @@ import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Answer, createAnswer } from "../../../components/answer.tsx";
 import { Creature } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
-import { NaraName } from "../../../components/nara-name.tsx";
+import { NamesIn, NaraName } from "../../../components/nara-name.tsx";
 import { gameResult } from "./game-result.ts";
 import "./game.css";
 
 export const Game = (props: { readonly name: string }) => {
-  const { client, names } = usePage();
+  const { client } = usePage();
   const texts = useTexts("games");
   const [mine, setMine] = createSignal<Hand | undefined>();
   const [played, setPlayed] = createSignal<GameResult | undefined>();
@@ -53,7 +53,11 @@ export const Game = (props: { readonly name: string }) => {
       <Answer answer={answer} about={props.name} />
       <fieldset class="game-hands" aria-busy={answer.busy()}>
         <legend>
-          {answer.busy() ? texts.waitingFor(names.shownName(props.name)) : texts.choose}
+          {answer.busy() ? (
+            <NamesIn text={texts.waitingFor(props.name)} among={[props.name]} />
+          ) : (
+            texts.choose
+          )}
         </legend>
         <For each={hands}>
           {(hand) => (

@@ -3,6 +3,7 @@
  * part. The album shows this picture, and the person can share it.
  */
 
+import { charactersOf, rightToLeft } from "../../../../nara/codec/written-text.ts";
 import { creatureSvg } from "../../../../shared/creature/drawing.ts";
 import { type TokenName, type Tokens, tokensFromAura } from "../../../../shared/tokens.ts";
 import { postmarkName } from "../journey.ts";
@@ -135,15 +136,20 @@ const drawStamp = (context: Context, creature: CanvasImageSource, tokens: Tokens
 /** A long text is smaller. */
 const drawText = (context: Context, text: string, tokens: Tokens, font: string): void => {
   context.fillStyle = tokens.ink;
-  context.textAlign = "left";
+  // The canvas has no `dir="auto"`. The first letter decides.
+  const isFromRight = rightToLeft.test(/\p{L}/u.exec(text)?.[0] ?? "");
+  context.direction = isFromRight ? "rtl" : "ltr";
+  context.textAlign = "start";
+  const start = isFromRight ? margin + textRoom.width : margin;
   for (let size = 36; ; size--) {
     context.font = `${size}px ${font}`;
     const lines = linesOf(context, text, textRoom.width);
     const lineHeight = size * 1.3;
     if (lines.length * lineHeight > textRoom.height && size > 9) continue;
     lines.forEach((line, at) => {
-      context.fillText(line, margin, margin + size + at * lineHeight);
+      context.fillText(line, start, margin + size + at * lineHeight);
     });
+    context.direction = "inherit";
     return;
   }
 };
@@ -154,7 +160,7 @@ const linesOf = (context: Context, text: string, room: number): readonly string[
     const lines = [""];
     // A word that is longer than a line is split.
     const words = paragraph.match(/\S*\s*/g) ?? [];
-    for (const part of words.flatMap((word) => (fits(word) ? [word] : [...word]))) {
+    for (const part of words.flatMap((word) => (fits(word) ? [word] : charactersOf(word)))) {
       const longer = lines.at(-1) + part;
       if (fits(longer)) lines.splice(-1, 1, longer);
       else lines.push(part);
@@ -180,6 +186,9 @@ const drawSender = (
   });
 };
 
+const separateLetters =
+  /^[\p{sc=Latin}\p{sc=Greek}\p{sc=Cyrillic}\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\P{L}]*$/u;
+
 /** Two circles with the stamp in the middle and the name between them. */
 const drawMark = (
   context: Context,
@@ -202,14 +211,16 @@ const drawMark = (
   context.fillText(stamp, 0, radius * 0.04);
 
   context.font = `700 ${radius * 0.23}px ${font}`;
-  const letters = [...postmarkName(nara)];
+  const name = postmarkName(nara);
+  // In other scripts, letters may join or run from right to left. Such a name is drawn in one piece.
+  const letters = separateLetters.test(name) ? charactersOf(name) : [name];
   const angles = letters.map((letter) => context.measureText(letter).width / (radius * 0.78));
   let angle = -angles.reduce((sum, one) => sum + one, 0) / 2;
   letters.forEach((letter, at) => {
     const half = (angles[at] ?? 0) / 2;
     context.save();
     context.rotate(angle + half);
-    context.fillText(letter, 0, -radius * 0.79);
+    context.fillText(letter, 0, -radius * 0.79, radius);
     context.restore();
     angle += 2 * half;
   });

@@ -69,7 +69,8 @@ export const EventList = (props: { readonly name: string }) => {
           type="search"
           value={untrack(text)}
           list="memory-names"
-          maxlength="63"
+          dir="auto"
+          maxlength="2000"
           aria-label={texts.search}
           placeholder={texts.search}
           autocomplete="off"

@@ -78,7 +78,7 @@ const EventContent = (props: { readonly event: EventView }) => {
             <For each={props.event.effects} fallback={<li>{texts.noEffects}</li>}>
               {(effect) => (
                 <li>
-                  <bdi>{effect.about}</bdi> · {opinions.beliefs[effect.belief]}:{" "}
+                  <bdi translate="no">{effect.about}</bdi> · {opinions.beliefs[effect.belief]}:{" "}
                   <strong>{valueText(opinions, common, effect.belief, effect.value, now())}</strong>{" "}
                   <Status status={effect.status} />
                 </li>
@@ -87,7 +87,7 @@ const EventContent = (props: { readonly event: EventView }) => {
           </ul>
           <p class="help">{texts.source}</p>
           <pre>
-            <code>{props.event.source}</code>
+            <code translate="no">{props.event.source}</code>
           </pre>
         </Fold>
       </div>

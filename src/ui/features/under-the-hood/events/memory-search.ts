@@ -1,8 +1,8 @@
 /** The results of one search in the remembered events. They are loaded page by page, as needed. */
 import { batch, createSignal } from "solid-js";
 import type { Catalogue } from "../../../../locales/catalogue.ts";
-import { hasWords } from "../../../../nara/base/has-words.ts";
 import type { Outcome } from "../../../../nara/base/outcome.ts";
+import { hasWords } from "../../../../nara/codec/written-text.ts";
 import type { MemoryPage, MemoryQuery, TimelineEntry } from "../../../../nara/view/view.ts";
 import { keyedJokes } from "../../../components/with-joke.ts";
 

@@ -1,0 +1,107 @@
+/** Translation and extensions change the DOM, and the page still works (src/ui/app/own-nodes.ts). */
+import { expect, type Page, test } from "@playwright/test";
+import { addressOf } from "../../../src/shared/addresses.ts";
+import { embedLine, villageLine } from "../../../src/ui/embed/embed-line.ts";
+import { firstNeighbourName, openView, visitAfterBirth } from "../support/nara-page.ts";
+import { serverForAllTests } from "../support/shared-server.ts";
+import { startWebsite } from "../support/website.ts";
+
+const server = serverForAllTests("--residents", "2", "--calm-residents");
+
+/** As Chrome does: merges neighbouring texts and replaces them, also later ones. It translates into capitals. */
+function translateAlways(): void {
+  const translate = (): void => {
+    document.body?.normalize();
+    const walker = document.createTreeWalker(document.body ?? document, NodeFilter.SHOW_TEXT);
+    const texts: Text[] = [];
+    while (walker.nextNode()) texts.push(walker.currentNode as Text);
+    for (const text of texts) {
+      const isLeft = text.parentElement?.closest("font, script, style, title, [translate=no]");
+      if (isLeft || text.data.trim() === "") continue;
+      const font = document.createElement("font");
+      font.appendChild(document.createElement("font")).append(text.data.toUpperCase());
+      text.replaceWith(font);
+    }
+    observer.takeRecords();
+  };
+  const observer = new MutationObserver(() => requestAnimationFrame(translate));
+  observer.observe(document, { subtree: true, childList: true, characterData: true });
+}
+
+let errors: Error[];
+test.beforeEach(async ({ page }) => {
+  errors = [];
+  page.on("pageerror", (error) => errors.push(error));
+  await page.addInitScript(translateAlways);
+});
+test.afterEach(() => expect(errors).toEqual([]));
+
+const translatedNames = async (page: Pick<Page, "locator">): Promise<string[]> =>
+  (await page.locator("font font").allTextContents()).filter((text) =>
+    /[A-Z]+-[A-Z]+-\d{3}|[A-Z\d]{30}|:\/\//.test(text),
+  );
+
+test("translated texts keep changing", async ({ page }) => {
+  await visitAfterBirth(page, server.url);
+  await openView(page, "/post");
+  const [field, counter] = [page.getByLabel("Message"), page.locator(".postcard-length")];
+  await expect(counter).toHaveText("0 OF /280");
+  await field.fill("x".repeat(281));
+  await expect(counter).toHaveText("281 OF /280");
+  await expect(page.locator("#postcard-help")).toHaveText("THE MESSAGE IS 1 CHARACTER TOO LONG.");
+
+  // An extension adds a node of its own, wraps an element, and replaces another one by a copy.
+  await page.locator(".postcard-actions").evaluate((actions) => {
+    const [help, length] = actions.children;
+    help?.prepend(document.createElement("extension-icon"));
+    length?.appendChild(document.createElement("mark")).append(...length.querySelectorAll("span"));
+    length?.replaceWith(length.cloneNode(true));
+  });
+  await field.fill("x".repeat(282));
+  await expect(counter).toHaveText("282 OF /280");
+  await expect(page.locator("#postcard-help")).toHaveText("THE MESSAGE IS 2 CHARACTERS TOO LONG.");
+  await expect(page.locator("extension-icon")).toBeAttached();
+});
+
+test("no view throws, or lets names, keys and addresses be translated", async ({ page }) => {
+  await visitAfterBirth(page, server.url);
+  const neighbour = await firstNeighbourName(page);
+  for (const address of [
+    ...["/", "/neighbours", `/post?to=${neighbour}`, "/me"],
+    ...(["nara", "game", "clout", "settings", "album", "notebook", "about", "bring"] as const).map(
+      (view) => addressOf(view, neighbour),
+    ),
+    ...["nara", "table", "map", "events", "memory", "connection"].map((tab) =>
+      addressOf("hood", tab),
+    ),
+  ]) {
+    await openView(page, address);
+    const isSheet = !/^\/(neighbours|post\?.*|me)?$/.test(address);
+    await expect(page.locator(isSheet ? "dialog font" : "main font").first()).toBeAttached();
+    await page.evaluate(async () => {
+      for (const fold of document.querySelectorAll("details")) fold.open = true;
+      for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
+    });
+    expect.soft(await translatedNames(page), address).toEqual([]);
+    if (isSheet) await page.keyboard.press("Escape");
+    await expect(page.locator("dialog")).toHaveCount(0);
+  }
+});
+
+test("a village and the frame of one nara work while they are translated", async ({ page }) => {
+  await visitAfterBirth(page, server.url);
+  const neighbour = await firstNeighbourName(page);
+  const website = await startWebsite();
+  const frame = page.frameLocator("nara-embed iframe");
+  website.html = embedLine(neighbour, server.url);
+  await page.goto(website.url);
+  await expect(frame.locator("#mood font font")).toBeVisible();
+  await expect(frame.locator("h1")).toHaveText(neighbour);
+
+  website.html = villageLine(server.url, "naras");
+  await page.goto(website.url);
+  await frame.getByRole("button", { name: "Say hello" }).click();
+  await expect(frame.getByRole("status")).toContainText(/WAVE/);
+  expect(await translatedNames(frame)).toEqual([]);
+  website.stop();
+});

@@ -1,0 +1,37 @@
+/** What people write keeps its spelling, and is counted as they see it (src/nara/codec/written-text.ts). */
+import { expect, test } from "@playwright/test";
+import { openView, visitAfterBirth } from "../support/nara-page.ts";
+import { serverForAllTests } from "../support/shared-server.ts";
+
+const server = serverForAllTests("--residents", "2", "--calm-residents");
+const persian = "علی\u200cرضا";
+const family = "👨‍👩‍👧‍👦";
+
+test("a nickname keeps its spelling, also for a neighbour", async ({ page, browser }) => {
+  const other = await browser.newPage();
+  await visitAfterBirth(other, server.url);
+  await visitAfterBirth(page, server.url);
+  await openView(page, "/settings");
+  const field = page.getByLabel("Nickname");
+  await field.fill(`\u202e${persian} ${family.repeat(5)}`);
+  await field.press("Enter");
+  await expect(field).toHaveValue(`${persian} ${family.repeat(5)}`);
+  await expect(field).toHaveCSS("direction", "rtl");
+  await openView(other, "/neighbours");
+  await expect(other.locator(".neighbour-cards")).toContainText(persian);
+  await other.close();
+});
+
+test("a postcard is counted by graphemes, and returns as it was written", async ({ page }) => {
+  await visitAfterBirth(page, server.url);
+  await expect(page.locator(".hill > li")).not.toHaveCount(0);
+  await openView(page, "/post");
+  await page.getByLabel("Message").fill(family.repeat(200));
+  await expect(page.getByText("The message is 37 characters too long.")).toBeVisible();
+  await page.getByLabel("Message").fill(`${persian}\u202e${family.repeat(100)}`);
+  await expect(page.locator(".postcard-length")).toHaveText("106 of /280");
+  await page.getByRole("button", { name: "Send" }).click();
+  await expect(page.getByRole("list", { name: "Returned postcards" })).toContainText(
+    `${persian}${family.repeat(100)}`,
+  );
+});
