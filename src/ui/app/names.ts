@@ -31,6 +31,8 @@ export interface NaraNames {
   isPerson(name: string): boolean;
   /** Whether it is my nara or a neighbour. */
   isKnown(name: string): boolean;
+  /** Splits a sentence so that every second part is a name or a nickname. */
+  splitAtNames(text: string): string[];
   /** Sorts people before all others, and keeps the order within both groups. */
   peopleFirst<Item extends string | { readonly name: string }>(items: readonly Item[]): Item[];
 }
@@ -89,6 +91,11 @@ export const createNames = (
     { equals: (one, other) => JSON.stringify(one) === JSON.stringify(other) },
   );
   const byName = createMemo(() => withShownNames(naras()));
+  const anyName = createMemo(() => {
+    const words = naras().flatMap(({ name, nickname }) => (nickname ? [name, nickname] : [name]));
+    const choices = words.map((word) => word.replace(/[$()*+./?[\\\]^{|}]/g, "\\$&")).join("|");
+    return new RegExp(`(?<![\\p{L}\\d-])(${choices || "(?!)"})(?![\\p{L}\\d-])`, "u");
+  });
   const kindOf = (name: string): NaraKind => byName().get(name)?.kind ?? "unknown";
   const rank = (item: string | { readonly name: string }): number =>
     ["me", "person"].includes(kindOf(typeof item === "string" ? item : item.name)) ? 0 : 1;
@@ -98,6 +105,7 @@ export const createNames = (
     kindOf,
     isPerson: (name) => kindOf(name) === "person",
     isKnown: (name) => byName().has(name),
+    splitAtNames: (text) => text.split(anyName()),
     peopleFirst: (items) => items.toSorted((one, other) => rank(one) - rank(other)),
   };
 };

@@ -1,5 +1,5 @@
 /** Shows the names of naras: nickname first, and people different from residents (app/names.ts). */
-import { Show } from "solid-js";
+import { Index, Show } from "solid-js";
 import type { NaraNames } from "../app/names.ts";
 import { usePage } from "../app/page-context.ts";
 
@@ -64,12 +64,15 @@ export const NamesIn = (props: {
 
 /** Like {@link NamesIn}, but the names look like the other words. They are only kept from being translated. */
 export const PlainNamesIn = (props: { readonly text: string }) => {
-  const { isKnown } = useNames();
+  const { splitAtNames } = useNames();
+  // `Index` keeps the nodes, so a screen reader does not say the sentence again when a nara arrives.
   return (
-    <>
-      {props.text
-        .split(word)
-        .map((part) => (isKnown(part) ? <span translate="no">{part}</span> : part))}
-    </>
+    <Index each={splitAtNames(props.text)}>
+      {(part, at) => (
+        <Show when={at % 2 === 1} fallback={part()}>
+          <span translate="no">{part()}</span>
+        </Show>
+      )}
+    </Index>
   );
 };

@@ -18,6 +18,7 @@ import { defaultAura } from "../../shared/tokens.ts";
 import { applyAura } from "../app/apply-aura.ts";
 import creatureStyles from "../components/creature/creature.css?inline";
 import { createCreatures } from "../components/creature/creatures.ts";
+import { writeWords } from "../components/write-words.ts";
 import { outdatedAfterMs } from "../features/scene/scene-queue.ts";
 import { createStage } from "../features/scene/stage.ts";
 import thingStyles from "../features/scene/things.css?inline";
@@ -85,7 +86,7 @@ function createPlayer() {
     main.className = isAsleep ? "asleep" : "";
     main.hidden = false;
     creature.show(latest ?? unknownLooks, isAsleep ? "asleep" : "awake");
-    if (answerTimer === undefined) bubble.textContent = words;
+    if (answerTimer === undefined) writeWords(bubble, words);
     find("#scenery").innerHTML = scenerySvg(aura, "auto");
     find("#mood").textContent = mood;
     find("#visit").textContent = latest === null ? "" : texts.visit;
@@ -114,7 +115,7 @@ function createPlayer() {
     clearTimeout(answerTimer);
     answerTimer = window.setTimeout(() => {
       answerTimer = undefined;
-      bubble.textContent = words;
+      writeWords(bubble, words);
     }, answerMs);
   }
 

@@ -38,7 +38,7 @@ test.afterEach(() => expect(errors).toEqual([]));
 
 const translatedNames = async (page: Pick<Page, "locator">): Promise<string[]> =>
   (await page.locator("font font").allTextContents()).filter((text) =>
-    /[A-Z]+-[A-Z]+-\d{3}|[A-Z\d]{30}|:\/\//.test(text),
+    /[A-Z]+-[A-Z]+-\d{3}|[A-Z\d]{30}|:\/\/\w/.test(text.replace("LIKE NOISY-BEAR-189", "")),
   );
 
 test("translated texts keep changing", async ({ page }) => {

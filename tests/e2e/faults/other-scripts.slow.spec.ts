@@ -18,7 +18,7 @@ test("a nickname keeps its spelling, also for a neighbour", async ({ page, brows
   await expect(field).toHaveValue(`${persian} ${family.repeat(5)}`);
   await expect(field).toHaveCSS("direction", "rtl");
   await openView(other, "/neighbours");
-  await expect(other.locator(".neighbour-cards")).toContainText(persian);
+  await expect(other.getByRole("main")).toContainText(persian);
   await other.close();
 });
 

@@ -73,7 +73,7 @@ export const Village = (props: { readonly name: string; readonly isCount: boolea
           </button>
         </Readers>
         <dialog ref={dialog} aria-label={texts.whatIsThis} onClose={() => setDialogHeight(0)}>
-          <p>{texts.explanation(<strong>{client.view.me.name}</strong>)}</p>
+          <p>{texts.explanation(<strong translate="no">{client.view.me.name}</strong>)}</p>
           <p>{texts.keepExplanation}</p>
           <form method="dialog">
             <button type="submit" class="primary">

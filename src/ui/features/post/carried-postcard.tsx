@@ -7,7 +7,7 @@ import { Link } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Face } from "../../components/creature/creature.tsx";
-import { NaraName } from "../../components/nara-name.tsx";
+import { NaraName, PlainNamesIn } from "../../components/nara-name.tsx";
 
 /** @param props.isOpen the stamps are visible at once */
 export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: boolean }) => {
@@ -32,7 +32,7 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
       <Face name={props.card.from} size={56} />
       <div>
         <p class="traveller-message" dir="auto">
-          {props.card.message}
+          <PlainNamesIn text={props.card.message} />
         </p>
         <p class="help">{texts.from(sender, ago())}</p>
         <Show

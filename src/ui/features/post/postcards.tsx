@@ -7,7 +7,7 @@ import { Link } from "../../app/navigation.tsx";
 import { Page } from "../../app/page.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Dialog } from "../../components/dialog.tsx";
-import { NamesIn } from "../../components/nara-name.tsx";
+import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
 import { openAlbum } from "./album/album.ts";
 import { postcardOf, returnedCards, souvenirsOf } from "./album/souvenir.ts";
 import { CarriedPostcard } from "./carried-postcard.tsx";
@@ -159,7 +159,7 @@ const Traveller = (props: { readonly message: string; readonly children: JSX.Ele
   <li class="traveller">
     <div>
       <p class="traveller-message" dir="auto">
-        {props.message}
+        <PlainNamesIn text={props.message} />
       </p>
       <p class="help">{props.children}</p>
     </div>

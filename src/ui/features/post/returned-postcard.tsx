@@ -5,7 +5,7 @@ import type { Aura, PostcardHome } from "../../../nara/view/view.ts";
 import type { CreatureLooks } from "../../../shared/creature/drawing.ts";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Creature } from "../../components/creature/creature.tsx";
-import { NaraName } from "../../components/nara-name.tsx";
+import { NaraName, PlainNamesIn } from "../../components/nara-name.tsx";
 import { shortened } from "../../components/shortened.ts";
 import { Time } from "../../components/time.tsx";
 import { answersAfter } from "./answers.ts";
@@ -39,7 +39,7 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
     <li class="card-home">
       <article class="postcard" aria-labelledby={`${props.id}-message`}>
         <p class="card-message" id={`${props.id}-message`} dir="auto">
-          {props.card.message}
+          <PlainNamesIn text={props.card.message} />
         </p>
         <span class="card-stamp">
           <Creature looks={props.sender ?? client.view.me} />

@@ -4,8 +4,10 @@
  * (docs/explanation/living-scene.md). For people who want no animations, all movements stop in their middle,
  * which gives one still picture.
  */
+
 import type { Mood } from "../../../shared/creature/face.ts";
 import type { Creatures } from "../../components/creature/creatures.ts";
+import { writeWords } from "../../components/write-words.ts";
 
 /** Pixels from the upper left corner of the scene. */
 export interface Point {
@@ -141,7 +143,7 @@ export const createStage = ({
     thing.className = "thing";
     thing.dataset.kind = kind;
     thing.dir = "auto";
-    thing.textContent = text;
+    writeWords(thing, text);
     things.append(thing);
     return thing;
   };

@@ -1,9 +1,11 @@
 /** What my nara believes of a nara, now or earlier, and the events behind each belief. */
+
 import { createSignal, For, Show } from "solid-js";
 import type { BeliefView, NeighbourView, ReasonView } from "../../../nara/view/view.ts";
 import { askNara } from "../../app/ask-nara.ts";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Fold, Select } from "../../components/fields.tsx";
+import { PlainNamesIn } from "../../components/nara-name.tsx";
 import { eventsValueText, shownValueText, witnessText } from "./opinion-values.ts";
 import { EventRow, Section, Trouble } from "./parts.tsx";
 
@@ -78,7 +80,9 @@ const Belief = (props: Pick<BeliefsProps, "neighbour"> & { readonly belief: Beli
           {(reason) => (
             <li>
               <EventRow entry={reason}>
-                <strong>{witnessText(texts, common, belief, reason, now())}</strong>{" "}
+                <strong>
+                  <PlainNamesIn text={witnessText(texts, common, belief, reason, now())} />
+                </strong>{" "}
                 <Status status={reason.status} />{" "}
               </EventRow>
             </li>

@@ -4,7 +4,7 @@ import { createUniqueId, For, type JSX, Show } from "solid-js";
 import type { DropCount, TimelineEntry } from "../../../nara/view/view.ts";
 import { Link } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
-import { NamesIn } from "../../components/nara-name.tsx";
+import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
 import { Time } from "../../components/time.tsx";
 import { withJoke } from "../../components/with-joke.ts";
 import "./hood.css";
@@ -99,7 +99,11 @@ export const EventRow = (props: {
         {props.children}
         <Time atMs={props.entry.atMs}>{catalogue.common.timeAgo(now(), props.entry.atMs)}</Time>
         {props.entry.signed || ` · ${catalogue.event.unsigned}`}
-        <bdi>{props.entry.detail && ` · ${withJoke(catalogue.jokes, props.entry)}`}</bdi>
+        <bdi>
+          <PlainNamesIn
+            text={props.entry.detail && ` · ${withJoke(catalogue.jokes, props.entry)}`}
+          />
+        </bdi>
       </small>
     </Link>
   );

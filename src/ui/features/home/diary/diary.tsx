@@ -7,7 +7,7 @@ import { askNara } from "../../../app/ask-nara.ts";
 import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Face } from "../../../components/creature/creature.tsx";
-import { NamesIn } from "../../../components/nara-name.tsx";
+import { NamesIn, PlainNamesIn } from "../../../components/nara-name.tsx";
 import { Time } from "../../../components/time.tsx";
 import { openAlbum } from "../../post/album/album.ts";
 import { souvenirsOf } from "../../post/album/souvenir.ts";
@@ -153,7 +153,9 @@ const Row = (props: { readonly story: ToldStory }) => {
         </span>{" "}
         <i>
           <Show when={props.story.message} fallback={<NamesIn text={detail()} among={naras()} />}>
-            <q dir="auto">{props.story.message}</q>
+            <q dir="auto">
+              <PlainNamesIn text={props.story.message ?? ""} />
+            </q>
           </Show>
         </i>
       </p>

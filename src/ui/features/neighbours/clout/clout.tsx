@@ -9,7 +9,7 @@ import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Bar } from "../../../components/bar.tsx";
 import { Face } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
-import { NamesIn, NaraName, useNames } from "../../../components/nara-name.tsx";
+import { NamesIn, NaraName, PlainNamesIn, useNames } from "../../../components/nara-name.tsx";
 import "./clout.css";
 
 const maxFans = 3;
@@ -107,7 +107,9 @@ const Step = (props: { readonly step: CloutStep; readonly highest: number }) => 
         </ul>
         <Show when={!isMine()}>
           <Link view="nara" subject={props.step.name}>
-            {texts.visit(shownName(props.step.name))}
+            <span>
+              <PlainNamesIn text={texts.visit(shownName(props.step.name))} />
+            </span>
           </Link>
         </Show>
       </details>

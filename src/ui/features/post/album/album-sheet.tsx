@@ -6,6 +6,7 @@ import { Link } from "../../../app/navigation.tsx";
 import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Dialog } from "../../../components/dialog.tsx";
 import { hiddenWords } from "../../../components/hidden-words.tsx";
+import { PlainNamesIn } from "../../../components/nara-name.tsx";
 import { maxOfKind, openAlbum } from "./album.ts";
 import { type DrawingStyle, drawSouvenir } from "./draw-souvenir.ts";
 import { keepSouvenirs } from "./keep-souvenirs.ts";
@@ -81,7 +82,7 @@ const Card = (props: { readonly souvenir: Souvenir }) => {
       <canvas ref={canvas} role="img" aria-label={texts.description(words().text, marks())} />
       <div class="caption">
         <p>
-          <Show when={postcard()} fallback={words().title}>
+          <Show when={postcard()} fallback={<PlainNamesIn text={words().title} />}>
             {(card) => (
               <Link view="postcard" subject={card().id}>
                 {words().title}

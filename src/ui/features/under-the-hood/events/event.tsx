@@ -9,7 +9,7 @@ import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Face } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
 import { Fold } from "../../../components/fields.tsx";
-import { NamesIn } from "../../../components/nara-name.tsx";
+import { NamesIn, PlainNamesIn } from "../../../components/nara-name.tsx";
 import { Time } from "../../../components/time.tsx";
 import { withJoke } from "../../../components/with-joke.ts";
 import { Status } from "../beliefs.tsx";
@@ -62,7 +62,9 @@ const EventContent = (props: { readonly event: EventView }) => {
           <NamesIn text={props.event.text} among={naras()} />
         </h3>
         <p class="story-line">
-          <bdi>{detail()}</bdi>
+          <bdi>
+            <PlainNamesIn text={detail()} />
+          </bdi>
         </p>
         <p class="help">
           <Time atMs={props.event.atMs}>{dates.dateAndTime(props.event.atMs)}</Time>

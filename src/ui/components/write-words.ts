@@ -1,0 +1,13 @@
+/** Sets the text of an element that Solid does not draw. Generated names in it are kept from being translated. */
+export function writeWords(element: HTMLElement, text: string): void {
+  const parts = text.split(/\b([a-z]+-[a-z]+-\d{3})\b/);
+  element.textContent = parts.length === 1 ? text : "";
+  if (parts.length === 1) return;
+  // One span around all parts, because the element may be a grid.
+  element
+    .appendChild(document.createElement("span"))
+    .append(...parts.map((part, at) => (at % 2 === 1 ? untranslated(part) : part)));
+}
+
+const untranslated = (textContent: string): HTMLElement =>
+  Object.assign(document.createElement("span"), { translate: false, textContent });
