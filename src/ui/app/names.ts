@@ -10,6 +10,7 @@ import { rightToLeft } from "../../nara/codec/written-text.ts";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import type { NaraView } from "../../nara/view/view-parts.ts";
 import type { Settings } from "../../worker/protocol.ts";
+import { generatedName } from "../components/write-words.ts";
 
 /**
  * | kind | how the page knows |
@@ -93,8 +94,11 @@ export const createNames = (
   const byName = createMemo(() => withShownNames(naras()));
   const anyName = createMemo(() => {
     const words = naras().flatMap(({ name, nickname }) => (nickname ? [name, nickname] : [name]));
-    const choices = words.map((word) => word.replace(/[$()*+./?[\\\]^{|}]/g, "\\$&")).join("|");
-    return new RegExp(`(?<![\\p{L}\\d-])(${choices || "(?!)"})(?![\\p{L}\\d-])`, "u");
+    const choices = words.map((word) => word.replace(/[$()*+./?[\\\]^{|}]/g, "\\$&"));
+    return new RegExp(
+      `(?<![\\p{L}\\d-])(${[generatedName, ...choices].join("|")})(?![\\p{L}\\d-])`,
+      "u",
+    );
   });
   const kindOf = (name: string): NaraKind => byName().get(name)?.kind ?? "unknown";
   const rank = (item: string | { readonly name: string }): number =>

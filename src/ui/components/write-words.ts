@@ -1,6 +1,9 @@
+/** The shape of a generated name, for a regular expression. */
+export const generatedName = "[a-z]+-[a-z]+-\\d{3}";
+
 /** Sets the text of an element that Solid does not draw. Generated names in it are kept from being translated. */
 export function writeWords(element: HTMLElement, text: string): void {
-  const parts = text.split(/\b([a-z]+-[a-z]+-\d{3})\b/);
+  const parts = text.split(new RegExp(`\\b(${generatedName})\\b`));
   element.textContent = parts.length === 1 ? text : "";
   if (parts.length === 1) return;
   // One span around all parts, because the element may be a grid.

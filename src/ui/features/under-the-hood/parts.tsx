@@ -101,7 +101,7 @@ export const EventRow = (props: {
         {props.entry.signed || ` · ${catalogue.event.unsigned}`}
         <bdi>
           <PlainNamesIn
-            text={props.entry.detail && ` · ${withJoke(catalogue.jokes, props.entry)}`}
+            text={props.entry.detail ? ` · ${withJoke(catalogue.jokes, props.entry)}` : ""}
           />
         </bdi>
       </small>
