@@ -49,7 +49,12 @@ const embedScript = (input: string, fileName: string): EnvironmentOptions => ({
 });
 
 export default defineConfig({
-  plugins: [solid(), serviceWorker, inlineFileGuard(), repeatableImports()],
+  plugins: [
+    solid({ solid: { moduleName: "/src/ui/app/own-nodes.ts" } }),
+    serviceWorker,
+    inlineFileGuard(),
+    repeatableImports(),
+  ],
   // The version of the protocol between pages and their worker (src/worker/protocol.ts).
   define: { buildTimeS: Math.floor(Date.now() / 1000) },
   builder: {},

@@ -2,13 +2,14 @@
 
 import { useLocation } from "@solidjs/router";
 import { createEffect, createMemo, createSignal, For, on } from "solid-js";
-import { longestPostcard } from "../../../worker/protocol.ts";
+import { postcardLimit } from "../../../worker/protocol.ts";
 import { useViews } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
+import { NamesIn } from "../../components/nara-name.tsx";
 import { shownOnline } from "../../components/shown-online.ts";
-import { createJustFocused, lengthOf, messageError, sharedText } from "./draft.ts";
+import { createJustFocused, excessOf, lengthOf, messageError, sharedText } from "./draft.ts";
 
 export const PostcardForm = () => {
   const { client, names } = usePage();
@@ -39,7 +40,7 @@ export const PostcardForm = () => {
   // The list of such postcards may be below the edge of the screen.
   const hasFailed = createMemo(() => client.outbox.some(({ state }) => state === "failed"));
   createEffect(on(hasFailed, (failed) => answer.show(failed ? failedPostcard : "")));
-  const isTooLong = (): boolean => lengthOf(message()) > longestPostcard;
+  const isTooLong = (): boolean => excessOf(message()) > 0;
   const trouble = (): string | undefined =>
     hasTriedToSend() || isTooLong() ? messageError(texts, message()) : undefined;
 
@@ -49,8 +50,8 @@ export const PostcardForm = () => {
     const neighbour = reader();
     if (neighbour === undefined) return texts.everybodyReads;
     return shownOnline(neighbour, view) === "ONLINE"
-      ? texts.notOnlyFor(names.shownName(neighbour.name))
-      : texts.readerIsAway(names.shownName(neighbour.name));
+      ? texts.notOnlyFor(neighbour.name)
+      : texts.readerIsAway(neighbour.name);
   };
 
   const submit = async (event: SubmitEvent): Promise<void> => {
@@ -73,8 +74,10 @@ export const PostcardForm = () => {
         <div class="postcard-field">
           <label for="postcard-message">{texts.message}</label>
           <textarea
+            translate="no"
             id="postcard-message"
             rows="4"
+            dir="auto"
             value={message()}
             placeholder={texts.messagePlaceholder}
             aria-invalid={trouble() !== undefined}
@@ -87,7 +90,7 @@ export const PostcardForm = () => {
         </span>
         <p class="postcard-address">
           <For each={texts.address}>{(line) => <span>{line}</span>}</For>
-          <bdi>{names.shownName(client.view.me.name)}</bdi>
+          <bdi translate="no">{names.shownName(client.view.me.name)}</bdi>
         </p>
       </div>
       <div class="postcard-actions">
@@ -97,13 +100,13 @@ export const PostcardForm = () => {
           classList={{ trouble: trouble() !== undefined }}
           aria-live="polite"
         >
-          {trouble() ?? hint()}
+          {trouble() ?? <NamesIn text={hint()} among={[reader()?.name]} />}
         </p>
         <span class="postcard-length" classList={{ over: isTooLong() }}>
           {lengthOf(message())}
           <span class="hidden">{texts.lengthSlash}</span>
           <span aria-hidden="true">/</span>
-          {longestPostcard}
+          {postcardLimit.characters}
         </span>
         <button type="submit" class="primary" disabled={answer.busy() || isTooEarly()}>
           {answer.busy() ? texts.sending : texts.send}

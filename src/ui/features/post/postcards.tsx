@@ -9,7 +9,7 @@ import { Page } from "../../app/page.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Dialog } from "../../components/dialog.tsx";
-import { NamesIn } from "../../components/nara-name.tsx";
+import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
 import { Rows } from "../../components/part.tsx";
 import { postcardOf, returnedCards, souvenirsOf } from "./album/souvenir.ts";
 import { CarriedPostcard } from "./carried-postcard.tsx";
@@ -197,7 +197,7 @@ const Traveller = (props: {
   <li class="traveller">
     <div>
       <p class="traveller-message" dir="auto">
-        {props.message}
+        <PlainNamesIn text={props.message} />
       </p>
       <p class="help">{props.children}</p>
       {props.buttons}

@@ -4,8 +4,10 @@
  * (docs/explanation/living-scene.md). For people who want no animations, all movements stop in their middle,
  * which gives one still picture.
  */
+
 import type { Mood } from "../../../shared/creature/face.ts";
 import type { Creatures } from "../../components/creature/creatures.ts";
+import { writeWords } from "../../components/write-words.ts";
 
 /** Pixels from the upper left corner of the scene. */
 export interface Point {
@@ -140,7 +142,8 @@ export const createStage = ({
     const thing = document.createElement("span");
     thing.className = "thing";
     thing.dataset.kind = kind;
-    thing.textContent = text;
+    thing.dir = "auto";
+    writeWords(thing, text);
     things.append(thing);
     return thing;
   };

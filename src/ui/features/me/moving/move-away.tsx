@@ -40,7 +40,10 @@ export const MoveAway = () => {
         when={canPhoneOpenLink}
         fallback={
           <p class="notice">
-            {texts.away.onlyThisComputer(location.host, <code>npm start -- --lan</code>)}
+            {texts.away.onlyThisComputer(
+              location.host,
+              <code translate="no">npm start -- --lan</code>,
+            )}
           </p>
         }
       >

@@ -9,7 +9,7 @@ import { usePage, useTexts } from "../../../app/page-context.ts";
 import { Face } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
 import { Fold } from "../../../components/fields.tsx";
-import { NamesIn } from "../../../components/nara-name.tsx";
+import { NamesIn, PlainNamesIn } from "../../../components/nara-name.tsx";
 import { Time } from "../../../components/time.tsx";
 import { withJoke } from "../../../components/with-joke.ts";
 import { Status } from "../beliefs.tsx";
@@ -62,7 +62,9 @@ const EventContent = (props: { readonly event: EventView }) => {
           <NamesIn text={props.event.text} among={naras()} />
         </h3>
         <p class="story-line">
-          <bdi>{detail()}</bdi>
+          <bdi>
+            <PlainNamesIn text={detail()} />
+          </bdi>
         </p>
         <p class="help">
           <Time atMs={props.event.atMs}>{dates.dateAndTime(props.event.atMs)}</Time>
@@ -78,7 +80,7 @@ const EventContent = (props: { readonly event: EventView }) => {
             <For each={props.event.effects} fallback={<li>{texts.noEffects}</li>}>
               {(effect) => (
                 <li>
-                  <bdi>{effect.about}</bdi> · {opinions.beliefs[effect.belief]}:{" "}
+                  <bdi translate="no">{effect.about}</bdi> · {opinions.beliefs[effect.belief]}:{" "}
                   <strong>{valueText(opinions, common, effect.belief, effect.value, now())}</strong>{" "}
                   <Status status={effect.status} />
                 </li>
@@ -87,7 +89,7 @@ const EventContent = (props: { readonly event: EventView }) => {
           </ul>
           <p class="help">{texts.source}</p>
           <pre>
-            <code>{props.event.source}</code>
+            <code translate="no">{props.event.source}</code>
           </pre>
         </Fold>
       </div>
