@@ -15,6 +15,7 @@ async function expectNicknameAnswer(page: Page, answer: RegExp): Promise<void> {
   await page.getByRole("button", { name: "Save", exact: true }).click();
   await expect(page.getByRole("dialog").getByText(answer)).toBeVisible();
   await page.keyboard.press("Escape");
+  await expect(page).toHaveURL(`${server.url}/`);
 }
 
 /** Ends the worker too, so that only what is stored comes back. */
