@@ -70,7 +70,7 @@ test("a nara that has left cannot be challenged, and a read-only nara cannot cha
   alice.setManners({ ...openManners, readOnly: true });
   expect(await play(alice, "bob", "rock")).toEqual({
     ok: false,
-    refusal: "Your nara only listens. You can change this in the settings, under Behaviour.",
+    refusal: "Your nara only listens. You can change this in Me › Under the hood › Connection.",
   });
   expect(alice.view().games).toEqual({ won: 0, lost: 0, drawn: 0, opponents: [] });
 });
