@@ -13,14 +13,22 @@ export const integrityOf = (folder: string, file: string): string =>
     .update(readFileSync(join(folder, file)))
     .digest("base64")}`;
 
-/** A browser remembers that an address has failed as a module. So each new attempt gets a new address. */
+/**
+ * A browser remembers that an address has failed as a module, and waits without end for one that hangs. So
+ * each new attempt gets a new address. The first module that arrives is used from then on.
+ */
 const importAgain = `
 function importAgain(path) {
-  const latest = (importAgain.latest ??= {});
-  return import(latest[path] ?? path).catch(() => import((latest[path] = path + "?try=" + Date.now())));
+  const modules = (importAgain.modules ??= {});
+  const again = () => import(path + "?try=" + Date.now());
+  let timer;
+  return (modules[path] ??= new Promise((resolve, reject) => {
+    timer = setInterval(() => again().then(resolve, () => {}), 15000);
+    import(path).catch(again).then(resolve, (error) => (delete modules[path], reject(error)));
+  }).finally(() => clearInterval(timer)));
 }`;
 
-/** Makes every `import()` load its file again after a failure. */
+/** Makes every `import()` load its file again if it fails or hangs. */
 export const repeatableImports = (): Plugin => ({
   name: "repeatable-imports",
   generateBundle: {

@@ -90,6 +90,13 @@ export function subscribingAfterWelcome(
     await waitAtMost(clock, maxWaitForWelcomeMs, changed);
     stopListening();
   };
+  return subscribingAfter(plaza, async () => {
+    if (mesh.address() === "") await waitForRelay();
+  });
+}
+
+/** The same plaza, whose subscriptions wait. A nara publishes nothing before it has subscribed. */
+export function subscribingAfter(plaza: Plaza, wait: () => Promise<unknown>): Plaza {
   return {
     ...plaza,
     connect(attempt) {
@@ -97,7 +104,7 @@ export function subscribingAfterWelcome(
       return {
         ...link,
         async subscribe(filter) {
-          if (mesh.address() === "") await waitForRelay();
+          await wait();
           return link.subscribe(filter);
         },
       };

@@ -11,6 +11,8 @@ export interface ServerTime extends TimeSource {
   offsetMs(): number;
   /** Asks the server. This also happens when the clock of the device jumps. Never rejects. */
   check(): Promise<void>;
+  /** Resolves when the server has answered for the first time. */
+  readonly known: Promise<void>;
   /** @param listener is called when the offset has changed */
   onChange(listener: (change: { readonly isFirstAnswer: boolean }) => void): Cancel;
 }
@@ -24,7 +26,7 @@ export interface ServerTimeParts extends Pick<Clock, "after"> {
 /** A smaller difference does no harm, and the server tells only whole seconds. */
 const toleranceMs = 3000;
 const requestTimeoutMs = 10_000;
-const askAgainAfterMs = 15_000;
+const askAgainAfterMs = 5000;
 
 export function createServerTime({ device, askServer, after }: ServerTimeParts): ServerTime {
   const changes = createListeners<{ readonly isFirstAnswer: boolean }>();
@@ -35,6 +37,10 @@ export function createServerTime({ device, askServer, after }: ServerTimeParts):
   let answers = 0;
   let requests = 0;
   let cancelRetry: Cancel = () => {};
+  let markKnown = (): void => {};
+  const known = new Promise<void>((resolve) => {
+    markKnown = resolve;
+  });
   const hasJumped = (): boolean => Math.abs(originMs() - checkedOriginMs) > toleranceMs;
 
   const check = async (): Promise<void> => {
@@ -50,6 +56,7 @@ export function createServerTime({ device, askServer, after }: ServerTimeParts):
       return;
     }
     answers += 1;
+    markKnown();
     const oneWayMs = (device.monotonicMs() - askedAtMs) / 2;
     const measuredMs = Math.round(serverMs + oneWayMs - device.wallMs());
     const fits = (ms: number): boolean => Math.abs(measuredMs - ms) < toleranceMs + oneWayMs;
@@ -66,14 +73,15 @@ export function createServerTime({ device, askServer, after }: ServerTimeParts):
     monotonicMs: device.monotonicMs,
     offsetMs: () => offsetMs,
     check,
+    known,
     onChange: changes.add,
   };
 }
 
-/** Reads the `Date` of an answer. It is rounded down, so the middle of its second is the best guess. */
+/** Reads the `Date` of any answer, also of an error. It is rounded down, so the middle of its second is the best guess. */
 export async function fetchTime(url: string): Promise<number | undefined> {
   const signal = AbortSignal.timeout(requestTimeoutMs);
   const answer = await fetch(url, { method: "HEAD", cache: "no-store", signal }).catch(() => {});
-  const dateMs = Date.parse((answer?.ok && answer.headers.get("date")) || "");
+  const dateMs = Date.parse(answer?.headers.get("date") ?? "");
   return Number.isNaN(dateMs) ? undefined : dateMs + 500;
 }

@@ -22,3 +22,10 @@ test("attempts become rare, and end with the signal", async () => {
   expect(await result).toBeUndefined();
   expect(attempt.mock.calls.length).toBeLessThan(45);
 });
+
+test("the signal also ends the wait for an attempt that hangs", async () => {
+  const wanted = new AbortController();
+  const result = keepTrying(() => new Promise(() => {}), wanted.signal);
+  wanted.abort();
+  expect(await result).toBeUndefined();
+});

@@ -6,9 +6,19 @@ const longestWaitMs = 120_000;
 /**
  * Calls `attempt` until it succeeds, with growing pauses.
  *
- * @param signal ends the attempts. Then the result is undefined.
+ * @param signal ends the wait at once, also if an attempt hangs. Then the result is undefined.
  */
-export async function keepTrying<Result>(
+export function keepTrying<Result>(
+  attempt: () => Promise<Result>,
+  signal: AbortSignal,
+): Promise<Result | undefined> {
+  return new Promise((resolve) => {
+    signal.addEventListener("abort", () => resolve(undefined));
+    void repeat(attempt, signal).then(resolve);
+  });
+}
+
+async function repeat<Result>(
   attempt: () => Promise<Result>,
   signal: AbortSignal,
 ): Promise<Result | undefined> {

@@ -21,6 +21,7 @@ interface TakeOver {
 
 export type ToServiceWorker =
   | ({ readonly type: "take-over" } & TakeOver)
+  | { readonly type: "store-missing" }
   /** The answer goes to the port that comes with the message. */
   | { readonly type: "collect-memories" };
 
@@ -44,6 +45,7 @@ export function installServiceWorker(
     if (registration !== watched) watchVersions(registration, onWaiting, signal);
     watched = registration;
     if (!navigator.onLine) return;
+    registration.active?.postMessage({ type: "store-missing" } satisfies ToServiceWorker);
     if (registration.installing === null) await registration.update();
     await installed(registration.installing);
   };

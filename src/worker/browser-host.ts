@@ -3,7 +3,7 @@ import { after, createSystemClock, systemTime } from "../adapters/clock.ts";
 import { chooseCrypto } from "../adapters/crypto/choose-crypto.ts";
 import { loadMqttJs } from "../adapters/plaza/mqtt-plaza.ts";
 import { createSystemRandom } from "../adapters/random.ts";
-import { connectToServer } from "../adapters/server-connection.ts";
+import { connectToServer, subscribingAfter } from "../adapters/server-connection.ts";
 import { createServerTime, fetchTime, type ServerTime } from "../adapters/server-time.ts";
 import type { Cancel, Log, Ports } from "../nara/base/ports.ts";
 import type { CurrentTexts } from "../nara/base/texts.ts";
@@ -69,6 +69,8 @@ export function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
 
 /** If the server tells its time later and the clock was wrong, the nara starts again (host.ts). */
 const maxWaitForTimeMs = 300;
+/** After this time without the time of the server, the nara speaks with that of the device. */
+const maxSilentForTimeMs = 30_000;
 
 type SharedPorts = Pick<Ports, "clock" | "random" | "log">;
 
@@ -102,7 +104,11 @@ async function createNaraMaker(
         texts,
         ...shared,
       });
-      const { plaza, ...reachability } = watchReachability(connection.plaza, shared.clock);
+      // Go naras would believe a hey_there with a wrong time for as long as the clock was ahead.
+      const timedPlaza = subscribingAfter(connection.plaza, () =>
+        waitAtMost(shared.clock, maxSilentForTimeMs, time.known),
+      );
+      const { plaza, ...reachability } = watchReachability(timedPlaza, shared.clock);
       const nara = createNara({
         identity,
         texts,

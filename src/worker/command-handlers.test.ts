@@ -97,3 +97,11 @@ test("commands that change the nara run one after the other", async () => {
   expect(host.naras.running().map((nara) => nara.identity.name)).toEqual(["c3"]);
   expect(host.naras.all.slice(0, -1).every((nara) => nara.calls.at(-1) === "stop")).toBe(true);
 });
+
+test("a connection that dies during a game is named, not the neighbour", async () => {
+  const host = createTestHost();
+  const page = await visit(host);
+  host.naras.first().loseConnectionAfter(1);
+  const answer = await ask(host, page, "play", { name: "nobody", hand: "rock" });
+  expect(answer).toEqual(refuse(english.refusals.notConnected));
+});

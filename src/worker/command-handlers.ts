@@ -54,9 +54,13 @@ export function createCommandHandlers(
   const ifConnected = <Input, Result>(
     work: (nara: HostedNara, input: Input) => CommandOutcome<Result>,
   ) =>
-    afterChanges(async (nara, input: Input) =>
-      (await nara.reachesOthers()) ? work(nara, input) : refuse(texts().refusals.notConnected),
-    );
+    afterChanges(async (nara, input: Input) => {
+      const notConnected = refuse(texts().refusals.notConnected);
+      if (!(await nara.reachesOthers())) return notConnected;
+      const result = await work(nara, input);
+      // The connection may have died meanwhile.
+      return result.ok || (await nara.reachesOthers()) ? result : notConnected;
+    });
 
   const fromDetails = <Input, Result>(
     read: (details: Details, input: Input) => Result | Promise<Result>,

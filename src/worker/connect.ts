@@ -37,8 +37,8 @@ export function connectToHost(
     language,
     pageLock: `page ${[...crypto.getRandomValues(new Uint32Array(4))].join("-")}`,
     // Timers of hidden pages are slow, so these cannot tell whether a worker is silent.
-    openWorker: (isLastSilent) =>
-      openWorker(workerName, isLastSilent && document.visibilityState === "visible"),
+    openWorker: (isLastSilent, mayHang) =>
+      openWorker(workerName, isLastSilent && document.visibilityState === "visible", mayHang),
   });
 
   window.addEventListener("pagehide", () => link.leave());

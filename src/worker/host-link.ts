@@ -50,8 +50,11 @@ export interface HostLinkParts {
   readonly pageLock: string;
   readonly bringsNara: boolean;
   readonly language: Language;
-  /** @param isLastSilent the last worker did not answer, so it may be frozen. */
-  openWorker(isLastSilent: boolean): WorkerPort;
+  /**
+   * @param isLastSilent the last worker did not answer, so it may be frozen.
+   * @param mayHang several workers have neither answered nor failed, so the download of their script may hang.
+   */
+  openWorker(isLastSilent: boolean, mayHang: boolean): WorkerPort;
 }
 
 /** How long the host may take to answer a hello. The time doubles after each timeout. */
@@ -83,7 +86,10 @@ export function createHostLink(parts: HostLinkParts): HostLink {
   };
 
   const openWorker = (): WorkerPort => {
-    const port = parts.openWorker(isSilent);
+    const port = parts.openWorker(
+      isSilent,
+      trouble?.type === "silent" && timeoutMs === maxTimeoutMs,
+    );
     isSilent = false;
     hasStarted = false;
     port.onMessage((message) => {

@@ -10,6 +10,8 @@ export interface KeyValues {
 }
 
 const storeName = "keep";
+/** Safari and a blocked deletion can leave a request without any answer. */
+const openTimeoutMs = 10_000;
 
 /**
  * Uses IndexedDB, with one connection that is opened when it is needed. Call it once for each page or worker.
@@ -18,10 +20,18 @@ const storeName = "keep";
  */
 export function createIndexedDbValues(name: string, onClosed = (): void => {}): KeyValues {
   let connection: Promise<IDBDatabase> | undefined;
-  const open = async (): Promise<IDBDatabase> => {
-    const request = indexedDB.open(name);
+  const open = async (version?: number): Promise<IDBDatabase> => {
+    const request = indexedDB.open(name, version);
     request.onupgradeneeded = () => request.result.createObjectStore(storeName);
-    const database = await promisifyRequest(request);
+    const database = await new Promise<IDBDatabase>((resolve, reject) => {
+      setTimeout(() => reject(new Error("the database does not open")), openTimeoutMs);
+      promisifyRequest(request).then(resolve, reject);
+    });
+    if (!database.objectStoreNames.contains(storeName)) {
+      // Only a new version can get the store that a damaged database has lost.
+      database.close();
+      return open(database.version + 1);
+    }
     database.onclose = database.onversionchange = () => {
       database.close();
       connection = undefined;

@@ -11,11 +11,17 @@ import { connectToOtherTab, openBroadcastChannel } from "./tab-channels.ts";
  *
  * @param workerName pages with the same name share a worker (worker-names.ts).
  * @param isLastSilent the last worker did not answer. It may belong to a frozen tab.
+ * @param mayHang the download of its script may hang. Only another address makes the browser ask again.
  */
-export function openWorker(workerName: string, isLastSilent: boolean): WorkerPort {
-  const openOwn = (): WorkerPort => openDedicated(workerName);
+export function openWorker(
+  workerName: string,
+  isLastSilent: boolean,
+  mayHang: boolean,
+): WorkerPort {
+  const url = mayHang ? `${workerUrl}?again` : workerUrl;
+  const openOwn = (): WorkerPort => openDedicated(url, workerName);
   if (isStorageForbidden()) return openOwn();
-  const shared = openShared(workerName);
+  const shared = openShared(url, workerName);
   if (shared !== undefined) return shared;
   const locks = choosePageLocks();
   if (locks === undefined) return openOwn();
@@ -48,7 +54,7 @@ function isStorageForbidden(): boolean {
 }
 
 /** Undefined if the browser has no SharedWorker or forbids it, as in some private windows. */
-function openShared(workerName: string): WorkerPort | undefined {
+function openShared(url: string, workerName: string): WorkerPort | undefined {
   if (typeof SharedWorker === "undefined") return undefined;
   let outlivesPages = false;
   const options = {
@@ -61,15 +67,15 @@ function openShared(workerName: string): WorkerPort | undefined {
     },
   };
   try {
-    const worker = new SharedWorker(workerUrl, options);
+    const worker = new SharedWorker(url, options);
     return { ...portOf(worker.port, worker), outlivesPages, close: () => worker.port.close() };
   } catch {
     return undefined;
   }
 }
 
-function openDedicated(workerName: string): WorkerPort {
-  const worker = new Worker(workerUrl, { type: "module", name: workerName });
+function openDedicated(url: string, workerName: string): WorkerPort {
+  const worker = new Worker(url, { type: "module", name: workerName });
   return { ...portOf(worker, worker), outlivesPages: false, close: () => worker.terminate() };
 }
 

@@ -79,14 +79,17 @@ test("a postcard that may have arrived is not sent again, and is kept until it c
   expect(outbox.postcards()).toEqual([]);
 });
 
-test("another nara does not send the postcards of this one", async () => {
+test("after a rename, unsent postcards are kept, but only the person sends them", async () => {
   const first = openPage();
   await first.outbox.send("one");
   first.outbox.stop();
   const other = openPage(first.clock, first.values, "other");
   other.world.isConnected = true;
   await first.clock.advance(60_000);
-  expect(other.sent).toEqual([]);
+  expect([other.sent, other.outbox.postcards()]).toEqual([
+    [],
+    [{ message: "one", state: "failed" }],
+  ]);
 });
 
 test("invalid postcards and too many are refused, but not those that cannot be stored", async () => {

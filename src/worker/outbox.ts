@@ -14,6 +14,7 @@ import { createListeners } from "../nara/base/listeners.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Cancel, Clock } from "../nara/base/ports.ts";
 import type { CurrentTexts } from "../nara/base/texts.ts";
+import { cleanText } from "../nara/codec/written-text.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { Nara } from "../nara/nara.ts";
 import { whyInvalidMessage } from "../nara/services/postcards/postcard-text.ts";
@@ -92,12 +93,14 @@ export function createOutbox(parts: OutboxParts): Outbox {
 
   const load = async (): Promise<void> => {
     const parsed = v.safeParse(unsentPostcards, await values.get(outboxKey).catch(() => undefined));
-    if (!parsed.success || parsed.output.naraId !== identity.id) return;
-    const { left, messages } = parsed.output;
+    if (!parsed.success) return;
+    const { naraId, left, messages } = parsed.output;
     if (left.length + messages.length === 0) return;
+    // The texts belong to the person, who decides whether another nara sends them.
+    const state = naraId === identity.id ? "waiting" : "failed";
     keep([
       ...left.map((message) => ({ message, state: "failed" }) as const),
-      ...messages.map((message) => ({ message, state: "waiting" }) as const),
+      ...messages.map((message) => ({ message, state }) as const),
     ]);
     void sendWaiting();
   };
@@ -107,9 +110,9 @@ export function createOutbox(parts: OutboxParts): Outbox {
       if (id === undefined) continue;
       const { home, underWay } = nara.view().postcards;
       const card = underWay.find((one) => one.id === id);
-      const isAlive = card && !card.isLost && (card.takenBy !== "" || card.seenBy.length > 0);
+      const isOnItsWay = card && !card.isLost && (card.takenBy !== "" || card.seenBy.length > 0);
       if (home.some((one) => one.id === id)) keep(without(message));
-      else if (state === "travelling" && !isAlive) update({ message, id, state: "failed" });
+      else if (state === "travelling" && !isOnItsWay) update({ message, id, state: "failed" });
     }
   };
 
@@ -162,7 +165,7 @@ export function createOutbox(parts: OutboxParts): Outbox {
       cancelPause();
     },
     async send(text) {
-      const message = text.trim();
+      const message = cleanText(text).trim();
       const why = whyInvalidMessage(message, texts());
       if (why !== undefined) return refuse(why);
       await loaded;

@@ -2,9 +2,11 @@
  * Stores the whole app and serves it, so that it opens without a connection, and page and worker
  * always have the same version (docs/explanation/phone-app.md).
  */
+import { cacheNames } from "workbox-core";
 import {
   addPlugins,
   cleanupOutdatedCaches,
+  getCacheKeyForURL,
   type PrecacheEntry,
   precacheAndRoute,
 } from "workbox-precaching";
@@ -19,7 +21,9 @@ declare const self: ServiceWorkerGlobalScope & {
 /** The folder of the app. */
 const folder = new URL(".", location.href).pathname;
 
-precacheAndRoute([...self.__WB_MANIFEST], {
+const files = [...self.__WB_MANIFEST];
+
+precacheAndRoute(files, {
   // The page is the same whatever its address says after the `?`.
   ignoreURLParametersMatching: [/./],
   // Other paths without a file, such as `/metrics`, belong to the server.
@@ -43,6 +47,17 @@ addPlugins([
   },
 ]);
 
+/** Browsers may delete stored files and keep the service worker. */
+async function storeMissing(): Promise<void> {
+  const cache = await caches.open(cacheNames.precache);
+  for (const { url, integrity = "" } of files) {
+    const key = getCacheKeyForURL(url) ?? url;
+    if (await cache.match(key)) continue;
+    const file = await fetch(url, { integrity }).catch(() => undefined);
+    if (file?.ok) await cache.put(key, file);
+  }
+}
+
 // Takes control of pages that are already open, so that a new version waits for them.
 self.addEventListener("activate", (event) => event.waitUntil(self.clients.claim()));
 
@@ -51,10 +66,8 @@ let memories: Blob | undefined;
 
 self.addEventListener("message", (event) => {
   const message = event.data as ToServiceWorker;
-  if (message.type === "take-over") {
-    event.waitUntil(takeOver(message));
-    return;
-  }
+  if (message.type === "store-missing") return event.waitUntil(storeMissing());
+  if (message.type === "take-over") return event.waitUntil(takeOver(message));
   event.ports[0]?.postMessage(memories);
   memories = undefined;
 });

@@ -52,3 +52,20 @@ test("what was cleared is stored again only if the person wants it", async () =>
   expect(storage.state()).toBe("working");
   expect(Object.fromEntries(database.stored)).toEqual({ soul: alice, settings: "new" });
 });
+
+test("a full storage keeps the old soul while it has no space for its copy", async () => {
+  const database = createMemoryValues({ soul: alice });
+  const failIfNew = (key: string) =>
+    database.failWith(database.stored.has(key) ? undefined : "QuotaExceededError");
+  const storage = createHostStorage({
+    get: async (key) => database.stored.get(key),
+    set: (key, value) => Promise.resolve(failIfNew(key)).then(() => database.set(key, value)),
+    update: (key, change) =>
+      Promise.resolve(failIfNew(key)).then(() => database.update(key, change)),
+  });
+  await storage.get("soul");
+  await storage.set("replaced soul", [alice]);
+  await storage.set("soul", bob);
+  await storage.check();
+  expect([storage.state(), database.stored.get("soul")]).toEqual(["full", alice]);
+});

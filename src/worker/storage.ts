@@ -3,9 +3,11 @@
  * database does not work, the nara lives from this copy, and its pages say why.
  *
  * It never polls. It compares the stored soul with the one that it has seen before each write, and when
- * `check` is called. It never overwrites a soul that it has not seen.
+ * `check` is called. It never overwrites a soul that it has not seen. Values reach the database in the
+ * order in which they were written, so a replaced soul is stored before the one that replaces it.
  */
 import * as v from "valibot";
+import { createListeners } from "../nara/base/listeners.ts";
 import { identityOf } from "../nara/identity/given-identity.ts";
 import type { KeyValues } from "./key-values.ts";
 
@@ -14,7 +16,7 @@ import type { KeyValues } from "./key-values.ts";
  * |---|---|---|
  * | `denied` | the browser forbids storage | a write or a check that succeeds |
  * | `full` | there is no space | the same |
- * | `damaged` | the database fails, or something else is in the place of the soul | the same |
+ * | `damaged` | the database fails, or something else is in the place of the soul | the same, or the next start |
  * | `cleared` | the soul was deleted | only `storeAgain`, because the person may have wanted it |
  */
 export type StorageState = "working" | "denied" | "full" | "damaged" | "cleared";
@@ -37,7 +39,7 @@ export function createHostStorage(database: KeyValues): HostStorage {
   /** The soul that the database had when it was last read or written. */
   let seenSoul: unknown;
   let state: StorageState = "working";
-  let onState = (): void => {};
+  const changes = createListeners<void>();
   let lastWork: Promise<unknown> = Promise.resolve();
 
   const inTurn = <Result>(work: () => Promise<Result>): Promise<Result> => {
@@ -49,7 +51,7 @@ export function createHostStorage(database: KeyValues): HostStorage {
   const enter = (next: StorageState): void => {
     if (next === state) return;
     state = next;
-    onState();
+    changes.notify();
   };
 
   const remember = (key: string, stored: unknown): void => {
@@ -109,7 +111,9 @@ export function createHostStorage(database: KeyValues): HostStorage {
           enter(stateAfter(error));
         }
       }
-      memory.set(key, change(await read(key).catch(() => undefined)));
+      const changed = change(await read(key).catch(() => undefined));
+      memory.delete(key);
+      memory.set(key, changed);
     });
 
   return {
@@ -117,9 +121,7 @@ export function createHostStorage(database: KeyValues): HostStorage {
     set: (key, value) => update(key, () => value),
     update,
     state: () => state,
-    onState: (listener) => {
-      onState = listener;
-    },
+    onState: changes.add,
     check: () => inTurn(check),
     storeAgain: () =>
       inTurn(async () => {

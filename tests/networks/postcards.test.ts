@@ -119,7 +119,8 @@ test("watchers get changes of postcards under way and at home", async () => {
   network.mesh.cut("100.64.0.1");
   const sending = of("alice").sendPostcard("hello");
   await network.clock.advance(10_000);
-  expect((await sending).ok).toBe(false);
+  // Others have carried it, so it must not be sent again without the person.
+  expect((await sending).ok).toBe(true);
   network.mesh.restore("100.64.0.1");
   await sendPostcard(network, of("alice"), "hello again");
   expect(told.at(-1)).toEqual(of("alice").view().postcards);

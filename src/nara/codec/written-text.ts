@@ -31,8 +31,8 @@ export const cleanText = (text: string): string =>
 /** Finds a letter of a script that is written from right to left. */
 export const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
-/** Whether a reader would see nothing. */
-export const isBlank = (text: string): boolean => /^[\s\p{DI}]*$/u.test(text);
+/** Whether a reader would see nothing. U+2800 is the empty pattern of Braille. */
+export const isBlank = (text: string): boolean => /^[\s\p{DI}\u2800]*$/u.test(text);
 
 export const charactersOf = (text: string): string[] =>
   Array.from(new Intl.Segmenter().segment(text), ({ segment }) => segment);

@@ -74,7 +74,10 @@ export function createWebServer(parts: WebServerParts): Server {
   const answer = getRequestListener(
     async (request, { incoming, outgoing }) => {
       // Health checks may use any host name. They only learn that the server runs.
-      if (pathOf(incoming) === "/healthz") return new Response("ok\n");
+      if (pathOf(incoming) === "/healthz") {
+        // Pages take the time from this answer, so no cache may keep it.
+        return new Response("ok\n", { headers: { "cache-control": "no-store" } });
+      }
       // Frames on other websites have no origin, and may load everything that is for embeds.
       const { origin, ...headers } = incoming.headers;
       const refusalOf =

@@ -2,12 +2,16 @@ import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
 
 /**
- * Loads the styles and the first scripts of a document again if they fail (docs/explanation/loading.md).
+ * Loads the styles and the first scripts of a document again if they fail or hang (docs/explanation/loading.md).
  * The build writes this function into the HTML, so it can use nothing outside itself.
  */
 export function guardFiles(textsIn: Readonly<Record<Language, Catalogue["broken"]>>): void {
+  /** A download that takes longer probably hangs. */
+  const patienceMs = 20_000;
+  let hasStarted = false;
   let waitMs = 1000;
   let isRestarting = false;
+  let isOnlySlow = false;
   const later = (run: () => void): void => {
     setTimeout(run, waitMs);
     waitMs = Math.min(1.5 * waitMs, 60_000);
@@ -21,7 +25,8 @@ export function guardFiles(textsIn: Readonly<Record<Language, Catalogue["broken"
 
   /** It also replaces a wrong answer in the browser's cache. */
   const download = async (file: HTMLScriptElement | HTMLLinkElement): Promise<void> => {
-    const answer = await fetch("src" in file ? file.src : file.href, { cache: "reload" });
+    const signal = AbortSignal.timeout(3 * patienceMs);
+    const answer = await fetch("src" in file ? file.src : file.href, { cache: "reload", signal });
     await answer.blob();
     if (!answer.headers.get("content-type")?.includes("javascript")) throw new Error(answer.url);
   };
@@ -32,7 +37,7 @@ export function guardFiles(textsIn: Readonly<Record<Language, Catalogue["broken"
       "script[src], link[rel=modulepreload]",
     );
     Promise.all([...files].map(download)).then(
-      () => location.reload(),
+      () => (isOnlySlow && hasStarted) || location.reload(),
       () => later(reloadWhenPossible),
     );
   };
@@ -60,6 +65,14 @@ export function guardFiles(textsIn: Readonly<Record<Language, Catalogue["broken"
     if (!(target instanceof HTMLLinkElement && target.relList.contains("stylesheet"))) return;
     if (type === "error" || target.sheet?.cssRules.length === 0) later(() => replaceStyles(target));
   };
+  document.addEventListener("DOMContentLoaded", () => {
+    hasStarted = true;
+  });
+  setTimeout(() => {
+    if (hasStarted || isRestarting) return;
+    isOnlySlow = true;
+    restart();
+  }, patienceMs);
   document.addEventListener("error", check, true);
   document.addEventListener("load", check, true);
   // A script that was cut off cannot be parsed.

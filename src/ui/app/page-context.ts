@@ -48,6 +48,8 @@ export interface PageContext {
   readonly absence: Signal<Absence | undefined>;
   /** The draft stays when the notebook closes. */
   readonly noteDraft: Signal<NoteDraft | undefined>;
+  /** It stays while the person looks at other views. */
+  readonly postcardDraft: Signal<string>;
 }
 
 /** Yes-or-no values that are stored in this browser. Components follow their changes. */
@@ -105,6 +107,7 @@ export const createPageContext = (host: Connection, catalogue: Catalogue): PageC
     installer: createInstaller(window),
     absence: createSignal(),
     noteDraft: createSignal(),
+    postcardDraft: createSignal(""),
   };
 };
 

@@ -30,6 +30,8 @@ export interface FakeNara {
   openOnOtherDevice(): void;
   /** From now on it never finishes stopping. */
   hang(): void;
+  /** The nara reaches others only this many more times. */
+  loseConnectionAfter(checks: number): void;
   /** Changes its view. */
   change(delta: NaraViewDelta): void;
   /** The events that it remembers. It accepts every event once. */
@@ -76,6 +78,7 @@ function createFakeNara(
   const listeners = new Set<(delta: NaraViewDelta) => void>();
   const memories: SyncEvent[] = [];
   let hangs = false;
+  let checksLeft = Number.POSITIVE_INFINITY;
   let note: Note | undefined;
   let settings = first;
   let view = firstView(identity, first.plazaUrl);
@@ -118,7 +121,7 @@ function createFakeNara(
       postcards: () => [],
       onChange: () => () => {},
     },
-    reachesOthers: async () => true,
+    reachesOthers: async () => checksLeft-- > 0,
     stash: {
       write: (text) => {
         note = { text, savedAtMs: 1_767_225_600_000 };
@@ -181,6 +184,9 @@ function createFakeNara(
     isRunning: () => calls.at(-1) === "start",
     hang: () => {
       hangs = true;
+    },
+    loseConnectionAfter: (checks) => {
+      checksLeft = checks;
     },
     change: (delta) => {
       view = withDelta(view, delta);

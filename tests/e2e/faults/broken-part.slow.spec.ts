@@ -53,6 +53,15 @@ for (const file of [/nara-worker/, /mqtt.*js/, /assets\/es-/, /index.*css/]) {
   });
 }
 
+for (const file of [/assets\/index.*js/, /nara-worker/, /mqtt.*js/, /later-views.*js/]) {
+  test(`nothing is missing after a download of ${file.source} hangs`, async ({ page }) => {
+    test.slow();
+    gateway.spoil(file, faults["no answer"], 1);
+    await page.goto(`${gateway.url}/neighbours`, { waitUntil: "commit" });
+    await expect(page.locator(".neighbour-cards li").first()).toBeVisible({ timeout: 90_000 });
+  });
+}
+
 for (const file of [/^\/village/, /village.*js/]) {
   test(`a village appears after a foreign page for ${file.source}`, async ({ page }) => {
     const website = await startWebsite();

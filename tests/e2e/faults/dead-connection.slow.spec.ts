@@ -72,3 +72,13 @@ test("a postcard that nobody takes is kept, and can be sent again or deleted", a
   await kept(page).getByRole("button", { name: "Delete" }).click();
   await expect(kept(page)).toHaveCount(0);
 });
+
+test("a postcard that is half written is still there after a look at Home", async ({ page }) => {
+  await open("1");
+  await visitAfterBirth(page, server.url);
+  await navigateTo(page, "Post");
+  await page.getByLabel("Message").fill("half a thought");
+  await navigateTo(page, "Home");
+  await navigateTo(page, "Post");
+  await expect(page.getByLabel("Message")).toHaveValue("half a thought");
+});

@@ -90,3 +90,14 @@ test("a soul that is damaged while the page is open is not overwritten", async (
   await expectNicknameAnswer(page, /Changed, but not saved/);
   await expect(notice(page)).toContainText("is damaged");
 });
+
+test("a database that has lost its store gets a new one", async ({ page }) => {
+  await page.goto(`${server.url}/healthz`);
+  await page.evaluate(async () => {
+    const request = indexedDB.open("nara");
+    await new Promise((resolve) => request.addEventListener("success", resolve));
+    request.result.close();
+  });
+  const name = await visitAfterBirth(page, server.url);
+  expect(await nameAtNextVisit(page)).toBe(name);
+});

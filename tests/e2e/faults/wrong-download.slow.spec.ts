@@ -37,17 +37,23 @@ for (const [file, fault] of [
   });
 }
 
-test("a view opens from the server when the browser has deleted the stored files", async ({
+test("files that the browser has deleted come from the server, and are stored again", async ({
   page,
 }) => {
   const name = await visit(page, gateway.url);
   await appIsStored(page);
+  const countStored = () =>
+    page.evaluate(
+      async () => (await (await caches.open((await caches.keys())[0] ?? "")).keys()).length,
+    );
+  const stored = await countStored();
   await page.evaluate(async () =>
     Promise.all((await caches.keys()).map((key) => caches.delete(key))),
   );
   await page.goto(`${gateway.url}/post`);
   await navigateTo(page, "Home");
   expect(await naraNameOn(page)).toBe(name);
+  await expect.poll(countStored).toBe(stored);
 });
 
 test("an update that meets a foreign page is downloaded again", async ({ page }) => {

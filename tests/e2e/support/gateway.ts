@@ -9,6 +9,7 @@ export type Fault = (answer: ServerResponse) => void;
 const forAYear = { "cache-control": "max-age=31536000" };
 export const faults = {
   "a lost connection": (answer) => answer.destroy(),
+  "no answer": () => {},
   "a foreign page": (answer) =>
     answer.writeHead(200, { ...forAYear, "content-type": "text/html" }).end("<h1>Log in</h1>"),
   "half a script": (answer) =>

@@ -53,6 +53,7 @@ import {
   rankNextCarriers,
   sendToFirstTaker,
   stuckText,
+  wasCarried,
 } from "./route.ts";
 
 export interface PostcardsParts {
@@ -234,7 +235,7 @@ export function createPostcards(parts: PostcardsParts): Postcards {
       const sendCardTo = sendTo(nara, card);
       const result = await sendToFirstTaker(next, async (name) => {
         const sent = await sendCardTo(name);
-        if (!sent.ok) mayTravel ||= sent.refusal.mayTravel;
+        if (!sent.ok) mayTravel ||= sent.refusal.mayTravel || wasCarried(sent.refusal.why);
         return sent;
       });
       if (result.ok) history.taken(card.id, result.value);

@@ -93,3 +93,7 @@ export async function sendToFirstTaker(
 export const stuckText = "journey stuck - no next nara available";
 export const forwardText = (name: string, why: string): string =>
   `failed to forward to ${name}: ${why}`;
+
+/** Whether a refusal says that the nara has signed the postcard, and the journey has ended after it. */
+export const wasCarried = (why: string): boolean =>
+  why.includes(stuckText) || why.includes("failed to forward to ");

@@ -1,7 +1,7 @@
 /** The form to write a postcard. It looks like the front of a postcard. */
 
 import { useLocation } from "@solidjs/router";
-import { createEffect, createMemo, createSignal, For, on } from "solid-js";
+import { createEffect, createMemo, createSignal, For, on, onCleanup } from "solid-js";
 import { postcardLimit } from "../../../worker/protocol.ts";
 import { useViews } from "../../app/navigation.tsx";
 import { usePage, useTexts } from "../../app/page-context.ts";
@@ -12,12 +12,13 @@ import { shownOnline } from "../../components/shown-online.ts";
 import { createJustFocused, excessOf, lengthOf, messageError, sharedText } from "./draft.ts";
 
 export const PostcardForm = () => {
-  const { client, names } = usePage();
+  const { client, names, postcardDraft } = usePage();
   const texts = useTexts("postcards");
   const { replace } = useViews();
   const address = useLocation();
   const shared = sharedText(address.search);
-  const [message, setMessage] = createSignal(shared);
+  const [message, setMessage] = postcardDraft;
+  if (shared !== "") setMessage(shared);
   // Any website can fill in the form, so a person must have seen it before it is sent.
   const isTooEarly = shared === "" ? () => false : createJustFocused(window);
   /** The neighbour from whose page the person came. A postcard has no addressee, so it only greets it. */
@@ -34,6 +35,8 @@ export const PostcardForm = () => {
       if (["", before].includes(message())) setMessage(latest);
     }),
   );
+  // A greeting alone is no draft, and shared text must be seen with its delay each time.
+  onCleanup(() => [greeting(), shared].includes(message()) && setMessage(""));
   const [hasTriedToSend, setHasTriedToSend] = createSignal(false);
   const answer = createAnswer();
   const { failedPostcard } = useTexts("notices");

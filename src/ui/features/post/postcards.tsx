@@ -137,7 +137,7 @@ const Kept = (props: { readonly kept: KeptPostcard }) => {
   const answer = createAnswer();
   const { message } = props.kept;
   const isTravelling = (): boolean => props.kept.state === "travelling";
-  const underWay = () => client.view.postcards.underWay.find((one) => one.message === message);
+  const underWay = () => client.view.postcards.underWay.find(({ id }) => id === props.kept.id);
   const status = (): string =>
     ({
       waiting: texts.waits,

@@ -18,6 +18,7 @@ import { ImportSoul } from "./backup.tsx";
 import { formatMinute, parseMinute } from "./clock-time.ts";
 import { saveBackup } from "./save-backup.ts";
 import { ReplacedNaras, StartOver } from "./start-over.tsx";
+import { StorageNotice } from "./storage-notice.tsx";
 
 /** With `?backup` in the address, the button for the backup has the focus. */
 export const Settings = () => {
@@ -28,6 +29,7 @@ export const Settings = () => {
   const backup = createAnswer();
   return (
     <Dialog id="settings" class="settings" title={texts.title}>
+      <StorageNotice />
       <ReplacedNaras onDone={() => open("home")} />
       <Nickname />
       <Manners />
@@ -77,6 +79,7 @@ const Nickname = () => {
   createEffect(on(saved, setTyped));
   const submit = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
+    answer.show("");
     if (isTooLong() || !(await changeManners({ nickname: typed() }))) return;
     setTyped(saved());
     answer.show(client.storage() === "working" ? texts.saved : texts.notSaved);

@@ -36,7 +36,8 @@ export function guardNote(page: NotePage): void {
 
   const askBeforeClosing = (event: Event): void => event.preventDefault();
   createEffect(() => {
-    if (!wouldLoseText(page)) return;
+    // A soul that was deleted from the storage would be lost in the same way.
+    if (!wouldLoseText(page) && client.storage() !== "cleared") return;
     window.addEventListener("beforeunload", askBeforeClosing);
     onCleanup(() => window.removeEventListener("beforeunload", askBeforeClosing));
   });
