@@ -11,6 +11,7 @@
  */
 import * as v from "valibot";
 import { createListeners } from "../nara/base/listeners.ts";
+import { msOf } from "../nara/base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Cancel, Clock } from "../nara/base/ports.ts";
 import type { CurrentTexts } from "../nara/base/texts.ts";
@@ -47,13 +48,15 @@ export interface OutboxParts {
   readonly identity: Pick<Identity, "id">;
   readonly texts: CurrentTexts;
   readonly values: KeyValues;
-  readonly clock: Pick<Clock, "after">;
+  readonly clock: Pick<Clock, "after" | "nowNs">;
   reachesOthers(): Promise<boolean>;
 }
 
 const outboxKey = "unsent postcards";
 const maxKept = 10;
 const offlinePauseMs = 3000;
+/** A nara says hey_there within five seconds. Before that, the last carrier would not find the way home. */
+const introductionMs = 6000;
 /** A nara that has just started or woken up needs up to a minute until others know it. */
 const pausesAfterRefusalsMs = [2000, 4000, 8000, 16_000, 30_000];
 
@@ -76,6 +79,10 @@ export function createOutbox(parts: OutboxParts): Outbox {
   let cancelPause: Cancel = () => {};
 
   const firstWaiting = () => kept.find(({ state }) => state === "waiting");
+  const isIntroduced = (): boolean => {
+    const { plaza } = nara.view();
+    return plaza.state !== "open" || msOf(clock.nowNs()) - plaza.sinceMs >= introductionMs;
+  };
   const isStopped = (): boolean => life === "stopped";
 
   const keep = (next: readonly KeptPostcard[]): void => {
@@ -127,7 +134,7 @@ export function createOutbox(parts: OutboxParts): Outbox {
     life = "sending";
     let refusals = 0;
     while (firstWaiting() !== undefined) {
-      const reachesOthers = await parts.reachesOthers();
+      const reachesOthers = isIntroduced() && (await parts.reachesOthers());
       if (isStopped()) return;
       const message = firstWaiting()?.message;
       if (!reachesOthers || message === undefined) {
