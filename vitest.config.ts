@@ -24,6 +24,9 @@ const serverTests = [
 /** Files that take long, or need another program. Only the project "slow" runs them. */
 const slowTests = "**/*.slow.test.ts";
 
+/** For projects that start the built server. */
+const globalSetup = ["tests/server/support/build.ts"];
+
 /**
  * No module of ours keeps state, so test files share a process and load each module once. Only those that
  * attack a server or measure their process get a new one for each file.
@@ -43,7 +46,13 @@ const projects = {
     execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64"],
   },
   isolated: { include: ["tests/attacks/server/*.test.ts", ...memoryTests], exclude: [slowTests] },
-  slow: { include: [`{src,tests}/${slowTests}`] },
+  server: {
+    include: ["tests/server/*.test.ts"],
+    exclude: [slowTests],
+    isolate: false,
+    globalSetup,
+  },
+  slow: { include: [`{src,tests}/${slowTests}`], globalSetup },
 };
 
 /** Many tests run networks for hours of virtual time, and slow machines need real seconds for it. */
