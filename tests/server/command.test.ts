@@ -1,0 +1,143 @@
+/** The command: options, environment, configuration file, errors at the start, and signals. */
+import { cpSync, existsSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { networkInterfaces } from "node:os";
+import { join, resolve } from "node:path";
+import { expect, test } from "vitest";
+import { foldersForFile, refusalOf, residentsOf, serverForTest } from "./support/fixtures.ts";
+import { joinPlaza, openWebSocket } from "./support/plaza-client.ts";
+import { buildFolder, freeRange, runServer } from "./support/server.ts";
+import { getText, rawSocket, statusAt } from "./support/web-client.ts";
+
+const newFolder = foldersForFile();
+
+test("--help names every option", async () => {
+  const options =
+    `port host lan tls-cert tls-key public-url origin embed-on trust-proxy plaza plaza-user
+    plaza-pass plaza-insecure plaza-tcp residents souls memory-mode transport read-only calm-residents
+    quiet-hours memories dump mesh-ports mesh-host mesh-domain mesh-cidr mesh-port allow-egress bus api
+    metrics config verbose version help`.split(/\s+/);
+  const { code, stdout } = await runServer(["--help"]);
+  expect(code).toBe(0);
+  expect(options.filter((name) => !new RegExp(`--${name}[ ,]`).test(stdout))).toEqual([]);
+});
+
+test("--version prints the version of the package", async () => {
+  const { version } = JSON.parse(readFileSync("package.json", "utf8"));
+  expect(await runServer(["--version"])).toEqual({ code: 0, stdout: `${version}\n`, stderr: "" });
+});
+
+test.each([
+  ["--colour red", "--colour"],
+  ["--port 70000", "--port"],
+  ["--public-url ftp://nara.example", "--public-url"],
+  ["--trust-proxy everybody", "--trust-proxy"],
+  ["--memory-mode 5", "--memory-mode"],
+  ["--quiet-hours night", "--quiet-hours"],
+  ["--lan --host 127.0.0.1", "--lan"],
+  ["--tls-cert cert.pem", "--tls-key"],
+  ["--plaza-user alice", "--plaza"],
+  ["--mesh-ports 7500-7600 --mesh-domain relay.example", "--mesh-domain"],
+  ["--api 0", "--api"],
+  ["--config /nowhere/nara.json", "/nowhere/nara.json"],
+  ["--memories /nowhere/in.jsonl", "/nowhere/in.jsonl"],
+  ["--dump /nowhere/out.jsonl", "/nowhere/out.jsonl"],
+  ["--plaza mqtt://127.0.0.1:2", "127.0.0.1:2"],
+])("with %s the server does not start, and names %s", async (line, named) => {
+  expect(await refusalOf(line)).toContain(named);
+});
+
+test("a wrong value in the environment is refused with the name of its variable", async () => {
+  const env = { NARA_TAB_TRANSPORT: "pigeons" };
+  expect(await refusalOf("", { env })).toContain("NARA_TAB_TRANSPORT");
+});
+
+test("an unknown name in the configuration file is refused", async () => {
+  const file = join(newFolder(), "nara.json");
+  writeFileSync(file, '{"colour": "red"}');
+  expect(await refusalOf(`--config ${file}`)).toContain("colour");
+});
+
+test("a port in use is refused with the option to change, and no souls are stored", async () => {
+  const { port } = await serverForTest();
+  const souls = join(newFolder(), "souls");
+  expect(await refusalOf(`--port ${port} --residents 1 --souls ${souls}`)).toContain("--port");
+  expect(existsSync(souls)).toBe(false);
+  expect(await refusalOf(`--plaza-tcp ${port}`)).toContain("--plaza-tcp");
+});
+
+test("a server without a built page does not start", async () => {
+  const build = newFolder();
+  cpSync(join(buildFolder, "server"), join(build, "server"), { recursive: true });
+  writeFileSync(join(build, "package.json"), '{"type": "module"}');
+  symlinkSync(resolve("node_modules"), join(build, "node_modules"));
+  expect(await refusalOf("", { build })).toMatch(/built|build/);
+});
+
+test("the command line replaces the environment, which replaces the configuration file", async () => {
+  const folder = newFolder();
+  const { first } = await freeRange();
+  const config = {
+    ...{ port: first, residents: 3, metrics: true, souls: "beside-config" },
+    "public-url": ["https://one.example", "https://two.example"],
+  };
+  writeFileSync(join(folder, "nara.json"), JSON.stringify(config));
+  const server = await serverForTest(`--config ${folder}/nara.json --residents 1`, {
+    env: { NARA_TAB_RESIDENTS: "2", NARA_TAB_METRICS: "off" },
+    cwd: newFolder(),
+    without: ["--port", "--souls"],
+  });
+  const target = { port: first };
+  expect(residentsOf(server)).toHaveLength(1);
+  expect(await statusAt(target, "/metrics")).toBe(404);
+  expect(await statusAt(target, "/", { headers: { host: "two.example" } })).toBe(200);
+  expect(existsSync(join(folder, "beside-config"))).toBe(true);
+});
+
+test("with PORT the server opens only that port, and accepts any name behind a proxy with HTTPS", async () => {
+  const { first } = await freeRange();
+  const server = await serverForTest("--host 127.0.0.1 --metrics", {
+    env: { PORT: String(first) },
+    without: ["--port", "--plaza-tcp", "--mesh-ports"],
+  });
+  expect([server.port, server.mqttPort]).toEqual([first, Number.NaN]);
+  const host = "app.platform.example";
+  const headers = { host, "x-forwarded-proto": "https", origin: `https://${host}` };
+  expect(await statusAt(server, "/", { headers })).toBe(200);
+  expect(await statusAt(server, "/", { headers: { host } })).toBe(421);
+  expect(await statusAt(server, "/metrics", { headers })).toBe(421);
+  await joinPlaza(server, "alice", { headers });
+  const foreign = { headers: { ...headers, origin: "https://evil.example" } };
+  expect(await openWebSocket(server, foreign).closed).toMatchObject({ code: 1008 });
+});
+
+test("--lan prints an address for phones, or says that there is no network", async () => {
+  const addresses = Object.values(networkInterfaces())
+    .flatMap((ofInterface) => ofInterface ?? [])
+    .filter(({ family, internal }) => family === "IPv4" && !internal);
+  if (addresses.length === 0) return expect(await refusalOf("--lan")).toContain("--lan");
+  const server = await serverForTest("--lan --plaza-tcp off --mesh-ports off");
+  const urls = addresses.map(({ address }) => `http://${address}:${server.port}/`);
+  expect(urls.filter((url) => !server.stdout().includes(url))).toEqual([]);
+  expect(server.stdout()).toContain("█");
+  expect((await fetch(`http://127.0.0.2:${server.port}/`)).status).toBe(200);
+});
+
+test.each(["SIGINT", "SIGTERM"] as const)(
+  "on %s residents say chau, connections close with a reason, and the exit code is 0",
+  async (signal) => {
+    const server = await serverForTest("--residents 1");
+    await expect(fetch(`http://127.0.0.2:${server.port}/`)).rejects.toThrow();
+    const page = await joinPlaza(server, "page", { filter: "nara/plaza/chau" });
+    const tool = await joinPlaza(server, "tool", { at: "tcp", filter: "nara/plaza/hey_there" });
+    await tool.hear("hey-there");
+    // Neither of these may delay the end.
+    const stuck = [server.port, server.mqttPort].map((port) => rawSocket(port, "127.0.0.3", true));
+    stuck[0]?.write(getText("/").slice(0, -2));
+    await page.ping();
+
+    expect(await server.stop(signal)).toBe(0);
+    expect(await page.closed).toEqual({ code: 1001, reason: expect.stringMatching(/\w/) });
+    expect(page.texts()).toEqual([expect.stringContaining(residentsOf(server).join())]);
+    for (const socket of stuck) socket.destroy();
+  },
+);

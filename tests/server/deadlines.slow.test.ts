@@ -1,0 +1,165 @@
+/** What the page's port, the plaza and the residents do only after real seconds. */
+import { readFileSync } from "node:fs";
+import { test } from "vitest";
+import { startTestBroker } from "../../src/adapters/plaza/test-broker.ts";
+import { writeTestCertificate } from "./support/certificate.ts";
+import {
+  apiPortsOf,
+  eventually,
+  foldersForFile,
+  nowNs,
+  residentsOf,
+  serverForFile,
+  signerNamed,
+} from "./support/fixtures.ts";
+import { joinPlaza } from "./support/plaza-client.ts";
+import type { StartedServer } from "./support/server.ts";
+import {
+  getText,
+  rawSocket,
+  statusAt,
+  textUntilClosed,
+  upgradeText,
+  watch,
+} from "./support/web-client.ts";
+
+const certificateFolder = foldersForFile()();
+const { certFile, keyFile } = writeTestCertificate(certificateFolder);
+const broker = await startTestBroker();
+const timeIn = (hours: number) =>
+  new Date(Date.now() + hours * 3_600_000).toISOString().slice(11, 16);
+const server = await serverForFile("--residents 1 --api 0");
+const lively = await serverForFile("--residents 3 --api 0");
+const calm = await serverForFile("--residents 3 --api 0 --calm-residents");
+const quiet = await serverForFile(`--residents 3 --quiet-hours ${timeIn(-1)}-${timeIn(1)}`, {
+  env: { TZ: "UTC" },
+});
+const secure = await serverForFile(`--tls-cert ${certFile} --tls-key ${keyFile}`);
+const joined = await serverForFile(`--plaza ${broker.tcpUrl} --residents 1`);
+const apiPort = apiPortsOf(server)[0] ?? 0;
+const parcel = `PUT /moving/${"0".repeat(32)} HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 9\r\n\r\n`;
+
+test.concurrent("connections that stop half-way are closed, but quiet streams stay open", async ({
+  expect,
+}) => {
+  const news = await watch(server, "/embed/erin/news");
+  const events = await watch({ port: apiPort }, "/events");
+  const starts: [number, string][] = [
+    [server.port, ""],
+    [server.port, getText("/").slice(0, -2)],
+    [server.port, getText("/healthz")],
+    [server.port, `${parcel}half`],
+    [server.port, upgradeText("/mqtt")],
+    [server.mqttPort, ""],
+    [server.mqttPort, "\x10\x20\x00"],
+    [secure.port, ""],
+    [secure.port, "\x16\x03\x01"],
+    [apiPort, ""],
+    [apiPort, getText("/").slice(0, -2)],
+  ];
+  await Promise.all(
+    starts.map(([port, text]) => {
+      const socket = rawSocket(port, "127.9.0.1");
+      socket.write(text);
+      return textUntilClosed(socket);
+    }),
+  );
+  const erin = await joinPlaza(server, "erin");
+  erin.publish("nara/plaza/hey_there", signerNamed("erin").heyThere(nowNs()));
+  await Promise.all([news.waitFor('"isOnline":true'), events.waitFor("erin")]);
+  expect([news.status, events.status]).toEqual([200, 200]);
+});
+
+test.concurrent("a head that arrives byte by byte for ever is closed", async ({ expect }) => {
+  const socket = rawSocket(server.port, "127.9.0.2");
+  socket.write(`${getText("/").slice(0, -2)}X: `);
+  const drip = setInterval(() => socket.write("x"), 500);
+  const answer = await textUntilClosed(socket);
+  clearInterval(drip);
+  expect(answer).not.toContain(" 200 ");
+});
+
+test.concurrent("the server lets go of a refused client that never closes its side", async ({
+  expect,
+}) => {
+  const starts = [
+    [server.port, upgradeText("/nothing")],
+    [server.port, upgradeText("/mqtt").replace("127.0.0.1", "evil.example")],
+    [server.port, "garbage\r\n\r\n"],
+    [server.mqttPort, "garbage\r\n\r\n"],
+  ] as const;
+  const sockets = starts.map(([port, text]) => {
+    const socket = rawSocket(port, "127.9.0.3", true).resume();
+    socket.write(text);
+    return socket;
+  });
+  // Only a write shows that the other side is gone.
+  await eventually(() => {
+    for (const socket of sockets) if (socket.readableEnded) socket.write("x");
+    expect(sockets.map(({ destroyed }) => destroyed)).not.toContain(false);
+  });
+});
+
+test.concurrent("a renewed certificate is used without a restart", async ({ expect }) => {
+  writeTestCertificate(certificateFolder);
+  const ca = readFileSync(certFile);
+  const status = () => statusAt(secure, "/healthz", { ca });
+  await expect.poll(status, { timeout: 150_000, interval: 1000 }).toBe(200);
+});
+
+test.concurrent("pages and the log are told when a joined plaza is lost", async ({ expect }) => {
+  const page = await joinPlaza(joined, "page", { filter: "nara/#" });
+  await eventually(() => expect(broker.seen()).not.toEqual([]));
+  await broker.stop();
+  const { code, reason } = await page.closed;
+  expect([1012, 4502]).toContain(code);
+  expect(reason).toMatch(/\w/);
+  await eventually(() => expect(joined.stderr()).toContain("plaza"));
+  expect(await statusAt(joined, "/")).toBe(200);
+});
+
+test.concurrent("a village says chau for a reader who has disappeared, but not for one who is back", async ({
+  expect,
+}) => {
+  const way = { at: "/mqtt/blog.example" };
+  const watcher = await joinPlaza(server, "watcher", { ...way, filter: "nara/plaza/chau" });
+  const leaveChau = async (name: string, seed = name) => {
+    const reader = await joinPlaza(server, name, way);
+    reader.publish("chau", signerNamed(name, seed).chau(nowNs()));
+    await reader.ping();
+    return reader;
+  };
+  (await leaveChau("back")).cut();
+  await watcher.ping();
+  await leaveChau("back");
+  (await leaveChau("gone")).cut();
+  await leaveChau("gone", "another key");
+  await watcher.hear('"emitter":"gone"');
+  expect(watcher.texts()).toHaveLength(1);
+});
+
+/** Greets the residents as a new nara, and follows what they do. */
+async function visit(home: StartedServer) {
+  const carol = await joinPlaza(home, "carol", { at: "tcp", filter: "nara/plaza/hey_there" });
+  await carol.subscribe("nara/plaza/social");
+  for (const resident of residentsOf(home)) await carol.hear("hey-there", resident);
+  const streams = await Promise.all(apiPortsOf(home).map((port) => watch({ port }, "/events")));
+  carol.publish("nara/plaza/hey_there", signerNamed("carol").heyThere(nowNs()));
+  const events = () => streams.flatMap((stream) => stream.text().split("\n"));
+  const isOfResidents = (line: string) =>
+    residentsOf(home).filter((name) => line.includes(name)).length > 1;
+  return {
+    ...carol,
+    wavesOfResidents: () => events().filter((line) => line.includes("👋") && isOfResidents(line)),
+  };
+}
+
+test.concurrent("residents welcome a newcomer unless they are quiet, and wave at each other unless they are calm", async ({
+  expect,
+}) => {
+  const [atLively, atCalm, atQuiet] = await Promise.all([visit(lively), visit(calm), visit(quiet)]);
+  await Promise.all([atLively, atCalm].map((carol) => carol.hear('"tease"', '"target":"carol"')));
+  await eventually(() => expect(atLively.wavesOfResidents()).not.toEqual([]));
+  expect(atCalm.wavesOfResidents()).toEqual([]);
+  expect(atQuiet.texts().join()).not.toContain('"target":"carol"');
+});

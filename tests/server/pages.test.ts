@@ -1,0 +1,240 @@
+/** What the page's port answers: files, link previews, frames, cards, news and parcels. */
+import { randomBytes } from "node:crypto";
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
+import { expect, test } from "vitest";
+import { nowNs, residentsOf, serverForFile, signerNamed } from "./support/fixtures.ts";
+import { joinPlaza } from "./support/plaza-client.ts";
+import { buildFolder } from "./support/server.ts";
+import {
+  ask,
+  getText,
+  rawSocket,
+  statusAt,
+  textUntilClosed,
+  upgradeText,
+  watch,
+} from "./support/web-client.ts";
+
+const server = await serverForFile("--residents 1");
+const [resident = ""] = residentsOf(server);
+const pageFolder = join(buildFolder, "page");
+const script = `/assets/${readdirSync(join(pageFolder, "assets")).find((name) => /^index-.*js$/.test(name))}`;
+const policyAt = async (path: string) =>
+  String((await ask(server, path)).headers["content-security-policy"]).split(/; */);
+
+test.each(["/", "/neighbours", "/nara/alice", "/nara/alice/game", "/settings?x=1", "/nara/%E0%"])(
+  "the view %s is the page, with its protecting headers",
+  async (path) => {
+    const { status, headers, text } = await ask(server, path);
+    expect(status).toBe(200);
+    expect(text).toContain(script);
+    expect(headers).toMatchObject({
+      "content-type": expect.stringMatching(/^text\/html; charset=utf-8$/i),
+      "cache-control": "no-cache",
+      "x-content-type-options": "nosniff",
+      "referrer-policy": "no-referrer",
+      "cross-origin-opener-policy": "same-origin",
+      "cross-origin-resource-policy": "same-origin",
+      "permissions-policy": expect.stringContaining("camera=(self)"),
+    });
+  },
+);
+
+test("the page may run only its own scripts, may use any plaza, and may not be in a frame", async () => {
+  const inline = /<script>(.*?)<\/script>/s.exec((await ask(server, "/")).text)?.[1] ?? "";
+  const hash = Buffer.from(await crypto.subtle.digest("SHA-256", Buffer.from(inline)));
+  expect(await policyAt("/")).toEqual(
+    expect.arrayContaining([
+      "default-src 'self'",
+      `script-src 'self' 'sha256-${hash.toString("base64")}'`,
+      "connect-src 'self' ws: wss:",
+      "object-src 'none'",
+      "base-uri 'none'",
+      "frame-ancestors 'none'",
+    ]),
+  );
+});
+
+test.each([
+  [script, "text/javascript", "immutable"],
+  ["/nara-worker.js", "text/javascript", "no-cache"],
+  ["/service-worker.js", "text/javascript", "no-cache"],
+  ["/manifest.webmanifest", "application/manifest+json", "no-cache"],
+  ["/nara.svg", "image/svg+xml", "no-cache"],
+  ["/install/icon-192.png", "image/png", "no-cache"],
+])("%s is sent unchanged as %s, and its caching is %s", async (path, type, caching) => {
+  const { bytes, headers } = await ask(server, path);
+  expect(bytes.equals(readFileSync(join(pageFolder, path)))).toBe(true);
+  expect(headers["content-type"]).toContain(type);
+  expect(headers["cache-control"]).toContain(caching);
+});
+
+test.each(["/", script])("%s can be compressed, revalidated and asked with HEAD", async (path) => {
+  const plain = await ask(server, path);
+  const packed = await ask(server, path, { headers: { "accept-encoding": "gzip" } });
+  expect(packed.headers["content-encoding"]).toBe("gzip");
+  expect(packed.headers.vary).toMatch(/accept-encoding/i);
+  expect(gunzipSync(packed.bytes).equals(plain.bytes)).toBe(true);
+  const known = { "if-none-match": String(plain.headers.etag) };
+  expect(await ask(server, path, { headers: known })).toMatchObject({ status: 304, text: "" });
+  expect(await statusAt(server, path, { headers: { "if-none-match": '"old"' } })).toBe(200);
+  expect(await ask(server, path, { method: "HEAD" })).toMatchObject({ status: 200, text: "" });
+});
+
+test("a missing page has a link to the nara, and pages can only be read", async () => {
+  for (const path of ["/nothing", "/assets/old-12345678.js", "/assets/", "/mqtt", "/metrics"]) {
+    expect([path, await statusAt(server, path)]).toEqual([path, 404]);
+  }
+  expect((await ask(server, "/nothing")).text).toContain('href="/"');
+  const posted = await ask(server, "/", { method: "POST", body: "x" });
+  expect(posted).toMatchObject({ status: 405, headers: { allow: "GET, HEAD" } });
+});
+
+test.each([
+  "/../server/main.js",
+  "/%2e%2e/server/main.js",
+  "/assets/..%2f..%2fserver%2fmain.js",
+  "/assets/..%5c..%5cserver%5cmain.js",
+  "/..\\server\\main.js",
+  "//etc/passwd",
+  "/index.html%00.js",
+  "/%",
+])("the path %s reads no file", async (path) => {
+  expect([400, 404]).toContain(await statusAt(server, path));
+});
+
+test("no other path accepts a WebSocket", async () => {
+  const socket = rawSocket(server.port);
+  socket.write(upgradeText("/nothing"));
+  expect(await textUntilClosed(socket)).toMatch(/^HTTP\/1.1 404/);
+});
+
+test("/healthz says ok to any host name, also over HTTP/1.0, and is never cached", async () => {
+  expect(await ask(server, "/healthz", { headers: { host: "internal" } })).toMatchObject({
+    ...{ status: 200, text: "ok\n" },
+    headers: { "cache-control": "no-store", date: expect.any(String) },
+  });
+  const socket = rawSocket(server.port);
+  socket.write("GET /healthz HTTP/1.0\r\n\r\n");
+  expect(await textUntilClosed(socket)).toMatch(/^HTTP\/1.. 200/);
+});
+
+test.each([
+  ["two lengths", getText("/", "Content-Length: 1\r\nContent-Length: 2\r\n"), 400],
+  ["a length and chunks", getText("/", "Content-Length: 1\r\nTransfer-Encoding: chunked\r\n"), 400],
+  ["a huge head", getText("/", `X: ${"x".repeat(40_000)}\r\n`), 431],
+])("a request with %s is refused", async (_, text, status) => {
+  const socket = rawSocket(server.port);
+  socket.write(text);
+  expect(await textUntilClosed(socket)).toContain(`HTTP/1.1 ${status}`);
+});
+
+test("the link to a nara has a preview with its card, and other texts do not get into it", async () => {
+  const { text } = await ask(server, "/nara/alice");
+  expect(text).toMatch(/<title>[^<]*alice/);
+  expect(text).toContain(`property="og:image" content="${server.url}/card/alice.png"`);
+  expect(text).toContain(`${server.url}/oembed?url=`);
+  expect((await ask(server, "/nara/%22%3E%3Cmallory%3E")).text).not.toContain("mallory");
+  const behindProxy = await ask(server, "/", { headers: { "x-forwarded-proto": "https" } });
+  expect(behindProxy.text).toContain(`https://127.0.0.1:${server.port}/install/link-preview.jpg`);
+});
+
+test("oEmbed describes the frame of a nara of this server", async () => {
+  const path = `/oembed?url=${encodeURIComponent(`${server.url}/nara/alice`)}`;
+  expect(JSON.parse((await ask(server, `${path}&maxwidth=200`)).text)).toMatchObject({
+    ...{ version: "1.0", type: "rich", title: "alice", width: 200 },
+    html: expect.stringContaining(`<iframe src="${server.url}/embed/alice"`),
+    thumbnail_url: `${server.url}/card/alice.png`,
+  });
+  expect(await statusAt(server, `${path}&format=xml`)).toBe(501);
+  expect(await statusAt(server, "/oembed?url=https://evil.example/nara/alice")).toBe(404);
+});
+
+test("all websites may show the frames, and only that of a village has an origin", async () => {
+  const [ofNara, ofVillage] = [
+    await policyAt("/embed/alice"),
+    await policyAt("/village/a.example"),
+  ];
+  const popups = "allow-popups allow-popups-to-escape-sandbox";
+  expect(ofNara).toContain(`sandbox allow-scripts ${popups}`);
+  expect(ofVillage).toContain(`sandbox allow-scripts allow-same-origin ${popups}`);
+  expect([...ofNara, ...ofVillage].join()).not.toContain("frame-ancestors");
+  for (const path of ["/embed/alice", "/embed.js", "/embed-frame.js", "/embed.css"]) {
+    const { status, headers } = await ask(server, path, { headers: { origin: "null" } });
+    expect([status, headers["cross-origin-resource-policy"]]).toEqual([200, "cross-origin"]);
+    expect(headers).not.toHaveProperty("x-frame-options");
+  }
+  const worker = await ask(server, "/nara-worker.js");
+  expect(worker.headers["cross-origin-embedder-policy"]).toBe("require-corp");
+});
+
+test("a known nara has a card, and an unknown one a general picture", async () => {
+  const news = await watch(server, `/embed/${resident}/news`);
+  await news.waitFor('"primary":"#');
+  news.close();
+  const [known, unknown] = [
+    await ask(server, `/card/${resident}.png`),
+    await ask(server, "/card/nobody.png"),
+  ];
+  expect([known.status, unknown.status]).toEqual([200, 404]);
+  expect(known.bytes.equals(unknown.bytes)).toBe(false);
+  for (const { bytes, headers } of [known, unknown]) {
+    expect(bytes.toString("latin1", 1, 4)).toBe("PNG");
+    expect(headers).toMatchObject({
+      "content-type": "image/png",
+      "cross-origin-resource-policy": "cross-origin",
+    });
+  }
+  const svg = await ask(server, `/card/${resident}.svg`);
+  expect(svg.headers["content-type"]).toBe("image/svg+xml");
+  expect(svg.headers["content-security-policy"]).toContain("default-src 'none'");
+  expect(svg.text).toContain(`<title>${resident}`);
+});
+
+test("the news of an embedded nara tell any website when it comes and goes", async () => {
+  const news = await watch(server, "/embed/carol/news", { headers: { origin: "null" } });
+  expect(news.headers["content-type"]).toContain("text/event-stream");
+  expect(news.headers["access-control-allow-origin"]).toBe("*");
+  await news.waitFor("data: null\n\n");
+  expect(news.text()).toMatch(/event: time\ndata: \d+\n\n/);
+  const client = await joinPlaza(server, "carol", { at: "tcp", filter: "nara/plaza/hey_there" });
+  await client.hear(resident);
+  client.publish("nara/plaza/hey_there", signerNamed("carol").heyThere(nowNs()));
+  await news.waitFor('"isOnline":true');
+  client.publish("nara/plaza/chau", signerNamed("carol").chau(nowNs()));
+  await news.waitFor('"isOnline":false');
+  news.close();
+});
+
+const newPlace = (): string => `/moving/${randomBytes(16).toString("hex")}`;
+
+test("a parcel can be fetched once, by a script but not by a link", async () => {
+  const [place, body] = [newPlace(), randomBytes(900_000)];
+  expect(await statusAt(server, place)).toBe(204);
+  expect(await statusAt(server, place, { method: "PUT", body })).toBe(201);
+  expect(await statusAt(server, place, { method: "PUT", body: "another" })).toBe(409);
+  expect(await statusAt(server, place, { headers: { accept: "text/html" } })).toBe(406);
+  expect(await statusAt(server, place, { method: "DELETE" })).toBe(405);
+  expect(await statusAt(server, place, { headers: { origin: "https://evil.example" } })).toBe(403);
+  const { bytes, headers } = await ask(server, place);
+  expect(bytes.equals(body)).toBe(true);
+  expect(headers).toMatchObject({
+    "content-type": "application/octet-stream",
+    "cache-control": "no-store",
+    "x-content-type-options": "nosniff",
+  });
+  expect(await statusAt(server, place)).toBe(204);
+});
+
+test("a huge parcel is refused before it is sent, and half a parcel is not kept", async () => {
+  const place = newPlace();
+  const huge = { method: "PUT", headers: { "content-length": "50000000" } };
+  expect(await statusAt(server, place, huge)).toBe(413);
+  const socket = rawSocket(server.port);
+  socket.end(`PUT ${place} HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 10\r\n\r\nhalf`);
+  await textUntilClosed(socket);
+  expect(await statusAt(server, place)).toBe(204);
+  expect(await statusAt(server, place, { method: "PUT", body: "whole" })).toBe(201);
+});

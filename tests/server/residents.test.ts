@@ -1,0 +1,166 @@
+/** The residents: their souls, memories, options and web APIs. */
+import { readFileSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { bindSoul, formatSoul } from "../../src/nara/identity/soul.ts";
+import {
+  apiPortsOf,
+  eventually,
+  foldersForFile,
+  nowNs,
+  refusalOf,
+  residentsOf,
+  serverForFile,
+  serverForTest,
+  signerNamed,
+} from "./support/fixtures.ts";
+import { joinPlaza } from "./support/plaza-client.ts";
+import { freeRange, type StartedServer } from "./support/server.ts";
+import { ask, statusAt, watch } from "./support/web-client.ts";
+
+const newFolder = foldersForFile();
+const { first: firstApiPort } = await freeRange();
+const shared = await serverForFile(
+  `--residents 2 --api ${firstApiPort} --memory-mode medium --transport mqtt`,
+);
+const api = { port: firstApiPort };
+const [name = "", secondName = ""] = residentsOf(shared);
+const soulOf = (owner: string): string =>
+  formatSoul(bindSoul(new Uint8Array(32).fill(owner.length), owner));
+
+/** Joins over TCP, and waits until all residents are on the plaza. */
+async function meetResidents(server: StartedServer) {
+  const client = await joinPlaza(server, "tool", { at: "tcp", filter: "nara/plaza/hey_there" });
+  for (const resident of residentsOf(server)) await client.hear(`"emitter":"${resident}"`);
+  return client;
+}
+
+test("by default seven residents keep their souls in a secret file of the working directory", async () => {
+  const settings = { cwd: newFolder(), without: ["--souls", "--residents"] };
+  const before = await serverForTest("", settings);
+  expect(new Set(residentsOf(before)).size).toBe(7);
+  expect(statSync(join(settings.cwd, ".nara/souls")).mode & 0o077).toBe(0);
+  const beside = await serverForTest("--residents 1", settings);
+  expect(residentsOf(before)).not.toContain(residentsOf(beside)[0]);
+  await eventually(() => expect(beside.stderr()).toContain("souls"));
+  await Promise.all([before.stop(), beside.stop()]);
+  expect(residentsOf(await serverForTest("", settings))).toEqual(residentsOf(before));
+});
+
+test("a souls file names the residents, and gets new souls if it has too few", async () => {
+  const cwd = newFolder();
+  const text = `# who lives here\n\nmaria ${soulOf("maria")}\r\nbob ${soulOf("bob")}\n`;
+  writeFileSync(join(cwd, "souls"), text, { mode: 0o600 });
+  const larger = await serverForTest("--souls souls --residents 3", { cwd });
+  expect(residentsOf(larger)).toEqual(["maria", "bob", expect.any(String)]);
+  await larger.stop();
+  const again = await serverForTest("--souls souls", { cwd, without: ["--residents"] });
+  expect(residentsOf(again)).toEqual(residentsOf(larger));
+});
+
+test("a wrong souls file is refused with its line, without showing a soul", async () => {
+  const cwd = newFolder();
+  const damaged = soulOf("bob").slice(10);
+  writeFileSync(join(cwd, "souls"), `maria ${soulOf("maria")}\nbob ${damaged}\n`, { mode: 0o600 });
+  const line = await refusalOf("--souls souls --residents 2", { cwd });
+  expect(line).toContain("line 2");
+  expect(line).not.toContain(damaged);
+});
+
+test("--dump does not replace a file that has no events", async () => {
+  const cwd = newFolder();
+  writeFileSync(join(cwd, "notes"), "my notes\n");
+  expect(await refusalOf("--dump notes", { cwd })).toContain("--dump");
+  expect(await refusalOf("--dump souls --souls souls --residents 1", { cwd })).toContain("--dump");
+  expect(readFileSync(join(cwd, "notes"), "utf8")).toBe("my notes\n");
+});
+
+test("memories and looks survive a restart, and SIGUSR2 writes the memories at once", async () => {
+  const cwd = newFolder();
+  const dumped = (file: string): string => readFileSync(join(cwd, file), "utf8");
+  const before = await serverForTest("--residents 1 --souls souls --dump first", { cwd });
+  const client = await meetResidents(before);
+  const heyThere = signerNamed("carol").heyThere(nowNs());
+  const { id } = JSON.parse(Buffer.from(heyThere).toString());
+  client.publish("nara/plaza/hey_there", heyThere);
+  await (await watch(before, "/embed/carol/news")).waitFor('"isOnline":true');
+  process.kill(before.pid, "SIGUSR2");
+  await eventually(() => expect(dumped("first")).toContain(id));
+  expect(await before.stop()).toBe(0);
+  expect(dumped("first")).toContain('"svc":"chau"');
+
+  const line = "--residents 1 --souls souls --memories first --dump second --verbose";
+  const after = await serverForTest(line, { cwd });
+  await eventually(() => expect(after.stderr()).toContain("remembers"));
+  await (await watch(after, "/embed/carol/news")).waitFor(signerNamed("carol").publicKey);
+  await after.stop();
+  expect(dumped("second")).toContain(id);
+});
+
+test("residents with --read-only listen, but send nothing", async () => {
+  const server = await serverForTest("--residents 1 --read-only");
+  const client = await joinPlaza(server, "carol", { at: "tcp", filter: "nara/#" });
+  const news = await watch(server, "/embed/carol/news");
+  const heyThere = signerNamed("carol").heyThere(nowNs());
+  // A silent resident does not tell when it has joined.
+  await eventually(() => {
+    client.publish("nara/plaza/hey_there", heyThere);
+    expect(news.text()).toContain('"isOnline":true');
+  });
+  await server.stop();
+  await client.closed;
+  expect(new Set(client.texts())).toEqual(new Set([Buffer.from(heyThere).toString()]));
+});
+
+test("a client that connects over TCP soon after the start gets the hey_theres that it has missed", async () => {
+  const [early, late] = [await meetResidents(shared), await meetResidents(shared)];
+  const signatures = (texts: string[]) => new Set(texts.map((text) => JSON.parse(text).sig));
+  expect(signatures(late.texts())).toEqual(signatures(early.texts()));
+});
+
+test("each resident has a web API at the next port", async () => {
+  await meetResidents(shared);
+  expect(apiPortsOf(shared)).toEqual([firstApiPort, firstApiPort + 1]);
+  expect((await ask(api, "/")).text).toContain(name);
+  const { text, headers } = await ask({ port: firstApiPort + 1 }, "/narae.json");
+  expect(JSON.parse(text)).toMatchObject({ server: secondName });
+  expect(headers).toMatchObject({
+    "content-security-policy": "sandbox; default-src 'none'",
+    "x-content-type-options": "nosniff",
+    "cross-origin-resource-policy": "same-origin",
+    "cache-control": "no-store",
+  });
+});
+
+test("residents use the given --memory-mode and --transport", async () => {
+  const { text } = await ask(api, "/api.json");
+  expect(text).toContain('"medium"');
+  expect(text).toContain('"mqtt"');
+});
+
+test.each([
+  ["GET", "/api.json", 200],
+  ["GET", "/social/clout", 200],
+  ["GET", "/world/journeys", 200],
+  ["GET", "/network/map", 200],
+  ["GET", "/api/inspector/events", 200],
+  ["GET", "/metrics", 200],
+  ["GET", "/ping", 200],
+  ["GET", "/nothing", 404],
+  ["GET", "/api/stash/status", 401],
+  ["POST", "/world/start", 401],
+])("the web API answers %s %s with %i", async (method, path, status) => {
+  expect(await statusAt(api, path, { method, ...(method === "POST" && { body: "{}" }) })).toBe(
+    status,
+  );
+});
+
+test("the web API sends events as they happen", async () => {
+  const client = await meetResidents(shared);
+  const events = await watch(api, "/events");
+  expect(events.headers["content-type"]).toContain("text/event-stream");
+  await events.waitFor(`event: connected\ndata: {"server":"${name}"}\n\n`);
+  client.publish("nara/plaza/hey_there", signerNamed("dora").heyThere(nowNs()));
+  await events.waitFor("dora");
+  events.close();
+});

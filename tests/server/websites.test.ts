@@ -1,0 +1,157 @@
+/** Promise 3: other websites cannot use the server. Also proxies and TLS. */
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { hostname } from "node:os";
+import { expect, test } from "vitest";
+import { tunnelProtocol } from "../../src/tunnel/handshake.ts";
+import { writeTestCertificate } from "./support/certificate.ts";
+import {
+  apiPortsOf,
+  eventually,
+  foldersForFile,
+  refusalOf,
+  serverForFile,
+  serverForTest,
+} from "./support/fixtures.ts";
+import { joinPlaza, openWebSocket, type Way } from "./support/plaza-client.ts";
+import { ask, statusAt } from "./support/web-client.ts";
+
+const newFolder = foldersForFile();
+const server = await serverForFile(
+  "--metrics --residents 1 --api 0 --public-url https://nara.example,https://two.example " +
+    "--origin https://friend.example --origin https://pal.example --embed-on https://blog.example",
+);
+const api = { port: apiPortsOf(server)[0] ?? 0 };
+const own = `127.0.0.1:${server.port}`;
+
+/** "challenge", or how the server has closed the tunnel. */
+async function startOfTunnel(target: { readonly port: number }, way: Way) {
+  const { socket, closed } = openWebSocket(target, { ...way, at: "/tunnel" }, tunnelProtocol);
+  const first = await Promise.race([closed, once(socket, "message").then(() => "challenge")]);
+  socket.terminate();
+  return first;
+}
+
+test.each<Record<string, string>>([
+  {},
+  { host: "localhost:1" },
+  { host: hostname() },
+  { host: `${hostname()}.local` },
+  { host: "NARA.example" },
+  { origin: `http://${own}` },
+  { host: "nara.example", origin: "https://nara.example" },
+  { origin: "https://two.example" },
+  { origin: "https://friend.example" },
+  { origin: "https://pal.example" },
+])("a request with %j is accepted everywhere", async (headers) => {
+  expect(await statusAt(server, "/", { headers })).toBe(200);
+  expect(await statusAt(server, "/metrics", { headers })).toBe(200);
+  if (headers.origin !== `http://${own}`) expect(await statusAt(api, "/", { headers })).toBe(200);
+  (await joinPlaza(server, "alice", { headers })).cut();
+  expect(await startOfTunnel(server, { headers })).toBe("challenge");
+});
+
+test.each<[Record<string, string>, number, string]>([
+  [{ host: "evil.example" }, 421, "--public-url"],
+  [{ host: "evil.example", origin: "http://evil.example" }, 421, "--public-url"],
+  [{ host: "evil.example", "x-forwarded-proto": "https" }, 421, "--public-url"],
+  [{ host: "evil.example", "x-forwarded-host": "nara.example" }, 421, "--public-url"],
+  [{ host: "nara.example.evil.example" }, 421, "--public-url"],
+  [{ host: "127.0.0.1.evil.example" }, 421, "--public-url"],
+  [{ host: "friend.example" }, 421, "--public-url"],
+  [{ origin: "https://evil.example" }, 403, "--origin"],
+  [{ origin: "http://127.0.0.1:1" }, 403, "--origin"],
+  [{ origin: "http://friend.example" }, 403, "--origin"],
+  [{ origin: "https://friend.example.evil.example" }, 403, "--origin"],
+  [{ origin: "https://blog.example" }, 403, "--origin"],
+  [{ origin: "null" }, 403, ""],
+])("a request with %j is refused everywhere with %i", async (headers, status, option) => {
+  const refused = { status, text: expect.stringContaining(option) };
+  for (const path of ["/", "/metrics", "/card/alice.png", "/embed/../metrics"]) {
+    const answer = await ask(server, path, { headers });
+    expect([path, answer]).toMatchObject([path, refused]);
+  }
+  for (const path of ["/narae.json", "/events"]) {
+    expect([path, await statusAt(api, path, { headers })]).toEqual([path, status]);
+  }
+  // The reason of a close is short. With a long name, it refers to the log.
+  const closed = { code: 1008, reason: expect.stringMatching(`${option}|log`) };
+  for (const at of ["/mqtt", "/mqtt/blog.example"]) {
+    expect(await openWebSocket(server, { at, headers }).closed).toEqual(closed);
+  }
+  expect(await startOfTunnel(server, { headers })).toEqual(closed);
+  await eventually(() => expect(server.stderr()).toContain(option));
+});
+
+test("any IP address gets the page, but a tunnel only for an address of this machine", async () => {
+  const headers = { host: "203.0.113.7" };
+  expect(await statusAt(server, "/", { headers })).toBe(200);
+  expect(await statusAt(server, "/", { headers: { host: "[2001:db8::1]:80" } })).toBe(200);
+  expect(await startOfTunnel(server, { headers })).toMatchObject({ code: 1008 });
+});
+
+test("other websites may link to a web API, but not load it as an image, script or frame", async () => {
+  const loadAs = (dest: string) => ({
+    headers: { "sec-fetch-site": "cross-site", "sec-fetch-dest": dest },
+  });
+  for (const dest of ["image", "script", "iframe", "empty"]) {
+    expect([dest, await statusAt(api, "/narae.json", loadAs(dest))]).toEqual([dest, 403]);
+  }
+  expect(await statusAt(api, "/narae.json", loadAs("document"))).toBe(200);
+  expect(await statusAt(server, "/embed.js", loadAs("script"))).toBe(200);
+});
+
+test("only a website of --origin may read a web API", async () => {
+  const origin = "https://friend.example";
+  const listed = await ask(api, "/narae.json", { headers: { origin } });
+  expect(listed.headers["access-control-allow-origin"]).toBe(origin);
+  expect((await ask(api, "/narae.json")).headers).not.toHaveProperty("access-control-allow-origin");
+});
+
+test("link previews use the first --public-url", async () => {
+  expect((await ask(server, "/nara/alice")).text).toContain("https://nara.example/card/alice.png");
+});
+
+test("with --embed-on, only the listed websites get frames and a village", async () => {
+  for (const path of ["/embed/alice", "/village/blog.example"]) {
+    const policy = String((await ask(server, path)).headers["content-security-policy"]);
+    expect(policy.split(/; */)).toContain("frame-ancestors 'self' https://blog.example");
+  }
+  await joinPlaza(server, "alice", { at: "/mqtt/blog.example" });
+  const other = openWebSocket(server, { at: "/mqtt/evil.example" });
+  expect(await other.closed).toMatchObject({ code: 1008 });
+  await eventually(() => expect(server.stderr()).toContain("--embed-on"));
+});
+
+test("the log names --trust-proxy when an unknown proxy forwards requests", async () => {
+  await ask(server, "/", { headers: { "x-forwarded-for": "203.0.113.7" } });
+  await eventually(() => expect(server.stderr()).toContain("--trust-proxy"));
+});
+
+test("with a certificate, everything at the page's port uses TLS, and --plaza checks it", async () => {
+  const { certFile, keyFile } = writeTestCertificate(newFolder());
+  const secure = await serverForTest(`--tls-cert ${certFile} --tls-key ${keyFile} --metrics`);
+  const ca = readFileSync(certFile);
+  expect(secure.url).toMatch(/^https:/);
+  for (const path of ["/", "/healthz", "/metrics"]) {
+    expect([path, await statusAt(secure, path, { ca })]).toEqual([path, 200]);
+  }
+  await expect(ask(secure, "/")).rejects.toThrow();
+  await joinPlaza(secure, "alice", { ca, headers: { origin: secure.url } });
+  expect(await startOfTunnel(secure, { ca })).toBe("challenge");
+  const forged = { origin: secure.url.replace("https", "http") };
+  expect(await statusAt(secure, "/", { ca, headers: forged })).toBe(403);
+
+  const plaza = `--plaza wss://127.0.0.1:${secure.port}/mqtt`;
+  expect(await refusalOf(plaza)).toContain("certificate");
+  await joinPlaza(await serverForTest(`${plaza} --plaza-insecure`), "bob");
+});
+
+test("a missing certificate, or the key of another one, is refused with its file", async () => {
+  const [{ certFile }, { keyFile }] = [
+    writeTestCertificate(newFolder()),
+    writeTestCertificate(newFolder()),
+  ];
+  expect(await refusalOf(`--tls-cert ${certFile} --tls-key ${keyFile}`)).toContain(keyFile);
+  expect(await refusalOf(`--tls-cert /no/cert --tls-key ${keyFile}`)).toContain("/no/cert");
+});
