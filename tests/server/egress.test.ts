@@ -1,0 +1,443 @@
+/** Promise 3: the server calls no address outside its egress rules, and distrusts answers from outside. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
+import { startHttpPeer, startRawPeer } from "./support/peers.ts";
+import {
+  heyThereOf,
+  type JoinedNara,
+  pingAnswerOf,
+  type RunningRelay,
+  sourceOf,
+  startRelay,
+  until,
+} from "./support/relay.ts";
+import { freeRange } from "./support/server.ts";
+
+const forbidden = "unreachable: the relay does not allow this address";
+const noPorts = ["--mesh-ports", "off", "--plaza-tcp", "off"];
+const words = (list: string): string[] => list.trim().split(/\s+/);
+const atMeshPort = (host: string): string =>
+  host.includes(":") ? `[${host}]:7433` : `${host}:7433`;
+
+async function forThisTest<Started extends { stop(): unknown }>(starting: Promise<Started>) {
+  const started = await starting;
+  onTestFinished(async () => void (await started.stop()));
+  return started;
+}
+
+let relay: RunningRelay;
+let mallory: JoinedNara;
+const joinAsNewNara = async ({ task }: { task: { id: string } }) => {
+  mallory = await relay.join(`mallory${task.id}`.replaceAll("_", "-"));
+};
+
+describe("with public addresses", () => {
+  const folder = mkdtempSync(join(tmpdir(), "nara-egress-"));
+  const log = join(folder, "log");
+  const logged = (kind: "connect" | "lookup"): string[] =>
+    readFileSync(log, "utf8").match(new RegExp(`(?<=^${kind} ).*`, "gm")) ?? [];
+  const names = {
+    "relay.example": ["9.9.9.9", "2600:9999::1"],
+    "alias.example": ["9.9.9.9"],
+    "mesh.example": ["9.9.8.8"],
+    "public.example": ["8.8.4.4"],
+    "mail.example": ["8.8.4.4"],
+    "changing.example": ["8.8.4.5"],
+    "listed.example": ["10.1.1.1"],
+    "one.example": ["127.0.0.1"],
+    "two.example": ["8.8.4.4", "127.0.0.1"],
+    "both.example": ["8.8.4.4", "fd00::1"],
+    "six.example": ["::ffff:127.0.0.1"],
+    "nat.example": ["64:ff9b::7f00:1"],
+    "zone.example": ["fe80::1%lo"],
+    "public-zone.example": ["2606:4700::1111%eth0"],
+  };
+  /** One server stands for all other machines. It answers `/ping` by the `Host` of the request. */
+  let internet: Awaited<ReturnType<typeof startHttpPeer>>;
+  const pingAnswers = new Map<string, string>();
+  const startOnFakeInternet = (options: readonly string[]) => {
+    const networks = ["8.8.8.8/24", "2600:1f18::7/64"];
+    const laterNames = { "changing.example": ["10.0.0.1"] };
+    return startRelay(options, {
+      env: {
+        FAKE_INTERNET: JSON.stringify({ port: internet.port, networks, names, laterNames, log }),
+      },
+      nodeOptions: ["--import", new URL("support/fake-internet.mjs", import.meta.url).href],
+    });
+  };
+  const nameAt = (address: string): string => `nara-${sourceOf(address).replaceAll(".", "-")}`;
+  const announce = (addresses: readonly string[], at = relay) =>
+    at.announce(Object.fromEntries(addresses.map((address) => [nameAt(address), address])));
+  const expectForbidden = async (addresses: readonly string[], caller = mallory): Promise<void> => {
+    for (const address of addresses) expect(await caller.ask(address), address).toBe(forbidden);
+    expect(logged("connect")).toEqual([]);
+  };
+
+  beforeAll(async () => {
+    internet = await startHttpPeer(undefined, (host) => {
+      return (
+        pingAnswers.get(host) ?? pingAnswerOf(nameAt(/:\d+$/.test(host) ? host : `${host}:80`))
+      );
+    });
+    relay = await startOnFakeInternet([
+      ...noPorts,
+      ...["--public-url", "https://relay.example,https://1.0.0.1,https://[2600::2]:8443"],
+      ...[
+        "--allow-egress",
+        "listed.example:7433,10.2.0.0/16,192.168.1.9",
+        "--allow-egress",
+        "fd12::/16",
+      ],
+    ]);
+  });
+  beforeEach(async (context) => {
+    await joinAsNewNara(context);
+    writeFileSync(log, "");
+    internet.asked.length = 0;
+  });
+  afterAll(async () => {
+    await relay.stop();
+    internet.stop();
+    rmSync(folder, { recursive: true });
+  });
+
+  test("announced public addresses can be called", async () => {
+    const hosts = words(`1.1.1.1 100.63.255.255 100.128.0.0 172.32.0.1 223.255.255.255 9.9.9.10
+      2606:4700::1111 2600:9999::2 2600:1f18:0:1::1 ::ffff:808:404 64:ff9b::808:404 public.example`);
+    const addresses = [...hosts.map(atMeshPort), "1.1.1.1:80", "1.1.1.1:443"];
+    await announce(addresses);
+    for (const address of addresses) expect(await mallory.ask(address), address).toBe("200 hello");
+    expect(logged("connect")).toContain("8.8.4.4 7433");
+    expect(await relay.metric("egress_requests_total")).toBeGreaterThan(0);
+    expect(await relay.metric("egress_bytes_total")).toBeGreaterThan(0);
+  });
+
+  test("addresses that no nara announced cannot be called, and their names are not looked up", async () => {
+    await announce(["4.4.4.4:7433"]);
+    await expectForbidden([
+      internet.address,
+      `localhost:${internet.port}`,
+      "4.4.4.5:7433",
+      "4.4.4.4:80",
+      "internal.example:7433",
+    ]);
+    expect(logged("lookup").filter((host) => host !== "relay.example")).toEqual([]);
+  });
+
+  test("a forged or altered hey_there announces no address", async () => {
+    await relay.publishHeyThere(heyThereOf("forged", "4.4.5.1:7433", "forged", "mallory"));
+    await relay.publishHeyThere(
+      heyThereOf("altered", "4.4.5.9:7433").replace("4.4.5.9", "4.4.5.2"),
+    );
+    await announce(["4.4.5.3:7433"]);
+    await expectForbidden(["4.4.5.1:7433", "4.4.5.2:7433"]);
+  });
+
+  test.each([
+    [
+      "ports of other services, such as mail and SSH",
+      ["8.8.4.4:25", "8.8.4.4:22", "8.8.4.4:1023", "mail.example:465"],
+    ],
+    [
+      "private and special IPv4 addresses",
+      words(`0.0.0.0 10.1.2.3 100.64.0.1 100.127.255.255 127.255.255.254 169.254.169.254 172.16.0.1
+      172.31.255.255 192.168.1.1 192.0.0.170 198.19.0.1 224.0.0.1 240.0.0.1 255.255.255.255`).map(
+        atMeshPort,
+      ),
+    ],
+    [
+      "private and special IPv6 addresses",
+      words(":: ::1 2001:db8::1 3fff::1 5f00::1 fc00::1 fd00:ec2::254 fe80::1 ff02::1").map(
+        atMeshPort,
+      ),
+    ],
+    [
+      "IPv6 addresses that lead to private ones",
+      words("::7f00:1 ::ffff:a00:1 64:ff9b::a9fe:a9fe 64:ff9b:1::1 2001::1 2002:7f00:1::").map(
+        atMeshPort,
+      ),
+    ],
+    [
+      "host names with any private address",
+      words("one two both six nat zone public-zone").map((name) => `${name}.example:7433`),
+    ],
+    [
+      "networks of the server's interfaces",
+      words("8.8.8.8 8.8.8.200 ::ffff:808:809 2600:1f18::99").map(atMeshPort),
+    ],
+    [
+      "addresses of --public-url",
+      words("9.9.9.9 2600:9999::1 alias.example 1.0.0.1 2600::2").map(atMeshPort),
+    ],
+  ])("%s cannot be called, even if they are announced", async (_, addresses) => {
+    await announce(addresses);
+    await expectForbidden(addresses);
+  });
+
+  test("an announced loopback or metadata address cannot be called in any notation", async () => {
+    const withPort = (hosts: string) => words(hosts).map((host) => `${host}:${internet.port}`);
+    const announced = [
+      ...withPort("127.0.0.1 [::ffff:7f00:1] [64:ff9b::7f00:1]"),
+      "169.254.169.254:80",
+    ];
+    await announce(announced);
+    const others = withPort(
+      "2130706433 0x7f000001 017700000001 127.1 0x7f.1 0177.0.0.1 [::FFFF:127.0.0.1] [64:ff9b::127.0.0.1]",
+    );
+    await expectForbidden([...announced, ...others, "169.254.169.254"]);
+  });
+
+  test("invalid addresses and unknown hosts are unreachable", async () => {
+    await announce(["nowhere.example:7433"]);
+    for (const address of words("nowhere.example:7433 a:0 a:70000 [::1 ::1 1.2.3.4.5:1")) {
+      expect(await mallory.ask(address), address).toMatch(/^unreachable/);
+    }
+    expect(logged("connect")).toEqual([]);
+  });
+
+  test.each([
+    ["--mesh-host", "mesh.example", "9.9.8.8", "--mesh-ports"],
+    ["--mesh-domain", "mesh.example", "9.9.8.8", "--mesh-port"],
+    ["--mesh-cidr", "11.0.0.0/24", "11.0.0.200", "--mesh-port"],
+  ])("the public address of %s cannot be called", async (option, value, own, portOption) => {
+    const { first, last } = await freeRange();
+    const ports = portOption === "--mesh-port" ? `${first}` : `${first}-${last}`;
+    const other = await forThisTest(startOnFakeInternet([option, value, portOption, ports]));
+    await announce([`${own}:9000`, "11.0.1.1:9000"], other);
+    const caller = await other.join("mallory");
+    await expectForbidden([`${own}:9000`], caller);
+    expect(await caller.ask("11.0.1.1:9000")).toBe("200 hello");
+  });
+
+  test("the relay connects to the address that it checked, even if the name changes", async () => {
+    await announce(["changing.example:7433"]);
+    expect(await mallory.ask("changing.example:7433")).toBe("200 hello");
+    await mallory.ask("changing.example:7433");
+    expect(new Set(logged("connect"))).toEqual(new Set(["8.8.4.5 7433"]));
+  });
+
+  test.each([
+    ["is no nara", "5.5.5.1:7433", "<html>no nara</html>"],
+    ["has another key", "5.5.5.2:7433", pingAnswerOf(nameAt("5.5.5.2:7433"), "other")],
+    ["has another name", "5.5.5.3:7433", pingAnswerOf("other", nameAt("5.5.5.3:7433"))],
+  ])(
+    "an announced server that %s receives one /ping and nothing else",
+    async (_, address, ping) => {
+      pingAnswers.set(address, ping);
+      await announce([address]);
+      for (const request of [
+        {},
+        { method: "POST", target: "/dm", body: Buffer.from("x") },
+        { target: "/ping" },
+      ]) {
+        expect(await mallory.ask(address, request)).toMatch(/^unreachable/);
+      }
+      expect(internet.asked).toEqual([`${address} /ping`]);
+    },
+  );
+
+  test("--allow-egress opens the listed hosts and ranges without a hey_there, and no others", async () => {
+    await expectForbidden(
+      words("listed.example:7434 10.1.1.1:7433 10.3.0.1:7433 192.168.1.10:7433 [fd13::1]:7433"),
+    );
+    for (const address of words(
+      "listed.example:7433 10.2.9.9:22 [::ffff:a02:1]:7433 192.168.1.9:9000 [fd12::1]:7433",
+    )) {
+      expect(await mallory.ask(address), address).toBe("200 hello");
+    }
+  });
+
+  test("a new nara cannot take the name of one that answers at its announced address", async () => {
+    await announce(["6.6.6.6:7433"]);
+    const name = nameAt("6.6.6.6:7433");
+    const { outcome } = await relay.shakeHands(name, { keyOwner: "mallory" });
+    expect(outcome).toBe(`1008 the name ${name} belongs to another key here`);
+    expect((await relay.shakeHands(name)).outcome).toContain('"address"');
+  });
+});
+
+test.each([
+  ["127.0.0.1:9001", "--allow-egress 127.0.0.0/8"],
+  ["192.168.1.7:7433", "--allow-egress 192.168.1.7:7433"],
+])("the first refused call to %s explains %s, and later ones do not", async (address, hint) => {
+  const { first, last } = await freeRange();
+  const own = await forThisTest(startRelay(["--mesh-ports", `${first}-${last}`]));
+  const alice = await own.join("alice");
+  // The option would not help with a metadata address, or with a nara of this server that has left.
+  for (const to of ["169.254.169.254:80", `127.0.0.1:${last}`, address, "10.0.0.7:7433"]) {
+    expect(await alice.ask(to)).not.toMatch(/^200/);
+  }
+  await own.stop();
+  expect(own.server.stderr().match(/--allow-egress \S*\d/g)).toEqual([hint]);
+});
+
+describe("with --allow-egress 127.0.0.1", () => {
+  const ok = "HTTP/1.1 200 OK\r\n";
+  const chunked = `${ok}Transfer-Encoding: chunked\r\n\r\n`;
+  const startPeerThatSays = (answer: string) =>
+    forThisTest(startRawPeer((socket) => socket.end(answer, "latin1")));
+  beforeAll(async () => {
+    relay = await startRelay([...noPorts, "--allow-egress", "127.0.0.1"]);
+  });
+  beforeEach(joinAsNewNara);
+  afterAll(() => relay.stop());
+
+  test("method, path, query, bodies and the headers of the protocol are forwarded unchanged", async () => {
+    const heard: unknown[] = [];
+    const peer = await forThisTest(
+      startHttpPeer(async (request, response) => {
+        const { host, connection, ...headers } = request.headers;
+        heard.push(request.method, request.url, headers, await text(request));
+        response.writeHead(403, { "X-Nara-Signature": "abc=" }).end("no\0\n");
+      }),
+    );
+    const dropped = words("user-agent accept cookie location cache-control x-secret");
+    const headers = new Map(dropped.map((name) => [name, "x"]))
+      .set("x-nara-name", "zoë")
+      .set("content-type", "a/b");
+    const target = "/dm?target=x%20y&z";
+    const answer = await mallory.send(peer.address, {
+      method: "POST",
+      target,
+      headers,
+      body: Buffer.from("{\0}\r\n"),
+    });
+    const sent = {
+      "content-length": "5",
+      "content-type": "a/b",
+      "x-nara-name": Buffer.from("zoë").toString("latin1"),
+    };
+    expect(heard).toEqual(["POST", target, sent, "{\0}\r\n"]);
+    expect(answer).toMatchObject({
+      value: { status: 403, body: new TextEncoder().encode("no\0\n") },
+    });
+    expect(answer.ok && answer.value.headers.get("x-nara-signature")).toBe("abc=");
+  });
+
+  test("a nara's first /ping is sent once, and later requests need no further check", async () => {
+    const { address, asked } = await forThisTest(startHttpPeer());
+    expect(await mallory.ask(address, { target: "/ping" })).toBe(`200 ${pingAnswerOf("peer")}`);
+    expect(await mallory.ask(address)).toBe("200 hello");
+    expect(asked).toEqual([`${address} /ping`, `${address} /coordinates`]);
+  });
+
+  test("requests that wait for the same target share one /ping", async () => {
+    const { address, asked } = await forThisTest(startHttpPeer());
+    expect(await Promise.all([1, 2, 3].map(() => mallory.ask(address)))).toEqual(
+      Array(3).fill("200 hello"),
+    );
+    expect(asked.filter((line) => line.endsWith("/ping"))).toHaveLength(1);
+  });
+
+  test.each([
+    ["GET", "/"],
+    ["GET", "/admin/delete?all=1"],
+    ["DELETE", "/dm"],
+    ["POST", "/world/start"],
+    ["POST", "/api/events/import"],
+    ["GET", `/ping?${"x".repeat(10_000)}`],
+  ])("a request that is not part of the protocol is not sent (%s, %#)", async (method, target) => {
+    const peer = await forThisTest(startHttpPeer());
+    expect(await mallory.ask(peer.address, { method, target })).toBe(forbidden);
+    expect(peer.asked).toEqual([]);
+  });
+
+  test("the relay does not follow redirects", async () => {
+    const inside = await forThisTest(startHttpPeer());
+    const redirect = `HTTP/1.1 307 There\r\nLocation: http://${inside.address}/ping\r\n\r\nthere`;
+    expect(await mallory.ask((await startPeerThatSays(redirect)).address)).toBe("307 there");
+    const redirectsPing = await forThisTest(startRawPeer(() => {}, redirect));
+    expect(await mallory.ask(redirectsPing.address)).toMatch(/^unreachable/);
+    expect(inside.asked).toEqual([]);
+  });
+
+  test.each([
+    ["two lengths", `${ok}Content-Length: 1\r\nContent-Length: 2\r\n\r\nab`],
+    [
+      "a length and chunks",
+      `${ok}Content-Length: 1\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n`,
+    ],
+    ["a short body", `${ok}Content-Length: 9\r\n\r\nab`],
+    ["a short chunk", `${chunked}5\r\nab\r\n0\r\n\r\n`],
+    ["a huge chunk", `${chunked}ffffffffffffffffff\r\nab`],
+    ["one-byte chunks and no end", `${chunked}${"1\r\nx\r\n".repeat(20_000)}`],
+    ["a repeated header", `${ok}X-Nara-Name: a\r\nX-Nara-Name: b\r\nContent-Length: 0\r\n\r\n`],
+    ["a control character", `${ok}X-Nara-Name: a\0b\r\nContent-Length: 0\r\n\r\n`],
+    ["a huge head", `${ok}X-Nara-Name: ${"x".repeat(70_000)}\r\n\r\n`],
+    ["an upgrade", "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: x\r\n\r\n"],
+    ["an interim answer", `HTTP/1.1 100 Continue\r\n\r\n${ok}Content-Length: 0\r\n\r\n`],
+    ["an invalid status", "HTTP/1.1 999999 What\r\n\r\n"],
+    ["another protocol", "SSH-2.0-OpenSSH_9.2\r\n"],
+    ["no bytes", ""],
+  ])("an answer with %s is refused", async (_, answer) => {
+    expect(await mallory.ask((await startPeerThatSays(answer)).address)).toMatch(/^unreachable/);
+  });
+
+  test.each([
+    ["a page", `${ok}\r\n<html>no nara</html>`],
+    ["an interim answer", `HTTP/1.1 100 Continue\r\n\r\n${ok}\r\n${pingAnswerOf("peer")}`],
+    ["status 101", "HTTP/1.1 101 Switching Protocols\r\n\r\n"],
+    ["a megabyte", `${ok}\r\n${" ".repeat(1_000_000)}${pingAnswerOf("peer")}`],
+  ])("a listed server that answers /ping with %s receives nothing else", async (_, ping) => {
+    const peer = await forThisTest(startRawPeer((socket) => socket.end(`${ok}\r\n`), ping));
+    expect(await mallory.ask(peer.address)).toMatch(/^unreachable/);
+    expect(peer.heard.join("")).not.toContain("/coordinates");
+  });
+
+  test("an answer in the chunks of a Go nara arrives", async () => {
+    const peer = await startPeerThatSays(
+      `${chunked}${`800\r\n${"x".repeat(2_048)}\r\n`.repeat(200)}0\r\n\r\n`,
+    );
+    expect(await mallory.ask(peer.address)).toBe(`200 ${"x".repeat(200 * 2_048)}`);
+  });
+
+  test("a second answer behind the first is ignored", async () => {
+    const peer = await startPeerThatSays(
+      `${ok}Content-Length: 3\r\n\r\none${ok}Content-Length: 3\r\n\r\ntwo`,
+    );
+    expect([await mallory.ask(peer.address), await mallory.ask(peer.address)]).toEqual([
+      "200 one",
+      "200 one",
+    ]);
+  });
+
+  test.each([
+    ["POST", "/dm", "3"],
+    ["POST", "/dm", "99"],
+    ["POST", "/dm", "1, 3"],
+    ["POST", "/dm", "0".repeat(16)],
+    ["GET", "/coordinates", undefined],
+    ["GET", "/coordinates", "0"],
+    ["GET", "/coordinates", "0".repeat(16)],
+    ["GET", "/coordinates", "33"],
+  ])(
+    "a nara cannot hide a second request in %s %s with the length %s",
+    async (method, target, length) => {
+      const peer = await forThisTest(startRawPeer(() => {}));
+      const eve = await relay.openRawTunnel(`eve-${peer.port}`);
+      const fields = length === undefined ? [] : [["content-length", length] as const];
+      eve.say(
+        { type: "request", stream: 1, head: { method, authority: peer.address, target, fields } },
+        { type: "body", stream: 1, bytes: Buffer.from("GET /secret HTTP/1.1\r\nHost: a\r\n\r\n") },
+        { type: "end", stream: 1 },
+      );
+      await until(() => eve.frames.some(({ type }) => type === "cancel"));
+      expect(peer.heard.join("")).not.toContain("/secret");
+    },
+  );
+
+  test("a server that does not answer delays only the request to it", async () => {
+    const [silent, other] = [
+      await forThisTest(startRawPeer(() => {})),
+      await forThisTest(startHttpPeer()),
+    ];
+    const unanswered = mallory.ask(silent.address);
+    await until(() => silent.heard.join("").includes("/coordinates"));
+    expect(await mallory.ask(other.address)).toBe("200 hello");
+    silent.stop();
+    expect(await unanswered).toMatch(/^unreachable/);
+  });
+});

@@ -1,0 +1,425 @@
+/** Mesh addresses: their kinds, the calls to them, and what browsers see there. */
+import { randomBytes } from "node:crypto";
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
+import type { MeshRequest, MeshResponse } from "../../src/nara/base/mesh-transport.ts";
+import { startHttpPeer } from "./support/peers.ts";
+import {
+  call,
+  type JoinedNara,
+  type RunningRelay,
+  sendRaw,
+  startRelay,
+  until,
+} from "./support/relay.ts";
+import { freeRange } from "./support/server.ts";
+
+describe("kinds of addresses", () => {
+  async function startWithTwoNaras(line: string) {
+    const relay = await startRelay(line.split(" "));
+    onTestFinished(relay.stop);
+    const [alice, bob] = [await relay.join("alice"), await relay.join("bob")];
+    expect([await alice.ask(bob.address), await bob.ask(alice.address)]).toEqual([
+      "200 bob",
+      "200 alice",
+    ]);
+    bob.client.stop();
+    await until(async () => (await relay.metric("tunnels")) === 1);
+    expect((await relay.join("carol")).address).not.toBe(bob.address);
+    expect((await relay.join("bob")).address).toBe(bob.address);
+    expect(await alice.ask(bob.address)).toBe("200 bob");
+    return { relay, alice, bob };
+  }
+
+  test("--mesh-ports gives each nara a port at the name of --mesh-host", async () => {
+    const { first, last } = await freeRange();
+    const { alice, bob } = await startWithTwoNaras(
+      `--mesh-ports ${first}-${last} --mesh-host relay.test`,
+    );
+    for (const [name, { address }] of Object.entries({ alice, bob })) {
+      const [host, port] = address.split(":");
+      expect([host, first <= Number(port) && Number(port) <= last]).toEqual(["relay.test", true]);
+      expect((await call(`127.0.0.1:${port}`, { headers: { host: address } })).text).toBe(name);
+    }
+  });
+
+  test("a nara has the same port after a restart", async () => {
+    const { first, last } = await freeRange();
+    const addressAfterStart = async (): Promise<string> => {
+      const relay = await startRelay(["--mesh-ports", `${first}-${last}`]);
+      return relay
+        .join("alice")
+        .then(({ address }) => address)
+        .finally(relay.stop);
+    };
+    expect(await addressAfterStart()).toBe(await addressAfterStart());
+  });
+
+  test("a nara that finds no free port is told to try later", async () => {
+    const { first } = await freeRange();
+    const relay = await startRelay(["--mesh-ports", `${first}-${first}`]);
+    onTestFinished(relay.stop);
+    await relay.join("alice");
+    expect((await relay.shakeHands("bob")).outcome).toMatch(/^1013 \w/);
+  });
+
+  test("without ports, naras have addresses that work inside the server", async () => {
+    const { alice } = await startWithTwoNaras("--mesh-ports off --plaza-tcp off");
+    expect(alice.address).toBe("alice.nara-tab.invalid:7433");
+  });
+
+  test("with --mesh-domain, the Host header selects the nara", async () => {
+    const { first: port } = await freeRange();
+    const { relay, alice } = await startWithTwoNaras(
+      `--mesh-domain relay.test --mesh-port ${port}`,
+    );
+    const callHost = (host: string) => call(`127.0.0.1:${port}`, { headers: { host } });
+    expect(alice.address).toBe(`alice.relay.test:${port}`);
+    expect((await callHost(alice.address)).text).toBe("alice");
+    expect((await callHost(`BOB.relay.test:${port}:7433`)).text).toBe("bob");
+    for (const host of ["nobody.relay.test", "alice.evil.example", "127.0.0.1"]) {
+      expect((await callHost(host)).status, host).toBe(421);
+    }
+    expect((await relay.shakeHands("no_host")).outcome).toMatch(/^1008 \w/);
+  });
+
+  test("with --mesh-cidr, each nara has an IP address, and calls others from it", async () => {
+    const { first: port } = await freeRange();
+    const { alice, bob } = await startWithTwoNaras(
+      `--mesh-cidr 127.1.0.0/16 --mesh-port ${port} --allow-egress 127.0.0.1`,
+    );
+    expect(alice.address).toMatch(new RegExp(`^127\\.1\\.\\d+\\.\\d+:${port}$`));
+    expect([(await call(alice.address)).text, (await call(bob.address)).text]).toEqual([
+      "alice",
+      "bob",
+    ]);
+    const peer = await startHttpPeer((request, response) =>
+      response.end(request.socket.remoteAddress),
+    );
+    onTestFinished(peer.stop);
+    expect(`${await alice.ask(peer.address)}:${port}`).toBe(`200 ${alice.address}`);
+  });
+});
+
+describe("calls", () => {
+  let relay: RunningRelay;
+  let alice: JoinedNara;
+  let bob: JoinedNara;
+  /** The requests that alice has received in this test. She sends their bodies back. */
+  let received: MeshRequest[];
+  let answer: Partial<MeshResponse>;
+  beforeAll(async () => {
+    relay = await startRelay([
+      "--residents",
+      "1",
+      "--api",
+      "0",
+      "--origin",
+      "https://friend.example",
+    ]);
+    await until(() => relay.metric("residents"));
+    bob = await relay.join("bob");
+    alice = await relay.join("alice", {
+      handler: async (request) => {
+        received.push(request);
+        return { status: 200, headers: new Map(), body: request.body, ...answer };
+      },
+    });
+  });
+  beforeEach(() => {
+    received = [];
+    answer = {};
+  });
+  afterAll(() => relay.stop());
+
+  const dataOnly = {
+    "content-security-policy": "sandbox; default-src 'none'",
+    "x-content-type-options": "nosniff",
+    "cross-origin-resource-policy": "same-origin",
+    "cache-control": "no-store",
+  };
+  const post = "POST /dm HTTP/1.1\r\nHost: localhost\r\n";
+  const lastHeaders = () => Object.fromEntries(received.at(-1)?.headers ?? []);
+  const zoeInBytes = Buffer.from("zoë").toString("latin1");
+
+  test.each([0, 1, 70_000, 4_000_000])(
+    "a call from outside with %i bytes and its answer arrive unchanged",
+    async (size) => {
+      const body = randomBytes(size);
+      answer = {
+        status: 403,
+        headers: new Map([
+          ["x-nara-name", "zoë"],
+          ["retry-after", "7"],
+        ]),
+      };
+      const forwarded = {
+        "content-type": "a/b",
+        accept: "c/d",
+        "user-agent": "Go-http-client/1.1",
+      };
+      const dropped = {
+        cookie: "a",
+        authorization: "b",
+        "x-forwarded-for": "1.2.3.4",
+        te: "trailers",
+      };
+      const headers = { ...forwarded, ...dropped, "x-nara-name": zoeInBytes };
+      const got = await call(alice.address, {
+        method: "POST",
+        path: "/dm?a=x%20y&z",
+        headers,
+        body,
+      });
+      expect(received.map(({ method, target }) => `${method} ${target}`)).toEqual([
+        "POST /dm?a=x%20y&z",
+      ]);
+      expect(lastHeaders()).toEqual({
+        ...forwarded,
+        "content-length": `${size}`,
+        "x-nara-name": "zoë",
+        "x-nara-source": expect.any(String),
+      });
+      expect(got.status).toBe(403);
+      expect(got.headers).toMatchObject({ "x-nara-name": zoeInBytes, "retry-after": "7" });
+      expect(got.bytes.equals(body)).toBe(true);
+    },
+  );
+
+  test.each([0, 4_000_000])(
+    "a call between tunnels with %i bytes and its answer arrive unchanged",
+    async (size) => {
+      const body = randomBytes(size);
+      const headers = new Map([["x-nara-name", "zoë"]]);
+      answer = { status: 403, headers };
+      const got = await bob.send(alice.address, {
+        method: "POST",
+        target: "/dm?a=%20",
+        headers,
+        body,
+      });
+      if (!got.ok) throw new Error(got.refusal.why);
+      expect([received[0]?.target, lastHeaders()["x-nara-name"]]).toEqual(["/dm?a=%20", "zoë"]);
+      expect([got.value.status, got.value.headers.get("x-nara-name")]).toEqual([403, "zoë"]);
+      expect(body.equals(got.value.body)).toBe(true);
+    },
+  );
+
+  test("paths with dots and encoded slashes arrive unchanged", async () => {
+    const paths = [
+      "/../../etc/passwd",
+      "/a/../dm",
+      "/%2e%2e/dm",
+      "/..%2fdm",
+      "//dm",
+      "/dm/",
+      "/dm%00",
+      "/\\dm",
+      "/dm?../..",
+      "/%",
+    ];
+    for (const path of paths) await call(alice.address, { path });
+    expect(received.map(({ target }) => target)).toEqual(paths);
+  });
+
+  test("x-nara-source tells sources apart, hides their addresses and cannot be forged", async () => {
+    await call(alice.address, { from: "127.7.7.1" });
+    await call(alice.address, { from: "127.7.7.1", headers: { "x-nara-source": "forged" } });
+    await call(alice.address, { from: "127.7.7.2" });
+    await bob.ask(alice.address, { headers: new Map([["x-nara-source", "forged"]]) });
+    const sources = received.map(({ headers }) => headers.get("x-nara-source"));
+    expect(sources[0]).toBe(sources[1]);
+    expect(new Set(sources).size).toBe(3);
+    for (const source of sources) expect(source).not.toMatch(/^$|127\.|forged/);
+  });
+
+  test("callers of a nara that is away get 503 with Retry-After, until it is back", async () => {
+    const { client, address } = await relay.join("carol");
+    client.stop();
+    await until(async () => (await call(address)).status === 503);
+    expect((await call(address)).headers).toMatchObject({
+      ...dataOnly,
+      "retry-after": expect.stringMatching(/^\d+$/),
+    });
+    expect(await bob.ask(address)).toMatch(/^(503|unreachable)/);
+    await relay.join("carol");
+    expect((await call(address)).text).toBe("carol");
+  });
+
+  test("a caller gets an error when the tunnel ends before the answer", async () => {
+    const dora = await relay.openRawTunnel("dora");
+    const calling = call(dora.address);
+    await until(() => dora.frames.some(({ type }) => type === "request"));
+    dora.socket.terminate();
+    expect([502, 503]).toContain((await calling).status);
+  });
+
+  test("a resident answers callers from outside and from tunnels, and has its web API there", async () => {
+    const [guide] = bob.client.guides();
+    const address = (await bob.client.hints?.(guide?.name))?.[0]?.meshIp ?? "";
+    const ping = { from: guide?.name, public_key: guide?.publicKey };
+    expect(JSON.parse((await call(address, { path: "/ping" })).text)).toMatchObject(ping);
+    expect(JSON.parse((await bob.ask(address, { target: "/ping" })).slice(4))).toMatchObject(ping);
+    const api = await call(address, { path: "/narae.json" });
+    expect([api.status, api.headers]).toMatchObject([200, dataOnly]);
+    expect((await call(address, { path: "/events" })).status).toBe(500);
+    const unsigned = await call(address, {
+      method: "POST",
+      path: "/gossip/zine",
+      body: Buffer.alloc(500_000, " "),
+    });
+    expect(unsigned.status).toBe(401);
+  });
+
+  test("/metrics counts tunnels, names, requests, bytes and refusals", async () => {
+    const names = [
+      "tunnels",
+      "names",
+      "addresses",
+      "requests_total",
+      "request_bytes_total",
+      "response_bytes_total",
+      "neighbour_requests_total",
+      "refusals_total",
+      "request_seconds_count",
+    ];
+    const before = await Promise.all(names.map(relay.metric));
+    const emil = await relay.join("emil");
+    await call(alice.address, { method: "POST", body: Buffer.from("hello") });
+    await emil.ask(alice.address);
+    await relay.shakeHands("emil", { keyOwner: "mallory" });
+    for (const [at, name] of names.entries())
+      expect(await relay.metric(name), name).toBeGreaterThan(before[at] ?? 0);
+    const { text } = await call(relay.address, { path: "/metrics" });
+    for (const name of ["streams", "held_bytes", "bus_exchanges"])
+      expect(text).toMatch(new RegExp(`^nara_relay_${name} \\d+$`, "m"));
+  });
+
+  test.each([
+    [200, { host: "localhost:1" }],
+    [200, { host: "127.0.0.1:7500:7433" }],
+    [421, { host: "evil.example" }],
+    [421, { host: "evil.example:7500:7433" }],
+    [200, { host: "localhost:1", origin: "http://localhost:1" }],
+    [200, { origin: "https://friend.example", "sec-fetch-site": "cross-site" }],
+    [403, { origin: "https://evil.example" }],
+    [403, { origin: "null" }],
+    [403, { "sec-fetch-site": "cross-site", "sec-fetch-dest": "image" }],
+    [403, { "sec-fetch-site": "cross-site", "sec-fetch-dest": "iframe" }],
+    [200, { "sec-fetch-site": "cross-site", "sec-fetch-dest": "document" }],
+    [200, { "sec-fetch-site": "none" }],
+  ])("a mesh address answers %i to %o", async (status, headers) => {
+    const got = await call(alice.address, { headers });
+    expect([got.status, got.headers]).toMatchObject([status, dataOnly]);
+    expect(received).toHaveLength(status === 200 ? 1 : 0);
+  });
+
+  test.each([
+    ...[
+      "text/html",
+      "TEXT/HTML; charset=utf-8",
+      "text/javascript",
+      "image/svg+xml",
+      "application/xhtml+xml",
+      "application/octet-stream",
+    ],
+    ...[
+      "text/plain, text/html",
+      "text/plain;,text/html",
+      "text/plain; charset=utf-8, application/octet-stream",
+      "",
+    ],
+  ])("an answer of the type '%s' becomes 502", async (type) => {
+    answer = { headers: new Map([["content-type", type]]), body: Buffer.from("<script>") };
+    const got = await call(alice.address);
+    expect([got.status, got.headers]).toMatchObject([502, dataOnly]);
+    expect(got.text).not.toContain("<script>");
+  });
+
+  test.each(["application/json", "application/json; charset=utf-8", "text/plain", undefined])(
+    "an answer of the type %s is marked as data",
+    async (type) => {
+      answer = { headers: new Map(type === undefined ? [] : [["content-type", type]]) };
+      const { status, headers } = await call(alice.address);
+      expect([status, headers]).toMatchObject([
+        200,
+        { ...dataOnly, "content-type": type ?? "text/plain; charset=utf-8" },
+      ]);
+    },
+  );
+
+  test.each([201, 204, 206, 300, 301, 302, 303, 304, 308])(
+    "an answer with status %i becomes 502",
+    async (status) => {
+      answer = { status };
+      expect((await call(alice.address)).status).toBe(502);
+    },
+  );
+
+  test.each([200, 307, 401])(
+    "an answer with status %i cannot redirect, set cookies or open itself to other pages",
+    async (status) => {
+      const hostile = [
+        "location",
+        "refresh",
+        "set-cookie",
+        "access-control-allow-origin",
+        "service-worker-allowed",
+        "clear-site-data",
+        "content-disposition",
+        "strict-transport-security",
+        "www-authenticate",
+        "link",
+      ];
+      answer = {
+        status,
+        headers: new Map(
+          [...hostile, ...Object.keys(dataOnly)].map((name) => [name, "https://evil.example/"]),
+        ),
+      };
+      const got = await call(alice.address);
+      expect([got.status, got.headers]).toMatchObject([status, dataOnly]);
+      expect(Object.keys(got.headers).filter((name) => hostile.includes(name))).toEqual([]);
+    },
+  );
+
+  test.each([
+    "Content-Length: 0\r\nContent-Length: 41\r\n\r\n",
+    "Content-Length: 0, 41\r\n\r\n",
+    "Content-Length: -1\r\n\r\n",
+    "Content-Length: 0x0\r\n\r\n",
+    "Content-Length: 99999999999999999999\r\n\r\n",
+    "Content-Length: 5\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n",
+    "Transfer-Encoding : chunked\r\n\r\n0\r\n\r\n",
+    "Transfer-Encoding: xchunked\r\n\r\n0\r\n\r\n",
+    "Transfer-Encoding: chunked, identity\r\n\r\n0\r\n\r\n",
+    "Transfer-Encoding: chunked\r\n\r\n5\r\nhello0\r\n\r\n",
+    "Transfer-Encoding: chunked\r\n\r\nfffffffffffffffff\r\n",
+  ])(
+    "a request with the unclear length %j is refused, with the request behind it",
+    async (rest) => {
+      const heard = await sendRaw(
+        alice.address,
+        `${post}${rest}GET /secret HTTP/1.1\r\nHost: localhost\r\n\r\n`,
+      );
+      expect(heard).toMatch(/^HTTP\/1.1 4\d\d/);
+      expect(received).toEqual([]);
+    },
+  );
+
+  test.each([
+    [400, "a line break in a header", `${post}X-Nara-Name: a\rX-Nara-Name: b`],
+    [400, "a control character", `${post}X-Nara-Name: al\0ice`],
+    [400, "a folded header", `${post}X-Nara-Name: a\r\n b`],
+    [400, "a repeated header", `${post}X-Nara-Name: a\r\nX-NARA-NAME: b`],
+    [400, "two hosts", `${post}Host: evil.example`],
+    [400, "a URL as its target", "GET http://elsewhere/ HTTP/1.1\r\nHost: localhost"],
+    [400, "a star as its target", "OPTIONS * HTTP/1.1\r\nHost: localhost"],
+    [400, "another protocol", "\x16\x03\x01\x02\x00\x01"],
+    [431, "a huge head", `${post}X-Nara-Name: ${"x".repeat(40_000)}`],
+    [413, "a huge body", `${post}Content-Length: 50000000`],
+  ])("a mesh address answers %i to a request with %s", async (status, _, head) => {
+    const heard = await sendRaw(alice.address, `${head}\r\nConnection: close\r\n\r\n`);
+    expect(heard).toMatch(`HTTP/1.1 ${status} `);
+    expect(received).toEqual([]);
+  });
+});

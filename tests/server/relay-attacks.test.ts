@@ -1,0 +1,176 @@
+/** Promise 4 at tunnels and mesh addresses: while one source does its worst, others are served. */
+import type { Socket } from "node:net";
+import { expect, onTestFinished, test } from "vitest";
+import type { WebSocket } from "ws";
+import { attacker, startWithBystander } from "./support/bystander.ts";
+import { startRawPeer } from "./support/peers.ts";
+import { call, dial, readToEnd, until } from "./support/relay.ts";
+
+const times = <Value>(count: number, make: (at: number) => Value): Value[] =>
+  Array.from({ length: count }, (_, at) => make(at));
+const get = "GET /ping HTTP/1.1\r\nHost: localhost\r\n\r\n";
+const post = "POST /dm HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n";
+const oneByteChunks = `Transfer-Encoding: chunked\r\n\r\n${"1\r\nx\r\n".repeat(100_000)}0\r\n\r\n`;
+
+/** Resolves when the bytes have left, or the connection has failed. */
+const write = (socket: Socket, bytes: string | Buffer) =>
+  new Promise((resolve) => socket.write(bytes, resolve));
+
+async function writeByteByByte(socket: Socket, text: string): Promise<void> {
+  for (const byte of text) {
+    await write(socket, byte);
+    await new Promise(setImmediate);
+  }
+}
+
+test("requests in one-byte pieces disturb nobody, and a short one arrives", async () => {
+  const { relay, expectServiceDuring } = await startWithBystander();
+  const { address } = await relay.join("bob");
+  const slow = dial(address, "127.0.0.3");
+  const answer = readToEnd(slow);
+  await writeByteByByte(slow, `${post}Content-Length: 5\r\n\r\nhello`);
+  expect(await answer).toMatch(/^HTTP\/1.1 200 /);
+  const sockets = times(8, () => dial(address, attacker));
+  await expectServiceDuring(
+    Promise.all(
+      sockets.map((socket, at) =>
+        at % 2 === 0
+          ? writeByteByByte(socket, `${post}Content-Length: 4000000\r\n\r\n${"x".repeat(1_500)}`)
+          : Promise.all([write(socket, post + oneByteChunks), readToEnd(socket)]),
+      ),
+    ),
+  );
+});
+
+test("answers from outside in one-byte chunks disturb nobody", async () => {
+  const { relay, expectServiceDuring } = await startWithBystander();
+  const peer = await startRawPeer((socket) => socket.end(`HTTP/1.1 200 OK\r\n${oneByteChunks}`));
+  onTestFinished(peer.stop);
+  const mallory = await relay.join("mallory", { from: attacker });
+  await expectServiceDuring(Promise.all(times(16, () => mallory.ask(peer.address))));
+});
+
+test.each<[string, (socket: WebSocket) => void]>([
+  ["ping frames", (socket) => socket.send(Buffer.from([7, 0, 0, 0, 0, 0, 0, 0, 1]))],
+  ["WebSocket pings", (socket) => socket.ping()],
+  ["one-byte fragments of a message", (socket) => socket.send(Buffer.from([3]), { fin: false })],
+])("a flood of %s through a tunnel disturbs nobody", async (_, sendOne) => {
+  const { relay, expectServiceDuring } = await startWithBystander();
+  const { socket } = await relay.openRawTunnel("mallory", { from: attacker });
+  socket.pause();
+  const flood = async (): Promise<void> => {
+    for (let turn = 0; turn < 100 && socket.readyState === socket.OPEN; turn++) {
+      times(500, () => sendOne(socket));
+      await new Promise(setImmediate);
+    }
+  };
+  await expectServiceDuring(flood());
+});
+
+test("a flood of tunnels with new names disturbs nobody, and its open files are freed", async () => {
+  const { relay, expectServiceDuring, openFiles } = await startWithBystander();
+  const before = openFiles();
+  const sockets = times(300, () => relay.connectRaw(attacker).socket);
+  const openTunnels = async (): Promise<void> => {
+    for (let at = 0; at < 60; at++) {
+      sockets.push((await relay.shakeHands(`eve-${at}`, { from: attacker })).socket);
+    }
+  };
+  await expectServiceDuring(openTunnels());
+  for (const socket of sockets) socket.terminate();
+  await until(async () => (await relay.metric("tunnels")) === 1);
+  // The ports of naras that are away stay open for a while.
+  await until(async () => openFiles() <= before + (await relay.metric("addresses")));
+});
+
+test("a flood of connections and requests to a nara does not keep its other callers out", async () => {
+  const { alice, expectServiceDuring, openFiles } = await startWithBystander();
+  const before = openFiles();
+  const sockets = times(600, () => dial(alice.address, attacker));
+  await expectServiceDuring(
+    Promise.all(sockets.map((socket, at) => write(socket, at % 2 === 0 ? post : get.repeat(100)))),
+  );
+  for (const socket of sockets) socket.destroy();
+  await until(() => openFiles() <= before);
+});
+
+test("large requests to a nara that reads nothing do not fill the memory", async () => {
+  const { relay, expectServiceDuring } = await startWithBystander();
+  const deaf = await relay.openRawTunnel("mallory", { from: attacker });
+  deaf.socket.pause();
+  const body = Buffer.alloc(4_000_000);
+  const sockets = times(200, () => dial(deaf.address, attacker));
+  for (const socket of sockets) {
+    socket.write(`${post}Content-Length: ${body.length}\r\n\r\n`);
+    socket.write(body);
+  }
+  await expectServiceDuring(
+    untilStalled(() => sockets.reduce((sum, socket) => sum + socket.writableLength, 0)),
+  );
+  for (const socket of sockets) socket.destroy();
+});
+
+test("callers that read nothing do not fill the memory", async () => {
+  const { relay, expectServiceDuring } = await startWithBystander();
+  const answer = { status: 200, headers: new Map(), body: new Uint8Array(128_000_000) };
+  const { address } = await relay.join("mallory", { from: attacker, handler: async () => answer });
+  const sockets = times(4, () => dial(address, attacker).pause());
+  await Promise.all(sockets.map((socket) => write(socket, get)));
+  // The small answers to the bystander must not count as progress.
+  const readMegabytes = async () => Math.floor((await relay.metric("response_bytes_total")) / 1e6);
+  await expectServiceDuring(untilStalled(readMegabytes));
+  // Most of these bytes are in the buffers of the kernel.
+  expect(await relay.metric("response_bytes_total")).toBeLessThan(answer.body.length);
+  for (const socket of sockets) socket.destroy();
+  await until(async () => (await relay.metric("streams")) === 0);
+});
+
+test("an endless answer to a nara that reads nothing is not read, and ends with the tunnel", async () => {
+  const { relay, expectServiceDuring } = await startWithBystander();
+  let written = 0;
+  const peer = await startRawPeer(async (socket) => {
+    socket.write("HTTP/1.1 200 OK\r\n\r\n");
+    for (; socket.writable; written += 65_536) await write(socket, Buffer.alloc(65_536));
+  });
+  onTestFinished(peer.stop);
+  const mallory = await relay.openRawTunnel("mallory", { from: attacker });
+  const head = { method: "GET", authority: peer.address, target: "/coordinates", fields: [] };
+  mallory.say({ type: "request", stream: 1, head }, { type: "end", stream: 1 });
+  await until(() => written > 0);
+  await expectServiceDuring(untilStalled(() => written));
+  // Most of these bytes are in the buffers of the kernel.
+  expect(written).toBeLessThan(64 * 1024 * 1024);
+  mallory.socket.terminate();
+  await until(() => peer.sockets.size === 0);
+});
+
+test("an answer with a wrong length cannot add a second answer, and disturbs nobody", async () => {
+  const { relay, expectService } = await startWithBystander();
+  const mallory = await relay.openRawTunnel("mallory", { from: attacker });
+  const bytes = Buffer.from("HTTP/1.1 200 OK\r\nContent-Type: text/html\r\n\r\n<script>");
+  for (const length of ["0", "1", "999", "-1", "1, 2"]) {
+    mallory.frames.length = 0;
+    const calling = call(mallory.address).then(
+      ({ status }) => status,
+      () => "cut off",
+    );
+    const { stream } = await until(() => mallory.frames.find(({ type }) => type === "request"));
+    mallory.say({
+      type: "response",
+      stream,
+      head: { status: 200, fields: [["content-length", length]] },
+    });
+    mallory.say({ type: "body", stream, bytes }, { type: "end", stream });
+    expect([502, "cut off"], length).toContain(await calling);
+  }
+  await expectService();
+});
+
+/** Resolves when a number has not changed for twenty checks. */
+async function untilStalled(read: () => number | Promise<number>): Promise<void> {
+  const values: number[] = [];
+  await until(async () => {
+    values.push(await read());
+    return values.at(-1) === values.at(-20);
+  });
+}

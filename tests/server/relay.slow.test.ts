@@ -1,0 +1,206 @@
+/** What the relay does after a real deadline, and two servers on one NATS server. */
+import { randomBytes } from "node:crypto";
+import { expect, type TestContext, test } from "vitest";
+import { chauTopic } from "../../src/nara/events/chau.ts";
+import { startNatsServer } from "../nats/nats-server.ts";
+import { attacker, startWithBystander } from "./support/bystander.ts";
+import { startRawPeer } from "./support/peers.ts";
+import {
+  call,
+  chauOf,
+  dial,
+  heyThereOf,
+  pingAnswerOf,
+  readToEnd,
+  startRelay,
+  until,
+} from "./support/relay.ts";
+import { freeRange } from "./support/server.ts";
+
+test.concurrent("the relay publishes the kept chau of a nara that does not come back, and no other", async ({
+  onTestFinished,
+}) => {
+  const relay = await startRelay();
+  onTestFinished(relay.stop);
+  const plaza = await relay.connectToPlaza();
+  onTestFinished(() => plaza.endAsync(true));
+  const published: string[] = [];
+  plaza.on("message", (_, payload) => published.push(String(payload)));
+  await plaza.subscribeAsync(chauTopic);
+  const visit = async (name: string, ...chaus: readonly string[]): Promise<void> => {
+    const { ask, client, address } = await relay.join(name);
+    for (const chau of chaus)
+      await ask("", { method: "POST", target: "/chau", body: Buffer.from(chau) });
+    client.stop();
+    await until(async () => (await call(address)).status === 503);
+  };
+  await visit("withdrawn", chauOf("withdrawn"), "");
+  await visit("other-name", chauOf("victim", "other-name"));
+  await visit("other-key", chauOf("other-key", "victim"));
+  await visit("forged", chauOf("forged", "forged", "mallory"));
+  await visit("returned", chauOf("returned"));
+  await relay.join("returned");
+  const [earlier, latest] = [chauOf("alice"), chauOf("alice")];
+  await visit("alice", earlier, latest);
+  expect(published).toEqual([]);
+  await until(() => published.length > 0, 60_000);
+  expect(published).toEqual([latest]);
+});
+
+test.concurrent("silent and half-open connections are closed, and their files are freed", async ({
+  onTestFinished,
+}) => {
+  const { relay, alice, expectService, openFiles } = await startWithBystander(onTestFinished);
+  const deaf = await relay.openRawTunnel("mallory", { from: attacker });
+  const before = openFiles();
+  deaf.socket.pause();
+  const unanswered = relay.connectRaw(attacker);
+  const post = "POST /dm HTTP/1.1\r\nHost: localhost\r\n";
+  const upgrade = `GET /tunnel HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Protocol: nara-tunnel\r\nSec-WebSocket-Key: ${"A".repeat(22)}==\r\n`;
+  const sockets = [
+    ...[
+      "",
+      post,
+      `${post}Content-Length: 9\r\n\r\nabc`,
+      `${post}Content-Length: 0\r\n\r\n`,
+      "nonsense\r\n\r\n",
+    ].map((text) => [alice.address, text]),
+    ...[`${upgrade}\r\n`, `${upgrade}Origin: https://evil.example\r\n\r\n`].map((text) => [
+      relay.address,
+      text,
+    ]),
+  ].map(([address = "", text = ""]) => {
+    const socket = dial(address, attacker);
+    socket.write(text);
+    return socket;
+  });
+  const slowHead = dial(alice.address, attacker);
+  slowHead.write(post);
+  expect(await readToEnd(slowHead)).toMatch(/^HTTP\/1.1 408 /);
+  expect(await unanswered.closed).toMatch(/^1008 \w/);
+  await until(() => openFiles() < before, 150_000);
+  expect(await relay.metric("tunnels")).toBe(1);
+  await expectService();
+  for (const socket of sockets) socket.destroy();
+});
+
+test.concurrent("requests that are never answered completely end at a deadline", async ({
+  onTestFinished,
+}) => {
+  const { relay, alice, expectService } = await startWithBystander(onTestFinished);
+  const silent = await startRawPeer(() => {});
+  const endless = await startRawPeer((socket) => {
+    socket.write("HTTP/1.1 200 OK\r\nContent-Length: 1000000\r\n\r\n");
+    const drip = setInterval(() => socket.write("x"), 1_000);
+    socket.once("close", () => clearInterval(drip));
+  });
+  for (const peer of [silent, endless]) onTestFinished(peer.stop);
+  const mute = await relay.join("mallory", { handler: () => new Promise(() => {}) });
+  const calling = call(mute.address);
+  for (const answer of await Promise.all(
+    [silent, endless, mute].map(({ address }) => alice.ask(address)),
+  )) {
+    expect(answer).toMatch(/^(timeout|unreachable|504)/);
+  }
+  expect((await calling).status).toBe(504);
+  await until(() => silent.sockets.size + endless.sockets.size === 0);
+  await expectService();
+});
+
+test.concurrent("a resident calls a nara with a tunnel after its hey_there", async ({
+  onTestFinished,
+}) => {
+  const relay = await startRelay(["--residents", "1"]);
+  onTestFinished(relay.stop);
+  await until(() => relay.metric("residents"));
+  const callers: (string | undefined)[] = [];
+  const alice = await relay.join("alice", {
+    handler: async ({ headers }) => {
+      callers.push(headers.get("x-nara-name"));
+      return { status: 200, headers: new Map(), body: Buffer.from(pingAnswerOf("alice")) };
+    },
+  });
+  await relay.publishHeyThere(heyThereOf("alice", alice.address));
+  const resident = alice.client.guides()[0]?.name ?? "";
+  await until(() => callers.includes(resident), 150_000);
+});
+
+async function startTwoServers(
+  { onTestFinished }: TestContext,
+  optionsOf = async (): Promise<string[]> => [],
+) {
+  const nats = await startNatsServer();
+  onTestFinished(nats.stop);
+  const start = async () => {
+    const relay = await startRelay(["--bus", nats.url, ...(await optionsOf())]);
+    onTestFinished(relay.stop);
+    return relay;
+  };
+  return { nats, here: await start(), there: await start() };
+}
+
+test.concurrent("naras of two servers call each other over the bus, until one server stops", async (context) => {
+  const { here, there } = await startTwoServers(context);
+  const alice = await here.join("alice");
+  const bob = await there.join("bob", {
+    handler: async ({ headers, body }) => ({ status: 403, headers, body }),
+  });
+  const body = randomBytes(3_000_000);
+  const headers = new Map([["x-nara-name", "zoë"]]);
+  const answer = await alice.send(bob.address, { method: "POST", target: "/dm", headers, body });
+  if (!answer.ok) throw new Error(answer.refusal.why);
+  expect([answer.value.status, answer.value.headers.get("x-nara-name")]).toEqual([403, "zoë"]);
+  expect(body.equals(answer.value.body)).toBe(true);
+  expect(await bob.ask(alice.address)).toBe("200 alice");
+  await there.stop();
+  expect(await alice.ask(bob.address)).toMatch(/^unreachable/);
+  expect(await alice.ask((await here.join("carol")).address)).toBe("200 carol");
+});
+
+test.concurrent("a name has one key at both servers, and its nara can move between them", async (context) => {
+  const { here, there } = await startTwoServers(context);
+  const [alice, bob] = [await here.openRawTunnel("alice"), await here.join("bob")];
+  const { outcome } = await there.shakeHands("alice", { keyOwner: "mallory" });
+  expect(outcome).toBe("1008 the name alice belongs to another key here");
+  const moved = await there.join("alice");
+  expect(await alice.closed).toBe("1008 opened again elsewhere");
+  expect(await bob.ask(moved.address)).toBe("200 alice");
+});
+
+test.concurrent("with --mesh-domain, each server accepts calls for the naras of both", async (context) => {
+  const ports: number[] = [];
+  const { here, there } = await startTwoServers(context, async () => {
+    ports.push((await freeRange()).first);
+    return ["--mesh-domain", "relay.test", "--mesh-port", `${ports.at(-1)}`];
+  });
+  // A server opens the port when its first nara needs it.
+  await here.join("bob");
+  await there.join("alice");
+  for (const port of ports) {
+    expect((await call(`127.0.0.1:${port}`, { headers: { host: "alice.relay.test" } })).text).toBe(
+      "alice",
+    );
+  }
+});
+
+test.concurrent("without NATS each server serves its own naras, and new names wait until it is back", async (context) => {
+  const { nats, here, there } = await startTwoServers(context);
+  const [alice, bob, carol] = [
+    await here.join("alice"),
+    await here.join("bob"),
+    await there.join("carol"),
+  ];
+  await nats.stop();
+  expect(await alice.ask(bob.address)).toBe("200 bob");
+  expect((await call(carol.address)).text).toBe("carol");
+  expect((await here.shakeHands("dora")).outcome).toMatch(/^1013 \w/);
+  expect(await alice.ask(carol.address)).toMatch(/^(unreachable|timeout)/);
+
+  const restarted = await startNatsServer(Number(new URL(nats.url).port));
+  context.onTestFinished(restarted.stop);
+  await context.expect
+    .poll(() => alice.ask(carol.address), { timeout: 60_000, interval: 500 })
+    .toBe("200 carol");
+  await here.join("dora");
+  expect((await here.shakeHands("carol", { keyOwner: "mallory" })).outcome).toMatch(/^1008 /);
+});

@@ -1,0 +1,73 @@
+/**
+ * Loaded into a server with `--import`. It gives the server a DNS and public networks, and leads all
+ * connections to other machines to one port of this machine. It replaces only public APIs of Node.
+ *
+ * `FAKE_INTERNET` is JSON:
+ * - `port` receives the connections.
+ * - `networks` are added to the machine's interfaces.
+ * - `names` has the addresses of each host name, and `laterNames` those after its first lookup.
+ * - `log` is a file that gets a line for each lookup and each connection.
+ */
+import dns from "node:dns/promises";
+import { appendFileSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
+import { isIP, Server, Socket } from "node:net";
+import os from "node:os";
+
+/** @typedef {Record<string, string[]>} AddressesByName */
+/** @type {{ port: number, networks: string[], names: AddressesByName, laterNames: AddressesByName, log: string }} */
+const { port, networks, names, laterNames, log } = JSON.parse(process.env.FAKE_INTERNET ?? "");
+const loopback = /^(127\.|::1$)/;
+
+const fake = networks.map((cidr) => {
+  const [address = ""] = cidr.split("/");
+  return { address, cidr, family: `IPv${isIP(address)}`, internal: false };
+});
+const interfaces = { ...os.networkInterfaces(), fake };
+Object.assign(os, { networkInterfaces: () => interfaces });
+
+const lookedUp = new Set();
+/** @type {(host: string, family?: number) => Promise<string[]>} */
+const resolve = async (host, family) => {
+  appendFileSync(log, `lookup ${host}\n`);
+  const known = (lookedUp.has(`${host} ${family}`) && laterNames[host]) || names[host] || [];
+  lookedUp.add(`${host} ${family}`);
+  const found = known.filter((address) => family === undefined || isIP(address) === family);
+  if (found.length === 0) throw Object.assign(new Error(host), { code: "ENOTFOUND" });
+  return found;
+};
+Object.assign(dns.Resolver.prototype, {
+  resolve4: (host = "") => resolve(host, 4),
+  resolve6: (host = "") => resolve(host, 6),
+});
+Object.assign(dns, {
+  lookup: async (host = "", { all = false } = {}) => {
+    const found = (await resolve(host)).map((address) => ({ address, family: isIP(address) }));
+    return all ? found : found[0];
+  },
+});
+
+Socket.prototype.connect = new Proxy(Socket.prototype.connect, {
+  apply(connect, socket, parameters) {
+    const [options] = parameters.flat();
+    if (options.host) {
+      appendFileSync(log, `connect ${options.host} ${options.port}\n`);
+      const here = { host: "127.0.0.1", port, localAddress: undefined };
+      if (!loopback.test(options.host)) Object.assign(options, here);
+    }
+    return Reflect.apply(connect, socket, parameters);
+  },
+});
+
+// With a public range in --mesh-cidr, the server listens on addresses that this machine does not have.
+Server.prototype.listen = new Proxy(Server.prototype.listen, {
+  apply(listen, server, parameters) {
+    const [options, host] = parameters;
+    if (options?.host && !loopback.test(options.host))
+      parameters[0] = { ...options, host: "127.0.0.1" };
+    if (typeof host === "string" && !loopback.test(host)) parameters[1] = "127.0.0.1";
+    return Reflect.apply(listen, server, parameters);
+  },
+});
+
+syncBuiltinESMExports();

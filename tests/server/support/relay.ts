@@ -1,0 +1,253 @@
+/** Clients of a server's relay: naras with a tunnel, tunnels whose frames a test writes, and callers. */
+import { createHash } from "node:crypto";
+import { once } from "node:events";
+import { type IncomingMessage, type OutgoingHttpHeaders, request } from "node:http";
+import { connect, type Socket as TcpSocket } from "node:net";
+import { buffer } from "node:stream/consumers";
+import { connectAsync } from "mqtt";
+import { expect, vi } from "vitest";
+import { WebSocket as Socket } from "ws";
+import { createSystemClock } from "../../../src/adapters/clock.ts";
+import { createNobleCrypto } from "../../../src/adapters/crypto/noble-crypto.ts";
+import { createTunnelClient } from "../../../src/adapters/mesh/tunnel-client.ts";
+import { createSystemRandom } from "../../../src/adapters/random.ts";
+import type { MeshHandler, MeshRequest } from "../../../src/nara/base/mesh-transport.ts";
+import { encodeBase64 } from "../../../src/nara/codec/base64.ts";
+import { heyThereTopic } from "../../../src/nara/events/hey-there.ts";
+import {
+  encodeSyncEvent,
+  newSyncEvent,
+  signSyncEvent,
+} from "../../../src/nara/events/sync-event.ts";
+import { decodeFrame, encodeFrame, type TunnelFrame } from "../../../src/tunnel/frames.ts";
+import { answerChallenge } from "../../../src/tunnel/handshake.ts";
+import { startServer } from "./server.ts";
+
+const crypto = createNobleCrypto();
+const clock = createSystemClock();
+const digestOf = (text: string): Buffer => createHash("sha256").update(text).digest();
+
+/** A nara has the key of its own name, unless a test names another owner. */
+export const keyPairOf = (owner: string) => crypto.keyPair(new Uint8Array(digestOf(owner)));
+export const keyOf = (owner: string): string => encodeBase64(keyPairOf(owner).publicKey);
+const identityOf = (name: string, owner: string) => ({
+  name,
+  id: "A1ice",
+  keyPair: keyPairOf(owner),
+});
+
+/** A loopback address for this name, so that each nara is a source of its own. */
+export function sourceOf(name: string): string {
+  const digest = digestOf(name);
+  return `127.${[0, 1, 2].map((at) => 100 + (digest.readUInt8(at) % 150)).join(".")}`;
+}
+
+export const until = <Value>(check: () => Value | Promise<Value>, timeout = 20_000) =>
+  vi.waitUntil(check, { timeout, interval: 25 });
+
+export function answerTo(challenge: string, name: string, owner = name): string {
+  const { host } = JSON.parse(challenge) as { host: string };
+  const answer = answerChallenge(challenge, identityOf(name, owner), host, Date.now());
+  if (!answer.ok) throw new Error(answer.refusal);
+  return answer.value;
+}
+
+export const pingAnswerOf = (name: string, owner = name): string =>
+  `${JSON.stringify({ from: name, mesh_ip: "", public_key: keyOf(owner), t: 1 })}\n`;
+
+export function heyThereOf(name: string, address: string, owner = name, signer = owner): string {
+  const payload = { From: name, PublicKey: keyOf(owner), MeshIP: address };
+  const event = newSyncEvent("hey-there", clock.nowNs(), payload);
+  return encodeSyncEvent(signSyncEvent(event, name, keyPairOf(signer)));
+}
+
+export function chauOf(name: string, owner = name, signer = owner): string {
+  const event = newSyncEvent("chau", clock.nowNs(), { From: name, PublicKey: keyOf(owner) });
+  return encodeSyncEvent(signSyncEvent(event, name, keyPairOf(signer)));
+}
+
+export interface JoinSettings {
+  readonly keyOwner?: string;
+  readonly from?: string;
+  /** Without it, the nara answers every request with its name. */
+  readonly handler?: MeshHandler;
+}
+
+export async function startRelay(
+  options: readonly string[] = [],
+  more: Parameters<typeof startServer>[1] = {},
+) {
+  const server = await startServer(["--metrics", ...options], more);
+  const address = `127.0.0.1:${server.port}`;
+  const tunnelUrl = `ws://${address}/tunnel`;
+  const stops: (() => void)[] = [];
+
+  /** Opens a WebSocket to `/tunnel`. `closed` resolves with the code and the reason. */
+  const connectRaw = (from: string, headers: Readonly<Record<string, string>> = {}) => {
+    const socket = new Socket(tunnelUrl, "nara-tunnel", { localAddress: from, headers });
+    socket.on("error", () => {});
+    stops.push(() => socket.terminate());
+    const closed = new Promise<string>((resolve) => {
+      socket.once("close", (code, reason) => resolve(`${code} ${reason}`));
+    });
+    const nextText = () =>
+      new Promise<string>((resolve) => socket.once("message", (data) => resolve(String(data))));
+    return { socket, closed, nextText, challenge: nextText() };
+  };
+
+  /** Answers the challenge. `outcome` is the welcome, or the code and the reason of the refusal. */
+  const shakeHands = async (
+    name: string,
+    { keyOwner = name, from = sourceOf(name) }: JoinSettings = {},
+  ) => {
+    const raw = connectRaw(from);
+    const answered = raw.challenge.then((challenge) => {
+      raw.socket.send(answerTo(challenge, name, keyOwner));
+      return raw.nextText();
+    });
+    return { ...raw, outcome: await Promise.race([answered, raw.closed]) };
+  };
+
+  /** Opens a tunnel whose frames the test writes and reads itself. */
+  const openRawTunnel = async (name: string, settings: JoinSettings = {}) => {
+    const { socket, closed, outcome } = await shakeHands(name, settings);
+    expect(outcome).toMatch(/^\{/);
+    const frames: TunnelFrame[] = [];
+    socket.on("message", (bytes: Buffer) => {
+      const frame = decodeFrame(bytes);
+      if (frame.ok) frames.push(frame.value);
+    });
+    const say = (...said: readonly TunnelFrame[]): void => {
+      for (const frame of said) socket.send(encodeFrame(frame) ?? "not a frame");
+    };
+    const welcome = JSON.parse(outcome) as {
+      address: string;
+      guides: { name: string; key: string }[];
+    };
+    return { socket, closed, frames, say, ...welcome };
+  };
+
+  /** Connects a nara with the tunnel client of the page. It does not reconnect. */
+  const join = async (name: string, settings: JoinSettings = {}) => {
+    const { keyOwner = name, from = sourceOf(name) } = settings;
+    const client = createTunnelClient({
+      url: tunnelUrl,
+      identity: identityOf(name, keyOwner),
+      clock,
+      random: createSystemRandom(),
+      openSocket: (url, protocol) =>
+        new Socket(url, protocol, { localAddress: from }) as unknown as WebSocket,
+    });
+    stops.push(client.stop);
+    client.serve(
+      settings.handler ??
+        (async () => ({ status: 200, headers: new Map(), body: Buffer.from(name) })),
+    );
+    await new Promise<void>((resolve) => client.onChange(resolve));
+    expect(client.trouble()).toBe("");
+    client.onChange(() => queueMicrotask(client.stop));
+
+    const send = (to: string, parts: Partial<MeshRequest> = {}) =>
+      client.send(
+        `http://${to}`,
+        {
+          method: "GET",
+          target: "/coordinates",
+          headers: new Map(),
+          body: new Uint8Array(),
+          ...parts,
+        },
+        { deadlineMs: 100_000, maxBodyBytes: 8 * 1024 * 1024 },
+      );
+    /** Resolves with the status and the body, or with the kind of failure and its reason. */
+    const ask = async (to: string, parts: Partial<MeshRequest> = {}): Promise<string> => {
+      const answer = await send(to, parts);
+      if (!answer.ok) return `${answer.refusal.type}: ${answer.refusal.why}`;
+      return `${answer.value.status} ${Buffer.from(answer.value.body)}`;
+    };
+    return { client, address: client.address(), send, ask };
+  };
+
+  /** The sum of all lines of `nara_relay_NAME`, whatever their labels are. */
+  const metric = async (name: string): Promise<number> => {
+    const { text } = await call(address, { path: "/metrics" });
+    const lines = text.matchAll(new RegExp(`^nara_relay_${name}(?:\\{.*\\})? (\\S+)$`, "gm"));
+    return [...lines].reduce((sum, [, value]) => sum + Number(value), 0);
+  };
+
+  const connectToPlaza = () => connectAsync(`ws://${address}/mqtt`, { reconnectPeriod: 0 });
+  const publishHeyThere = async (text: string): Promise<void> => {
+    const plaza = await connectToPlaza();
+    await plaza.publishAsync(heyThereTopic, text, { qos: 1 });
+    await plaza.endAsync();
+  };
+  /** Announces new naras on the plaza, and waits until the relay knows their addresses. */
+  const announce = async (addressesByName: Readonly<Record<string, string>>): Promise<void> => {
+    await until(() => metric("plaza_heard"));
+    const naras = Object.entries(addressesByName);
+    const expected = (await metric("announcements")) + naras.length;
+    await Promise.all(naras.map(([name, at]) => publishHeyThere(heyThereOf(name, at))));
+    await until(async () => (await metric("announcements")) >= expected);
+  };
+
+  const stop = async (): Promise<void> => {
+    for (const stopClient of stops) stopClient();
+    await server.stop();
+  };
+  return {
+    server,
+    address,
+    connectRaw,
+    shakeHands,
+    openRawTunnel,
+    join,
+    metric,
+    connectToPlaza,
+    publishHeyThere,
+    announce,
+    stop,
+  };
+}
+export type RunningRelay = Awaited<ReturnType<typeof startRelay>>;
+export type JoinedNara = Awaited<ReturnType<RunningRelay["join"]>>;
+
+export interface CallSettings {
+  readonly method?: string;
+  readonly path?: string;
+  readonly headers?: OutgoingHttpHeaders;
+  readonly body?: Uint8Array;
+  readonly from?: string;
+}
+
+/** Sends one HTTP request to `host:port`, through a new connection. */
+export async function call(address: string, { body, from, ...settings }: CallSettings = {}) {
+  const sent = request(`http://${address}`, { agent: false, localAddress: from, ...settings });
+  sent.on("error", () => {}).end(body);
+  const [response] = (await once(sent, "response")) as [IncomingMessage];
+  const bytes = await buffer(response);
+  return { status: response.statusCode, headers: response.headers, bytes, text: String(bytes) };
+}
+
+/** Opens a connection that stays half open when the server ends its side. */
+export function dial(address: string, from: string): TcpSocket {
+  const { hostname, port } = new URL(`http://${address}`);
+  const options = { host: hostname, port: Number(port), localAddress: from };
+  return connect({ ...options, allowHalfOpen: true, noDelay: true }).on("error", () => {});
+}
+
+/** Resolves with everything that the server sends until it ends the connection. */
+export function readToEnd(socket: TcpSocket): Promise<string> {
+  let received = "";
+  socket.setEncoding("latin1").on("data", (text) => {
+    received += text;
+  });
+  return new Promise((resolve) => {
+    socket.once("end", () => socket.destroy()).once("close", () => resolve(received));
+  });
+}
+
+export function sendRaw(address: string, text: string): Promise<string> {
+  const socket = dial(address, sourceOf(text));
+  socket.write(text, "latin1");
+  return readToEnd(socket);
+}
