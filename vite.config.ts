@@ -50,7 +50,7 @@ const embedScript = (input: string, fileName: string): EnvironmentOptions => ({
 
 export default defineConfig({
   plugins: [
-    solid({ solid: { moduleName: "/src/ui/app/own-nodes.ts" } }),
+    solid({ solid: { moduleName: "/src/ui/base/own-nodes.ts" } }),
     serviceWorker,
     inlineFileGuard(),
     repeatableImports(),

@@ -6,6 +6,7 @@ import {
   findCycle,
   folderGraph,
   importGraph,
+  orderedFolders,
   repeatedTypeNames,
   violations,
 } from "./import-rules.ts";
@@ -25,10 +26,21 @@ test("every source file keeps to its layer", () => {
   expect(violations("src/nara/nara.ts", `import { join } from "node:path";`)).toHaveLength(1);
 });
 
-test("no files import each other in a circle, and no folders of the nara", () => {
+test("a folder imports only itself and the folders before it", () => {
+  const post = "src/ui/features/post/album/album-sheet.tsx";
+  expect(violations(post, `import "../journey.ts";\nimport "../../game/game.tsx";`)).toEqual([]);
+  expect(violations(post, `import "../../home/home.tsx";`)).toHaveLength(1);
+  expect(violations(post, `import "../../unlisted/new.ts";`)).toHaveLength(1);
+  expect(violations("src/nara/base/ports.ts", `import "../nara.ts";`)).toHaveLength(1);
+});
+
+test("no files import each other in a circle", () => {
   expect(findCycle(importGraph(texts))).toBeUndefined();
-  const nara = new Map([...texts].filter(([file]) => file.startsWith("src/nara/")));
-  expect(findCycle(folderGraph(importGraph(nara)))).toBeUndefined();
+});
+
+test.each(Object.keys(orderedFolders))("no folders of %s import each other in a circle", (top) => {
+  const inside = new Map([...texts].filter(([file]) => file.startsWith(top)));
+  expect(findCycle(folderGraph(importGraph(inside)))).toBeUndefined();
 });
 
 test("no type name is declared in two production files", () => {

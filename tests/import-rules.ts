@@ -58,27 +58,46 @@ const mayPageImport = (target: string, typeOnly: boolean): boolean =>
   isOneOf(target, "solid-js", "@solidjs/router", "qr", "valibot");
 
 /**
- * The folders of the nara, from the ground up. A file imports its own folder and those before it.
- * The last one is `src/nara` itself, where everything is put together.
+ * The folders of each root, from the ground up. A file imports its own folder and those before it.
+ * A folder includes its subfolders. "" is the root itself, where everything is put together.
  */
-const naraFolders: readonly string[] = [
-  "base",
-  "codec",
-  "identity",
-  "events",
-  "ledger",
-  "projections",
-  "trust",
-  "neighbours",
-  "sync",
-  "backup",
-  "mesh",
-  "runtime",
-  "services",
-  "view",
-  "web-api",
-  "",
-];
+export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
+  "src/nara/": [
+    "base",
+    "codec",
+    "identity",
+    "events",
+    "ledger",
+    "projections",
+    "trust",
+    "neighbours",
+    "sync",
+    "backup",
+    "mesh",
+    "runtime",
+    "services",
+    "view",
+    "web-api",
+    "",
+  ],
+  "src/ui/": [
+    "styles",
+    "base",
+    "components",
+    "features/notebook",
+    "features/game",
+    "features/post",
+    "features/scene",
+    "features/moving",
+    "features/settings",
+    "features/home",
+    "features/neighbours",
+    "features/me",
+    "features/under-the-hood",
+    "embed",
+    "app",
+  ],
+};
 
 const layers: readonly Layer[] = [
   {
@@ -190,27 +209,32 @@ export function violations(file: string, source: string): readonly Violation[] {
   }
   return importsOf(source).flatMap(({ specifier, typeOnly }) => {
     const target = targetOf(file, specifier);
+    if (isForTests(target)) {
+      return [{ file, imported: target, rule: "only tests import what serves tests" }];
+    }
     const folderRule = brokenFolderRule(file, target);
     if (folderRule !== undefined) {
       return [{ file, imported: target, rule: folderRule }];
-    }
-    if (isForTests(target)) {
-      return [{ file, imported: target, rule: "only tests import what serves tests" }];
     }
     return layer.mayImport(target, typeOnly) ? [] : [{ file, imported: target, rule: layer.rule }];
   });
 }
 
-/** Which rule about the folders of the nara an import breaks; undefined if none. */
+/** Which rule about the order of folders an import breaks; undefined if none. */
 function brokenFolderRule(file: string, target: string): string | undefined {
-  if (!file.startsWith("src/nara/") || !target.startsWith("src/nara/")) return undefined;
-  const folderOf = (path: string): string => /^src\/nara\/(?:([^/]+)\/)?/.exec(path)?.[1] ?? "";
-  const folder = folderOf(file);
-  const position = naraFolders.indexOf(folder);
-  if (position === -1) return `\`${folder}\` is missing in naraFolders`;
-  if (naraFolders.indexOf(folderOf(target)) <= position) return undefined;
-  const others = naraFolders.slice(0, position).map((other) => `\`${other}\``);
-  return `\`${folder}\` may import only ${["itself", ...others].join(", ")}`;
+  const [root, folders] =
+    Object.entries(orderedFolders).find(([one]) => file.startsWith(one)) ?? [];
+  if (root === undefined || folders === undefined || !target.startsWith(root)) return undefined;
+  const positionOf = (path: string): number => {
+    const folder = path.slice(root.length, path.lastIndexOf("/"));
+    return folders.findIndex((listed) => isOneOf(folder, listed));
+  };
+  const position = positionOf(file);
+  const targetPosition = positionOf(target);
+  if (position === -1 || targetPosition === -1) return "a folder is missing in orderedFolders";
+  if (targetPosition <= position) return undefined;
+  const others = folders.slice(0, position).map((other) => `\`${other}\``);
+  return `\`${folders[position]}\` may import only ${["itself", ...others].join(", ")}`;
 }
 
 /** Which files each file imports, without packages and what serves tests. */

@@ -2,7 +2,7 @@
 import { expect, type Page, test } from "@playwright/test";
 import type { EmbeddedNara } from "../../src/nara/view/view.ts";
 import { creatureColours } from "../../src/shared/creature/colours.ts";
-import { embedLine } from "../../src/ui/embed/embed-line.ts";
+import { embedLine } from "../../src/ui/components/embed-line.ts";
 import { complaintsOf } from "./support/axe.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { startWebsite, type Website } from "./support/website.ts";

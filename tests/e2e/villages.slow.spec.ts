@@ -7,7 +7,7 @@ import {
   type Page,
   test,
 } from "@playwright/test";
-import { villageLine } from "../../src/ui/embed/embed-line.ts";
+import { villageLine } from "../../src/ui/components/embed-line.ts";
 import { handIcons } from "../../src/worker/protocol.ts";
 import { visit as openOwnPage } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";

@@ -3,13 +3,13 @@
  * This component also starts to notice absences and to store souvenirs.
  */
 import { createSignal, onMount, Show } from "solid-js";
-import { watchHiddenTime, waveOnReturn } from "../features/home/absence.ts";
-import { UpdateNotice } from "../features/home/update-notice.tsx";
+import { watchHiddenTime, waveOnReturn } from "../base/absence.ts";
+import { usePage } from "../base/page-context.ts";
 import { keepSouvenirs } from "../features/post/album/keep-souvenirs.ts";
 import { isSoulAtRisk } from "../features/settings/soul-at-risk.ts";
 import { SoulReminder } from "../features/settings/soul-reminder.tsx";
 import { StorageNotice } from "../features/settings/storage-notice.tsx";
-import { usePage } from "./page-context.ts";
+import { UpdateNotice } from "./update-notice.tsx";
 
 export const Announcements = () => {
   const { client, flags, ...page } = usePage();

@@ -2,14 +2,14 @@
 
 import { createEffect, Match, Show, Switch } from "solid-js";
 import type { Catalogue } from "../../locales/catalogue.ts";
+import { applyAura, tintBrowserFrame } from "../base/apply-aura.ts";
+import { writeLastLooks } from "../base/last-looks.ts";
+import type { Connection, createNaraClient } from "../base/nara-client.ts";
+import { createPageContext, PageContextProvider, usePage, useTexts } from "../base/page-context.ts";
+import { InTurn } from "../components/in-turn.tsx";
 import { Part } from "../components/part.tsx";
-import { guardNote } from "../features/me/notebook/guard-note.ts";
-import { applyAura, tintBrowserFrame } from "./apply-aura.ts";
-import { InTurn } from "./in-turn.tsx";
-import { writeLastLooks } from "./last-looks.ts";
+import { guardNote } from "../features/notebook/guard-note.ts";
 import { loadLater } from "./load-later.tsx";
-import type { Connection, createNaraClient } from "./nara-client.ts";
-import { createPageContext, PageContextProvider, usePage, useTexts } from "./page-context.ts";
 import { Views } from "./views.tsx";
 
 const Elsewhere = loadLater((views) => views.Elsewhere);

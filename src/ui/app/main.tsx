@@ -2,10 +2,10 @@
 import { render } from "solid-js/web";
 import { connectToHost } from "../../worker/connect.ts";
 import { ownWorker } from "../../worker/worker-names.ts";
-import { isIosApp } from "../features/home/install/installer.ts";
-import { isBringAddress } from "../features/me/moving/moving-link.ts";
+import { isIosApp } from "../base/installer.ts";
+import { preferredLanguage, translateDocument } from "../base/page-language.ts";
+import { isBringAddress } from "../features/moving/moving-link.ts";
 import { App } from "./app.tsx";
-import { preferredLanguage, translateDocument } from "./page-language.ts";
 
 void translateDocument(window, preferredLanguage(window)).then((catalogue) => {
   const root = document.getElementById("page");

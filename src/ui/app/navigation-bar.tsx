@@ -1,8 +1,8 @@
 /** Links to the four pages: at the bottom of a phone, at the top of a wide screen. */
 import { For } from "solid-js";
 import type { PageName } from "../../shared/addresses.ts";
-import { Link } from "./navigation.tsx";
-import { useTexts } from "./page-context.ts";
+import { Link } from "../base/navigation.tsx";
+import { useTexts } from "../base/page-context.ts";
 
 const destinations: readonly {
   readonly page: PageName;

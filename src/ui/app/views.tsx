@@ -18,16 +18,16 @@ import {
   type PageName,
   type ViewName,
 } from "../../shared/addresses.ts";
+import { basePath, isBehindHash, Link, putPageBelowSheet, useView } from "../base/navigation.tsx";
+import { usePage, useTexts } from "../base/page-context.ts";
 import { Dialog } from "../components/dialog.tsx";
+import { InTurn } from "../components/in-turn.tsx";
 import { Part } from "../components/part.tsx";
 import { AuraSheet } from "../features/home/aura.tsx";
 import { Home } from "../features/home/home.tsx";
 import { Announcements } from "./announcements.tsx";
-import { InTurn } from "./in-turn.tsx";
 import { loadLater, preloadViews } from "./load-later.tsx";
-import { basePath, isBehindHash, Link, putPageBelowSheet, useView } from "./navigation.tsx";
 import { NavigationBar } from "./navigation-bar.tsx";
-import { usePage, useTexts } from "./page-context.ts";
 
 const About = loadLater((views) => views.About);
 const Clout = loadLater((views) => views.Clout);

@@ -1,6 +1,6 @@
 /** A button that copies a text. Browsers offer no clipboard on pages without HTTPS, so there is no button. */
 import { createSignal, Show } from "solid-js";
-import { useTexts } from "../app/page-context.ts";
+import { useTexts } from "../base/page-context.ts";
 
 export const CopyButton = (props: { readonly text: string }) => {
   const texts = useTexts("sharing");

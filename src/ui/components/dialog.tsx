@@ -3,8 +3,8 @@
  * down and the browser's own "Back" close it.
  */
 import { type JSX, onCleanup, onMount } from "solid-js";
-import { useViews } from "../app/navigation.tsx";
-import { useTexts } from "../app/page-context.ts";
+import { useViews } from "../base/navigation.tsx";
+import { useTexts } from "../base/page-context.ts";
 import { closeWhenSwipedDown } from "./swipe-down.ts";
 
 interface DialogProps {

@@ -1,7 +1,7 @@
 /** Parts of forms. Switches and lists apply at once, and then show what is really in effect. */
 import { createSignal, createUniqueId, For, type JSX, Show } from "solid-js";
 import type { SettingChange, Settings } from "../../worker/protocol.ts";
-import { usePage } from "../app/page-context.ts";
+import { usePage } from "../base/page-context.ts";
 import { createAnswer } from "./answer.tsx";
 
 /** Changes settings of the nara one after the other, so that a change never undoes an earlier one. */

@@ -1,4 +1,4 @@
-import type { PageContext } from "../app/page-context.ts";
+import type { PageContext } from "../base/page-context.ts";
 
 /** Whole minutes, rounded up; 0 or less if the time has come. `now` triggers updates, but may be behind. */
 export const minutesUntil = (

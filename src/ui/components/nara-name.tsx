@@ -1,7 +1,7 @@
-/** Shows the names of naras: nickname first, and people different from residents (app/names.ts). */
+/** Shows the names of naras: nickname first, and people different from residents (base/names.ts). */
 import { Index, Show } from "solid-js";
-import type { NaraNames } from "../app/names.ts";
-import { usePage } from "../app/page-context.ts";
+import type { NaraNames } from "../base/names.ts";
+import { usePage } from "../base/page-context.ts";
 
 export const useNames = (): NaraNames => usePage().names;
 

@@ -10,7 +10,7 @@ import {
 } from "solid-js";
 import { Dynamic } from "solid-js/web";
 import { keepTrying } from "../../shared/keep-trying.ts";
-import { useTexts } from "../app/page-context.ts";
+import { useTexts } from "../base/page-context.ts";
 
 /** The code of a component is missing. The part around it calls `load` until that succeeds. */
 export class NotLoaded extends Error {

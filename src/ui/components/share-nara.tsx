@@ -1,7 +1,7 @@
 /** A button that shares the address of a nara. An installed app has no address bar. */
 import { addressOf } from "../../shared/addresses.ts";
-import { basePath, isBehindHash } from "../app/navigation.tsx";
-import { useTexts } from "../app/page-context.ts";
+import { basePath, isBehindHash } from "../base/navigation.tsx";
+import { useTexts } from "../base/page-context.ts";
 import { Answer, createAnswer } from "./answer.tsx";
 
 export const ShareNara = (props: { readonly name: string }) => {

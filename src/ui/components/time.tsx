@@ -1,5 +1,5 @@
 import { type JSX, Show } from "solid-js";
-import { usePage, useTexts } from "../app/page-context.ts";
+import { usePage, useTexts } from "../base/page-context.ts";
 
 interface TimeProps {
   readonly atMs: number;

@@ -44,10 +44,6 @@ export const embedTextsIn: Readonly<Record<Language, Catalogue["embed"]>> = { en
 export const languageForFrame = (page: Window, tag: string): Language =>
   firstLanguageIn(embedTextsIn, [tag, ...page.navigator.languages]);
 
-/** Browsers do not send what stands behind `#`, so all languages share one answer of the server. */
-export const withLanguage = (address: string, language: Language): string =>
-  `${address}#${language}`;
-
 export const languageOfFrame = (frame: Window): Language =>
   languageForFrame(frame, frame.location.hash.slice(1));
 

@@ -10,14 +10,10 @@
  * | `<nara-embed count>` | how many they are |
  * | none, only the script | the readers, at the place of the script |
  */
+
+import { withLanguage } from "../components/embed-line.ts";
 import type { EmbedNews, NaraEmbedElement } from "./embed-element.ts";
-import {
-  embedTextsIn,
-  type FromFrame,
-  languageForFrame,
-  type ToFrame,
-  withLanguage,
-} from "./host-page.ts";
+import { embedTextsIn, type FromFrame, languageForFrame, type ToFrame } from "./host-page.ts";
 
 const script = document.currentScript as HTMLScriptElement;
 /** CSS pixels. The frame cannot cover more of the host page. */

@@ -11,7 +11,7 @@ import {
   type ToPage,
   withDelta,
 } from "../../worker/protocol.ts";
-import type { Connection } from "../app/nara-client.ts";
+import type { Connection } from "../base/nara-client.ts";
 import { memoryAnswers } from "./sample-memory.ts";
 import {
   sampleAcquaintance,

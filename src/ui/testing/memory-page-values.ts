@@ -1,5 +1,5 @@
 /** The values of a page in a browser that stores them, and in one that forbids it. */
-import { createPageValues, type PageValues } from "../app/page-values.ts";
+import { createPageValues, type PageValues } from "../base/page-values.ts";
 
 export function openBrowser(): PageValues {
   const stored = new Map<string, string>();

@@ -23,7 +23,7 @@ import { parcelKeyOf } from "./moving-secrets.ts";
 export interface MovingNara extends NamedSoul {
   readonly settings: Settings;
   readonly life: EarlierLife;
-  /** The album of the page, which alone reads it (src/ui/features/post/album). */
+  /** The album of the page, which alone reads it (src/ui/base/album.ts). */
   readonly souvenirs: string;
   /** One event a line, as in a file with memories. */
   readonly memories: Blob;

@@ -2,7 +2,7 @@
 import { createEffect, onCleanup } from "solid-js";
 import { type CreatureLooks, unknownLooks } from "../../../shared/creature/drawing.ts";
 import type { Mood } from "../../../shared/creature/face.ts";
-import { usePage } from "../../app/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 
 interface CreatureProps {
   readonly looks: CreatureLooks;

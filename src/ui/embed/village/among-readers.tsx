@@ -1,10 +1,10 @@
 /** Shown instead of the page while the nara of this browser is among the readers of a website. */
 import { onMount } from "solid-js";
-import { homeHref } from "../../app/navigation.tsx";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { homeHref } from "../../base/navigation.tsx";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { createAnswer } from "../../components/answer.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
-import { UnsavedText } from "../../features/me/notebook/unsaved-text.tsx";
+import { UnsavedText } from "../../features/notebook/unsaved-text.tsx";
 import { keepSouvenirs } from "../../features/post/album/keep-souvenirs.ts";
 import { StorageNotice } from "../../features/settings/storage-notice.tsx";
 import { Readers } from "./readers.tsx";

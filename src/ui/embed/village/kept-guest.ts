@@ -9,12 +9,12 @@
 import { createEffect, on, onCleanup } from "solid-js";
 import type { Cancel } from "../../../nara/base/ports.ts";
 import { newMovingCode } from "../../../worker/moving/moving-code.ts";
-import type { PageContext } from "../../app/page-context.ts";
+import { followNews } from "../../base/follow-news.ts";
+import type { PageContext } from "../../base/page-context.ts";
 import type { CommandAnswer } from "../../components/answer.tsx";
-import { linkWithCode } from "../../features/me/moving/moving-link.ts";
-import { sendNara } from "../../features/me/moving/send-nara.ts";
-import { addressOfFrame } from "../embed-line.ts";
-import { followNews } from "../follow-news.ts";
+import { addressOfFrame } from "../../components/embed-line.ts";
+import { linkWithCode } from "../../features/moving/moving-link.ts";
+import { sendNara } from "../../features/moving/send-nara.ts";
 
 export interface KeptGuest {
   /** Opens the reader's own page. Call it during a click, because browsers allow it only then. */

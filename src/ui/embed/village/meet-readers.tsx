@@ -3,13 +3,13 @@
  * (docs/explanation/embedding.md).
  */
 
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
 import { Dialog } from "../../components/dialog.tsx";
 import { GuardedButton } from "../../components/guarded-button.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
-import { NoteLossWarning } from "../../features/me/notebook/note-loss-warning.tsx";
+import { NoteLossWarning } from "../../features/notebook/note-loss-warning.tsx";
 
 /** @param props.website any text, because it comes from the address. */
 export const MeetReaders = (props: { readonly website: string }) => {

@@ -3,13 +3,13 @@
 import { createEffect, createMemo, createSignal, type JSX, on, onCleanup } from "solid-js";
 import type { NeighbourView } from "../../../nara/view/view.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
-import { usePage } from "../../app/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import type { CommandAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
 import { PlainNamesIn } from "../../components/nara-name.tsx";
 import { Rows } from "../../components/part.tsx";
+import { gameResult } from "../../features/game/game-result.ts";
 import { troublesOf } from "../../features/home/plaza-warnings.ts";
-import { gameResult } from "../../features/neighbours/game/game-result.ts";
 import { teaseResult } from "../../features/neighbours/profile/deed-results.ts";
 import { createScenePlayer } from "../../features/scene/scene-player.ts";
 import { isResultOfMyAction, isUrgent, type News } from "../../features/scene/scenes.ts";

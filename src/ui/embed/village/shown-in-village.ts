@@ -5,7 +5,7 @@ import type { GameResult } from "../../../nara/services/rock-paper-scissors/rock
 import type { NeighbourView } from "../../../nara/view/view.ts";
 import type { NaraView } from "../../../nara/view/view-parts.ts";
 import { isGeneratedName, isVillageResidentName } from "../../../worker/generated-names.ts";
-import { gameOf } from "../../features/neighbours/game/game-result.ts";
+import { gameOf } from "../../features/game/game-result.ts";
 import { outdatedAfterMs } from "../../features/scene/scene-queue.ts";
 import {
   type News,

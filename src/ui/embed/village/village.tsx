@@ -2,8 +2,8 @@
 import { createEffect, createMemo, createSignal, onCleanup, Show } from "solid-js";
 import { addressOf } from "../../../shared/addresses.ts";
 import { scenerySvg } from "../../../shared/creature/scenery.ts";
-import { applyAura } from "../../app/apply-aura.ts";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { applyAura } from "../../base/apply-aura.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { createAnswer } from "../../components/answer.tsx";
 import { followHostPage, observeLeastHeight, tellHostPage } from "../host-page.ts";
 import { createKeptGuest } from "./kept-guest.ts";

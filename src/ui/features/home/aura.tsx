@@ -1,8 +1,8 @@
 /** The aura of my nara: its card on Home, and the sheet that explains it. */
 import { For } from "solid-js";
 import { fogOf, hueNameOf } from "../../../shared/creature/colours.ts";
-import { Link } from "../../app/navigation.tsx";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { Link } from "../../base/navigation.tsx";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { Creature } from "../../components/creature/creature.tsx";
 import { Dialog } from "../../components/dialog.tsx";
 

@@ -1,7 +1,7 @@
 /** My nara's clout: one number, its place, and why it last changed. It opens the ladder. */
 import { withSign } from "../../../locales/formats.ts";
-import { Link } from "../../app/navigation.tsx";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { Link } from "../../base/navigation.tsx";
+import { usePage, useTexts } from "../../base/page-context.ts";
 
 export const CloutCard = () => {
   const { client } = usePage();

@@ -1,9 +1,9 @@
 /** My nara in its landscape, with its name below. Around it, events are played. */
 import { createSignal, For, Show } from "solid-js";
 import type { Mood } from "../../../shared/creature/face.ts";
-import { InTurn } from "../../app/in-turn.tsx";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { Creature } from "../../components/creature/creature.tsx";
+import { InTurn } from "../../components/in-turn.tsx";
 import { Scene } from "../scene/scene.tsx";
 import { Birth } from "./birth/birth.tsx";
 import type { BirthSteps } from "./birth/birth-steps.ts";

@@ -1,8 +1,8 @@
 /** The home page: my nara in its landscape, its aura and clout, and the diary. */
 import { createEffect, onCleanup } from "solid-js";
-import { InTurn } from "../../app/in-turn.tsx";
-import { useViews } from "../../app/navigation.tsx";
-import { usePage } from "../../app/page-context.ts";
+import { useViews } from "../../base/navigation.tsx";
+import { usePage } from "../../base/page-context.ts";
+import { InTurn } from "../../components/in-turn.tsx";
 import { AuraCard } from "./aura.tsx";
 import { createBirthSteps } from "./birth/birth-steps.ts";
 import { CloutCard } from "./clout-card.tsx";

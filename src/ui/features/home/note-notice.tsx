@@ -1,7 +1,7 @@
 /** Warns while closing the page may lose the note: no friend keeps it, or no friend can be reached. */
 import { Show } from "solid-js";
-import { usePage, useTexts } from "../../app/page-context.ts";
-import { isNoteInDanger } from "../me/notebook/guard-note.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
+import { isNoteInDanger } from "../notebook/guard-note.ts";
 
 /** Friends need a moment to confirm a new note. */
 const savingMs = 3000;

@@ -1,7 +1,7 @@
 /** Warns about a lost connection, a note that nobody keeps, a failed postcard, and a wrong clock. */
 import { createMemo, For, Show } from "solid-js";
-import { HoodLink, Link } from "../../app/navigation.tsx";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { HoodLink, Link } from "../../base/navigation.tsx";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { isLeftOnPurpose } from "../../components/left-on-purpose.ts";
 import { NoteNotice } from "./note-notice.tsx";
 import { offlineText, troublesOf } from "./plaza-warnings.ts";

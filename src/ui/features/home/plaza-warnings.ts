@@ -2,7 +2,7 @@
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { PlazaView } from "../../../nara/view/view.ts";
-import type { NaraClient } from "../../app/nara-client.ts";
+import type { NaraClient } from "../../base/nara-client.ts";
 import { isLeftOnPurpose } from "../../components/left-on-purpose.ts";
 
 type OfflinePlaza = Extract<PlazaView, { state: "offline" }>;

@@ -1,7 +1,7 @@
 /** For some minutes after a nara was replaced, shows the way back to it. */
 import { createSignal, Show } from "solid-js";
-import { Link } from "../../app/navigation.tsx";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { Link } from "../../base/navigation.tsx";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { fetchReplacedNaras } from "../settings/fetch-replaced-naras.ts";
 
 /** After this time, the way back is only in the settings. */

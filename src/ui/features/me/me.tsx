@@ -2,15 +2,15 @@
 
 import { For, Show } from "solid-js";
 import { buzzLevel } from "../../../locales/formats.ts";
-import { Link } from "../../app/navigation.tsx";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { Link } from "../../base/navigation.tsx";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { Creature } from "../../components/creature/creature.tsx";
 import { Dialog } from "../../components/dialog.tsx";
+import { EmbedOffer } from "../../components/embed-offer.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { ShareNara } from "../../components/share-nara.tsx";
-import { EmbedOffer } from "../../embed/embed-offer.tsx";
 import { HowToInstall } from "../home/install/how-to-install.tsx";
-import { isNoteInDanger } from "./notebook/guard-note.ts";
+import { isNoteInDanger } from "../notebook/guard-note.ts";
 import "./me.css";
 
 /** The views that Me leads to, with the paths of their pictures, 24 units wide and high. */

@@ -1,6 +1,6 @@
 /** The online status of a neighbour as an icon and a word. Each status has its own shape. */
 
-import { useTexts } from "../../app/page-context.ts";
+import { useTexts } from "../../base/page-context.ts";
 import type { ShownOnline } from "../../components/shown-online.ts";
 
 export const OnlineStatus = (props: { readonly online: ShownOnline }) => {

@@ -3,8 +3,8 @@
 import { createMemo, For, Show } from "solid-js";
 import type { CarriedPostcard as Card } from "../../../nara/view/view.ts";
 import { stamps } from "../../../worker/protocol.ts";
-import { Link } from "../../app/navigation.tsx";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { Link } from "../../base/navigation.tsx";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Face } from "../../components/creature/creature.tsx";
 import { NaraName, PlainNamesIn } from "../../components/nara-name.tsx";

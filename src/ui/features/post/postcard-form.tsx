@@ -3,8 +3,8 @@
 import { useLocation } from "@solidjs/router";
 import { createEffect, createMemo, createSignal, For, on, onCleanup } from "solid-js";
 import { postcardLimit } from "../../../worker/protocol.ts";
-import { useViews } from "../../app/navigation.tsx";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { useViews } from "../../base/navigation.tsx";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
 import { NamesIn } from "../../components/nara-name.tsx";

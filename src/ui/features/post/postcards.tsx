@@ -4,18 +4,18 @@ import { useLocation } from "@solidjs/router";
 import { createEffect, createMemo, createResource, type JSX, on, Show } from "solid-js";
 import type { PostcardUnderWay } from "../../../nara/view/view.ts";
 import type { KeptPostcard } from "../../../worker/protocol.ts";
-import { Link } from "../../app/navigation.tsx";
-import { Page } from "../../app/page.tsx";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { Link } from "../../base/navigation.tsx";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Dialog } from "../../components/dialog.tsx";
 import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
+import { Page } from "../../components/page.tsx";
 import { Rows } from "../../components/part.tsx";
-import { postcardOf, returnedCards, souvenirsOf } from "./album/souvenir.ts";
 import { CarriedPostcard } from "./carried-postcard.tsx";
 import { travelStatus } from "./journey.ts";
 import { PostcardForm } from "./postcard-form.tsx";
 import { ReturnedPostcard } from "./returned-postcard.tsx";
+import { postcardOf, returnedCards, souvenirsOf } from "./souvenir.ts";
 import "./postcards.css";
 
 /** After a longer journey, the person may already be writing the next postcard. */

@@ -2,7 +2,7 @@
 
 import type { Aura, PostcardHop } from "../../../nara/view/view.ts";
 import { tokensFromAura } from "../../../shared/tokens.ts";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { firstCharacter, postmarkName } from "./journey.ts";
 
 interface PostmarkProps {

@@ -3,7 +3,7 @@
 import { createMemo, For, Show } from "solid-js";
 import type { Aura, PostcardHome } from "../../../nara/view/view.ts";
 import type { CreatureLooks } from "../../../shared/creature/drawing.ts";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { Creature } from "../../components/creature/creature.tsx";
 import { NaraName, PlainNamesIn } from "../../components/nara-name.tsx";
 import { shortened } from "../../components/shortened.ts";

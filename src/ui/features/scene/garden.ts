@@ -4,7 +4,7 @@
  */
 import * as v from "valibot";
 import { disc, outlined, shape } from "../../../shared/creature/worn.ts";
-import { type PageValues, parseJson } from "../../app/page-values.ts";
+import { type PageValues, parseJson } from "../../base/page-values.ts";
 
 export type PlantStage = "seed" | "sprout" | "leaves" | "flower";
 

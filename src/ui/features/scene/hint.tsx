@@ -3,8 +3,8 @@
  * person to touch their nara. The next says what the plant does tomorrow. Once, one explains what a trend is.
  */
 import { createEffect, createMemo, createSignal, Match, onCleanup, Show, Switch } from "solid-js";
-import { Link } from "../../app/navigation.tsx";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { Link } from "../../base/navigation.tsx";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { dayOf, drawGarden, visitGarden } from "./garden.ts";
 
 /** How long each hint stays. The invitation ends earlier with a touch. */

@@ -1,8 +1,8 @@
 /** Replies to what a neighbour did. The next scene shows the result. */
 
 import { createSignal, Show } from "solid-js";
-import { Link } from "../../app/navigation.tsx";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { Link } from "../../base/navigation.tsx";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { minutesUntil } from "../../components/minutes-until.ts";
 import { answerLink } from "../post/answers.ts";

@@ -4,7 +4,7 @@
  */
 import { type Accessor, createEffect, createMemo, createSignal, onCleanup } from "solid-js";
 import type { NeighbourView } from "../../../nara/view/view.ts";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { shownOnline } from "../../components/shown-online.ts";
 import {
   isFarAway,

@@ -4,8 +4,8 @@
  */
 import { createEffect, createMemo, createSignal, For, Show } from "solid-js";
 import { type Mood, temperOf } from "../../../shared/creature/face.ts";
-import { Link } from "../../app/navigation.tsx";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { Link } from "../../base/navigation.tsx";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { Creature } from "../../components/creature/creature.tsx";
 import { NaraName, useNames } from "../../components/nara-name.tsx";
 import { namedOnHill } from "./cast.ts";

@@ -1,9 +1,9 @@
 /** The sentence under the name of my nara: what is happening, or what happened to my nara last. */
 
 import { createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
-import { isNotableOwnIdea } from "../../app/names.ts";
-import { Link } from "../../app/navigation.tsx";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { isNotableOwnIdea } from "../../base/names.ts";
+import { Link } from "../../base/navigation.tsx";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { NamesIn } from "../../components/nara-name.tsx";
 import { createReplyOffer, replyTo } from "./reply.ts";
 import { ReplyButton } from "./reply-button.tsx";

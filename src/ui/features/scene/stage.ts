@@ -6,8 +6,8 @@
  */
 
 import type { Mood } from "../../../shared/creature/face.ts";
-import type { Creatures } from "../../components/creature/creatures.ts";
-import { writeWords } from "../../components/write-words.ts";
+import type { Creatures } from "../../base/creatures.ts";
+import { writeWords } from "../../base/write-words.ts";
 
 /** Pixels from the upper left corner of the scene. */
 export interface Point {

@@ -2,7 +2,7 @@
 
 import { createSignal, onCleanup, Show } from "solid-js";
 import { clamp } from "../../../shared/clamp.ts";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import type { Point } from "./stage.ts";
 import { throwPath } from "./throw-path.ts";
 import { type Gesture, touchAnswer } from "./touch-answer.ts";

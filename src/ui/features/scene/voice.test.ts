@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { PageFlag } from "../../app/page-context.ts";
+import type { PageFlag } from "../../base/page-context.ts";
 import { cueOf, tonesOf } from "./tunes.ts";
 import { createVoice } from "./voice.ts";
 

@@ -1,7 +1,7 @@
 /** Lets my nara be heard and felt, if the person has turned that on. */
 
 import type { Temper } from "../../../shared/creature/face.ts";
-import type { PageFlags } from "../../app/page-context.ts";
+import type { PageFlags } from "../../base/page-context.ts";
 import { type Cue, type Tone, tonesOf, vibrationsMs } from "./tunes.ts";
 
 /** What is used of the window. */

@@ -1,11 +1,11 @@
 /** A backup is a file with the soul of a nara. Restoring one first shows whose it is, and warns. */
 import { createSignal, Show } from "solid-js";
 import type { CommandResults } from "../../../worker/protocol.ts";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
 import { TextField } from "../../components/fields.tsx";
-import { NoteLossWarning } from "../me/notebook/note-loss-warning.tsx";
+import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
 import { saveBackup } from "./save-backup.ts";
 import { largestSoulFileBytes, readSoulFile } from "./soul-file.ts";
 

@@ -1,6 +1,6 @@
 import { createResource, type Resource } from "solid-js";
 import type { CommandResults } from "../../../worker/protocol.ts";
-import type { NaraClient } from "../../app/nara-client.ts";
+import type { NaraClient } from "../../base/nara-client.ts";
 
 /** The naras that were replaced in the last day, the newest one first. */
 export const fetchReplacedNaras = (

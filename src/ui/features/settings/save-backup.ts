@@ -1,7 +1,7 @@
 /** Downloads the soul of the present nara as a file. */
-import type { PageContext } from "../../app/page-context.ts";
+import type { PageContext } from "../../base/page-context.ts";
 import type { CommandAnswer } from "../../components/answer.tsx";
-import { downloadFile } from "./download-file.ts";
+import { downloadFile } from "../../components/download-file.ts";
 import { soulFileName } from "./soul-file.ts";
 
 export async function saveBackup(page: PageContext, answer: CommandAnswer): Promise<void> {

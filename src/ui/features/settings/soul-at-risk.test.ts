@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { accept } from "../../../nara/base/outcome.ts";
 import type { LastVisit } from "../../../worker/visits.ts";
-import type { NaraClient } from "../../app/nara-client.ts";
+import type { NaraClient } from "../../base/nara-client.ts";
 import { isSoulAtRisk } from "./soul-at-risk.ts";
 
 const hourMs = 3_600_000;

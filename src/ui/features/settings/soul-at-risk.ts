@@ -1,6 +1,6 @@
 /** Whether the page should remind a person to save the soul, because the browser may delete it. */
-import type { NaraClient } from "../../app/nara-client.ts";
-import type { PageFlags } from "../../app/page-context.ts";
+import type { NaraClient } from "../../base/nara-client.ts";
+import type { PageFlags } from "../../base/page-context.ts";
 
 /** A page that is opened again sooner is still the same visit. */
 const laterVisitMs = 3_600_000;

@@ -1,7 +1,7 @@
 /** Reminds once to save the soul. */
 
-import { useViews } from "../../app/navigation.tsx";
-import { useTexts } from "../../app/page-context.ts";
+import { useViews } from "../../base/navigation.tsx";
+import { useTexts } from "../../base/page-context.ts";
 
 export const SoulReminder = (props: { readonly onClose: () => void }) => {
   const { open } = useViews();

@@ -1,12 +1,12 @@
 /** Starts over under a new name, and offers the way back to naras that were replaced in the last day. */
 import { createSignal, For, onMount, Show } from "solid-js";
 import type { CommandResults } from "../../../worker/protocol.ts";
-import { useViews } from "../../app/navigation.tsx";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { useViews } from "../../base/navigation.tsx";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
 import { TextField } from "../../components/fields.tsx";
-import { NoteLossWarning } from "../me/notebook/note-loss-warning.tsx";
+import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
 import { fetchReplacedNaras } from "./fetch-replaced-naras.ts";
 import { nameError } from "./name-error.ts";
 

@@ -1,6 +1,6 @@
 /** Says why the nara is not stored, and offers what helps. The states are in src/worker/storage.ts. */
 import { createSignal, Show } from "solid-js";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { saveBackup } from "./save-backup.ts";
 

@@ -2,8 +2,8 @@
 
 import { createSignal, For, Show } from "solid-js";
 import type { BeliefView, NeighbourView, ReasonView } from "../../../nara/view/view.ts";
-import { askNara } from "../../app/ask-nara.ts";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { askNara } from "../../base/ask-nara.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { Fold, Select } from "../../components/fields.tsx";
 import { PlainNamesIn } from "../../components/nara-name.tsx";
 import { eventsValueText, shownValueText, witnessText } from "./opinion-values.ts";

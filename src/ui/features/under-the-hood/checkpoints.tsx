@@ -1,8 +1,8 @@
 /** The checkpoints of one nara, and the votes that lead to them. */
 import { For, Show } from "solid-js";
 import type { CheckpointView, VoterView } from "../../../nara/view/view.ts";
-import { askNara } from "../../app/ask-nara.ts";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { askNara } from "../../base/ask-nara.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Fold } from "../../components/fields.tsx";
 import { minutesUntil } from "../../components/minutes-until.ts";

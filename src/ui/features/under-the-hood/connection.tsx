@@ -1,11 +1,11 @@
 /** How the nara is connected, what it tells others, and which messages it has rejected. */
 import { createSignal, For, Show } from "solid-js";
 import { transportChoices } from "../../../worker/protocol.ts";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer } from "../../components/answer.tsx";
 import { createSettingChanges, Select, TextField, Toggle } from "../../components/fields.tsx";
 import { offlineText } from "../home/plaza-warnings.ts";
-import { NoteLossWarning } from "../me/notebook/note-loss-warning.tsx";
+import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
 import { recoveryText, webApiUrl } from "./mesh-words.ts";
 import { DropTable, Fact, Section } from "./parts.tsx";
 

@@ -2,12 +2,12 @@
 import { useSearchParams } from "@solidjs/router";
 import type { Component } from "solid-js";
 import { Dynamic } from "solid-js/web";
-import { type HoodTab, nameSearch, useViews } from "../../app/navigation.tsx";
-import { useTexts } from "../../app/page-context.ts";
+import { type HoodTab, nameSearch, useViews } from "../../base/navigation.tsx";
+import { useTexts } from "../../base/page-context.ts";
 import { Dialog } from "../../components/dialog.tsx";
 import { Segments } from "../../components/segments.tsx";
 import { Connection } from "./connection.tsx";
-import { EventList } from "./events/event-list.tsx";
+import { EventList } from "./event-list.tsx";
 import { Memory } from "./memory.tsx";
 import { NeighbourTable, OneNara } from "./naras.tsx";
 import { NeighbourMap } from "./neighbour-map.tsx";

@@ -7,11 +7,11 @@ import {
   maxMemoryEvents,
   minMemoryEvents,
 } from "../../../worker/protocol.ts";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Bar } from "../../components/bar.tsx";
+import { downloadFile } from "../../components/download-file.ts";
 import { createSettingChanges, Select } from "../../components/fields.tsx";
-import { downloadFile } from "../settings/download-file.ts";
 import { importRefusals } from "./import-refusals.ts";
 import { DropTable, Section, Table } from "./parts.tsx";
 

@@ -3,8 +3,8 @@
 import { createMemo, createSignal, For, Show } from "solid-js";
 import { buzzLevel } from "../../../locales/formats.ts";
 import type { MeView, NeighbourView } from "../../../nara/view/view.ts";
-import { HoodLink, nameSearch, useViews } from "../../app/navigation.tsx";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { HoodLink, nameSearch, useViews } from "../../base/navigation.tsx";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Bar } from "../../components/bar.tsx";
 import { CopyButton } from "../../components/copy-button.tsx";

@@ -2,8 +2,8 @@
 
 import { createMemo, For, Show } from "solid-js";
 import type { DistanceView } from "../../../nara/view/view.ts";
-import { askNara } from "../../app/ask-nara.ts";
-import { usePage, useTexts } from "../../app/page-context.ts";
+import { askNara } from "../../base/ask-nara.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { Face } from "../../components/creature/creature.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { arrowsAlong, circlesMs, mapPlaces, middle, radiusOf } from "./map-places.ts";

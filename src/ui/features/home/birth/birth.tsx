@@ -1,6 +1,6 @@
 /** The animation of a nara's birth. Escape, the mouse wheel and a button skip it. */
 import { For, onCleanup } from "solid-js";
-import { useTexts } from "../../../app/page-context.ts";
+import { useTexts } from "../../../base/page-context.ts";
 import type { BirthSteps } from "./birth-steps.ts";
 
 export const Birth = (props: { readonly birth: BirthSteps }) => {

@@ -3,14 +3,14 @@
 import { type Accessor, createMemo, createResource, For, Show } from "solid-js";
 import { roundedAgeMs } from "../../../../locales/formats.ts";
 import { minAbsenceMs } from "../../../../worker/protocol.ts";
-import { askNara } from "../../../app/ask-nara.ts";
-import { Link } from "../../../app/navigation.tsx";
-import { usePage, useTexts } from "../../../app/page-context.ts";
+import { askNara } from "../../../base/ask-nara.ts";
+import { Link } from "../../../base/navigation.tsx";
+import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Face } from "../../../components/creature/creature.tsx";
 import { NamesIn, PlainNamesIn } from "../../../components/nara-name.tsx";
 import { Rows } from "../../../components/part.tsx";
 import { Time } from "../../../components/time.tsx";
-import { souvenirsOf } from "../../post/album/souvenir.ts";
+import { souvenirsOf } from "../../post/souvenir.ts";
 import { byImportance, dayOf, type Story, storiesOf } from "./stories.ts";
 
 const latestCount = 3;

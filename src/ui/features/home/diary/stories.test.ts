@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { loadCatalogue } from "../../../../locales/catalogue.ts";
 import type { TimelineEntry } from "../../../../nara/view/view.ts";
-import type { NaraKind } from "../../../app/names.ts";
+import type { NaraKind } from "../../../base/names.ts";
 import { sampleView } from "../../../testing/sample-view.ts";
-import { gameSouvenir, postcardSouvenir } from "../../post/album/souvenir.ts";
+import { gameSouvenir, postcardSouvenir } from "../../post/souvenir.ts";
 import { byImportance, type StorySources, storiesOf } from "./stories.ts";
 
 const catalogue = await loadCatalogue("en");

@@ -6,10 +6,11 @@
 import type { Catalogue } from "../../../../locales/catalogue.ts";
 import type { PostcardsView, TimelineEntry } from "../../../../nara/view/view.ts";
 import type { ViewName } from "../../../../shared/addresses.ts";
-import { isNotableOwnIdea, type NaraKind } from "../../../app/names.ts";
+import type { Souvenir } from "../../../base/album.ts";
+import { isNotableOwnIdea, type NaraKind } from "../../../base/names.ts";
 import { withJoke } from "../../../components/with-joke.ts";
-import { playedGameOf, returnedCards, type Souvenir } from "../../post/album/souvenir.ts";
 import { answerLink } from "../../post/answers.ts";
+import { playedGameOf, returnedCards } from "../../post/souvenir.ts";
 
 export interface Story {
   /** Stories with the same id tell the same thing, and only the latest one is shown. */

@@ -1,6 +1,6 @@
 /** Lets the person install the page as an app, or says how. Empty if the browser cannot do it. */
 import { Match, Switch } from "solid-js";
-import { usePage, useTexts } from "../../../app/page-context.ts";
+import { usePage, useTexts } from "../../../base/page-context.ts";
 
 export const HowToInstall = () => {
   const { installer } = usePage();

@@ -1,7 +1,7 @@
 /** Offers to install the page as an app: after two minutes of the first visit, or on the next one. */
 import { createEffect, createSignal, onCleanup, onMount, Show } from "solid-js";
-import { Link } from "../../../app/navigation.tsx";
-import { usePage, useTexts } from "../../../app/page-context.ts";
+import { Link } from "../../../base/navigation.tsx";
+import { usePage, useTexts } from "../../../base/page-context.ts";
 import { HowToInstall } from "./how-to-install.tsx";
 
 /** Well after the line about the seed has appeared (scene/hint.tsx). */

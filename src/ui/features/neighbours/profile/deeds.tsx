@@ -1,8 +1,8 @@
 /** What my nara can do with a neighbour: wave, tease, play, and write a postcard. */
 
 import { Show } from "solid-js";
-import { Link } from "../../../app/navigation.tsx";
-import { usePage, useTexts } from "../../../app/page-context.ts";
+import { Link } from "../../../base/navigation.tsx";
+import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Answer, createAnswer } from "../../../components/answer.tsx";
 import { hiddenWords } from "../../../components/hidden-words.tsx";
 import { minutesUntil } from "../../../components/minutes-until.ts";

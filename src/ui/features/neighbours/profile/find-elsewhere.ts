@@ -1,8 +1,8 @@
 /** Finds out how a nara looks whose status my nara has not received: from the server, or from the last visit. */
 import type { EmbeddedNara } from "../../../../nara/view/view.ts";
 import { hasServer } from "../../../../worker/static-host.ts";
-import type { PageContext } from "../../../app/page-context.ts";
-import { addressOfFrame } from "../../../embed/embed-line.ts";
+import type { PageContext } from "../../../base/page-context.ts";
+import { addressOfFrame } from "../../../components/embed-line.ts";
 
 interface FoundNara
   extends Pick<EmbeddedNara, "name" | "id" | "aura" | "personality" | "isOnline"> {

@@ -2,12 +2,12 @@
 
 import { createResource, For, Index, type JSX, Show } from "solid-js";
 import type { Barrio } from "../../../../nara/view/view.ts";
-import { askNara } from "../../../app/ask-nara.ts";
-import { Link } from "../../../app/navigation.tsx";
-import { usePage, useTexts } from "../../../app/page-context.ts";
+import { askNara } from "../../../base/ask-nara.ts";
+import { Link } from "../../../base/navigation.tsx";
+import { usePage, useTexts } from "../../../base/page-context.ts";
 import { NaraName } from "../../../components/nara-name.tsx";
 import { latestFirst, Stories, useStories } from "../../home/diary/diary.tsx";
-import { souvenirsOf } from "../../post/album/souvenir.ts";
+import { souvenirsOf } from "../../post/souvenir.ts";
 import { type AwakeDay, awakeDays } from "./awake-days.ts";
 import { sharedMemories } from "./shared-memories.ts";
 

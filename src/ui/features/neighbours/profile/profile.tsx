@@ -2,15 +2,15 @@
 
 import { createResource, Match, Show, Switch } from "solid-js";
 import { buzzLevel } from "../../../../locales/formats.ts";
-import { isCharacterKnown } from "../../../app/known-looks.ts";
-import { HoodLink, Link } from "../../../app/navigation.tsx";
-import { usePage, useTexts } from "../../../app/page-context.ts";
+import { isCharacterKnown } from "../../../base/known-looks.ts";
+import { HoodLink, Link } from "../../../base/navigation.tsx";
+import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Creature } from "../../../components/creature/creature.tsx";
 import { Dialog } from "../../../components/dialog.tsx";
+import { EmbedOffer } from "../../../components/embed-offer.tsx";
 import { NamesIn, NaraName } from "../../../components/nara-name.tsx";
 import { ShareNara } from "../../../components/share-nara.tsx";
 import { shownOnline } from "../../../components/shown-online.ts";
-import { EmbedOffer } from "../../../embed/embed-offer.tsx";
 import { OnlineStatus } from "../online-status.tsx";
 import { Deeds } from "./deeds.tsx";
 import { findElsewhere } from "./find-elsewhere.ts";

@@ -3,7 +3,7 @@ import { profile as texts } from "../../../../locales/en/neighbours.ts";
 import { profile as spanish } from "../../../../locales/es/neighbours.ts";
 import { handIcons } from "../../../../worker/protocol.ts";
 import { sampleView } from "../../../testing/sample-view.ts";
-import { gameSouvenir, postcardSouvenir } from "../../post/album/souvenir.ts";
+import { gameSouvenir, postcardSouvenir } from "../../post/souvenir.ts";
 import { sharedMemories } from "./shared-memories.ts";
 
 const nowMs = 1e12;

@@ -2,7 +2,8 @@
 
 import type { Catalogue } from "../../../../locales/catalogue.ts";
 import type { AcquaintanceView, GamesView, Score } from "../../../../nara/view/view.ts";
-import { playedGameOf, type Souvenir } from "../../post/album/souvenir.ts";
+import type { Souvenir } from "../../../base/album.ts";
+import { playedGameOf } from "../../post/souvenir.ts";
 
 /**
  * One sentence for each thing. The nara forgets, and the album has only what the person took part in. So the

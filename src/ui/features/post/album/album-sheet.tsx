@@ -2,17 +2,18 @@
 
 import { createEffect, createMemo, createSignal, on, onMount, Show } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
-import { Link } from "../../../app/navigation.tsx";
-import { usePage, useTexts } from "../../../app/page-context.ts";
+import type { Souvenir } from "../../../base/album.ts";
+import { maxOfKind } from "../../../base/album.ts";
+import { Link } from "../../../base/navigation.tsx";
+import { usePage, useTexts } from "../../../base/page-context.ts";
 import { Dialog } from "../../../components/dialog.tsx";
 import { hiddenWords } from "../../../components/hidden-words.tsx";
 import { PlainNamesIn } from "../../../components/nara-name.tsx";
 import { Rows } from "../../../components/part.tsx";
-import { maxOfKind } from "./album.ts";
+import { postcardOf } from "../souvenir.ts";
 import { type DrawingStyle, drawSouvenir } from "./draw-souvenir.ts";
 import { keepSouvenirs } from "./keep-souvenirs.ts";
 import { shareSouvenir } from "./share-souvenir.ts";
-import { postcardOf, type Souvenir } from "./souvenir.ts";
 import { wordsOf } from "./souvenir-words.ts";
 import "./album.css";
 

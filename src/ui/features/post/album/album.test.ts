@@ -2,18 +2,18 @@ import { expect, test } from "vitest";
 import { loadCatalogue } from "../../../../locales/catalogue.ts";
 import type { TimelineEntry } from "../../../../nara/view/view.ts";
 import { createMemoryValues } from "../../../../worker/testing/memory-values.ts";
+import type { Souvenir } from "../../../base/album.ts";
+import { createAlbum, maxOfKind } from "../../../base/album.ts";
 import { sampleChain, sampleView } from "../../../testing/sample-view.ts";
-import { createAlbum, maxOfKind } from "./album.ts";
 import {
   checkpointSouvenir,
   gameSouvenir,
   gamesOfPerson,
   postcardOf,
   postcardSouvenir,
-  type Souvenir,
   souvenirsOf,
   stampSouvenirs,
-} from "./souvenir.ts";
+} from "../souvenir.ts";
 import { wordsOf } from "./souvenir-words.ts";
 
 const english = await loadCatalogue("en");

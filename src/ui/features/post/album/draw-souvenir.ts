@@ -6,8 +6,8 @@
 import { charactersOf, rightToLeft } from "../../../../nara/codec/written-text.ts";
 import { creatureSvg } from "../../../../shared/creature/drawing.ts";
 import { type TokenName, type Tokens, tokensFromAura } from "../../../../shared/tokens.ts";
+import type { Souvenir } from "../../../base/album.ts";
 import { postmarkName } from "../journey.ts";
-import type { Souvenir } from "./souvenir.ts";
 import type { CardWords } from "./souvenir-words.ts";
 
 type Context = CanvasRenderingContext2D;

@@ -1,7 +1,7 @@
 /** Puts the souvenirs of the nara into the album while a page is open. */
 import { createEffect, on } from "solid-js";
-import type { NaraClient } from "../../../app/nara-client.ts";
-import type { Album } from "./album.ts";
+import type { Album } from "../../../base/album.ts";
+import type { NaraClient } from "../../../base/nara-client.ts";
 import {
   checkpointSouvenir,
   gameSouvenir,
@@ -10,7 +10,7 @@ import {
   returnedCards,
   souvenirsOf,
   stampSouvenirs,
-} from "./souvenir.ts";
+} from "../souvenir.ts";
 
 /**
  * Adds the present souvenirs, and later each new one, until the component that called this is removed.

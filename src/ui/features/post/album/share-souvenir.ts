@@ -1,8 +1,8 @@
 /** Shares a souvenir as a picture, or saves the picture where the browser cannot share files. */
 
-import { downloadFile } from "../../settings/download-file.ts";
+import type { Souvenir } from "../../../base/album.ts";
+import { downloadFile } from "../../../components/download-file.ts";
 import { type DrawingStyle, drawSouvenir } from "./draw-souvenir.ts";
-import type { Souvenir } from "./souvenir.ts";
 import type { CardWords } from "./souvenir-words.ts";
 
 export const shareSouvenir = async (

@@ -1,8 +1,9 @@
 /** Puts the stored facts of a souvenir into words, in the language of the page and with nicknames. */
 import type { Catalogue } from "../../../../locales/catalogue.ts";
-import { gameResult } from "../../neighbours/game/game-result.ts";
+import type { Souvenir } from "../../../base/album.ts";
+import { gameResult } from "../../game/game-result.ts";
 import { journeySummary } from "../journey.ts";
-import { playedGameOf, postcardOf, type Souvenir, stampAnswerOf } from "./souvenir.ts";
+import { playedGameOf, postcardOf, stampAnswerOf } from "../souvenir.ts";
 
 export interface CardWords {
   /** Below the card: "Postcard, 4 stops in 12 s". */

@@ -13,7 +13,7 @@ import {
   onMount,
   Show,
 } from "solid-js";
-import { useTexts } from "../../../app/page-context.ts";
+import { useTexts } from "../../../base/page-context.ts";
 import { Part } from "../../../components/part.tsx";
 import { possibleRows, visibleRows } from "./visible-rows.ts";
 

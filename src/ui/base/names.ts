@@ -1,0 +1,153 @@
+/**
+ * What the page calls each nara, and whether a person is behind it.
+ *
+ * A nickname stands first, but anybody can choose any nickname. So it stands alone only if it is plain
+ * and no other nara has a similar one. Otherwise the real name follows it.
+ */
+
+import { createMemo } from "solid-js";
+import { rightToLeft } from "../../nara/codec/written-text.ts";
+import type { NeighbourView } from "../../nara/view/view.ts";
+import type { NaraView } from "../../nara/view/view-parts.ts";
+import type { Settings } from "../../worker/protocol.ts";
+import { generatedName } from "./write-words.ts";
+
+/**
+ * | kind | how the page knows |
+ * |---|---|
+ * | me | it is the nara of this page |
+ * | person | it says in its flair that it lives in a browser, so somebody has opened a page for it |
+ * | resident | it says that it runs elsewhere (also a Go nara), or my server names it as a guide: a program |
+ * | unknown | it has not told my nara about itself yet |
+ */
+export type NaraKind = "me" | "person" | "resident" | "unknown";
+
+export interface NaraNames {
+  /** The nickname, or the real name if there is none. "Ben (noisy-bear-189)" if "Ben" is ambiguous. */
+  shownName(name: string): string;
+  /** "" for none. Never show it without the real name beside it. */
+  nicknameOf(name: string): string;
+  kindOf(name: string): NaraKind;
+  /** Whether it is the nara of another person. */
+  isPerson(name: string): boolean;
+  /** Whether it is my nara or a neighbour. */
+  isKnown(name: string): boolean;
+  /** Splits a sentence so that every second part is a name or a nickname. */
+  splitAtNames(text: string): string[];
+  /** Sorts people before all others, and keeps the order within both groups. */
+  peopleFirst<Item extends string | { readonly name: string }>(items: readonly Item[]): Item[];
+}
+
+interface Named {
+  readonly name: string;
+  readonly nickname: string;
+  readonly kind: NaraKind;
+}
+
+/** docs/reference/differences.md, Social life */
+export const browserBadge = "🪟";
+
+/** Residents have only their own ideas, so only those of a person's nara are worth a word. */
+export const isNotableOwnIdea = (
+  {
+    isOwnIdea = false,
+    actor = "",
+  }: { readonly isOwnIdea?: boolean | undefined; readonly actor?: string },
+  kindOf: NaraNames["kindOf"],
+): boolean => isOwnIdea && kindOf(actor) !== "resident";
+
+export const kindOfNeighbour = (one: Pick<NeighbourView, "isGuide" | "flair">): NaraKind => {
+  if (one.isGuide) return "resident";
+  if (one.flair === "") return "unknown";
+  return one.flair.includes(browserBadge) ? "person" : "resident";
+};
+
+/** @param remembered people from earlier visits. What my nara knows now comes first */
+export const createNames = (
+  client: {
+    readonly view: NaraView;
+    host(): { readonly status: string };
+    settings(): Settings;
+  },
+  remembered: readonly Omit<Named, "kind">[],
+): NaraNames => {
+  const naras = createMemo<readonly Named[]>(
+    (before) => {
+      if (client.host().status !== "running") return before;
+      const { me, neighbours } = client.view;
+      return [
+        { name: me.name, nickname: client.settings().manners.nickname, kind: "me" },
+        ...neighbours.map((one) => ({
+          name: one.name,
+          nickname: one.nickname,
+          kind: kindOfNeighbour(one),
+        })),
+        ...remembered
+          .filter(({ name }) => ![me, ...neighbours].some((one) => one.name === name))
+          .map(({ name, nickname }) => ({ name, nickname, kind: "person" as const })),
+      ];
+    },
+    [],
+    // Flair changes often, and then no name has to be drawn again.
+    { equals: (one, other) => JSON.stringify(one) === JSON.stringify(other) },
+  );
+  const byName = createMemo(() => withShownNames(naras()));
+  const anyName = createMemo(() => {
+    const words = naras().flatMap(({ name, nickname }) => (nickname ? [name, nickname] : [name]));
+    const choices = words.map((word) => word.replace(/[$()*+./?[\\\]^{|}]/g, "\\$&"));
+    return new RegExp(
+      `(?<![\\p{L}\\d-])(${[generatedName, ...choices].join("|")})(?![\\p{L}\\d-])`,
+      "u",
+    );
+  });
+  const kindOf = (name: string): NaraKind => byName().get(name)?.kind ?? "unknown";
+  const rank = (item: string | { readonly name: string }): number =>
+    ["me", "person"].includes(kindOf(typeof item === "string" ? item : item.name)) ? 0 : 1;
+  return {
+    shownName: (name) => byName().get(name)?.shown ?? name,
+    nicknameOf: (name) => byName().get(name)?.nickname ?? "",
+    kindOf,
+    isPerson: (name) => kindOf(name) === "person",
+    isKnown: (name) => byName().has(name),
+    splitAtNames: (text) => text.split(anyName()),
+    peopleFirst: (items) => items.toSorted((one, other) => rank(one) - rank(other)),
+  };
+};
+
+export function withShownNames(naras: readonly Named[]): Map<string, Named & { shown: string }> {
+  const users = new Map<string, number>();
+  for (const { name, nickname } of naras) {
+    for (const word of new Set([name, nickname].map(simplified))) {
+      users.set(word, (users.get(word) ?? 0) + 1);
+    }
+  }
+  const shown = ({ name, nickname, kind }: Named): string => {
+    if (nickname === "" || nickname === name) return name;
+    const isAmbiguous = users.get(simplified(nickname)) !== 1 || !isPlain(nickname);
+    return isAmbiguous && kind !== "me" ? `${isolated(nickname)} (${name})` : isolated(nickname);
+  };
+  return new Map(naras.map((one) => [one.name, { ...one, shown: shown(one) }]));
+}
+
+/**
+ * Words without digits or signs, all in Latin letters or none, and perhaps emoji. So it can neither look like
+ * a generated name, nor hide a foreign letter among Latin ones.
+ */
+const isPlain = (nickname: string): boolean => {
+  const letters = nickname.normalize("NFC").replace(spacesAndEmoji, "").replace(spellingAids, "");
+  return /^(\p{Script=Latin}+|((?!\p{Script=Latin}|\p{DI})[\p{L}\p{M}])+)$/u.test(letters);
+};
+const spacesAndEmoji =
+  / |\p{Extended_Pictographic}|\p{Emoji_Modifier}|\p{RI}|\p{VS}|[\u{e0020}-\u{e007f}]|\u200d/gu;
+/** Invisible, but part of the spelling after a letter that is not Latin. */
+const spellingAids = /(?<!\p{Script=Latin})[\u180e\u200b\u200c\u202f]/gu;
+
+/** The same for "Ben", "ben!" and "Bén". */
+const simplified = (text: string): string =>
+  text
+    .normalize("NFKD")
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}]/gu, "") || text;
+
+/** Does the work of `<bdi>` in plain text, such as a title: the words around it keep their order. */
+const isolated = (text: string): string => (rightToLeft.test(text) ? `\u2068${text}\u2069` : text);

@@ -1,0 +1,40 @@
+/** How a game of rock-paper-scissors ended. */
+
+import type { Catalogue } from "../../../locales/catalogue.ts";
+import type { Hand } from "../../../nara/base/hands.ts";
+import type { GameResult } from "../../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
+import type { TimelineEntry } from "../../../nara/view/view.ts";
+import { compareHands, handIcons, hands } from "../../../worker/protocol.ts";
+
+/** The game that a line of the timeline tells of. The result and my hand say which the other one was. */
+export const gameOf = ({
+  about,
+  icon,
+  action,
+}: Pick<TimelineEntry, "about" | "icon" | "action">): GameResult => {
+  const mine = handOf(icon) ?? "rock";
+  return gameWith(
+    about,
+    mine,
+    hands.find((hand) => compareHands(mine, hand) === action),
+  );
+};
+
+export const handOf = (icon: string): Hand | undefined =>
+  hands.find((hand) => handIcons[hand] === icon);
+
+/** @param theirs undefined if the opponent did not show its hand */
+export const gameWith = (name: string, mine: Hand, theirs: Hand | undefined): GameResult => ({
+  name,
+  mine,
+  theirs,
+  outcome: theirs ? compareHands(mine, theirs) : "forfeited",
+});
+
+export function gameResult(
+  texts: Catalogue["games"],
+  { name, mine, theirs, outcome }: GameResult,
+): string {
+  if (theirs === undefined || outcome === "forfeited") return texts.forfeited(name);
+  return outcome === "drawn" ? texts.drawn(mine) : texts[outcome](name, mine, theirs);
+}

@@ -1,0 +1,145 @@
+/** A dialog with one private note, which friends keep encrypted, and a list of these friends. */
+
+import { createEffect, createSignal, For, on, Show } from "solid-js";
+import { longestNoteBytes } from "../../../worker/protocol.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
+import { Answer, createAnswer } from "../../components/answer.tsx";
+import { Face } from "../../components/creature/creature.tsx";
+import { Dialog } from "../../components/dialog.tsx";
+import { NaraName } from "../../components/nara-name.tsx";
+import { isCutOff } from "../../components/shown-online.ts";
+import { isNoteInDanger } from "./guard-note.ts";
+import { excessBytes, noteSafety, updatedDraft } from "./note-status.ts";
+import "./notebook.css";
+
+export const Notebook = () => {
+  const { client, noteDraft } = usePage();
+  const texts = useTexts("notebook");
+  const common = useTexts("common");
+  const stash = client.view.stash;
+  const [draft, setDraft] = noteDraft;
+  const [savedText, setSavedText] = createSignal("");
+  const [earlier, setEarlier] = createSignal<string | undefined>();
+  let sentText = "";
+  let field: HTMLTextAreaElement | undefined;
+  const answer = createAnswer();
+  const shownText = (): string => draft()?.text ?? savedText();
+  const isChanged = (): boolean => shownText() !== savedText();
+  const excess = (): number => excessBytes(shownText(), longestNoteBytes);
+  const edit = (text: string): void => {
+    setDraft(text === savedText() ? undefined : { text, basedOn: savedText() });
+    answer.show("");
+  };
+
+  const read = async (): Promise<void> => {
+    const result = await client.ask("read-note", {});
+    if (!result.ok) return;
+    const text = result.value.note?.text ?? "";
+    setDraft(updatedDraft(draft(), text, sentText));
+    setSavedText(text);
+    setEarlier(result.value.earlier?.text);
+  };
+  createEffect(on([() => stash.savedAtMs, () => stash.hasEarlier], () => void read()));
+  // "Saved." is no longer true when no friend keeps the note. A refusal is no longer true when one does.
+  createEffect(
+    on(
+      () => stash.confidants.length,
+      (count) => {
+        const isOutdated = answer.refused() ? count > 0 : count === 0;
+        if (isOutdated) answer.show("");
+      },
+    ),
+  );
+
+  const save = async (event: SubmitEvent): Promise<void> => {
+    event.preventDefault();
+    // A note may have arrived since the last change of the view.
+    await read();
+    if (answer.busy() || excess() > 0) return;
+    sentText = shownText();
+    const result = await answer.waitFor(client.ask("write-note", { text: sentText }));
+    // The notebook may be closed by now, and then nothing else would remove the saved draft.
+    await read();
+    if (result.ok && !isChanged()) answer.show(texts.saved);
+  };
+
+  const discard = (): void => {
+    setDraft(undefined);
+    field?.focus();
+  };
+
+  return (
+    <Dialog id="notebook" class="notebook" title={texts.title}>
+      <p class="story-line">{texts.introduction}</p>
+      <form onSubmit={save}>
+        <label for="note-text">{texts.note}</label>
+        <textarea
+          translate="no"
+          id="note-text"
+          ref={field}
+          rows="8"
+          dir="auto"
+          value={shownText()}
+          aria-describedby="note-safety"
+          onInput={({ currentTarget }) => edit(currentTarget.value)}
+        />
+        <div class="buttons">
+          <p
+            id="note-safety"
+            class="help"
+            classList={{ trouble: !answer.busy() && isNoteInDanger(stash) }}
+            aria-live="polite"
+          >
+            <Show when={excess() === 0} fallback={texts.tooLong(excess())}>
+              <Show
+                when={isChanged()}
+                fallback={noteSafety(texts, stash, isCutOff(client.view) || isNoteInDanger(stash))}
+              >
+                {texts.notSaved}
+              </Show>
+            </Show>
+          </p>
+          <button type="submit" class="primary" disabled={answer.busy() || excess() > 0}>
+            {answer.busy() ? texts.saving : common.save}
+          </button>
+          <Show when={isChanged()}>
+            <button type="button" class="quiet" onClick={discard}>
+              {texts.discard}
+            </button>
+          </Show>
+          <Answer answer={answer} />
+        </div>
+      </form>
+      <Show when={earlier()}>
+        {(text) => (
+          <section class="found" aria-labelledby="earlier-title">
+            <h3 id="earlier-title">{texts.earlierFound}</h3>
+            <p class="earlier-text" dir="auto" translate="no">
+              {text()}
+            </p>
+            <p class="help">{texts.earlierIsNotKept}</p>
+            <button type="button" onClick={() => edit(text())}>
+              {texts.useEarlier}
+            </button>
+          </section>
+        )}
+      </Show>
+      <section class="stack">
+        <h3>{texts.friendsTitle}</h3>
+        <ul class="buttons" aria-label={texts.friendsTitle}>
+          <For each={stash.confidants}>
+            {(confidant) => (
+              <li class="confidant">
+                <Face name={confidant.name} size={40} />
+                <NaraName name={confidant.name} />
+              </li>
+            )}
+          </For>
+        </ul>
+        <p class="help">
+          {texts.howSafe} {texts.keptForOthers(stash.keeping.owners)}
+        </p>
+      </section>
+    </Dialog>
+  );
+};
