@@ -278,7 +278,7 @@ async function startWith(
     return webApis;
   }
 
-  storeNewSouls();
+  await storeNewSouls();
   const hasOwnPlaza = options.plaza === undefined;
   const fileParts = {
     startedNs: clock.nowNs(),

@@ -1,8 +1,8 @@
 /** A file that the server reads at its start and replaces from time to time. It can run without it. */
 import { existsSync, readFileSync } from "node:fs";
 import type { Log } from "../../nara/base/ports.ts";
+import { replaceFile } from "../base/replace-file.ts";
 import { errorReason } from "../error-code.ts";
-import { replaceFile } from "./replace-file.ts";
 
 export interface LineFile {
   /**

@@ -81,7 +81,7 @@ async function choose(
   const chosen = await chooseResidents({ options, defaultFile, random, log: warningsTo(lines) });
   if (!chosen.ok) throw new Error(chosen.refusal);
   onTestFinished(chosen.value.release);
-  chosen.value.storeNewSouls();
+  await chosen.value.storeNewSouls();
   const names = chosen.value.identities.map(({ name }) => name);
   return { ...chosen.value, names, warnings: lines.map(({ text }) => text) };
 }

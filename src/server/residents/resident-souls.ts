@@ -27,7 +27,7 @@ export interface ChosenResidents {
    * Adds the new souls to the file. Call this when nothing can prevent the start any more. Otherwise the
    * next start would take them for old souls, whose start time the server does not know.
    */
-  storeNewSouls(): void;
+  storeNewSouls(): Promise<void>;
   /** Lets another server use the file. Call this when the residents have stopped. */
   release(): void;
 }
@@ -46,7 +46,7 @@ export async function chooseResidents(
     accept({
       identities: mintResidents(wanted, random),
       file: undefined,
-      storeNewSouls() {},
+      async storeNewSouls() {},
       release,
     });
 
@@ -63,8 +63,8 @@ export async function chooseResidents(
   if (residents.ok) {
     if (!lock.protects && existsSync(file))
       warn(`${file} cannot be locked. Make sure that no other server uses it`);
-    const storeNewSouls = (): void => {
-      residents.value.storeNewSouls();
+    const storeNewSouls = async (): Promise<void> => {
+      await residents.value.storeNewSouls();
       if (mayBeMistyped && existsSync(file))
         warn(`${file} did not exist. It was created with new souls`);
     };
@@ -96,9 +96,9 @@ function residentsFromFile(
   const known = read.value;
   const count = wanted ?? (known.length || defaultResidents);
   const missing = mintResidents(Math.max(0, count - known.length), random, known);
-  const storeNewSouls = (): void => {
+  const storeNewSouls = async (): Promise<void> => {
     if (missing.length === 0) return;
-    const added = addToSoulsFile(file, missing);
+    const added = await addToSoulsFile(file, missing);
     if (!added.ok) warn(`${added.refusal}, so ${missing.length} residents have new souls`);
   };
   return accept({ identities: [...known.slice(0, count), ...missing], file, storeNewSouls });

@@ -1,10 +1,11 @@
 /** Reads and writes files with the souls of residents: one `soul` or `name soul` in each line. */
-import { appendFileSync, existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import { platform } from "node:os";
 import { dirname } from "node:path";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { type Identity, identityNamed } from "../../nara/identity/identity.ts";
 import { parseSoul } from "../../nara/identity/soul.ts";
+import { replaceFile } from "../base/replace-file.ts";
 import { errorCode, errorReason } from "../error-code.ts";
 import { maxResidents } from "../limits.ts";
 
@@ -45,13 +46,18 @@ export const isReadableByOthers = (file: string): boolean =>
   platform() !== "win32" && ((statSync(file, { throwIfNoEntry: false })?.mode ?? 0) & 0o044) !== 0;
 
 /** Adds souls at the end. A new file, and a new folder for it, can be read only by their owner. */
-export function addToSoulsFile(file: string, residents: readonly Identity[]): Outcome<void> {
+export async function addToSoulsFile(
+  file: string,
+  residents: readonly Identity[],
+): Promise<Outcome<void>> {
   const lines = residents.map(({ name, soulText }) => `${name} ${soulText}\n`);
-  // The last line of an existing file may have no end.
-  const start = existsSync(file) ? "\n" : "# Whoever has one of these souls is that nara.\n";
   try {
+    // The last line of an existing file may have no end.
+    const start = existsSync(file)
+      ? `${readFileSync(file, "utf8")}\n`
+      : "# Whoever has one of these souls is that nara.\n";
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-    appendFileSync(file, `${start}${lines.join("")}`, { mode: 0o600 });
+    await replaceFile(file, [start, ...lines], 0o600);
     return accept(undefined);
   } catch (error) {
     return refuse(`souls file ${file} cannot be written (${errorReason(error)})`);

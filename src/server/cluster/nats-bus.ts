@@ -1,0 +1,143 @@
+/**
+ * The bus between several servers. Subscribers of the same server are reached in memory, also while NATS
+ * is lost. Other servers do not say that they decline a request, so it then ends with its timeout.
+ *
+ * | subject in NATS | carries |
+ * |---|---|
+ * | `nara.2.to.<SHA-256 of the subject, in hex>` | pieces of messages and requests |
+ * | `nara.2.answer.<server>.<request>` | pieces of answers |
+ */
+import { createHash, randomUUID } from "node:crypto";
+import type { Msg, NatsConnection, Subscription } from "@nats-io/transport-node";
+import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { type Bus, type BusAnswer, maxBusMessageBytes } from "./bus.ts";
+import { createMemoryBus } from "./memory-bus.ts";
+import { answersPing, type NatsParts, openNatsLink } from "./nats-link.ts";
+import { createOpenRequests } from "./open-requests.ts";
+import { createPieceJoiner, cutIntoPieces } from "./pieces.ts";
+
+interface NatsListener {
+  readonly subject: string;
+  readonly onPiece: (piece: Msg) => void;
+  subscription?: Subscription | undefined;
+}
+
+const root = "nara.2";
+/** The status that NATS sends when nobody listens to a subject (docs.nats.io, "no responders"). */
+const noRespondersCode = 503;
+const defaultMaxPayload = 1024 * 1024;
+/** Messages are dropped while NATS has not confirmed this much. It ends a reader that lags by 64 MB. */
+const maxUnconfirmedBytes = 3 * maxBusMessageBytes;
+
+/** Refuses if no address answers. Later it moves between the addresses by itself (nats-link.ts). */
+export async function connectToNats(parts: NatsParts): Promise<Outcome<Bus>> {
+  const local = createMemoryBus();
+  const requests = createOpenRequests();
+  const join = createPieceJoiner();
+  const inbox = `${root}.answer.${randomUUID()}.`;
+  const listeners = new Set<NatsListener>([{ subject: `${inbox}*`, onPiece: onAnswerPiece }]);
+  let current: NatsConnection | undefined;
+  let unconfirmedBytes = 0;
+
+  const connection = (): NatsConnection | undefined => (current?.isClosed() ? undefined : current);
+
+  function listen(listener: NatsListener): void {
+    listener.subscription = connection()?.subscribe(listener.subject, {
+      callback: (error, piece) => {
+        if (error === null) listener.onPiece(piece);
+        else parts.log({ level: "warn", service: "bus", text: error.message });
+      },
+    });
+  }
+
+  function onAnswerPiece(piece: Msg): void {
+    const id = piece.subject.slice(inbox.length);
+    const answer = join(piece.sid, piece.data);
+    if (answer !== undefined) requests.end(id, accept(answer));
+    else if (piece.headers?.code === noRespondersCode) requests.end(id, refuse("nobody"));
+  }
+
+  function send(subject: string, message: Uint8Array, options: { reply?: string } = {}): void {
+    const nats = connection();
+    if (nats === undefined || message.length > maxBusMessageBytes) return;
+    if (unconfirmedBytes + message.length > maxUnconfirmedBytes) return;
+    for (const piece of cutIntoPieces(message, nats.info?.max_payload ?? defaultMaxPayload)) {
+      nats.publish(subject, piece, options);
+    }
+    unconfirmedBytes += message.length;
+    void answersPing(nats).then(() => {
+      unconfirmedBytes -= message.length;
+    });
+  }
+
+  async function askOthers(subject: string, message: Uint8Array, timeoutMs: number) {
+    if (connection() === undefined) return refuse("lost" as const);
+    return requests.start(timeoutMs, (id) =>
+      send(natsSubject(subject), message, { reply: `${inbox}${id}` }),
+    );
+  }
+
+  const link = await openNatsLink(parts, (next) => {
+    current = next;
+    requests.loseAll();
+    for (const listener of listeners) listen(listener);
+  });
+  if (!link.ok) return link;
+
+  return accept({
+    publish(subject, message) {
+      local.publish(subject, message);
+      send(natsSubject(subject), message);
+    },
+    subscribe(subject, handler) {
+      const here = local.subscribe(subject, handler);
+      const listener: NatsListener = {
+        subject: natsSubject(subject),
+        onPiece({ sid, data, reply }) {
+          const message = join(sid, data);
+          if (message === undefined) return;
+          // The NATS client would catch the errors of a handler that runs inside its callback.
+          queueMicrotask(async () => {
+            const answer = listeners.has(listener) ? await handler(message) : undefined;
+            if (answer !== undefined && reply) send(reply, answer);
+          });
+        },
+      };
+      listeners.add(listener);
+      listen(listener);
+      const nats = connection();
+      return {
+        ready: nats === undefined ? Promise.resolve() : answersPing(nats).then(() => {}),
+        cancel() {
+          here.cancel();
+          if (listeners.delete(listener)) listener.subscription?.unsubscribe();
+        },
+      };
+    },
+    request: (subject, message, timeoutMs) =>
+      firstAnswer(
+        local.request(subject, message, timeoutMs),
+        askOthers(subject, message, timeoutMs),
+      ),
+    trouble: link.value.trouble,
+    async close() {
+      await local.close();
+      await link.value.close();
+    },
+  });
+}
+
+async function firstAnswer(
+  here: Promise<BusAnswer>,
+  others: Promise<BusAnswer>,
+): Promise<BusAnswer> {
+  const first = await Promise.race([here, others]);
+  if (first.ok) return first;
+  const [own, foreign] = await Promise.all([here, others]);
+  if (own.ok) return own;
+  return !foreign.ok && foreign.refusal === "nobody" ? own : foreign;
+}
+
+/** NATS limits the length of a subject, and gives a meaning to spaces, dots, `*` and `>`. */
+const natsSubject = (subject: string): string =>
+  `${root}.to.${createHash("sha256").update(subject, "utf16le").digest("hex")}`;

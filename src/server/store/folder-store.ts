@@ -1,0 +1,124 @@
+/**
+ * A store in a folder: one subfolder for each table, one file for each key. The name of a file is the
+ * SHA-256 of its key, which every file system accepts. A file has one line of JSON (`FileHead`), and
+ * then the value.
+ */
+import { createHash } from "node:crypto";
+import { closeSync, fstatSync, openSync, readSync } from "node:fs";
+import { mkdir, readdir, readFile, rm } from "node:fs/promises";
+import { join } from "node:path";
+import { setImmediate } from "node:timers/promises";
+import pLimit from "p-limit";
+import * as v from "valibot";
+import type { Clock, Log } from "../../nara/base/ports.ts";
+import { replaceFile } from "../base/replace-file.ts";
+import { errorReason } from "../error-code.ts";
+import { createLocalStore, type TableMedium } from "./local-store.ts";
+import type { Store } from "./store.ts";
+
+export interface FolderStoreParts {
+  /** The caller makes sure that no other process uses it. */
+  readonly folder: string;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+const FileHead = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({ key: v.string(), writtenMs: v.number(), bytes: v.number(), sha256: v.string() }),
+);
+/** Also matches unfinished files. Files with other names are left alone. */
+const ownFileName = /^[0-9a-f]{64}/;
+const maxHeadBytes = 4096;
+const maxOpenFiles = 4;
+const filesPerTurn = 100;
+const logFailureEveryMs = 60_000;
+
+/** Returns at once. Each table reads its keys in the background, and its operations wait for that. */
+export function createFolderStore({ folder, clock, log }: FolderStoreParts): Store {
+  const limit = pLimit(maxOpenFiles);
+  let quietUntilMs = Number.NEGATIVE_INFINITY;
+
+  function logFailure(text: string): void {
+    if (clock.monotonicMs() < quietUntilMs) return;
+    quietUntilMs = clock.monotonicMs() + logFailureEveryMs;
+    log({ level: "error", service: "store", text: `${text}. This is logged once a minute` });
+  }
+
+  return createLocalStore(clock, (name): TableMedium => {
+    const table = join(folder, name);
+    const fileOf = (key: string): string => join(table, fileNameOf(key));
+    const attempt = <Result>(verb: string, fallback: Result, task: () => Promise<Result>) =>
+      limit(task).catch((error) => {
+        logFailure(`cannot ${verb} in ${table} (${errorReason(error) ?? error})`);
+        return fallback;
+      });
+    return {
+      load: () => attempt("read", [], () => loadTable(table, log)),
+      read: (key) =>
+        attempt<Uint8Array | undefined>("read", undefined, async () => {
+          const { head, rest } = splitFile(await readFile(fileOf(key)));
+          if (head?.sha256 !== sha256(rest)) throw new Error("a file is damaged");
+          return new Uint8Array(rest);
+        }),
+      write: (key, value, writtenMs) =>
+        attempt("write", false, async () => {
+          const head = { key, writtenMs, bytes: value.length, sha256: sha256(value) };
+          const content = Buffer.concat([Buffer.from(`${JSON.stringify(head)}\n`), value]);
+          await mkdir(table, { recursive: true, mode: 0o700 });
+          await replaceFile(fileOf(key), content, 0o600);
+          return true;
+        }),
+      remove: (key) =>
+        attempt("delete", false, () => rm(fileOf(key), { force: true }).then(() => true)),
+    };
+  });
+}
+
+/** Deletes damaged and unfinished files, because they would never expire. */
+async function loadTable(table: string, log: Log): ReturnType<TableMedium["load"]> {
+  await mkdir(table, { recursive: true, mode: 0o700 });
+  const names = (await readdir(table)).filter((name) => ownFileName.test(name));
+  const entries: [string, number][] = [];
+  for (const [index, name] of names.entries()) {
+    if (index % filesPerTurn === 0) await setImmediate();
+    try {
+      const head = readHead(join(table, name));
+      if (head && fileNameOf(head.key) === name) entries.push([head.key, head.writtenMs]);
+      else await rm(join(table, name));
+    } catch {
+      // The file stays, because it may be readable at the next start. It is counted below.
+    }
+  }
+  const ignored = names.length - entries.length;
+  const text = `${table} has damaged or unfinished files, which are ignored (${ignored})`;
+  if (ignored > 0) log({ level: "warn", service: "store", text });
+  return entries;
+}
+
+/** Undefined for a damaged file. Synchronous calls are several times faster for many small files. */
+function readHead(file: string): v.InferOutput<typeof FileHead> | undefined {
+  const descriptor = openSync(file, "r");
+  try {
+    const start = Buffer.allocUnsafe(maxHeadBytes);
+    const { head, headBytes } = splitFile(start.subarray(0, readSync(descriptor, start)));
+    return head?.bytes === fstatSync(descriptor).size - headBytes ? head : undefined;
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+function splitFile(content: Buffer) {
+  const headBytes = content.indexOf("\n") + 1;
+  const head = v.safeParse(FileHead, content.toString("utf8", 0, headBytes));
+  return {
+    head: head.success ? head.output : undefined,
+    headBytes,
+    rest: content.subarray(headBytes),
+  };
+}
+
+const sha256 = (data: Uint8Array): string => createHash("sha256").update(data).digest("hex");
+/** UTF-8 would give the same bytes for different lone surrogates. */
+const fileNameOf = (key: string): string => sha256(Buffer.from(key, "utf16le"));

@@ -1,0 +1,144 @@
+/**
+ * A store that only this process uses. It decides about order, room and expiry, and has the keys and
+ * their times in memory. The values are in a `TableMedium`: memory or a folder.
+ */
+import type { Cancel, Clock } from "../../nara/base/ports.ts";
+import type { Store, Table, TableSpec, WriteResult } from "./store.ts";
+
+/** Holds the values of one table. It gets one call at a time for each key, and never rejects. */
+export interface TableMedium {
+  /** The keys from earlier runs, each with the Unix time of its last write. */
+  load(): Promise<[key: string, writtenMs: number][]>;
+  read(key: string): Promise<Uint8Array | undefined>;
+  /** @returns false if it failed. Then the old value stays. */
+  write(key: string, value: Uint8Array, writtenMs: number): Promise<boolean>;
+  /** @returns false if it failed */
+  remove(key: string): Promise<boolean>;
+}
+
+const maxKeyBytes = 400;
+const sweepEveryMs = 10_000;
+/** Writes fail while this much waits for a slow disk. Each counts with its bookkeeping. */
+const maxWaitingBytes = 64 * 1024 * 1024;
+const bookkeepingBytes = 1024;
+
+export function createLocalStore(clock: Clock, mediumOf: (name: string) => TableMedium): Store {
+  const tables = new Map<string, ReturnType<typeof openTable>>();
+  let isClosed = false;
+  return {
+    table(spec) {
+      const table = tables.get(spec.name) ?? openTable(spec, mediumOf(spec.name), clock);
+      tables.set(spec.name, table);
+      if (isClosed) void table.close();
+      return table;
+    },
+    async close() {
+      isClosed = true;
+      await Promise.all([...tables.values()].map((table) => table.close()));
+    },
+  };
+}
+
+function openTable(
+  { keptMs, maxEntries }: TableSpec,
+  medium: TableMedium,
+  clock: Clock,
+): Table & Pick<Store, "close"> {
+  /** The time of the last write of each key, oldest first. */
+  const times = new Map<string, number>();
+  /** The last operation of each key that has unfinished ones. */
+  const queues = new Map<string, Promise<unknown>>();
+  let waitingBytes = 0;
+  let isClosed = false;
+  let cancelSweep: Cancel = () => {};
+
+  const nowMs = (): number => Number(clock.nowNs() / 1_000_000n);
+  const has = (key: string, atMs = nowMs()): boolean =>
+    atMs < (times.get(key) ?? Number.NEGATIVE_INFINITY) + keptMs;
+
+  const loaded = medium.load().then((entries) => {
+    const startMs = nowMs();
+    entries.sort((a, b) => a[1] - b[1]);
+    for (const [key, writtenMs] of entries) times.set(key, Math.min(writtenMs, startMs));
+    sweep();
+  });
+  const settled = (): Promise<unknown> => Promise.all([loaded, ...queues.values()]);
+
+  function inOrder<Result>(key: string, operation: () => Promise<Result>): Promise<Result> {
+    const result = (queues.get(key) ?? loaded).then(operation).finally(() => {
+      if (queues.get(key) === result) queues.delete(key);
+    });
+    queues.set(key, result);
+    return result;
+  }
+
+  function expire(key: string): void {
+    times.delete(key);
+    void inOrder(key, async () => times.has(key) || medium.remove(key));
+  }
+
+  function sweep(): void {
+    const atMs = nowMs();
+    for (const key of times.keys()) if (!has(key, atMs)) expire(key);
+    if (!isClosed) cancelSweep = clock.after(sweepEveryMs, sweep);
+  }
+
+  function makeRoom(): boolean {
+    for (const key of times.keys()) {
+      if (times.size < maxEntries || has(key)) break;
+      expire(key);
+    }
+    return times.size < maxEntries;
+  }
+
+  async function writeNow(key: string, value: Uint8Array): Promise<WriteResult> {
+    const oldMs = times.get(key);
+    if (oldMs === undefined && !makeRoom()) return "full";
+    // Take the room before the write, because other keys are written at the same time.
+    const writtenMs = nowMs();
+    times.delete(key);
+    times.set(key, writtenMs);
+    if (await medium.write(key, value, writtenMs)) return "stored";
+    if (oldMs === undefined) times.delete(key);
+    else times.set(key, oldMs);
+    return "failed";
+  }
+
+  async function write(how: "put" | "create", key: string, value: Uint8Array) {
+    if (isClosed || waitingBytes > maxWaitingBytes) return "failed";
+    if (Buffer.byteLength(key) > maxKeyBytes) return "failed";
+    const copy = new Uint8Array(value);
+    waitingBytes += copy.length + bookkeepingBytes;
+    const result = await inOrder(key, async () =>
+      how === "create" && has(key) ? "exists" : writeNow(key, copy),
+    );
+    waitingBytes -= copy.length + bookkeepingBytes;
+    return result;
+  }
+
+  return {
+    get: (key) => inOrder(key, async () => (has(key) ? medium.read(key) : undefined)),
+    put: (key, value) => write("put", key, value),
+    create: (key, value) => write("create", key, value),
+    async delete(key) {
+      if (isClosed) return false;
+      return inOrder(key, async () => {
+        const isRemoved = has(key) && (await medium.remove(key));
+        if (isRemoved) times.delete(key);
+        return isRemoved;
+      });
+    },
+    async list(prefix) {
+      await settled();
+      const atMs = nowMs();
+      return [...times.keys()].filter((key) => key.startsWith(prefix) && has(key, atMs));
+    },
+    async close() {
+      isClosed = true;
+      cancelSweep();
+      // Loading and writing can start the removal of expired entries.
+      do await settled();
+      while (queues.size > 0);
+    },
+  };
+}

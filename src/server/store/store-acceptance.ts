@@ -1,0 +1,98 @@
+/** What every `Store` must do. */
+import { describe, expect, onTestFinished, test } from "vitest";
+import type { Store, TableSpec } from "./store.ts";
+
+export interface StoreUnderTest {
+  readonly store: Store;
+  /** Lets the time of the store pass. */
+  pass(ms: number): Promise<void>;
+}
+
+export const parcels: TableSpec = { name: "parcels", keptMs: 4_000, maxEntries: 20 };
+export const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text);
+
+export function storeAcceptance(name: string, start: () => Promise<StoreUnderTest>): void {
+  async function open(maxEntries = parcels.maxEntries) {
+    const { store, pass } = await start();
+    onTestFinished(() => store.close());
+    return { store, pass, table: store.table({ ...parcels, maxEntries }) };
+  }
+  const [one, two] = [bytesOf("one\n"), bytesOf("two")];
+
+  describe(`the store in ${name}`, () => {
+    test("an entry can be put, replaced and deleted once", async () => {
+      const { table } = await open();
+      expect(await table.get("alice")).toBeUndefined();
+      for (const value of [one, new Uint8Array(), new Uint8Array(10_000).fill(255)]) {
+        expect(await table.put("alice", value)).toBe("stored");
+        expect(await table.get("alice")).toEqual(value);
+      }
+      const deleted = await Promise.all([table.delete("alice"), table.delete("alice")]);
+      expect(deleted).toEqual([true, false]);
+      expect(await table.get("alice")).toBeUndefined();
+    });
+
+    test("keys are any text, and are listed by prefix", async () => {
+      const { table } = await open();
+      const keys = ["", "a", "A", "a/b", "a.b", "../a", "CON", "*", "\u00e9", "e\u0301"];
+      keys.push("🐈".repeat(100), "\0".repeat(400));
+      for (const key of keys) await table.put(key, bytesOf(key));
+      for (const key of keys) expect(await table.get(key)).toEqual(bytesOf(key));
+      expect(new Set(await table.list(""))).toEqual(new Set(keys));
+      expect([...(await table.list("a"))].sort()).toEqual(["a", "a.b", "a/b"]);
+    });
+
+    test("tables share entries only if they have the same name", async () => {
+      const { store, table } = await open();
+      await table.put("alice", one);
+      expect(await store.table(parcels).get("alice")).toEqual(one);
+      expect(await store.table({ ...parcels, name: "looks" }).get("alice")).toBeUndefined();
+    });
+
+    test("of two who create the same key, the first wins", async () => {
+      const { table } = await open();
+      const results = await Promise.all([table.create("alice", one), table.create("alice", two)]);
+      expect(results).toEqual(["stored", "exists"]);
+      expect(await table.get("alice")).toEqual(one);
+    });
+
+    test("operations on a key keep their order, also if nobody awaits them", async () => {
+      const { table } = await open();
+      void table.put("alice", one);
+      const between = table.get("alice");
+      void table.delete("alice");
+      void table.create("alice", two);
+      expect([await table.get("alice"), await between]).toEqual([two, one]);
+    });
+
+    test("a full table refuses new keys, but replaces old ones and reuses freed room", async () => {
+      const { table } = await open(2);
+      const results = await Promise.all(["a", "b", "c"].map((key) => table.put(key, one)));
+      expect(results).toEqual(["stored", "stored", "full"]);
+      expect(await table.put("a", two)).toBe("stored");
+      await table.delete("b");
+      expect(await table.create("c", one)).toBe("stored");
+    });
+
+    test("an entry expires after its last write, and frees its key and its room", async () => {
+      const { table, pass } = await open(2);
+      await Promise.all([table.put("a", one), table.put("b", one)]);
+      await pass(parcels.keptMs * 0.7);
+      await table.put("a", two);
+      await pass(parcels.keptMs * 0.7);
+      expect(await table.list("")).toEqual(["a"]);
+      expect([await table.get("b"), await table.delete("b")]).toEqual([undefined, false]);
+      expect(await table.create("c", one)).toBe("stored");
+      await pass(parcels.keptMs * 0.7);
+      expect(await table.create("a", one)).toBe("stored");
+    });
+
+    test("closing waits for earlier writes, and later writes fail", async () => {
+      const { store, table } = await open();
+      const earlier = table.put("alice", one);
+      await store.close();
+      expect(await Promise.race([earlier, "unfinished"])).toBe("stored");
+      expect(await table.put("alice", two)).toBe("failed");
+    });
+  });
+}

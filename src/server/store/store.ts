@@ -1,0 +1,40 @@
+/**
+ * The port for everything that the server keeps: tables of keys and bytes that expire.
+ * Every adapter passes store-acceptance.ts.
+ */
+
+export interface TableSpec {
+  /** Letters a–z, digits and "-". It becomes the name of a folder. */
+  readonly name: string;
+  /** How long an entry is kept after its last put or create. Then it is deleted. */
+  readonly keptMs: number;
+  /** A full table refuses new keys. It never evicts an entry that has not expired. */
+  readonly maxEntries: number;
+}
+
+/** After any result but "stored", the table is as it was before. */
+export type WriteResult = "stored" | "exists" | "full" | "failed";
+
+/**
+ * A key is any text of up to 400 bytes in UTF-8, and is compared exactly. Operations on one key take
+ * effect in the order of their calls, also if nobody awaits them. No promise rejects.
+ */
+export interface Table {
+  /** Undefined if the entry is absent, has expired or cannot be read. */
+  get(key: string): Promise<Uint8Array | undefined>;
+  /** Adds or replaces an entry. */
+  put(key: string, value: Uint8Array): Promise<WriteResult>;
+  /** Adds an entry only if it is absent. Of several calls at the same time, one succeeds. */
+  create(key: string, value: Uint8Array): Promise<WriteResult>;
+  /** @returns whether this call removed the entry */
+  delete(key: string): Promise<boolean>;
+  /** The keys that begin with `prefix`, in any order. */
+  list(prefix: string): Promise<readonly string[]>;
+}
+
+export interface Store {
+  /** The same name gives the same table, with the first spec. */
+  table(spec: TableSpec): Table;
+  /** Waits for all writes. Later writes fail. */
+  close(): Promise<void>;
+}
