@@ -11,7 +11,7 @@ FROM node:lts-slim
 COPY --from=build /opt/nara-tab/package.json /opt/nara-tab/
 COPY --from=build /opt/nara-tab/node_modules /opt/nara-tab/node_modules
 COPY --from=build /opt/nara-tab/dist /opt/nara-tab/dist
-# The server stores the souls of its residents in its working directory.
+# The server has its data folder, with the souls of its residents, in its working directory.
 RUN install --directory --owner node --group node /var/lib/nara-tab
 WORKDIR /var/lib/nara-tab
 VOLUME /var/lib/nara-tab

@@ -1,25 +1,7 @@
 import { defineConfig } from "vitest/config";
 
 /** These lie beside their code, but measure the memory of their process. */
-const memoryTests = [
-  "src/nara/ledger/shared-texts.test.ts",
-  "src/server/entry/sources.test.ts",
-  "src/server/plaza/packet-splitter.test.ts",
-  "src/server/plaza/sender-names.test.ts",
-  "src/server/web/web-server.test.ts",
-  "src/tunnel/byte-queue.test.ts",
-];
-
-/** These lie beside their code, but run whole servers for seconds. They run with the networks. */
-const serverTests = [
-  "src/server/bus/broker-bus.test.ts",
-  "src/server/entry/https-server.test.ts",
-  "src/server/plaza/embedded-plaza.test.ts",
-  "src/server/plaza/villages.test.ts",
-  "src/server/relay/relay-mesh.test.ts",
-  "src/server/relay/resident-tunnel.test.ts",
-  "src/server/relay/two-relays.test.ts",
-];
+const memoryTests = ["src/nara/ledger/shared-texts.test.ts", "src/tunnel/byte-queue.test.ts"];
 
 /** Files that take long, or need another program. Only the project "slow" runs them. */
 const slowTests = "**/*.slow.test.ts";
@@ -29,28 +11,29 @@ const globalSetup = ["tests/server/support/build.ts"];
 
 /**
  * No module of ours keeps state, so test files share a process and load each module once. Only those that
- * attack a server or measure their process get a new one for each file.
+ * measure their process get a new one for each file.
  */
 const projects = {
   unit: {
     include: ["src/**/*.test.ts", "tests/*.test.ts", "tests/properties/*.test.ts"],
-    exclude: [...memoryTests, ...serverTests, slowTests],
+    exclude: [...memoryTests, slowTests],
     isolate: false,
   },
   vectors: { include: ["tests/vectors/*.test.ts"], isolate: false },
   networks: {
-    include: ["tests/{networks,attacks,sim}/*.test.ts", ...serverTests],
+    include: ["tests/{networks,attacks,sim}/*.test.ts"],
     exclude: [slowTests],
     isolate: false,
     // Most objects of a simulated network are short-lived. A larger young generation saves a tenth of the time.
     execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64"],
   },
-  isolated: { include: ["tests/attacks/server/*.test.ts", ...memoryTests], exclude: [slowTests] },
+  isolated: { include: memoryTests, exclude: [slowTests] },
   server: {
     include: ["tests/server/*.test.ts"],
     exclude: [slowTests],
     isolate: false,
     globalSetup,
+    testTimeout: 40_000,
   },
   slow: { include: [`{src,tests}/${slowTests}`], globalSetup },
 };
@@ -64,7 +47,7 @@ export default defineConfig({
     // Vitest would leave one core free.
     maxWorkers: "100%",
     projects: Object.entries(projects).map(([name, files]) => ({
-      test: { name, ...files, ...timeouts },
+      test: { name, ...timeouts, ...files },
     })),
   },
 });

@@ -1,6 +1,6 @@
 /**
- * Attacks a server that this benchmark started (docs/explanation/open-internet.md). All connections
- * use loopback addresses and a limited rate. Each one comes from another address of 127.0.0.0/8, as
+ * Attacks a server that this benchmark started (docs/explanation/threat-model.md). All connections
+ * use loopback addresses and a limited rate. Most come from another address of 127.0.0.0/8, as
  * if there were many attackers.
  */
 import { randomBytes } from "node:crypto";
@@ -54,11 +54,11 @@ export function startAttacks(target: AttackTarget): RunningAttacks {
       }, everyMs),
     );
   };
-  const openConnection = (port: number): Socket => {
+  const openConnection = (port: number, localAddress = attackerAddress()): Socket => {
     const socket = connect({
       port,
       host: "127.0.0.1",
-      localAddress: attackerAddress(),
+      localAddress,
       allowHalfOpen: true,
     });
     socket.setNoDelay(true);
@@ -114,6 +114,19 @@ export function startAttacks(target: AttackTarget): RunningAttacks {
     const socket = openConnection(target.mqttPort);
     socket.write(connectAs(randomItem(target.names)));
     setTimeout(() => socket.destroy(), 2_000);
+  });
+
+  const flooder = "127.67.0.1";
+  const manyTimes = (bytes: Buffer | string): Buffer => Buffer.alloc(20_000 * bytes.length, bytes);
+  const message = { cmd: "publish", topic: "nara/plaza/social", payload: "{}" } as const;
+  const messages = manyTimes(mqttPacket.generate({ ...message, ...plainDelivery }));
+  const requests = manyTimes("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n");
+  repeat("a flood of messages and requests from one source", 500, () => {
+    const [toPlaza, toPage] = [target.mqttPort, target.httpPort].map((port) =>
+      openConnection(port, flooder),
+    );
+    toPlaza?.end(Buffer.concat([connectAs("flooder"), messages]));
+    toPage?.end(requests);
   });
 
   const agent = new Agent({ keepAlive: true, maxSockets: 20 });

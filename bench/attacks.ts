@@ -22,11 +22,13 @@ interface Schedule {
   readonly recoverMs: number;
 }
 
-const full: Schedule = { pages: 3, settleMs: 30_000, attackMs: 60_000, recoverMs: 130_000 };
+const full: Schedule = { pages: 3, settleMs: 30_000, attackMs: 600_000, recoverMs: 130_000 };
 const small: Schedule = { pages: 1, settleMs: 6_000, attackMs: 8_000, recoverMs: 1_000 };
 const heapMegabytes = 512;
 const residents = 7;
 const maxPageLoadMs = 2_000;
+/** The residents remember more than at the start, and Node does not give all free memory back. */
+const maxGrowth = 1.25;
 
 export async function run({ isSmall, minutes }: BenchOptions): Promise<void> {
   const size = isSmall ? small : full;
@@ -49,7 +51,7 @@ async function measure(server: BuiltServer, browser: Browser, schedule: Schedule
   const addresses = addressesIn(plaza.messages());
   const names = [...addresses.keys()];
   const calmLoadMs = await measurePageLoads(server, 3_000);
-  printResources("before", server);
+  const before = printResources("before", server);
 
   const messagesBefore = plaza.messages().length;
   const attacks = startAttacks({
@@ -62,7 +64,7 @@ async function measure(server: BuiltServer, browser: Browser, schedule: Schedule
   });
   const pageLoadMs = await measurePageLoads(server, schedule.attackMs).finally(attacks.stop);
   await pause(schedule.recoverMs);
-  printResources("afterwards", server);
+  const afterwards = printResources("afterwards", server);
   await plaza.close();
 
   const disturbed = plaza
@@ -80,6 +82,19 @@ async function measure(server: BuiltServer, browser: Browser, schedule: Schedule
     isWithinBudget: disturbed.length === 0,
   });
   reportSuccesses(attacks);
+  for (const [name, unit, figure, baseline] of [
+    ["memory afterwards", "MB", afterwards.megabytes, before.megabytes],
+    ["open files afterwards", "", afterwards.openFiles, before.openFiles],
+  ] as const) {
+    printMeasurement({
+      name,
+      figure,
+      unit,
+      baseline,
+      budget: `≤ ${maxGrowth} times the start`,
+      isWithinBudget: figure <= maxGrowth * baseline,
+    });
+  }
   printMeasurement({
     name: `longest time to load the page (median ${Math.round(median(pageLoadMs))} ms)`,
     figure: Math.max(...pageLoadMs),
@@ -136,7 +151,8 @@ async function measurePageLoads(server: BuiltServer, spanMs: number): Promise<re
   return durationsMs;
 }
 
-function printResources(when: string, server: BuiltServer): void {
+function printResources(when: string, server: BuiltServer) {
   const { megabytes, openFiles } = resourcesOf(server);
   console.log(`      ${when}: ${Math.round(megabytes)} MB, ${openFiles} open files`);
+  return { megabytes, openFiles };
 }

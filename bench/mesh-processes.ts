@@ -7,7 +7,7 @@ import { on, once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type WebSocket, WebSocketServer } from "ws";
-import { parseOptions } from "../src/server/options.ts";
+import { parseOptions } from "../src/server/options/options.ts";
 import { startServer } from "../src/server/server.ts";
 
 export interface ChildProcess {
@@ -18,7 +18,7 @@ export interface ChildProcess {
   stop(): Promise<void>;
 }
 
-type ServerParts = Pick<Parameters<typeof startServer>[0], "createResident" | "meshLimits">;
+type ServerParts = Pick<Parameters<typeof startServer>[0], "createResident" | "sourceLimits">;
 
 /** Starts this program with a role and waits until it listens. @throws if it ends before that. */
 export async function startProcess(role: string, isSmall: boolean): Promise<ChildProcess> {

@@ -12,7 +12,7 @@ import { createSystemRandom } from "../src/adapters/random.ts";
 import type { MeshHandler } from "../src/nara/base/mesh-transport.ts";
 import { createIdentity } from "../src/nara/identity/identity.ts";
 import { bindSoul } from "../src/nara/identity/soul.ts";
-import { meshLimits } from "../src/server/relay/limits.ts";
+import { limits } from "../src/server/base/limits.ts";
 import { createResidentNara } from "../src/server/residents/resident-nara.ts";
 import { freePortRange } from "./built-server.ts";
 import { createKeepAliveAgent, sendAsFastAsPossible, sendAtRate } from "./mesh-load.ts";
@@ -27,19 +27,14 @@ import { median, printMeasurement } from "./report.ts";
 
 /** The benchmark sends more requests from one address than the relay allows. */
 const unlimitedRate = { perSecond: 1e9, burst: 1e9 };
-const unlimitedMesh = {
-  ...meshLimits,
-  requestsFromSource: unlimitedRate,
-  requestsPerSecond: unlimitedRate.perSecond,
-  requestBurst: unlimitedRate.burst,
-};
+const sourceLimits = { ...limits.source, requests: unlimitedRate, readingMs: unlimitedRate };
 
 const maxAddedP50Ms = 0.5;
 const maxAddedP99Ms = 3;
 const minThroughputShare = 0.6;
 const maxTunnelKb = 25;
 const maxBufferedMb = 1;
-/** Requests are spread over these naras, because the relay limits the requests to each nara. */
+/** Requests are spread over these naras. */
 const naraCount = 20;
 
 const sizes = {
@@ -73,10 +68,9 @@ export async function reportRelay(isSmall: boolean): Promise<void> {
 
 /** Runs the server in its own process. */
 export async function serveRelay(isSmall: boolean): Promise<void> {
-  // One source gets an eighth of the ports, and must have room for the first naras.
   const range = await freePortRange(isSmall ? 250 : 2500);
   const port = await startServerWith(["--residents=0", `--mesh-ports=${range}`], {
-    meshLimits: unlimitedMesh,
+    sourceLimits,
     createResident: (identity, ports) => createResidentNara({ identity, ports }),
   });
   serveParent(port);

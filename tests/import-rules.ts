@@ -80,6 +80,18 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "web-api",
     "",
   ],
+  "src/server/": [
+    "base",
+    "store",
+    "cluster",
+    "entry",
+    "plaza",
+    "relay",
+    "options",
+    "residents",
+    "web",
+    "",
+  ],
   "src/ui/": [
     "styles",
     "base",

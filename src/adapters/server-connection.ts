@@ -64,7 +64,7 @@ export function connectToServer(parts: ServerConnectionParts): ServerConnection 
       }),
   };
   const isPlazaOfServer = new URL("/", plazaUrl).href === new URL("/", relayUrl).href;
-  // The server gives each connection a new client id (src/server/plaza/packet-filter.ts).
+  // At the server, two clients may have the same id (src/server/plaza/client-session.ts).
   if (isPlazaOfServer) return { plaza: subscribingAfterWelcome(plaza, mesh, clock), mesh };
   // The residents of the server know nobody at another plaza.
   return { plaza: withNewClientIds(plaza), mesh: { ...mesh, guides: () => [] } };

@@ -1,6 +1,6 @@
 /** The text that the server prints after its start. */
 import encodeQR from "qr";
-import type { Options } from "./options.ts";
+import type { Options } from "./options/options.ts";
 import type { RunningServer } from "./server.ts";
 
 type BannerParts = Pick<RunningServer, "url" | "plazaAddresses" | "residents" | "webApis">;
@@ -9,9 +9,9 @@ export function banner(
   { url, plazaAddresses, residents, webApis }: BannerParts,
   {
     host,
-    publicUrls: [publicUrl],
+    publicUrl: [publicUrl],
     lanAddresses,
-  }: Pick<Options, "host" | "publicUrls" | "lanAddresses">,
+  }: Pick<Options, "host" | "publicUrl" | "lanAddresses">,
 ): string {
   const names = residents.length === 0 ? "nobody yet: you will be the first" : residents.join(", ");
   const where = ["0.0.0.0", "::"].includes(host) ? " on all networks" : "";

@@ -4,7 +4,6 @@ import { dirname, join } from "node:path";
 import process from "node:process";
 import { fileURLToPath } from "node:url";
 import { createNaraWebApi } from "../nara/nara-web-api.ts";
-import { defaultSoulsFile } from "./option-table.ts";
 import { createNodeHost } from "./residents/node-host.ts";
 import { createResidentNara } from "./residents/resident-nara.ts";
 import { run } from "./run.ts";
@@ -45,13 +44,13 @@ await run(
       options,
       log,
       pageFolder,
-      defaultSoulsFile,
-      createResident: (identity, ports, memory = options.residentSettings.memory) =>
+      createResident: (identity, ports, memory) =>
         createResidentNara({
           identity,
           ports,
           host,
-          ...options.residentSettings,
+          transport: options.transport,
+          manners: options.manners,
           memory,
           // Nobody writes notes for souls that the server has made itself.
           mayHaveNote: typeof options.souls === "string" && !identity.isNewborn,

@@ -54,7 +54,6 @@ const serverThat = (parts: Partial<RunningServer> = {}): StartServer => {
     webApis: [],
     plazaAddresses: ["ws://127.0.0.1:8080/mqtt", "mqtt://127.0.0.1:1883"],
     residents: ["alice", "bob"],
-    recover: () => false,
     dump: async () => {},
     stop: async () => {},
     ...parts,
@@ -151,22 +150,12 @@ test("a second signal exits immediately", async () => {
   expect(await program.ended).toBe(1);
 });
 
-test("an uncaught error of the broker is repaired, and any other ends the process", async () => {
-  const repaired: unknown[] = [];
+test("any uncaught error is printed with its stack, and ends the process", async () => {
   const program = fakeProcess();
-  await run(
-    program,
-    serverThat({
-      recover: (error) => {
-        repaired.push(error);
-        return error instanceof RangeError;
-      },
-    }),
-  );
-  program.throwUncaught(new RangeError("stack"));
-  expect(program.errors).toEqual([]);
-  program.throwUncaught(new TypeError("a bug"));
+  await run(program, serverThat());
+  program.throwUncaught(new RangeError("a bug"));
   expect(await program.ended).toBe(1);
-  expect(repaired.length).toBe(2);
-  expect(program.errors).toEqual(["nara-tab: internal error: TypeError: a bug"]);
+  expect(program.errors).toEqual([
+    expect.stringMatching(/^nara-tab: internal error: RangeError: a bug\n +at /),
+  ]);
 });

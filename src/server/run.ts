@@ -2,10 +2,10 @@
 import type { Outcome } from "../nara/base/outcome.ts";
 import type { Log } from "../nara/base/ports.ts";
 import { banner } from "./banner.ts";
-import { dumpDeadlineMs, shutdownDeadlineMs } from "./limits.ts";
-import { type Options, parseOptions } from "./options.ts";
+import { limits } from "./base/limits.ts";
+import { createLog, jsonLine, oneLine } from "./base/log.ts";
+import { type Options, parseOptions } from "./options/options.ts";
 import type { RunningServer } from "./server.ts";
-import { createTerminalLog, oneLine } from "./terminal-log.ts";
 
 /** What the program needs from its process. Tests replace it. */
 export interface ProcessPorts {
@@ -27,25 +27,35 @@ export type StartServer = (options: Options, log: Log) => Promise<Outcome<Runnin
 
 export async function run(ports: ProcessPorts, start: StartServer): Promise<void> {
   const command = parseOptions(ports.args, ports.environment);
-  if (!command.ok) return fail(ports, command.refusal);
+  if (!command.ok) {
+    ports.printError(`nara-tab: ${oneLine(command.refusal)}`);
+    return ports.exit(1);
+  }
   if (command.value.type === "print") {
     ports.print(command.value.text);
     return ports.exit(0);
   }
-  const { options } = command.value;
-  const log = createTerminalLog(options.verbose, ports.printError);
+  const { options, warnings } = command.value;
+  const isJson = options.logFormat === "json";
+  const log = createLog(options.logFormat, options.verbose, ports.printError);
+  const complain = (text: string): void =>
+    isJson
+      ? log({ level: "error", service: "server", text })
+      : ports.printError(`nara-tab: ${text}`);
+  for (const text of warnings) log({ level: "warn", service: "options", text });
 
   let server: RunningServer | undefined;
   let signals = 0;
   const shutDown = (code: number): void => {
-    const deadlineMs = shutdownDeadlineMs + (options.dump === undefined ? 0 : dumpDeadlineMs);
+    const deadlineMs =
+      limits.server.stopMs + (options.dump === undefined ? 0 : limits.server.dumpMs);
     const deadline = setTimeout(() => {
-      ports.printError("nara-tab: ended before all connections were closed");
+      complain("ended before all connections were closed");
       ports.exit(code === 0 ? 1 : code);
     }, deadlineMs);
     const stopped = server === undefined ? Promise.resolve() : server.stop();
     stopped
-      .catch((error: unknown) => ports.printError(`nara-tab: ${oneLine(String(error))}`))
+      .catch((error: unknown) => complain(oneLine(String(error))))
       .finally(() => {
         clearTimeout(deadline);
         ports.exit(code);
@@ -59,29 +69,26 @@ export async function run(ports: ProcessPorts, start: StartServer): Promise<void
   ports.onSignal(receiveSignal);
   ports.onNpmEnded(() => {
     if (signals > 0) return;
-    ports.printError("nara-tab: stopping, because npm has ended");
+    complain("stopping, because npm has ended");
     receiveSignal();
   });
   ports.onUncaughtError((error) => {
-    if (server?.recover(error) === true) return;
     const details = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    ports.printError(
-      `nara-tab: internal error: ${options.verbose ? details : oneLine(String(error))}`,
-    );
+    complain(`internal error: ${details}`);
     if (signals === 0) shutDown(1);
     signals += 1;
   });
 
   const started = await start(options, log);
-  if (!started.ok) return fail(ports, started.refusal);
+  if (!started.ok) {
+    complain(oneLine(started.refusal));
+    return ports.exit(1);
+  }
   server = started.value;
   if (options.dump !== undefined) ports.onDumpSignal(() => void server?.dump());
+  const { url, plazaAddresses, residents, webApis } = server;
+  const running = { level: "info", service: "server", text: "The server is running." } as const;
+  if (isJson) return ports.print(jsonLine(running, { url, plazaAddresses, residents, webApis }));
   ports.print(banner(server, options));
-  if (options.residentSettings.manners.readOnly)
-    ports.print("  The residents are read-only, so pages do not see them.\n");
-}
-
-function fail(ports: ProcessPorts, why: string): void {
-  ports.printError(`nara-tab: ${oneLine(why)}`);
-  ports.exit(1);
+  if (options.readOnly) ports.print("  The residents are read-only, so pages do not see them.\n");
 }

@@ -64,7 +64,7 @@ export const maxHeadBytes = 16 * 1024;
 /** A body is sent in pieces, so that frames of other exchanges can be sent between them. */
 export const maxBodyChunkBytes = 32 * 1024;
 /** A nara's request has about ten headers. */
-export const maxFields = 64;
+const maxFields = 64;
 /** As in a WebSocket close frame (RFC 6455 §5.5.1), which often contains the same text. */
 const maxGoodbyeBytes = 123;
 export const maxFrameBytes = 5 + maxBodyChunkBytes;
@@ -290,7 +290,7 @@ function encodeHead(
 }
 
 /** Bytes of the head in a frame. */
-export function lengthOfHead(head: RequestHead | ResponseHead): number {
+function lengthOfHead(head: RequestHead | ResponseHead): number {
   const start =
     "status" in head ? 2 : 4 + head.method.length + head.authority.length + head.target.length;
   return head.fields.reduce(
@@ -323,7 +323,7 @@ function numberAt(bytes: Uint8Array, at: number): number {
 }
 
 /** Writes one character for each byte. */
-export function fromLatin1(bytes: Uint8Array): string {
+function fromLatin1(bytes: Uint8Array): string {
   let text = "";
   // A call can only have a limited number of arguments. Heads have at most 16 KB.
   for (let at = 0; at < bytes.length; at += 4096) {

@@ -15,9 +15,9 @@ const base58Id = /^[1-9A-HJ-NP-Za-km-z]{1,64}$/;
 /** The WebSocket subprotocol. */
 export const tunnelProtocol = "nara-tunnel";
 /** The frames of docs/reference/tunnel.md §3. */
-export const tunnelVersion = 1;
+const tunnelVersion = 1;
 /** The same as for signed requests of the mesh (docs/reference/protocol/mesh-runtime-checkpoints.md §1). */
-export const maxClockSkewMs = 30_000;
+const maxClockSkewMs = 30_000;
 /** Longest time between a challenge and its answer. */
 export const handshakeTimeoutMs = 10_000;
 /** How long the relay keeps a nara's address after its tunnel has ended. */

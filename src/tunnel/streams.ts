@@ -106,14 +106,6 @@ export interface ExchangeListener {
   onCancel(reason: CancelReason): void;
 }
 
-/** Ignores everything, for exchanges that were refused. */
-export const ignoringListener: ExchangeListener = {
-  onBody: () => {},
-  onEnd: () => {},
-  onDrain: () => {},
-  onCancel: () => {},
-};
-
 export interface StreamsParts {
   /**
    * Decides the numbers of exchanges that this end opens: odd ones for naras, even ones for relays.

@@ -100,10 +100,7 @@ export function createRequestMemory(maxBytes: number): RequestMemory {
 
 /** Shorter requests reserve no memory, so that long ones cannot prevent them. */
 export const shortRequestBytes = 64 * 1024;
-/**
- * Long requests that a nara reads at the same time. Its relay counts them too, because only the relay
- * knows their sources (src/server/relay/target-nara.ts).
- */
+/** Long requests that a nara reads at the same time. */
 export const maxLongRequests = 8;
 
 /**

@@ -8,12 +8,12 @@ import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { pingAnswer } from "../../src/nara/mesh/endpoints/ping.ts";
 import { jsonAnswer } from "../../src/nara/mesh/wire/answers.ts";
+import { maxSilenceUncallableS } from "../../src/nara/neighbours/evidence.ts";
 import { noLife } from "../../src/nara/neighbours/life-record.ts";
 import { createNeighbourhood } from "../../src/nara/neighbours/neighbourhood.ts";
 import { createKeptKeys, maxKeptKeys } from "../../src/nara/services/presence/kept-keys.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { villageLimits } from "../../src/server/limits.ts";
-import { villageMemory } from "../../src/server/plaza/village-residents.ts";
+import { villageMemory } from "../../src/server/residents/village-residents.ts";
 import { readVisitor } from "../../src/server/residents/visitor-line.ts";
 import { createVisitors } from "../../src/server/residents/visitors.ts";
 import { inventedNara } from "../support/invented-nara.ts";
@@ -500,7 +500,7 @@ test("a newspaper from before a reboot does not make its author look missing", a
   expect(residents.map((resident) => onlineStates(resident).gopher)).toEqual(["ONLINE"]);
 });
 
-test("a silent reader is missing before its name is free, also if it claims to only gossip", async () => {
+test("a silent reader is missing after the usual time, also if it claims to only gossip", async () => {
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto });
   const { broker, clock } = network;
@@ -513,11 +513,11 @@ test("a silent reader is missing before its name is free, also if it claims to o
   }
   await clock.pass({ seconds: 1 });
   expect(onlineStates(reader)).toEqual({ mqtt: "ONLINE", gossip: "ONLINE" });
-  await clock.pass({ seconds: villageLimits.namesPerAddress.countedMs / 1_000 - 1 });
+  await clock.pass({ seconds: maxSilenceUncallableS + 4 });
   expect(onlineStates(reader)).toEqual({ mqtt: "MISSING", gossip: "MISSING" });
 });
 
-test("a sign of life from the future does not keep a reader online until its name is free", async () => {
+test("a sign of life from the future does not keep a reader online for longer", async () => {
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto });
   const { broker, clock } = network;
@@ -530,7 +530,7 @@ test("a sign of life from the future does not keep a reader online until its nam
   broker.inject("nara/plaza/social", invented.signOfLife(clock.nowNs() + 59_000_000_000n));
   await clock.pass({ seconds: 1 });
   expect(onlineStates(reader)).toEqual({ invented: "ONLINE" });
-  await clock.pass({ seconds: villageLimits.namesPerAddress.countedMs / 1_000 - 1 });
+  await clock.pass({ seconds: maxSilenceUncallableS + 4 });
   expect(onlineStates(reader)).toEqual({ invented: "MISSING" });
 });
 

@@ -1,6 +1,5 @@
 /** The core of nara in three browser engines. */
 import { expect, type LaunchOptions, test } from "@playwright/test";
-import { villageLimits } from "../../src/server/limits.ts";
 import { startChromium } from "./engines/chromium.ts";
 import type { Engine, Tab } from "./engines/engine.ts";
 import { startFirefox } from "./engines/firefox.ts";
@@ -83,7 +82,8 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
       await village.waitFor(({ payload }) => {
         for (const [, name = ""] of payload.matchAll(/"(?:emitter|From)":"([^"]+)"/g))
           names.add(name);
-        return names.size > villageLimits.residents;
+        // A village has two residents.
+        return names.size > 2;
       });
     } finally {
       await engine.close();

@@ -1,4 +1,4 @@
-/** Many naras that join within seconds. (docs/explanation/open-internet.md, 9) */
+/** Many naras that join within seconds. (docs/explanation/scale.md) */
 import { expect, test } from "vitest";
 import type { Plaza } from "../../src/nara/base/ports.ts";
 import { maxHowdyBytes } from "../../src/nara/services/presence/howdy.ts";

@@ -22,7 +22,11 @@ import { type News, sceneOf } from "../../src/ui/features/scene/scenes.ts";
 import { askWithJokes } from "../../src/ui/features/under-the-hood/events/memory-search.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 
-function openServer(names = ["ana", "bob", "cleo"], isQuiet = () => false) {
+function openServer(
+  names = ["ana", "bob", "cleo"],
+  isQuiet = () => false,
+  isVisitor = (_name: string) => true,
+) {
   const network = createNetwork({ meshLatencyMs: 5, crypto: createSimulatedCrypto() });
   const { clock } = network;
   let joined = 0;
@@ -54,6 +58,7 @@ function openServer(names = ["ana", "bob", "cleo"], isQuiet = () => false) {
     random: createSeededRandom(1),
     residents: () => watched,
     isQuiet,
+    isVisitor,
     arrivedAtMs: welcome.arrivedAtMs,
     nextTopic: welcome.nextTopic,
   });
@@ -68,6 +73,17 @@ test("residents do nothing without a visitor, during its welcome, and after it h
   void visitor.stop();
   await clock.pass({ minutes: 5 });
   expect(done).toEqual([]);
+});
+
+test("on a joined plaza, residents entertain only visitors of their server, and write no postcards", async () => {
+  const { clock, join, done } = openServer(undefined, undefined, (name) => name === "vera");
+  join("gopher");
+  await clock.pass({ minutes: 3 });
+  expect(done).toEqual([]);
+  join("vera");
+  await clock.pass({ minutes: 3 });
+  expect(done).toEqual(expect.arrayContaining(["wave vera", "play vera"]));
+  expect(done.filter((deed) => /gopher|^postcard/.test(deed))).toEqual([]);
 });
 
 test("residents do nothing in their quiet hours, and go on afterwards", async () => {

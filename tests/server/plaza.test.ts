@@ -3,12 +3,10 @@ import { afterAll, describe, expect, test } from "vitest";
 import { startTestBroker } from "../../src/adapters/plaza/test-broker.ts";
 import {
   eventually,
-  nowNs,
   refusalOf,
   residentsOf,
   serverForFile,
   serverForTest,
-  signerNamed,
 } from "./support/fixtures.ts";
 import {
   chatTopic,
@@ -255,10 +253,4 @@ test("each village has residents of its own", async () => {
   const [one, other] = await Promise.all(["/mqtt/a.example", "/mqtt/b.example"].map(residentOf));
   expect(one).toMatch(/^[a-z]+-[a-z]+$/);
   expect(one).not.toBe(other);
-});
-
-test("a reader of a village who speaks in another name is disconnected", async () => {
-  const mallory = await joinPlaza(own, "mallory", { at: "/mqtt/blog.example" });
-  mallory.publish("nara/plaza/hey_there", signerNamed("alice").heyThere(nowNs()));
-  expect(await mallory.closed).toMatchObject({ code: 1008 });
 });

@@ -35,7 +35,7 @@ import {
 
 /**
  * Largest body of a request that a nara reads. The relay has the same limit
- * (src/server/relay/limits.ts).
+ * (src/server/relay/calls.ts).
  */
 const maxRequestBytes = 4 * 1024 * 1024;
 /** Enough for 1024 short requests, or 15 of the largest. */
@@ -51,8 +51,7 @@ export const createTunnelSend =
     if (tunnel === undefined) {
       return refuse({ type: "unreachable", why: "there is no connection to the relay" });
     }
-    const authority = baseUrl.replace(/^http:\/\//, "");
-    const response = await sendWholeRequest(tunnel, headOf(request, authority), request.body, {
+    const response = await sendWholeRequest(tunnel, headOfRequest(request, baseUrl), request.body, {
       timeoutMs: bounds.deadlineMs,
       maxBytes: bounds.maxBodyBytes,
     });
@@ -102,22 +101,27 @@ export function serveExchange(
   exchange: Exchange,
 ): ExchangeListener {
   if (handler === undefined) exchange.cancel("failed");
-  const answer = async (body: Uint8Array): Promise<WholeResponse> => {
-    const { method, target } = head;
-    const headers = toHeaders(head.fields);
-    const response = await (handler ?? answerUnavailable)({ method, target, headers, body });
-    const fields: HeadFields = [
-      ...fieldsOf(response.headers).filter(([name]) => name !== "content-length"),
-      ["content-length", String(response.body.length)],
-    ];
-    return { head: { status: response.status, fields }, body: response.body };
-  };
+  const answer = (body: Uint8Array) => serveRequest(handler ?? answerUnavailable, head, body);
   return serveWholeRequest(exchange, maxRequestBytes, answer, memory);
+}
+
+/** Lets a handler answer a request whose body is complete. */
+export async function serveRequest(
+  handler: MeshHandler,
+  { method, target, fields }: RequestHead,
+  body: Uint8Array,
+): Promise<WholeResponse> {
+  const response = await handler({ method, target, headers: toHeaders(fields), body });
+  const answerFields: HeadFields = [
+    ...fieldsOf(response.headers).filter(([name]) => name !== "content-length"),
+    ["content-length", String(response.body.length)],
+  ];
+  return { head: { status: response.status, fields: answerFields }, body: response.body };
 }
 
 /**
  * Limits the memory of requests until their handlers return. A caller can cancel its exchange earlier,
- * and then open the next one. Residents have a common limit instead (src/server/relay/request-memory.ts).
+ * and then open the next one. For residents, the server counts this memory for each source.
  */
 export function limitRunning(handler: MeshHandler): MeshHandler {
   const memory = createRequestMemory(maxRunningBytes);
@@ -137,9 +141,9 @@ const answerUnavailable: MeshHandler = async () => ({
   body: new Uint8Array(),
 });
 
-const headOf = (request: MeshRequest, authority: string): RequestHead => ({
+export const headOfRequest = (request: MeshRequest, baseUrl: string): RequestHead => ({
   method: request.method,
-  authority,
+  authority: baseUrl.replace(/^http:\/\//, ""),
   target: request.target,
   fields: [...fieldsOf(request.headers), ...lengthOf(request)],
 });
@@ -153,10 +157,10 @@ const lengthOf = ({ method, headers, body }: MeshRequest): HeadFields =>
 const fieldsOf = (headers: ReadonlyMap<string, string>): HeadFields =>
   [...headers].map(([name, value]) => [name, toFieldText(value)] as const);
 
-const toHeaders = (fields: HeadFields): ReadonlyMap<string, string> =>
+export const toHeaders = (fields: HeadFields): ReadonlyMap<string, string> =>
   new Map(fields.map(([name, value]) => [name, fromFieldText(value)]));
 
-function failureOf(reason: CancelReason) {
+export function failureOf(reason: CancelReason) {
   switch (reason) {
     case "deadline":
       return { type: "timeout", why: "no answer in time" } as const;

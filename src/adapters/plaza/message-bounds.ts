@@ -6,8 +6,7 @@
  * TCP segments usually have at least 536 bytes (RFC 9293 §3.7.1). Half of that leaves room for segments
  * that a proxy has split.
  */
-export const maxMessagePieces = (maxMessageBytes: number): number =>
-  Math.ceil(maxMessageBytes / 256);
+const maxMessagePieces = (maxMessageBytes: number): number => Math.ceil(maxMessageBytes / 256);
 
 export const messageBounds = (maxMessageBytes: number) => ({
   maxPayload: maxMessageBytes,

@@ -1,5 +1,4 @@
-/** Connects to a plaza from Node: over TCP, TLS or WebSocket, or over streams that the caller opens. */
-import type { Duplex } from "node:stream";
+/** Connects to a plaza from Node, over TCP, TLS or WebSocket. */
 import { accept, type Outcome } from "../../nara/base/outcome.ts";
 import type { Plaza } from "../../nara/base/ports.ts";
 import { openBrokerStream } from "./broker-stream.ts";
@@ -34,13 +33,4 @@ export function createNodePlaza(settings: NodePlazaSettings): Outcome<Plaza> {
       },
     }),
   );
-}
-
-/** A plaza reached through streams that the caller opens, such as a broker in the same process. */
-export function createStreamPlaza(settings: { readonly address: string; open(): Duplex }): Plaza {
-  return createMqttPlaza({
-    address: settings.address,
-    writeCache: true,
-    openConnection: () => ({ stream: settings.open(), explain: async () => undefined }),
-  });
 }

@@ -1,6 +1,6 @@
 /** A real broker in this process, on free ports of 127.0.0.1, for tests of what talks to one. */
 import { createServer as createHttpServer } from "node:http";
-import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
+import { type AddressInfo, createServer, type Server } from "node:net";
 import type { Duplex } from "node:stream";
 import { Aedes, type AuthenticateError, type Client } from "aedes";
 import { createWebSocketStream, WebSocketServer } from "ws";
@@ -106,23 +106,6 @@ export async function listen(server: Server): Promise<number> {
  * `freeRange` for ports at which a test will listen.
  */
 export const desertedPort = 2;
-
-/** Accepts connections and never says a word. */
-export async function startMuteServer(): Promise<{ port: number; stop(): Promise<void> }> {
-  const sockets = new Set<Socket>();
-  const server = createServer((socket) => {
-    sockets.add(socket);
-    socket.on("error", () => {});
-  });
-  const port = await listen(server);
-  return {
-    port,
-    stop: async () => {
-      for (const socket of sockets) socket.destroy();
-      await closed(server);
-    },
-  };
-}
 
 function closed(server: Server): Promise<void> {
   return new Promise((resolve) => {

@@ -28,11 +28,6 @@ export interface MeshRequest extends NeedsReadPermit {
   readonly target: string;
   readonly headers: MeshHeaders;
   readonly body: Uint8Array;
-  /**
-   * Counts this import against the host's limit for imports that are not proven to come from the owner.
-   * Returns false if the limit is reached.
-   */
-  readonly spendUnprovenBudget?: () => boolean;
 }
 
 export interface MeshResponse {
@@ -131,13 +126,8 @@ export interface MeshTransport {
    * The host takes the read permit back in the first turn of the event loop after `ask` has ended in
    * which no promise of `keepMemoryUntil` is pending. So a service must pass the events to `nara.take`
    * without waiting for a timer or a peer. It may only wait for an earlier `nara.take`.
-   *
-   * @param options.isUrgent whether `ask` must be called at once
    */
-  readonly askForList?: <Value>(
-    ask: (question: ListQuestion) => Promise<Value>,
-    options?: { readonly isUrgent: boolean },
-  ) => Promise<Value>;
+  readonly askForList?: <Value>(ask: (question: ListQuestion) => Promise<Value>) => Promise<Value>;
   /** The nara calls it for each `nara.take`, which verifies events. Absent like `askForList`. */
   readonly keepMemoryUntil?: (taken: Promise<unknown>) => void;
   /** Passes requests of peers to `handler`, also several at the same time, until cancelled. */

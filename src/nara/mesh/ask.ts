@@ -210,7 +210,7 @@ function checkStatus(answer: MeshAnswer, { path }: MeshQuestion): Outcome<MeshAn
 }
 
 /** Limits the waiting time. The transport should do so, too, but this does not depend on it. */
-function withDeadline<Value>(
+export function withDeadline<Value>(
   clock: Pick<Clock, "after">,
   { deadlineMs }: MeshBounds,
   sent: Promise<Outcome<Value, MeshFailure>>,

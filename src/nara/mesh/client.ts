@@ -250,22 +250,18 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
         return read;
       }),
 
-    // A zine must not wait for other questions, because the last one contains the chau.
     exchangeZine: (name, mine) =>
-      askForList(
-        async (hostHooks) => {
-          const request = { ...post("/gossip/zine", zineOf(mine)), ...hostHooks };
-          const read = await askAndRead(name, request, readZine, "zine");
-          if (!read.ok) return read;
-          const verdict = checkZine(read.value, name, clock.nowNs());
-          if (!verdict.ok) return untrusted(verdict.refusal, `the zine is ${verdict.refusal}`);
-          if (!(await verifyListAndConfirmName(parts, name, (key) => zineClaim(read.value, key)))) {
-            return untrusted("invalid_signature", "the signature of the zine is invalid");
-          }
-          return read;
-        },
-        { isUrgent: true },
-      ),
+      askForList(async (hostHooks) => {
+        const request = { ...post("/gossip/zine", zineOf(mine)), ...hostHooks };
+        const read = await askAndRead(name, request, readZine, "zine");
+        if (!read.ok) return read;
+        const verdict = checkZine(read.value, name, clock.nowNs());
+        if (!verdict.ok) return untrusted(verdict.refusal, `the zine is ${verdict.refusal}`);
+        if (!(await verifyListAndConfirmName(parts, name, (key) => zineClaim(read.value, key)))) {
+          return untrusted("invalid_signature", "the signature of the zine is invalid");
+        }
+        return read;
+      }),
 
     async sendEvent(name, event) {
       const question = post("/dm", encodeSyncEvent(event));

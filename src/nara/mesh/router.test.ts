@@ -371,17 +371,6 @@ test("a sender pays for each hop of a postcard and each vote of a checkpoint", a
   expect((await chargeFor("/gossip/zine", zine)).estimateMs).toBeGreaterThan(costOfAdding(200, 0));
 });
 
-test("a host can refuse unproven imports before they are read, but not those of the owner", async () => {
-  const statusOf = async (body: string): Promise<number> => {
-    const request = unsigned("/api/events/import", "POST", body);
-    return (await nara.ask({ ...request, spendUnprovenBudget: () => false })).status;
-  };
-  expect(await statusOf("not JSON")).toBe(403);
-  expect(await statusOf(writeImportRequest([teaseBy(alice)], bob.keyPair, clock.nowNs()))).toBe(
-    200,
-  );
-});
-
 test("a body that the endpoint does not use is not decoded, because anybody may send megabytes", async () => {
   const decode = vi.spyOn(TextDecoder.prototype, "decode");
   onTestFinished(() => decode.mockRestore());

@@ -17,7 +17,7 @@ interface InboxLimits {
 
 /**
  * The limits of each of the two rooms of an inbox. Several connections may send 2000 messages at the same time
- * (src/server/limits.ts), and a message may have 256 KB. One process may have two hundred naras, each with its own inbox.
+ * (src/server/base/limits.ts), and a message may have 256 KB. One process may have two hundred naras, each with its own inbox.
  */
 export const inboxLimits: InboxLimits = { messages: 5_000, characters: 2 * maxFrameBytes };
 

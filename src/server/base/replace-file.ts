@@ -7,7 +7,7 @@
  */
 import * as fs from "node:fs/promises";
 import { dirname, resolve } from "node:path";
-import { errorCode } from "../error-code.ts";
+import { errorCode } from "./error-code.ts";
 
 /** Only a crash leaves an unfinished file, and the next write removes it. */
 const unfinishedSuffix = ".part";

@@ -5,8 +5,9 @@ import { createSecureContext, type SecureContextOptions, type Server } from "nod
 import { isDeepStrictEqual } from "node:util";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Log } from "../../nara/base/ports.ts";
-import { errorReason } from "../error-code.ts";
-import { certificateReadEveryMs } from "../limits.ts";
+import { errorReason } from "../base/error-code.ts";
+
+const readEveryMs = 60_000;
 
 export interface CertificateFiles {
   /** The certificate, followed by those that connect it with a certificate authority. */
@@ -63,7 +64,7 @@ export function renewCertificate(server: Server, certificate: Certificate, log: 
     }
     server.setSecureContext(read.value.secureContext);
     log({ level: "info", service: "web", text: "the server uses its renewed certificate" });
-  }, certificateReadEveryMs);
+  }, readEveryMs);
   server.once("close", () => clearInterval(timer));
 }
 

@@ -27,12 +27,6 @@ export function listenOn(server: Server, options: ListenOptions): Promise<Outcom
 
 const ignoreError = (): void => {};
 
-export function stopListening(server: Server): Promise<void> {
-  return new Promise((resolve) => {
-    server.close(() => resolve());
-  });
-}
-
 /**
  * `host:port` for a URL. A server that listens on all addresses has the same URL as the default one, because
  * a browser keeps another nara for each host name.

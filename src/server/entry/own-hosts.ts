@@ -1,7 +1,7 @@
 /** The host names and IP addresses of this server. */
 import { isIP } from "node:net";
 import { hostname, type NetworkInterfaceInfo, networkInterfaces } from "node:os";
-import { parseAuthority } from "../relay/authority.ts";
+import { parseAuthority } from "../base/authority.ts";
 
 export interface OwnHosts {
   /** @param host as `readHost` writes it. */

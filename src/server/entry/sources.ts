@@ -1,166 +1,208 @@
-/**
- * The network from which a connection or a request comes. All limits per source use it. One person
- * may have many IPv6 addresses (RFC 4291 §2.5.4), and providers assign networks from /64 to /48
- * (RFC 6177). So each of these networks has a limit of its own.
- */
+/** Finds the source of each connection and request, and counts all connections of the server. */
 import { createHmac, randomBytes } from "node:crypto";
-import type { IncomingHttpHeaders } from "node:http";
-import { isIP, isIPv4 } from "node:net";
-import { rememberResults } from "../../nara/base/bounded-map.ts";
-import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
-import { copyText } from "../../nara/codec/json-reader.ts";
-import {
-  createRanges,
-  groupsOf,
-  type IpRange,
-  plainAddress,
-  readIpRange,
-} from "../relay/ip-ranges.ts";
+import { readFileSync } from "node:fs";
+import type { IncomingMessage } from "node:http";
+import type { Socket } from "node:net";
+import { LRUCache } from "lru-cache";
+import type { ServerContext } from "../base/context.ts";
+import { type IpRange, isInRanges, isPublic, networkOf, plainAddress } from "../base/ip-ranges.ts";
+import { limits } from "../base/limits.ts";
+import { waitUntil } from "../base/wait-until.ts";
+import type { Blocklist } from "./blocklist.ts";
+import { closingMs } from "./connection.ts";
+import { createSource, overLimit, type Source, type SourceLimits } from "./source.ts";
 
-export interface NetworkSource {
-  /** IP address, for the log. */
-  readonly address: string;
+export interface Sources {
+  /** Counts a connection for its source until it closes. Closes it if there is no room, and returns undefined. */
+  admit(socket: Socket, options?: AdmitOptions): Source | undefined;
+  /** Counts the time that all listeners of an admitted connection need for its bytes. */
+  measureReading(socket: Socket): void;
   /**
-   * The keys by which limits are counted: an IPv4 address, or the /64, the /56 and the /48 of an
-   * IPv6 address. The key at index n may have `limitFactors[n]` times the limit of one address.
-   * Empty for a connection of a trusted proxy, because many people use it.
+   * Who has sent a request. A connection of a trusted proxy counts for this client from now on.
+   * Undefined if the operator has blocked the client.
    */
-  readonly keys: readonly string[];
+  ofRequest(request: IncomingMessage): Source | undefined;
+  /** The residents. Only their memory is limited. */
+  readonly residents: Source;
+  /** The memory of all sources. */
+  heldBytes(): number;
+  /** Resolves when all connections have closed, or after the time that one has for this. */
+  waitForClosing(): Promise<void>;
 }
 
-/** For residents and other relays, which have no limits per source. */
-export const unlimitedSource: NetworkSource = { address: "", keys: [] };
-
-/**
- * For a /64, a /56 and a /48. A /48 contains 65 536 networks of the size /64, but gets only four
- * times the limit of one.
- */
-export const limitFactors = [1, 2, 4] as const;
-
-/** The key of the largest network to which a source belongs. One person may have all of its addresses. */
-export const widestNetworkOf = ({ keys, address }: NetworkSource): string => keys.at(-1) ?? address;
-
-/** The parts of a request that `sourceOf` reads. */
-export interface IncomingConnection {
-  readonly socket: { readonly remoteAddress?: string | undefined };
-  readonly headers?: IncomingHttpHeaders;
-}
-export type SourceOf = (connection: IncomingConnection) => NetworkSource;
-
-/** Proxies behind each other. More entries of `X-Forwarded-For` are not read, because that takes time. */
-const maxProxies = 20;
-
-/**
- * @param trustedProxies networks whose `X-Forwarded-For` is believed. The client is the right-most
- *   address in it that is not a trusted proxy. The client itself can write anything further left.
- *   Requests for which the proxy names no client count as one source, so that they have limits, too.
- */
-export function createSourceOf(trustedProxies: readonly IpRange[]): SourceOf {
-  const isTrusted = createRanges(trustedProxies);
-  /** The source of each connection is read once, because every request needs it several times. */
-  const peers = new WeakMap<IncomingConnection["socket"], NetworkSource>();
-  const peerOf = (socket: IncomingConnection["socket"]): NetworkSource => {
-    const known = peers.get(socket);
-    if (known !== undefined) return known;
-    const address = plainAddress(withoutZone(socket.remoteAddress ?? "")) ?? "";
-    const peer = isTrusted(address) ? { address, keys: [] } : sourceOfAddress(address);
-    peers.set(socket, peer);
-    return peer;
-  };
-  return ({ socket, headers }) => {
-    const peer = peerOf(socket);
-    const isProxy = peer.keys.length === 0;
-    if (!isProxy || headers === undefined) return peer;
-    const forwardedFor = String(headers["x-forwarded-for"] ?? "")
-      .split(",")
-      .slice(-maxProxies);
-    let { address } = peer;
-    while (isTrusted(address)) {
-      const next = readForwardedAddress(forwardedFor.pop() ?? "");
-      if (next === undefined) break;
-      address = next;
-    }
-    return sourceOfAddress(address);
-  };
+interface AdmitOptions {
+  /** In requests. The default is one. */
+  readonly cost?: number;
+  /** The default is that of the other end, which a connection that is still opening does not have. */
+  readonly address?: string;
+  /** It speaks HTTP, in which a trusted proxy names its clients. */
+  readonly mayBeProxy?: boolean;
 }
 
-/** The network source of an IP address. Also used for addresses that requests go to. */
-export const sourceOfAddress = (address: string): NetworkSource => ({
-  address,
-  keys: keysOf(address),
-});
+export interface SourcesParts extends Pick<ServerContext, "clock" | "warn" | "metrics"> {
+  /** Networks whose `X-Forwarded-For` is believed. */
+  readonly trustedProxies: readonly IpRange[];
+  readonly blocklist: Blocklist;
+  /** Benchmarks replace `limits.source`. */
+  readonly sourceLimits?: SourceLimits | undefined;
+}
 
-/** The codes of this many sources are remembered, because every request needs one. */
-const recentSources = 256;
+/** Connections above the limit of a source, which only learn why they are refused. */
+const spareConnections = 100;
+/** A longer time was spent on something else, such as collecting garbage. */
+const maxMsOfPiece = 100;
 
-/**
- * Creates codes with which a nara can tell sources apart, but cannot find out their addresses. The
- * networks of an IPv6 /48 have the same code, because one person may have them all.
- */
-export function createSourceCodes(): (source: NetworkSource) => string {
+const endless = { perSecond: Number.MAX_VALUE, burst: Number.MAX_VALUE };
+const ownSourceLimits: SourceLimits = {
+  connections: Number.POSITIVE_INFINITY,
+  memoryBytes: limits.server.memoryBytes / 2,
+  requests: endless,
+  publishedBytes: endless,
+  readingMs: endless,
+  share: 1,
+};
+
+export function createSources(parts: SourcesParts): Sources {
+  const { clock, warn, metrics, trustedProxies, blocklist, sourceLimits = limits.source } = parts;
+  const maxConnections = Math.min(limits.server.connections, readOpenFilesLimit() / 2);
+  const connections = Math.min(sourceLimits.connections, maxConnections / 4);
   const secret = randomBytes(16);
-  const codeOf = rememberResults(recentSources, (network: string) =>
-    createHmac("sha256", secret).update(network).digest("base64url"),
-  );
-  return (source) => codeOf(widestNetworkOf(source));
-}
+  const memoryOfAll = { bytes: 0 };
+  const connected = new Map<string, Source>();
+  const idle = new LRUCache<string, Source>({ max: limits.server.remembered });
+  const clients = new Map<Socket, { readonly source: Source; readonly address: string }>();
 
-const namedNetworks: ReadonlyMap<string, readonly string[]> = new Map([
-  ["loopback", ["127.0.0.0/8", "::1/128"]],
-  // RFC 1918, RFC 6598, RFC 3927 and RFC 4193. The proxies of platforms have such addresses.
-  [
-    "private",
-    [
-      "10.0.0.0/8",
-      "172.16.0.0/12",
-      "192.168.0.0/16",
-      "100.64.0.0/10",
-      "169.254.0.0/16",
-      "fc00::/7",
-    ],
-  ],
-]);
+  const newSource = (network: string, ownLimits: SourceLimits): Source =>
+    createSource({
+      network,
+      code: createHmac("sha256", secret).update(network).digest("base64url"),
+      limits: ownLimits,
+      memoryOfAll,
+      nowMs: clock.monotonicMs,
+      onOverLimit(limit) {
+        metrics.refuse(overLimit[limit]);
+        warn("limits", overLimit[limit].replace("your address", network));
+      },
+    });
+  /** Many people use a proxy, and only a request tells who they are. */
+  const proxies = newSource("trusted proxies", ownSourceLimits);
 
-/** Reads `--trust-proxy`: addresses, networks and the words `loopback` and `private`, separated by commas. */
-export function readProxyList(text: string): Outcome<readonly IpRange[]> {
-  const ranges: IpRange[] = [];
-  for (const entry of text.split(",").map((part) => part.trim())) {
-    if (entry === "") continue;
-    const networks = namedNetworks.get(entry) ?? [entry];
-    for (const network of networks) {
-      const bits = isIPv4(network) ? 32 : 128;
-      const read = readIpRange(isIP(network) === 0 ? network : `${network}/${bits}`);
-      if (!read.ok) {
-        return refuse(
-          `${JSON.stringify(entry.slice(0, 80))} is no address, no CIDR, not loopback or private`,
-        );
+  const sourceAt = (address: string): Source => {
+    const network = networkOf(address);
+    const known = connected.get(network) ?? idle.get(network);
+    return known ?? newSource(network, { ...sourceLimits, connections });
+  };
+  const release = (socket: Socket): void => {
+    const source = clients.get(socket)?.source;
+    clients.delete(socket);
+    if (source?.sockets.delete(socket) !== true || source.sockets.size > 0) return;
+    connected.delete(source.network);
+    idle.set(source.network, source);
+  };
+  const assign = (socket: Socket, source: Source, address: string): Source => {
+    if (socket.destroyed) return source;
+    if (!clients.has(socket)) socket.on("error", ignore).on("close", () => release(socket));
+    release(socket);
+    clients.set(socket, { source, address });
+    connected.set(source.network, source);
+    source.sockets.add(socket);
+    return source;
+  };
+  blocklist.onChange(() => {
+    for (const [socket, { address }] of clients)
+      if (blocklist.hasAddress(address)) socket.destroy();
+  });
+
+  /** Only one piece is read at a time. Its time ends with the next piece, or when all its listeners have run. */
+  let piece: { readonly source: Source; readonly elapsedMs: () => number } | undefined;
+  const endPiece = (): void => {
+    piece?.source.countReading(Math.min(maxMsOfPiece, piece.elapsedMs()));
+    piece = undefined;
+  };
+
+  return {
+    residents: newSource("residents", ownSourceLimits),
+    heldBytes: () => memoryOfAll.bytes,
+    waitForClosing: () => waitUntil(clock, closingMs, () => clients.size === 0),
+    admit(socket, { cost = 1, address = peerOf(socket), mayBeProxy = false } = {}) {
+      const isProxy = mayBeProxy && isInRanges(address, trustedProxies);
+      const source = assign(socket, isProxy ? proxies : sourceAt(address), address);
+      const isFull = clients.size > maxConnections;
+      if (isFull) {
+        metrics.refuse("too many connections");
+        warn("limits", `the server has ${maxConnections} connections, and refuses further ones`);
       }
-      ranges.push(read.value);
-    }
-  }
-  return accept(ranges);
+      const isCrowded = source.sockets.size > connections + spareConnections && !source.mayStay();
+      const isWelcome = address !== "" && !blocklist.hasAddress(address) && !isFull && !isCrowded;
+      if (isWelcome && !source.isCutOff() && source.mayRequest(cost)) return source;
+      release(socket.destroy());
+      return undefined;
+    },
+    measureReading(socket) {
+      socket.prependListener("data", () => {
+        endPiece();
+        const source = clients.get(socket)?.source ?? sourceAt(peerOf(socket));
+        piece = { source, elapsedMs: startStopwatch() };
+        process.nextTick(endPiece);
+      });
+    },
+    ofRequest({ socket, headers }) {
+      const peer = peerOf(socket);
+      const forwardedFor = headers["x-forwarded-for"];
+      if (!isInRanges(peer, trustedProxies)) {
+        if (forwardedFor !== undefined && !isPublic(peer)) warn("web", suggestProxy(peer));
+        return clients.get(socket)?.source ?? sourceAt(peer);
+      }
+      const address = clientBehind(peer, String(forwardedFor ?? ""), trustedProxies);
+      return blocklist.hasAddress(address) ? undefined : assign(socket, sourceAt(address), address);
+    },
+  };
 }
 
-function keysOf(address: string): readonly string[] {
-  const groups = groupsOf(address);
-  if (groups === undefined) return [address];
-  const [first = 0, second = 0, third = 0, fourth = 0] = groups;
-  const network = (last: number, bits: number): string =>
-    `${[first, second, third, last].map((group) => group.toString(16)).join(":")}::/${bits}`;
-  return [network(fourth, 64), network(fourth & 0xff00, 56), network(0, 48)];
+/** The error of a connection ends only that connection. Its owner learns it from `close`. */
+const ignore = (): void => {};
+
+/** The clock also runs while other programs have the processor, and processor time includes other threads. */
+function startStopwatch(): () => number {
+  const [beganMs, usage] = [performance.now(), process.cpuUsage()];
+  return () => {
+    const { user, system } = process.cpuUsage(usage);
+    return Math.min(performance.now() - beganMs, (user + system) / 1000);
+  };
 }
+
+/** "" if the connection is closed already. */
+const peerOf = ({ remoteAddress = "" }: Socket): string =>
+  remoteAddress.replace(/^::ffff:(?=.*\.)|%.*$/g, "");
+
+const suggestProxy = (address: string): string =>
+  `Requests from ${address} carry X-Forwarded-For. If that is your proxy, start the server with --trust-proxy ${address}.`;
 
 /**
- * Reads one entry of `X-Forwarded-For`. Some proxies add the port. Undefined when it is not an
- * address.
+ * The right-most address in `X-Forwarded-For` that is no trusted proxy. The client itself can write anything
+ * further left. If the proxy names no client, the proxy counts as one, so that these requests have limits too.
  */
-function readForwardedAddress(entry: string): string | undefined {
-  const text = entry.trim();
-  const [, inBrackets] = /^\[([^\]]+)\](?::\d{1,5})?$/.exec(text) ?? [];
-  const [, beforePort] = /^([\d.]+):\d{1,5}$/.exec(text) ?? [];
-  const address = plainAddress(withoutZone(inBrackets ?? beforePort ?? text));
-  return address && copyText(address);
+function clientBehind(proxy: string, forwardedFor: string, trusted: readonly IpRange[]): string {
+  let address = proxy;
+  for (const entry of forwardedFor.split(",").reverse()) {
+    // Some proxies add the port, or the interface of an IPv6 address.
+    const bare = entry.trim().replace(/^\[(.*)\](:\d+)?$|^([\d.]+):\d+$/, "$1$3");
+    const next = plainAddress(bare.replace(/%.*$/, ""));
+    if (next === undefined) break;
+    address = next;
+    if (!isInRanges(address, trusted)) break;
+  }
+  return address;
 }
 
-/** Removes the interface from addresses like `fe80::1%eth0`. */
-const withoutZone = (address: string): string => address.replace(/%.*$/, "");
+/** Node's diagnostic report contains this number, too, but takes 80 ms. */
+function readOpenFilesLimit(): number {
+  const usualOnMacOs = 10_240;
+  try {
+    const [, soft] =
+      /^Max open files\s+(\d+)/m.exec(readFileSync("/proc/self/limits", "utf8")) ?? [];
+    return Number(soft ?? usualOnMacOs);
+  } catch {
+    return usualOnMacOs;
+  }
+}

@@ -1,298 +1,139 @@
 /**
- * The session of one plaza client: checks its packets, passes them to a broker, and returns the
- * answers.
+ * Speaks MQTT 3.1 and 3.1.1 with one client of a plaza. Naras need only a small part of it:
+ *
+ * | packet | rule |
+ * |---|---|
+ * | CONNECT | comes first, with the name of a nara or none. The session is clean, and a will is ignored. Two clients may have the same name |
+ * | PUBLISH | to topics of nara, with QoS 0 or 1. It is never retained. The plaza may drop it (plaza.ts) |
+ * | PUBLISH to `chau` | the server keeps it for the case that the client disappears (kept-chaus.ts) |
+ * | SUBSCRIBE | inside `nara/#`. Messages are delivered with QoS 0 |
+ * | UNSUBSCRIBE, PINGREQ, DISCONNECT | as usual |
+ * | anything else | the client is disconnected |
  */
-import type { Duplex } from "node:stream";
-import type { PlazaClientLimits } from "../limits.ts";
-import { createBatchingWriter } from "./batching-writer.ts";
-import { type ClientConnection, type CloseReason, closeCode } from "./client-connection.ts";
-import { type Credentials, createPacketFilter, type PacketVerdict } from "./packet-filter.ts";
-import { createPacketSplitter } from "./packet-splitter.ts";
-import type { PlazaThrottle } from "./publish-throttle.ts";
-import type { SlowReaderLimit } from "./slow-readers.ts";
-import { createStuckCheck } from "./stuck-check.ts";
-import type { UnfinishedMessageLimit } from "./unfinished-messages.ts";
+import mqttPacket, { type IConnectPacket, type IPublishPacket, type Packet } from "mqtt-packet";
+import { noBrokerCode } from "../../adapters/plaza/reasons.ts";
+import { keptChauTopic } from "../../adapters/plaza/village-connection.ts";
+import type { PlazaQos } from "../../nara/base/ports.ts";
+import { utf8 } from "../../nara/codec/utf8.ts";
+import { isValidPeerName } from "../../nara/identity/names.ts";
+import { limits } from "../base/limits.ts";
+import { type Connection, closeCode } from "../entry/connection.ts";
+import { type Broker, type Membership, messageOn } from "./broker.ts";
+import { createPacketReader } from "./packet-reader.ts";
+import { mayPublish, maySubscribe } from "./topics.ts";
 
-/** A connection to the broker for one client. */
-export interface UpstreamConnection {
-  readonly stream: Duplex;
-  /** Why `stream` closed, and a last packet for the client if there is one. */
-  whyClosed(): { readonly closeReason: CloseReason; readonly packet?: Buffer };
+/** What the plaza does for this client. */
+export interface SessionHost extends Pick<Broker, "join"> {
+  /** Why the plaza cannot be used now; "" if it can. */
+  trouble(): string;
+  /** @param name "" if the client has given none */
+  onConnected(name: string): void;
+  publish(topic: string, payload: Buffer, qos: PlazaQos): void;
+  keepChau(chau: Buffer): void;
+  /** Messages that the client gets when it subscribes with exactly this filter. */
+  recentMessagesOn(filter: string): readonly string[];
+  warn(text: string): void;
 }
 
-/** Tells the broker whether a client publishes too much or reads too slowly. */
-export interface ClientLoad {
-  /** Whether the client has just published more than the share of its source. */
-  isAboveShare(): boolean;
-  /** Whether more than `behindAboveBytes` wait for the client. */
-  isBehind(): boolean;
-}
+/** Return codes of CONNACK (§3.2.2.3) and SUBACK (§3.9.3). */
+const connackCode = { accepted: 0, wrongVersion: 1, nameRefused: 2, unavailable: 3 };
+const subackCode = { qos0: 0, refused: 0x80 };
 
-export interface ClientSessionParts {
-  readonly client: ClientConnection;
-  readonly limits: PlazaClientLimits;
-  readonly credentials: Credentials;
-  /**
-   * What happens when a client reads too slowly: `cut` disconnects it, `wait` pauses the broker.
-   */
-  readonly slowReader: "cut" | "wait";
-  readonly nowMs: () => number;
-  readonly createClientName: () => string;
-  readonly countPacketOfSource: () => boolean;
-  readonly countBytesOfSource: (bytes: number) => boolean;
-  readonly mayUseName: (name: string) => boolean;
-  readonly mayRequestEvents: (name: string) => boolean;
-  readonly throttle: PlazaThrottle;
-  readonly limitUnfinished: UnfinishedMessageLimit;
-  readonly limitSlowReader: SlowReaderLimit;
-  /** Called once, when a CONNECT has passed. The stream accepts bytes immediately. */
-  openBroker(clientId: string, load: ClientLoad): UpstreamConnection;
-  /** Called when a message of the client was dropped, and the client stays connected. */
-  onDropped(clientId: string | undefined, what: string): void;
-  /** Called when the client broke a rule and was disconnected. */
-  onDisconnected(clientId: string | undefined, why: string): void;
-  /** Called when the client has left, and its messages were forwarded or discarded. */
-  onEnded(): void;
-}
+export function startClientSession(connection: Connection, host: SessionHost): void {
+  const reader = createPacketReader();
+  /** Undefined until the CONNECT has come. */
+  let session: { readonly membership: Membership; readonly silenceMs: number } | undefined;
 
-export interface ClientSession {
-  /** The server ends the session. */
-  end(closeReason: CloseReason): void;
-}
+  const send = (packet: Packet): void => connection.send(mqttPacket.generate(packet));
+  const cutOff = (why: string): void => connection.close(closeCode.policy, why);
 
-/** Type and flags of CONNECT, MQTT 3.1.1 §3.1.1. */
-const connectByte = 0x10;
-/** Control packet types, §2.2.1. */
-const publishType = 3;
-/** Whether a packet with this first byte is a PUBLISH with QoS 0, §3.3.1. It needs no answer. */
-const isUnansweredPublish = (firstByte = 0): boolean => (firstByte & 0xf6) === publishType << 4;
-const disconnectType = 14;
-/** PINGRESP, §3.13. */
-const pingAnswer = Buffer.from([0xd0, 0]);
-/**
- * After the client has left: time to forward its waiting messages and to close the broker's
- * connection.
- */
-const brokerCloseTimeoutMs = 5_000;
-
-export function startClientSession(parts: ClientSessionParts): ClientSession {
-  const { client, limits } = parts;
-  const filter = createPacketFilter({
-    ...parts,
-    mayUseAnyName: client.mayUseAnyName ?? false,
-    village: client.village,
-  });
-  const splitter = createPacketSplitter();
-  let broker: UpstreamConnection | undefined;
-  let hasEnded = false;
-  let isLeaving = false;
-  let isBrokerFull = false;
-  const output = createBatchingWriter(client.stream, () => {
-    writesRead += 1;
-    if (parts.slowReader === "cut" && !hasEnded) countUnsent(output.unsentBytes());
-    if (output.unsentBytes() < limits.readAheadBytes) broker?.stream.resume();
-  });
-  let packetsReceived = 0;
-  let writesRead = 0;
-
-  const toBroker = (bytes: Buffer): void => {
-    const stream = broker?.stream;
-    if (stream === undefined || stream.write(bytes) || isBrokerFull) return;
-    isBrokerFull = true;
-    stream.once("drain", () => {
-      isBrokerFull = false;
-      readOrPause();
-    });
-  };
-  /** Stops reading from the client while the broker is full or too many of its messages wait. */
-  const readOrPause = (): void => {
-    if (hasEnded) return;
-    if (isBrokerFull || publisher.hasTooMuchWaiting()) client.stream.pause();
-    else client.stream.resume();
-  };
-  const publisher = parts.throttle.addClient(
-    client.source,
-    (packet) => {
-      if (packet.length > 0) toBroker(packet);
-      readOrPause();
-      if (isLeaving) endBrokerWhenAllForwarded();
-    },
-    () => disconnect("too many waiting messages"),
-  );
-  /** Pings do not wait, so that the broker does not think that the connection is dead. */
-  const mayForward = (packet: Buffer): boolean => {
-    const type = (packet[0] ?? 0) >> 4;
-    const isLast = type === disconnectType && publisher.isWaiting();
-    return (type !== publishType && !isLast) || publisher.mayForward(packet);
-  };
-
-  const endSession = (closeReason: CloseReason, packet?: Buffer): void => {
-    if (hasEnded) return;
-    hasEnded = true;
-    stopTimers();
-    if (client.stream.writable) {
-      if (packet !== undefined) output.write(packet);
-      output.flush();
+  const connect = ({ protocolVersion, clientId, keepalive = 0 }: IConnectPacket) => {
+    const answer = (returnCode: number): void =>
+      send({ cmd: "connack", returnCode, sessionPresent: false });
+    if (protocolVersion !== 3 && protocolVersion !== 4) {
+      answer(connackCode.wrongVersion);
+      return cutOff("only MQTT 3.1 and 3.1.1 are supported");
     }
-    client.close(closeReason);
-  };
-  const disconnect = (why: string, packet?: Buffer): void => {
-    if (hasEnded) return;
-    parts.onDisconnected(filter.clientId(), why);
-    endSession({ code: closeCode.policy, reason: why }, packet);
-    publisher.leave();
-    broker?.stream.destroy();
-  };
-  const disconnectSlowReader = (): void => {
-    client.reset();
-    disconnect("too slow a reader");
-  };
-  const countUnsent = parts.limitSlowReader(client.source, disconnectSlowReader);
-  const countUnfinished = parts.limitUnfinished(client.source, () =>
-    disconnect("too many unfinished messages"),
-  );
-  const firstPacketDeadline = setTimeout(
-    () => disconnect("no CONNECT came"),
-    limits.firstPacketTimeoutMs,
-  );
-  const isReadingStuck = createStuckCheck();
-  const isPacketStuck = createStuckCheck();
-  const progressCheck = setInterval(() => {
-    if (isReadingStuck(output.unsentBytes() > 0, writesRead)) disconnectSlowReader();
-    const isPacketDue = splitter.firstByte() !== undefined && !client.stream.isPaused();
-    if (isPacketStuck(isPacketDue, packetsReceived)) disconnect("too slow a packet");
-    // While the server does not read from the client, it notices only by writing that the client has left.
-    // Clients ignore an answer to a ping that they have not sent.
-    if (client.stream.isPaused()) sendToClient(pingAnswer);
-  }, limits.progressTimeoutMs);
-  const stopTimers = (): void => {
-    clearTimeout(firstPacketDeadline);
-    clearInterval(progressCheck);
+    if (clientId !== "" && !isValidPeerName(clientId)) {
+      answer(connackCode.nameRefused);
+      return cutOff("the client id is no nara's name");
+    }
+    if (host.trouble() !== "") {
+      answer(connackCode.unavailable);
+      return connection.close(noBrokerCode, host.trouble());
+    }
+    const membership = host.join({
+      // A reader that is behind misses messages, so that a flood of others cannot disconnect it.
+      deliver: ({ packet }) => connection.hasRoom() && connection.send(packet),
+      close: connection.close,
+    });
+    connection.onClose(membership.leave);
+    // §3.1.2.10
+    session = { membership, silenceMs: 1500 * keepalive };
+    host.onConnected(clientId);
+    answer(connackCode.accepted);
   };
 
-  const sendToClient = (chunk: Buffer): void => {
-    if (hasEnded || !client.stream.writable) return;
-    output.write(chunk);
-    const unsentBytes = output.unsentBytes();
-    if (parts.slowReader === "cut") countUnsent(unsentBytes);
-    else if (unsentBytes >= limits.readAheadBytes) broker?.stream.pause();
-  };
-  const openBroker = (name: string): UpstreamConnection => {
-    clearTimeout(firstPacketDeadline);
-    const connection = parts.openBroker(name, {
-      isAboveShare: publisher.isAboveShare,
-      isBehind: () => output.unsentBytes() > limits.behindAboveBytes,
-    });
-    connection.stream.on("error", () => {});
-    connection.stream.on("data", sendToClient);
-    connection.stream.once("end", () => connection.stream.destroy());
-    connection.stream.once("close", () => {
-      publisher.leave();
-      if (hasEnded) return;
-      const { closeReason, packet } = connection.whyClosed();
-      endSession(closeReason, packet);
-    });
-    return connection;
+  const publish = ({ topic, payload, qos, messageId = 0 }: IPublishPacket) => {
+    if (qos === 2) return cutOff("nothing is published at QoS 2 here");
+    const bytes = typeof payload === "string" ? Buffer.from(payload) : payload;
+    if (topic === keptChauTopic) host.keepChau(bytes);
+    else if (mayPublish(topic)) host.publish(topic, bytes, qos);
+    else return cutOff("published to a topic that is not nara's");
+    if (qos === 1) send({ cmd: "puback", messageId });
   };
 
-  /** The packets that may go to the broker. Undefined when the client has been disconnected. */
-  const checkPackets = (): Buffer[] | undefined => {
-    const allowed: Buffer[] = [];
-    for (;;) {
-      if (hasEnded) return undefined;
-      const isFirst = filter.clientId() === undefined;
-      const firstByte = splitter.firstByte();
-      if (isFirst && firstByte !== undefined && firstByte !== connectByte) {
-        disconnect("the first packet is no CONNECT");
-        return undefined;
-      }
-      const length = splitter.nextLength() ?? 0;
-      if (length > limits.maxPublishBytes && isUnansweredPublish(firstByte)) {
-        // Its sender stays connected, because others can make a Go nara publish long answers. The
-        // bytes count for its source, so nobody can send such messages without end.
-        if (!parts.countBytesOfSource(length)) {
-          disconnect("too many bytes from one source");
-          return undefined;
-        }
-        parts.onDropped(filter.clientId(), `a message of ${length} bytes`);
-        splitter.skip();
-        continue;
-      }
-      const isPublish = (firstByte ?? 0) >> 4 === publishType;
-      const next = splitter.next(isPublish ? limits.maxPublishBytes : limits.maxOtherPacketBytes);
-      if (!next.ok) {
-        disconnect(next.refusal);
-        return undefined;
-      }
-      if (next.value === undefined) return allowed;
-      packetsReceived += 1;
-      const verdict: PacketVerdict = filter.check(next.value);
-      if (verdict.action === "cut") {
-        disconnect(verdict.why, verdict.packet);
-        return undefined;
-      }
-      if (verdict.action === "forward") {
-        if (mayForward(verdict.packet)) allowed.push(verdict.packet);
-        continue;
-      }
-      if (verdict.action === "keep-chau") {
-        client.village?.keepChau(verdict.name, verdict.chau);
-        continue;
-      }
-      if (verdict.action === "drop") {
-        publisher.countDropped(next.value);
-        parts.onDropped(filter.clientId(), verdict.why);
-      }
-      if (verdict.packet !== undefined) sendToClient(verdict.packet);
+  const subscribe = (membership: Membership, filters: readonly string[], messageId = 0) => {
+    if (filters.length === 0) return cutOff("what came is not MQTT");
+    const accepted = filters.filter((one) => maySubscribe(one) && membership.subscribe(one));
+    const granted = filters.map((one) => subackCode[accepted.includes(one) ? "qos0" : "refused"]);
+    send({ cmd: "suback", messageId, granted });
+    for (const filter of new Set(accepted)) {
+      for (const text of host.recentMessagesOn(filter))
+        connection.send(messageOn(filter, utf8(text)).packet);
     }
   };
 
-  client.stream.on("data", (chunk: Buffer) => {
-    if (hasEnded) return;
-    splitter.push(chunk);
-    const allowed = checkPackets();
-    countUnfinished(splitter.unfinishedBytes());
-    const name = filter.clientId();
-    if (hasEnded || allowed === undefined || name === undefined) return;
-    if (allowed.length === 0) return readOrPause();
-    broker ??= openBroker(name);
-    toBroker(Buffer.concat(allowed));
-    readOrPause();
-  });
-  const endBrokerWhenAllForwarded = (): void => {
-    if (!publisher.isWaiting()) broker?.stream.end();
+  const receive = (packet: Packet | "too large") => {
+    if (session === undefined) {
+      const isConnect = packet !== "too large" && packet.cmd === "connect";
+      return isConnect ? connect(packet) : cutOff("the first packet is no CONNECT");
+    }
+    if (packet === "too large") return host.warn("a message that is too large");
+    switch (packet.cmd) {
+      case "publish":
+        return publish(packet);
+      case "subscribe": {
+        const filters = packet.subscriptions.map(({ topic }) => topic);
+        return subscribe(session.membership, filters, packet.messageId);
+      }
+      case "unsubscribe":
+        for (const filter of packet.unsubscriptions) session.membership.unsubscribe(filter);
+        return send({ cmd: "unsuback", messageId: packet.messageId ?? 0, granted: [] });
+      case "pingreq":
+        return send({ cmd: "pingresp" });
+      case "disconnect":
+        return connection.close(closeCode.normal, "");
+      default:
+        return cutOff("a packet type that clients may not send");
+    }
   };
-  const onClientGone = (): void => {
-    hasEnded = true;
-    stopTimers();
-    const stream = broker?.stream;
-    if (stream === undefined || stream.destroyed || isLeaving) return;
-    isLeaving = true;
-    stream.resume();
-    endBrokerWhenAllForwarded();
-    const end = setTimeout(() => stream.destroy(), brokerCloseTimeoutMs);
-    stream.once("close", () => clearTimeout(end));
-  };
-  client.stream.once("end", () => {
-    // A client that has closed its end but reads nothing would otherwise keep the connection open
-    // forever.
-    if (!hasEnded) client.close({ code: closeCode.normal, reason: "" });
-    onClientGone();
-  });
-  client.stream.once("close", () => {
-    countUnsent(0);
-    countUnfinished(0);
-    onClientGone();
-    // The client still counts while its messages wait. Otherwise it could reconnect immediately and
-    // send more.
-    if (publisher.isWaiting()) broker?.stream.once("close", parts.onEnded);
-    else parts.onEnded();
-  });
 
-  return {
-    end: (closeReason) => {
-      endSession(closeReason);
-      broker?.stream.destroy();
-    },
+  connection.setDeadline(limits.connection.deadlineMs, "no CONNECT came");
+  connection.onMessage = (bytes) => {
+    let hasProgressed = reader.unfinishedBytes() === 0;
+    reader.push(bytes);
+    while (connection.isOpen()) {
+      const next = reader.next();
+      if (!next.ok) return cutOff(next.refusal);
+      if (next.value === undefined) break;
+      hasProgressed = true;
+      receive(next.value);
+    }
+    connection.keep(reader.unfinishedBytes());
+    if (session === undefined || !hasProgressed) return;
+    if (reader.unfinishedBytes() === 0)
+      connection.setDeadline(session.silenceMs, "silent too long");
+    else connection.setDeadline(limits.connection.heartbeatMs, "too slow a packet");
   };
 }

@@ -49,6 +49,9 @@ const topics = declaredTopics();
 /** The largest number of levels in a topic of naras. */
 const maxLevels = Math.max(...topics.map(({ length }) => length));
 
+/** `nara/ledger/…/response` with the longest name fits. */
+const maxFilterLength = 300;
+
 export function mayPublish(topic: string): boolean {
   const levels = topic.split("/");
   return topics.some(
@@ -64,6 +67,7 @@ export function mayPublish(topic: string): boolean {
 /** Allows filters inside `nara/#`, with or without wildcards. */
 export function maySubscribe(filter: string): boolean {
   const levels = filter.split("/");
+  if (filter.length > maxFilterLength) return false;
   if (levels[0] !== "nara" || levels.length < 2 || levels.length > maxLevels) return false;
   return levels.every((level, index) => {
     if (level === "#") return index === levels.length - 1;
@@ -71,16 +75,14 @@ export function maySubscribe(filter: string): boolean {
   });
 }
 
-/** Whether there is a topic that both filters match. */
-export function overlap(filter: string, other: string): boolean {
-  const levels = filter.split("/");
-  const otherLevels = other.split("/");
-  for (let index = 0; ; index += 1) {
-    const level = levels[index];
-    const otherLevel = otherLevels[index];
-    // `#` also matches the level above it (MQTT 3.1.1 §4.7.1.2).
-    if (level === "#" || otherLevel === "#") return true;
-    if (level === undefined || otherLevel === undefined) return level === otherLevel;
-    if (level !== otherLevel && level !== "+" && otherLevel !== "+") return false;
+/** All filters that match a topic. `#` also matches the level above it (MQTT 3.1.1 §4.7.1). */
+export function filtersMatching(topic: string): readonly string[] {
+  const [root = "", ...levels] = topic.split("/", maxLevels + 1);
+  const filters: string[] = [];
+  let starts = [root];
+  for (const level of levels) {
+    filters.push(...starts.map((start) => `${start}/#`));
+    starts = starts.flatMap((start) => [`${start}/${level}`, `${start}/+`]);
   }
+  return [...filters, ...starts, ...starts.map((start) => `${start}/#`)];
 }

@@ -4,153 +4,87 @@
  * the last one has left. It has residents of its own, without a mesh, so nothing that is said there
  * leaves it.
  */
-import { createStreamPlaza } from "../../adapters/plaza/mqtt-node.ts";
-import { createBoundedSet } from "../../nara/base/bounded-set.ts";
-import type { Cancel, Clock, Crypto, Log, Random } from "../../nara/base/ports.ts";
-import { chauTopic } from "../../nara/events/chau.ts";
-import { type NetworkSource, widestNetworkOf } from "../entry/sources.ts";
-import { villageLimits } from "../limits.ts";
-import { createSharedBudgets } from "../relay/budgets.ts";
-import type { ResidentsParts } from "../residents/residents.ts";
-import { type ClientConnection, closeCode } from "./client-connection.ts";
-import { type EmbeddedPlaza, startEmbeddedPlaza } from "./embedded-plaza.ts";
-import type { SharedLimits } from "./shared-limits.ts";
-import { createVillageChaus, type VillageChaus } from "./village-chaus.ts";
-import { createVillageNames } from "./village-names.ts";
-import { startVillageResidents } from "./village-residents.ts";
+import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import type { Cancel, Plaza } from "../../nara/base/ports.ts";
+import { limits } from "../base/limits.ts";
+import { type Connection, closeCode } from "../entry/connection.ts";
+import { overLimit, type Source } from "../entry/source.ts";
+import { createPlaza, type PlazaParts, type ServerPlaza } from "./plaza.ts";
 
-export interface VillagesParts {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly crypto: Crypto;
-  readonly log: Log;
-  readonly sharedLimits: SharedLimits;
-  readonly limits?: typeof villageLimits;
+export interface VillagesParts extends PlazaParts {
   /** The only villages that may open. An empty list means all. */
-  readonly names?: readonly string[];
-  createResident: ResidentsParts["create"];
+  readonly names: readonly string[];
+  startResidents(plaza: Plaza): { stop(): Promise<void> };
 }
 
 export interface Villages {
   /** Opens the village if it is closed. */
-  admit(name: string, client: ClientConnection): void;
-  /** Replaces the brokers after an error. Returns false if there are none, or if all broke too often. */
-  restart(reason: string): boolean;
+  admit(name: string, connection: Connection): void;
   /** Disconnects all readers. */
   stop(): Promise<void>;
 }
 
 interface Village {
-  readonly plaza: EmbeddedPlaza;
-  readonly chaus: VillageChaus;
-  claimName(source: NetworkSource, name: string): boolean;
-  readonly readers: Set<ClientConnection>;
+  readonly plaza: ServerPlaza;
   /** Stops the timer that closes the empty village. */
   keepOpen: Cancel;
   close(): Promise<void>;
 }
 
 export function createVillages(parts: VillagesParts): Villages {
-  const { clock, random, crypto, log, sharedLimits, limits = villageLimits, names = [] } = parts;
-  const openings = createSharedBudgets(
-    limits.openings,
-    clock.monotonicMs,
-    limits.openingsAlwaysPerAddress,
-  );
+  const { clock, warn, names } = parts;
   const villages = new Map<string, Village>();
-  /** Readers try again and again, so the log names each refused village once. */
-  const refusedNames = createBoundedSet(limits.maxVillages);
+  const isEmpty = ({ plaza }: Village): boolean => plaza.clientNames().length === 0;
 
-  const warnOfRefused = (name: string): void => {
-    if (refusedNames.has(name)) return;
-    refusedNames.add(name);
-    const text = `Refused the village ${JSON.stringify(name)}. With --embed-on, its name must be one of: ${names.join(", ")}.`;
-    sharedLimits.log({ level: "warn", service: "plaza", text });
-  };
-
-  /** Undefined if too many villages were opened in a short time. */
-  const open = (name: string, source: NetworkSource): Village | undefined => {
-    if (!openings.take("villages", source)) return undefined;
-    if (villages.size >= limits.maxVillages) void leastVisited([...villages.values()])?.close();
-    const plaza = startEmbeddedPlaza({
-      sharedLimits,
-      limits: limits.plaza,
-      clientCounts: limits.readers,
-    });
-    const residents = startVillageResidents(
-      { clock, random, crypto, log, create: parts.createResident },
-      createStreamPlaza({ address: "this village", open: plaza.openStream }),
-      limits,
-    );
+  /** The village counts for the source that has opened it. */
+  const open = (name: string, source: Source): Outcome<Village> => {
+    if (!source.mayRequest(limits.cost.village)) return refuse(overLimit.requests);
+    if (villages.size >= limits.village.open) void [...villages.values()].find(isEmpty)?.close();
+    if (villages.size >= limits.village.open) {
+      warn("plaza", `${villages.size} villages are open. --embed-on limits who may have one.`);
+      return refuse("this server has no room for another village");
+    }
+    const leavePlace = source.takePlace("villages", limits.village.open);
+    if (leavePlace === undefined) return refuse("too many villages were opened from your address");
+    const plaza = createPlaza(parts, { ...limits.village, village: name });
+    const residents = parts.startResidents(plaza);
     const village: Village = {
       plaza,
-      chaus: createVillageChaus({
-        clock,
-        crypto,
-        publish: (chau) => plaza.publish(chauTopic, chau),
-      }),
-      claimName: createVillageNames(clock.monotonicMs),
-      readers: new Set(),
       keepOpen: () => {},
-      close: async () => {
+      async close() {
         village.keepOpen();
-        village.chaus.stop();
         villages.delete(name);
+        leavePlace();
         await residents.stop();
         await plaza.stop();
       },
     };
     villages.set(name, village);
-    return village;
+    return accept(village);
+  };
+
+  const closeLaterIfEmpty = (name: string, village: Village): void => {
+    village.keepOpen();
+    if (!isEmpty(village) || villages.get(name) !== village) return;
+    village.keepOpen = clock.after(limits.village.emptyMs, () => void village.close());
   };
 
   return {
-    admit(name, client) {
+    admit(name, connection) {
       if (names.length > 0 && !names.includes(name)) {
-        warnOfRefused(name);
-        const reason = "this server has no village with this name";
-        return client.close({ code: closeCode.policy, reason });
+        const allowed = `With --embed-on, its name must be one of: ${names.join(", ")}.`;
+        warn("plaza", `Refused the village ${JSON.stringify(name)}. ${allowed}`);
+        return connection.close(closeCode.policy, "this server has no village with this name");
       }
-      const village = villages.get(name) ?? open(name, client.source);
-      if (village === undefined) {
-        const reason = "too many villages were opened in a short time";
-        return client.close({ code: closeCode.tryLater, reason });
-      }
-      village.keepOpen();
-      village.readers.add(client);
-      client.stream.once("close", () => {
-        village.readers.delete(client);
-        if (village.readers.size > 0 || villages.get(name) !== village) return;
-        village.keepOpen = clock.after(limits.keptEmptyMs, () => void village.close());
-      });
-      village.plaza.admit({
-        ...client,
-        village: {
-          claimName: (reader) => village.claimName(client.source, reader),
-          keepChau: village.chaus.keepFor(client),
-        },
-      });
+      const known = villages.get(name);
+      const village = known === undefined ? open(name, connection.source) : accept(known);
+      if (!village.ok) return connection.close(closeCode.tryLater, village.refusal);
+      village.value.plaza.admit(connection);
+      closeLaterIfEmpty(name, village.value);
+      connection.onClose(() => closeLaterIfEmpty(name, village.value));
     },
-    restart: (reason) =>
-      [...villages.values()].map(({ plaza }) => plaza.restart(reason)).includes(true),
     async stop() {
       await Promise.all([...villages.values()].map((village) => village.close()));
     },
   };
-}
-
-/**
- * The first village with readers from the fewest networks. Somebody who reads in several villages counts as a
- * part of one in each of them. So a few people cannot keep all villages for themselves.
- */
-function leastVisited(villages: readonly Village[]): Village | undefined {
-  const networks = villages.map(
-    ({ readers }) => new Set([...readers].map(({ source }) => widestNetworkOf(source))),
-  );
-  const sizes = networks.map((ofVillage) =>
-    [...ofVillage]
-      .map((network) => 1 / networks.filter((others) => others.has(network)).length)
-      .reduce((sum, part) => sum + part, 0),
-  );
-  return villages[sizes.indexOf(Math.min(...sizes))];
 }

@@ -1,233 +1,87 @@
 /**
- * Gives each nara with a tunnel a slot with a mesh address, and keeps it for a while after the
- * tunnel has ended.
+ * Gives naras their mesh addresses. Any unmodified nara can call those of the first three modes
+ * (docs/reference/server.md, The mesh):
+ *
+ * | mode | address | listening |
+ * |---|---|---|
+ * | ports | `relay.example:7512` | one port each |
+ * | prefix | `127.1.0.7` | one IP address each, port 7433 |
+ * | hosts | `alice.relay.example:7433` | one port for all, told apart by `Host` |
+ * | inside | `alice.nara-tab.invalid:7433` | none: only naras of this relay and its bus can call |
  */
 import type { Server } from "node:http";
-import { isIPv4 } from "node:net";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
-import type { Cancel, Clock } from "../../nara/base/ports.ts";
-import { utf8 } from "../../nara/codec/utf8.ts";
-import { hash64 } from "../../nara/identity/hash64.ts";
-import { meshPort } from "../../nara/mesh/wire/address.ts";
-import { addressKeptMs } from "../../tunnel/handshake.ts";
-import { createClientCounter } from "../entry/client-counter.ts";
+import { isValidOwnName } from "../../nara/identity/names.ts";
+import { closeCode } from "../entry/connection.ts";
 import { listenOn } from "../entry/listen.ts";
-import type { NetworkSource } from "../entry/sources.ts";
-import { busySlotRetryMs, maxAddressesPerSource } from "./limits.ts";
-import type { Names } from "./names.ts";
-import type { Slots } from "./slots.ts";
-import type { TargetNara } from "./target-nara.ts";
+import type { Source } from "../entry/source.ts";
+import type { Ipv4Prefix, PortRange } from "./slots.ts";
 
-/** Why a nara gets no address. `why` is for people. */
-export interface NoAddress {
-  readonly why: string;
-  /** Whether another try later may succeed. */
-  readonly retry: boolean;
-  /** The reason in `/metrics`. */
-  readonly counted: "no free address" | "too many naras from one source";
-}
+export type Addressing =
+  | { readonly mode: "ports"; readonly range: PortRange }
+  | { readonly mode: "hosts"; readonly domain: string; readonly port: number }
+  | { readonly mode: "prefix"; readonly prefix: Ipv4Prefix; readonly port: number }
+  | { readonly mode: "inside" };
 
-export interface Addresses {
-  /**
-   * Gives a nara with a new tunnel an address: the one that it had before, if possible.
-   *
-   * @param source the network from which the tunnel comes.
-   */
-  take(targetNara: TargetNara, source: NetworkSource): Promise<Outcome<string, NoAddress>>;
-  /** The tunnel has ended. The address is kept for a while. */
-  releaseLater(name: string): void;
-  /** Finds the nara with this address, as announced, with or without port. */
-  find(authority: string): TargetNara | undefined;
-  /** The `host:port` texts under which naras of other relays call this nara. */
-  authoritiesOf(name: string): readonly string[];
-  /**
-   * The IP address from which a nara's requests go to `remote`. Undefined if the nara has no IP
-   * address of its own that can reach it.
-   */
+/** Why a nara gets no tunnel: the code and the reason with which its connection is closed. */
+export type TunnelRefusal = readonly [code: number, reason: string];
+
+export interface MeshAddresses {
+  /** The address that this nara had before, if possible. Call it once at a time for each name. */
+  take(name: string, source: Source): Promise<Outcome<string, TunnelRefusal>>;
+  /** The nara has left. Others can have its address if they need it. */
+  release(name: string): void;
+  /** The name of the nara that has or just had this address, with or without port. */
+  nameAt(authority: string): string | undefined;
+  /** The nara's own IP address, if it has one from which its requests can reach `remote`. */
   localAddressOf(name: string, remote: string): string | undefined;
   count(): number;
   /** Accepts no more callers. */
-  stop(): Promise<void>;
-  /** Ends all connections of callers. */
-  closeAll(): void;
+  stop(): void;
 }
 
-export interface SlotAddressesParts {
-  readonly slots: Slots;
-  readonly clock: Clock;
-  readonly names: Names;
-  /** Creates the HTTP server for one nara. It does not listen yet. */
-  createIngress(targetNara: TargetNara): Server;
-  /** Called when a nara has lost its address to a nara from a source with fewer addresses. */
-  onAddressLost(name: string): void;
-}
+/** No name server answers for `.invalid` (RFC 6761 §6.4), so calls from outside fail at once. */
+export const insideDomain = "nara-tab.invalid";
 
-interface SlotLease {
-  readonly slot: number;
-  readonly address: string;
-  readonly keys: readonly string[];
-  readonly server: Server;
-  readonly targetNara: TargetNara;
-  /** Stops counting this address for its source. */
-  readonly leaveCounter: () => void;
-  stopExpiry: Cancel;
-}
-
-const noExpiry: Cancel = () => {};
-
-export function createSlotAddresses(parts: SlotAddressesParts): Addresses {
-  const { slots, names, clock } = parts;
-  const leases = new Map<string, SlotLease>();
-  const opening = new Map<string, Promise<Outcome<SlotLease, NoAddress>>>();
-  const byAuthority = new Map<string, SlotLease>();
-  /** Slots that are in use or being opened. */
-  const taken = new Set<number>();
-  /** Slots that were used, in the order in which they became free. */
-  const released = new Set<number>();
-  /**
-   * Slots whose port another program on this machine was using. The value is the time when they are
-   * tried again.
-   */
-  const busyUntilMs = new Map<number, number>();
-  let stopped = false;
-  // An address counts for its source as long as it exists, also while its nara is away. Otherwise
-  // one source could take all addresses with tunnels that open and close again.
-  const counter = createClientCounter({
-    maxClients: slots.count,
-    maxClientsPerAddress: maxAddressesPerSource(slots.count),
-  });
-
-  const release = (name: string, lease: SlotLease): void => {
-    lease.stopExpiry();
-    leases.delete(name);
-    for (const key of lease.keys) byAuthority.delete(key);
-    taken.delete(lease.slot);
-    released.add(lease.slot);
-    lease.leaveCounter();
-    lease.server.close();
-    lease.server.closeAllConnections();
-  };
-  const isFree = (slot: number): boolean => {
-    if (taken.has(slot)) return false;
-    const untilMs = busyUntilMs.get(slot);
-    if (untilMs !== undefined && clock.monotonicMs() < untilMs) return false;
-    busyUntilMs.delete(slot);
-    return true;
-  };
-  const noFreeSlot: NoAddress = {
-    why: `no address is free: give more ${slots.optionToChange}`,
-    retry: true,
-    counted: "no free address",
-  };
-  /**
-   * The slot that this nara had last, if it is free. For a new name, the search begins at a slot
-   * that follows from the name. So most naras have the same address after the relay has restarted.
-   * If all slots were used, the one that has been free for longest is taken. So others do not call the
-   * wrong nara.
-   */
-  const chooseSlot = (name: string): number | undefined => {
-    const last = names.lastSlot(name);
-    if (last !== undefined && last < slots.count && isFree(last)) return last;
-    const firstChoice = Number(hash64(utf8(name)) % BigInt(slots.count));
-    for (let step = 0; step < slots.count; step++) {
-      const slot = (firstChoice + step) % slots.count;
-      if (!released.has(slot) && isFree(slot)) return slot;
-    }
-    for (const slot of released) if (isFree(slot)) return slot;
-    return undefined;
-  };
-  const open = async (
-    targetNara: TargetNara,
-    source: NetworkSource,
-  ): Promise<Outcome<SlotLease, NoAddress>> => {
-    const { name } = targetNara;
-    // Other programs may use some of the slots, so all may be taken before the counter is full.
-    if (chooseSlot(name) === undefined) counter.makeRoomFor(source);
-    const leaveCounter = counter.add(source, () => {
-      const lease = leases.get(name);
-      if (lease !== undefined) release(name, lease);
-      parts.onAddressLost(name);
-    });
-    if (leaveCounter === undefined && chooseSlot(name) !== undefined) {
-      const counted = "too many naras from one source";
-      return refuse({ why: counted, retry: true, counted });
-    }
-    if (leaveCounter === undefined) return refuse(noFreeSlot);
-    for (let slot = chooseSlot(name); slot !== undefined && !stopped; slot = chooseSlot(name)) {
-      taken.add(slot);
-      const { host, port, announced } = slots.at(slot);
-      const server = parts.createIngress(targetNara);
-      const opened = await listenOn(server, { host, port, optionToChange: slots.optionToChange });
-      if (!opened.ok || stopped) {
-        taken.delete(slot);
-        busyUntilMs.set(slot, clock.monotonicMs() + busySlotRetryMs);
-        server.close();
-        continue;
-      }
-      const keys = [...new Set([announced, `${host}:${port}`])];
-      const lease = {
-        slot,
-        address: announced,
-        keys,
-        server,
-        targetNara,
-        leaveCounter,
-        stopExpiry: noExpiry,
-      };
-      leases.set(name, lease);
-      for (const key of keys) byAuthority.set(key, lease);
-      names.setSlot(name, slot);
-      released.delete(slot);
-      return accept(lease);
-    }
-    leaveCounter();
-    return refuse(noFreeSlot);
-  };
-
+/**
+ * The modes `hosts` and `inside`.
+ *
+ * @param listener opens with the first nara. If that fails, the next one tries again
+ */
+export function createHostAddresses(
+  domain: string,
+  port: number,
+  listener?: { readonly host: string; readonly server: Server },
+): MeshAddresses {
+  const names = new Set<string>();
+  let listening: Promise<Outcome<number>> | undefined;
   return {
-    take: async (targetNara, source) => {
-      const { name } = targetNara;
-      const lease = leases.get(name);
-      if (lease !== undefined) {
-        lease.stopExpiry();
-        return accept(lease.address);
+    async take(name) {
+      if (!isValidOwnName(name)) {
+        const why = `${name} cannot be part of a host: this relay needs a-z, 0-9 and -`;
+        return refuse([closeCode.policy, why]);
       }
-      const pending = opening.get(name) ?? open(targetNara, source);
-      opening.set(name, pending);
-      const opened = await pending;
-      opening.delete(name);
-      return opened.ok ? accept(opened.value.address) : opened;
-    },
-    releaseLater: (name) => {
-      const lease = leases.get(name);
-      if (lease === undefined || stopped) return;
-      lease.stopExpiry();
-      lease.stopExpiry = clock.after(addressKeptMs, () => release(name, lease));
-    },
-    find: (authority) => byAuthority.get(authority)?.targetNara,
-    authoritiesOf: (name) => {
-      const address = leases.get(name)?.address;
-      if (address === undefined) return [];
-      return [address.includes(":") ? address : `${address}:${meshPort}`];
-    },
-    localAddressOf: (name, remote) => {
-      const lease = leases.get(name);
-      if (lease === undefined || !slots.hasHostPerSlot) return undefined;
-      const { host } = slots.at(lease.slot);
-      const isLoop = (address: string): boolean => address.startsWith("127.");
-      return isIPv4(remote) && isLoop(host) === isLoop(remote) ? host : undefined;
-    },
-    count: () => leases.size,
-    stop: async () => {
-      stopped = true;
-      for (const lease of leases.values()) {
-        lease.stopExpiry();
-        lease.server.close();
-        lease.server.closeIdleConnections();
+      if (listener !== undefined) {
+        listening ??= listenOn(listener.server, {
+          ...listener,
+          port,
+          optionToChange: "--mesh-port",
+        });
+        const opened = await listening;
+        if (!opened.ok) listening = undefined;
+        if (!opened.ok) return refuse([closeCode.tryLater, opened.refusal]);
       }
+      names.add(name);
+      return accept(`${name}.${domain}:${port}`);
     },
-    closeAll: () => {
-      for (const [name, lease] of [...leases]) release(name, lease);
+    release: (name) => void names.delete(name),
+    nameAt(authority) {
+      const [, name, host, givenPort = port] =
+        /^([^.]+)\.([^:]+)(?::(\d+))?$/.exec(authority) ?? [];
+      return host === domain && Number(givenPort) === port ? name : undefined;
     },
+    localAddressOf: () => undefined,
+    count: () => names.size,
+    stop: () => void listener?.server.close(),
   };
 }

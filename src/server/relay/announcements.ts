@@ -1,79 +1,91 @@
 /**
- * The relay's connection to the plaza. It collects the mesh addresses that naras announce in their
- * hey_theres. Only verified hey_theres count. (docs/reference/protocol/presence-and-life.md §2)
+ * The mesh addresses that naras have announced on the plaza, in verified hey_theres
+ * (docs/reference/protocol/presence-and-life.md §2). Anybody can announce any name and address with a new
+ * key. So each key has its own announcement, and naras that have answered at their address have their own
+ * room, which a flood of announcements does not reach.
  */
-
-import type { Clock, Crypto, Plaza, PlazaFrame, Random } from "../../nara/base/ports.ts";
-import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { chauTopic } from "../../nara/events/chau.ts";
+import { LRUCache } from "lru-cache";
+import type { MeshHint } from "../../nara/base/mesh-transport.ts";
+import type { Plaza, PlazaFrame } from "../../nara/base/ports.ts";
+import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { heyThereTopic } from "../../nara/events/hey-there.ts";
-import { encodeSyncEvent, type SyncEventOf } from "../../nara/events/sync-event.ts";
 import { createPlazaConnection } from "../../nara/runtime/plaza-connection.ts";
-import { createTokenBucket } from "../entry/token-bucket.ts";
-import { type AnnouncedNaras, createAnnouncedNaras } from "./announced-naras.ts";
-import { authorityOfMeshIp } from "./authority.ts";
-import { createRateBudgets } from "./budgets.ts";
-import { readIntroduction } from "./introductions.ts";
-import {
-  heyTheresPerKnownNara,
-  heyTheresPerSecond,
-  maxAnnouncements,
-  maxIntroductionBytes,
-} from "./limits.ts";
-import type { NaraKey } from "./nara-checks.ts";
+import { authorityOfMeshIp } from "../base/authority.ts";
+import type { ServerContext } from "../base/context.ts";
+import { limits } from "../base/limits.ts";
+import { createTokenBucket } from "../base/token-bucket.ts";
+import { maxIntroductionBytes, type NaraKey, readIntroduction } from "../plaza/introductions.ts";
 
-export interface Announcements extends AnnouncedNaras {
-  /** Whether the relay is subscribed to the plaza. */
+/** All addresses are written as by `parseAuthority`. */
+export interface Announcements {
+  /** Whether any nara has announced this address. */
+  has(address: string): boolean;
+  isAt(address: string, nara: NaraKey): boolean;
+  /** The nara has answered at its address. */
+  confirm(nara: NaraKey): void;
+  /** The naras with this name, the one that was heard first at the beginning. */
+  named(name: string): Iterable<MeshHint>;
+  /** Those that have answered come first. In both groups, the latest come first. */
+  all(): Iterable<MeshHint>;
+  count(): number;
   isConnected(): boolean;
-  /** Publishes the chau of a nara. It is lost while the relay is not connected. */
-  publishChau(chau: SyncEventOf<"chau">): void;
   stop(): Promise<void>;
 }
 
-export interface AnnouncementsParts {
-  readonly plaza: Plaza;
-  readonly clock: Clock;
-  readonly crypto: Crypto;
-  readonly random: Random;
-  /** How many naras are remembered. */
-  readonly maxNaras?: number;
+interface Announcement extends NaraKey {
+  meshIp: string;
+  tsNs: bigint;
 }
 
-/** Connects to the plaza, and reconnects whenever the connection is lost. */
-export function createAnnouncements(parts: AnnouncementsParts): Announcements {
-  const { plaza, clock, crypto, random } = parts;
-  const maxNaras = parts.maxNaras ?? maxAnnouncements;
-  const nowMs = (): number => clock.monotonicMs();
-  const naras = createAnnouncedNaras(nowMs, maxNaras);
-  const verifyBudget = createTokenBucket(heyTheresPerSecond, 10 * heyTheresPerSecond, nowMs);
-  const budgetPerNara = createRateBudgets(nowMs, heyTheresPerKnownNara, maxNaras);
-  let isSubscriptionRefused = false;
+/** @param onHeyThere is called when a nara has proven that it is there */
+export function watchAnnouncements(
+  { clock, crypto, random }: ServerContext,
+  plaza: Plaza,
+  onHeyThere: (nara: NaraKey) => void,
+): Announcements {
+  const byName = createIndex();
+  const byAddress = createIndex();
+  const unindex = (one: Announcement): void => {
+    byName.remove(one.name, one);
+    byAddress.remove(one.meshIp, one);
+  };
+  const createRoom = () =>
+    new LRUCache<string, Announcement>({
+      max: limits.server.remembered,
+      ttl: limits.store.names.keptMs,
+      ttlAutopurge: true,
+      dispose: (one, _id, reason) => (reason === "evict" || reason === "expire") && unindex(one),
+    });
+  const [heard, answered] = [createRoom(), createRoom()];
+  const find = (nara: NaraKey) => answered.peek(idOf(nara)) ?? heard.peek(idOf(nara));
+  const verifications = createTokenBucket(limits.server.heyTheres, clock.monotonicMs);
 
-  /**
-   * Limits how many signatures are verified. A known nara has a small budget of its own. So a flood
-   * of hey_theres cannot hide that it has moved, even if all of their signatures are valid.
-   */
-  const mayVerify = (nara: NaraKey): boolean =>
-    verifyBudget.take(1) ||
-    (naras.isKnown(nara) && budgetPerNara.of(`${nara.publicKey} ${nara.name}`).take(1));
+  /** @param meshIp undefined if the nara has left its address */
+  const keep = (nara: NaraKey, meshIp: string | undefined, tsNs: bigint) => {
+    const room = answered.has(idOf(nara)) ? answered : heard;
+    const one = find(nara) ?? { ...nara, meshIp: "", tsNs };
+    if (meshIp === undefined) {
+      room.delete(idOf(nara));
+      return unindex(one);
+    }
+    byAddress.remove(one.meshIp, one);
+    room.set(idOf(nara), Object.assign(one, { meshIp, tsNs }));
+    byName.add(one.name, one);
+    byAddress.add(meshIp, one);
+  };
 
-  const onHeyThere = async ({ payload, retained }: PlazaFrame): Promise<void> => {
-    if (retained || payload.length > maxIntroductionBytes) return;
+  const onFrame = async ({ payload }: PlazaFrame): Promise<void> => {
+    if (payload.length > maxIntroductionBytes) return;
     const introduction = readIntroduction(fromUtf8(payload), clock.nowNs());
     if (introduction?.event.kind !== "hey-there") return;
     const { event, author, claim } = introduction;
-    const address = authorityOfMeshIp(event.payload.MeshIP)?.text;
-    // A hey_there without an address only matters if it tells that a known nara has left its
-    // address.
-    const isUseful = (): boolean =>
-      naras.isNewer(author, event.tsNs) && (address !== undefined || naras.isKnown(author));
-    // Verifying takes the most time, so only useful hey_theres take from its budget.
-    if (!isUseful() || !mayVerify(author)) return;
-    const [proven] = await crypto.verify([claim()]);
+    const isNews = (): boolean => event.tsNs > (find(author)?.tsNs ?? 0n);
+    if (!isNews() || !verifications.take(1)) return;
+    const [isProven] = await crypto.verify([claim()]);
     // A newer hey_there may have been verified in the meantime.
-    if (proven !== true || !isUseful()) return;
-    if (address === undefined) naras.forget(author);
-    else naras.keep({ ...author, meshIp: address }, event.tsNs);
+    if (isProven !== true || !isNews()) return;
+    keep(author, authorityOfMeshIp(event.payload.MeshIP)?.text, event.tsNs);
+    onHeyThere(author);
   };
 
   const connection = createPlazaConnection({
@@ -82,21 +94,43 @@ export function createAnnouncements(parts: AnnouncementsParts): Announcements {
     random,
     clientId: "nara-relay",
     filters: [heyThereTopic],
-    onFrame: (frame) => void onHeyThere(frame),
-    onState: ({ state }) => {
-      if (state === "connecting") isSubscriptionRefused = false;
-    },
-    onSubscribeRefused: () => {
-      isSubscriptionRefused = true;
-    },
+    onFrame: (frame) => void onFrame(frame),
+    onState: () => {},
+    onSubscribeRefused: () => {},
     onOpen: () => {},
   });
   connection.start();
 
   return {
-    ...naras,
-    isConnected: () => !isSubscriptionRefused && connection.state().state === "open",
-    publishChau: (chau) => void connection.publish(chauTopic, utf8(encodeSyncEvent(chau)), 0),
+    has: (address) => byAddress.get(address).size > 0,
+    isAt: (address, nara) => find(nara)?.meshIp === address,
+    confirm(nara) {
+      const one = find(nara);
+      if (one === undefined) return;
+      heard.delete(idOf(nara));
+      answered.set(idOf(nara), one);
+    },
+    named: byName.get,
+    *all() {
+      yield* answered.values();
+      yield* heard.values();
+    },
+    count: () => heard.size + answered.size,
+    isConnected: () => connection.state().state === "open",
     stop: connection.stop,
+  };
+}
+
+const idOf = ({ name, publicKey }: NaraKey): string => `${publicKey} ${name}`;
+
+function createIndex() {
+  const sets = new Map<string, Set<Announcement>>();
+  const get = (key: string): Set<Announcement> => sets.get(key) ?? new Set();
+  return {
+    get,
+    add: (key: string, one: Announcement): void => void sets.set(key, get(key).add(one)),
+    remove(key: string, one: Announcement): void {
+      if (get(key).delete(one) && get(key).size === 0) sets.delete(key);
+    },
   };
 }

@@ -4,7 +4,8 @@
  * redirects or store them. (docs/reference/server.md, The mesh)
  */
 import type { HeadFields, ResponseHead } from "../../tunnel/frames.ts";
-import { dataOnlyHeaders } from "../entry/data-only.ts";
+import { dataOnlyHeaders } from "../entry/http-server.ts";
+import { promisedLength } from "./fields.ts";
 
 /** Used when a nara sends no content type. Otherwise browsers would guess one. */
 const plainText = "text/plain; charset=utf-8";
@@ -20,6 +21,7 @@ export function faultOfAnswer({ status, fields }: ResponseHead): string | undefi
   // 400.
   if (status !== 200 && status !== 307 && status < 400)
     return "an answer with a status that naras do not send";
+  if (Number.isNaN(promisedLength(fields))) return "an answer that is no HTTP";
   return knownType.test(typeOf(fields))
     ? undefined
     : "an answer with a content type that naras do not send";

@@ -1,35 +1,27 @@
 /** Tells the operator once that naras at loopback and private addresses need `--allow-egress`. */
 import type { Log } from "../../nara/base/ports.ts";
-import type { Addressing } from "./addressing.ts";
-import type { Authority } from "./authority.ts";
-import { createRanges } from "./ip-ranges.ts";
-import { ipv4Text } from "./slots.ts";
+import type { Authority } from "../base/authority.ts";
+import { isInRanges, loopbackRanges, privateRanges } from "../base/ip-ranges.ts";
+import type { Addressing } from "./addresses.ts";
+import { meshRangesOf } from "./open-internet.ts";
 
-const isLoopback = createRanges([
-  { address: "127.0.0.0", bits: 8 },
-  { address: "::1", bits: 128 },
-]);
-/** Networks at home, and tailnets (RFC 1918, RFC 4193, RFC 6598). */
-const isPrivate = createRanges([
-  { address: "10.0.0.0", bits: 8 },
-  { address: "172.16.0.0", bits: 12 },
-  { address: "192.168.0.0", bits: 16 },
-  { address: "100.64.0.0", bits: 10 },
-  { address: "fc00::", bits: 7 },
-]);
-
-/** Called for each IP address that naras may not call. */
+/** Called for each target that naras may not call. Host names get no hint, because strangers choose where they lead. */
 export type EgressHint = (target: Authority) => void;
 
 /** @param addressing how naras of this server get their addresses. */
 export function createEgressHint(log: Log, addressing: Addressing): EgressHint {
-  const mayBeOurs = addressTest(addressing);
+  const mayBeOurs = ({ host, port }: Authority): boolean =>
+    addressing.mode === "ports"
+      ? addressing.range.first <= port && port <= addressing.range.last
+      : isInRanges(host, meshRangesOf(addressing));
   let isGiven = false;
   return (target) => {
     const { host, text } = target;
-    const isHere = isLoopback(host);
+    const isHere = isInRanges(host, loopbackRanges);
+    // Link-local addresses lead to the metadata of clouds, not to naras.
+    const isNear = isInRanges(host, privateRanges) && !host.startsWith("169.254.");
     // A nara of this server that has left does not need the option.
-    if (isGiven || !(isHere || isPrivate(host)) || mayBeOurs(target)) return;
+    if (isGiven || !(isHere || isNear) || mayBeOurs(target)) return;
     isGiven = true;
     log({
       level: "warn",
@@ -40,15 +32,4 @@ export function createEgressHint(log: Log, addressing: Addressing): EgressHint {
         `To allow it, use --allow-egress ${isHere ? "127.0.0.0/8" : text}`,
     });
   };
-}
-
-function addressTest(addressing: Addressing): (target: Authority) => boolean {
-  if (addressing.mode === "hosts" || addressing.mode === "inside") return () => false;
-  if (addressing.mode === "ports") {
-    const { first, last } = addressing.range;
-    return ({ port }) => first <= port && port <= last;
-  }
-  const { first, count } = addressing.prefix;
-  const isInPrefix = createRanges([{ address: ipv4Text(first), bits: 32 - Math.log2(count) }]);
-  return ({ host }) => isInPrefix(host);
 }

@@ -1,8 +1,7 @@
 /** Reads `--allow-egress`: `host:port` texts and ranges of addresses, separated by commas. */
-import { isIP } from "node:net";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
-import { parseAuthority } from "./authority.ts";
-import { type IpRange, readIpRange } from "./ip-ranges.ts";
+import { parseAuthority } from "../base/authority.ts";
+import { type IpRange, readIpRange } from "../base/ip-ranges.ts";
 
 export interface EgressList {
   /** `host:port`, as `parseAuthority` writes them. */
@@ -16,10 +15,9 @@ export function readEgressList(text: string): Outcome<EgressList> {
   const ranges: IpRange[] = [];
   for (const entry of text.split(",").map((part) => part.trim())) {
     if (entry === "") continue;
-    const range = isIP(entry) === 0 ? entry : `${entry}/${isIP(entry) === 4 ? 32 : 128}`;
-    const read = readIpRange(range);
-    if (read.ok) {
-      ranges.push(read.value);
+    const range = readIpRange(entry);
+    if (range !== undefined) {
+      ranges.push(range);
       continue;
     }
     const authority = /:\d{1,5}$/.test(entry) ? parseAuthority(entry.toLowerCase()) : undefined;

@@ -1,338 +1,189 @@
 /**
- * Sends requests of naras with a tunnel to naras elsewhere over plain HTTP, and returns the
- * answers. It limits what each nara sends, what each source sends, and what all of them send to one
- * target. `egress-rules.ts` decides where requests may go. Redirects are not followed.
- * (docs/reference/server.md, Which addresses naras may call)
+ * Sends requests of naras here to naras elsewhere, over plain HTTP. These rules keep everybody from using
+ * the relay to reach other servers (docs/reference/server.md, Which addresses naras may call):
+ *
+ * 1. The request must be one that naras send each other (src/nara/mesh/wire/requests.ts).
+ * 2. The target must be in a verified hey_there or on the operator's list.
+ * 3. Its IP address must be in the open internet or on the operator's list.
+ * 4. The announced nara must answer `/ping` at that address. The relay asks this itself first.
  */
-import type { ClientRequest, IncomingMessage, RequestOptions } from "node:http";
+import { isIP } from "node:net";
+import { LRUCache } from "lru-cache";
+import { maxBatchBytes } from "../../nara/base/limits.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { decodeBase64 } from "../../nara/codec/base64.ts";
+import { decodeGoStream } from "../../nara/codec/go-types.ts";
+import { fromUtf8 } from "../../nara/codec/utf8.ts";
+import { isValidPeerName } from "../../nara/identity/names.ts";
+import { pingAnswer } from "../../nara/mesh/endpoints/ping.ts";
 import { jsonUtf8 } from "../../nara/mesh/wire/answers.ts";
-import { createByteQueue } from "../../tunnel/byte-queue.ts";
+import { isMeshRequest } from "../../nara/mesh/wire/requests.ts";
 import type { CancelReason, RequestHead } from "../../tunnel/frames.ts";
-import { type Exchange, type ExchangeListener, ignoringListener } from "../../tunnel/streams.ts";
-import { type BodyFlow, createBodyFlow } from "../entry/body-flow.ts";
-import type { ClientCounter } from "../entry/client-counter.ts";
-import type { NetworkSource } from "../entry/sources.ts";
-import { createTokenBucket, type TokenBucket } from "../entry/token-bucket.ts";
-import { readAheadOfPausedBytes } from "../limits.ts";
-import { type BatchingWriter, createBatchingWriter } from "../plaza/batching-writer.ts";
-import type { Authority } from "./authority.ts";
-import {
-  type Budgets,
-  createBudgets,
-  createRateBudgets,
-  createSharedBudgets,
-  shareOfAddress,
-} from "./budgets.ts";
-import { type EgressRefusal, type EgressRules, tooManyToTarget } from "./egress-rules.ts";
-import { fieldsFromRaw, promisedLength, requestFields } from "./fields.ts";
-import { type EgressLimits, maxNames } from "./limits.ts";
-import type { Metrics } from "./metrics.ts";
-import { openRequest } from "./open-request.ts";
+import { streamLimits } from "../../tunnel/streams.ts";
+import type { WholeResponse } from "../../tunnel/whole-bodies.ts";
+import { type Authority, parseAuthority } from "../base/authority.ts";
+import type { ServerContext } from "../base/context.ts";
+import { isInRanges } from "../base/ip-ranges.ts";
+import { limits } from "../base/limits.ts";
+import type { Source } from "../entry/source.ts";
+import type { Sources } from "../entry/sources.ts";
+import type { NaraKey } from "../plaza/introductions.ts";
+import type { Announcements } from "./announcements.ts";
+import { answerOf, type CallResult } from "./calls.ts";
+import type { EgressHint } from "./egress-hint.ts";
+import type { EgressList } from "./egress-list.ts";
+import { promisedLength } from "./fields.ts";
+import { requestOverHttp } from "./http-client.ts";
+import type { OpenInternet } from "./open-internet.ts";
+import { resolveHost } from "./resolve.ts";
 
-export interface EgressParts {
-  readonly nowMs: () => number;
-  readonly limits: EgressLimits;
-  readonly metrics: Metrics;
-  readonly rules: EgressRules;
-  /** Counts all connections to other servers, also those that are about to open. */
-  readonly connections: ClientCounter;
-  /** The local IP address for a nara's requests. Undefined: any. */
+export interface EgressParts extends Pick<ServerContext, "clock" | "metrics"> {
+  readonly sources: Sources;
+  readonly allowed: EgressList;
+  readonly announced: Pick<Announcements, "has" | "isAt" | "confirm">;
+  readonly openInternet: OpenInternet;
+  readonly hint: EgressHint;
   localAddressOf(name: string, remote: string): string | undefined;
 }
 
-/**
- * Sends one request and returns its answer.
- *
- * @param source the network from which the nara's tunnel comes.
- */
+/** Never rejects. */
 export type Egress = (
-  name: string,
-  source: NetworkSource,
+  caller: { readonly name: string; readonly source: Source },
   head: RequestHead,
-  incoming: Exchange,
-) => ExchangeListener;
+  body: Uint8Array,
+) => Promise<CallResult>;
 
-interface Budget {
-  readonly requests: TokenBucket;
-  readonly bytes: TokenBucket;
-  readonly newTargets: TokenBucket;
-  /** Budgets for requests to each target of the last minute. */
-  readonly targets: Budgets<TokenBucket>;
-  open: number;
+interface PingedNara extends NaraKey {
+  readonly body: Uint8Array;
 }
+
+interface Ping {
+  readonly sentAtMs: number;
+  /** Undefined if no nara has answered. */
+  readonly answered: Promise<PingedNara | undefined>;
+}
+
+/** A name of 63 letters, a key and an address take 3 KB if every character is escaped. */
+const maxPingAnswerBytes = 4 * 1024;
 
 export function createEgress(parts: EgressParts): Egress {
-  const { nowMs, metrics, limits, connections, rules } = parts;
-  const requestsTo = createSharedBudgets(limits.toTarget, nowMs, shareOfAddress(limits.toTarget));
-  const perMinute = (count: number) => ({ perSecond: count / 60, burst: count });
-  const budgets = createBudgets<Budget>({
-    nowMs,
-    fullAfterMs: limits.fullAfterMs,
-    maxKept: maxNames,
-    create: () => ({
-      requests: createTokenBucket(limits.requestsPerMinute / 60, limits.requestsPerMinute, nowMs),
-      bytes: createTokenBucket(limits.bytesPerMinute / 60, limits.bytesPerMinute, nowMs),
-      newTargets: createTokenBucket(limits.targetsPerMinute / 60, limits.targetsPerMinute, nowMs),
-      targets: createRateBudgets(
-        nowMs,
-        perMinute(limits.requestsPerMinuteToTarget),
-        2 * limits.targetsPerMinute,
-      ),
-      open: 0,
-    }),
-  });
+  const { clock, metrics, sources, allowed, announced } = parts;
+  const { pingMs, answeredMs, silentMs } = limits.egress;
+  /** The latest one to each target. */
+  const pings = new LRUCache<string, Ping>({ max: limits.server.remembered, ttl: answeredMs });
 
-  const refusalFor = (
-    budget: Budget,
-    target: string,
-    source: NetworkSource,
-  ): EgressRefusal | undefined => {
-    if (budget.open >= limits.maxOpen) return tooManyAtOnce;
-    if (!budget.requests.take(1)) return tooManyRequests;
-    if (!budget.targets.has(target) && !budget.newTargets.take(1)) {
-      return { counted: "egress: too many targets", reason: "busy" };
+  const refused = (why: string, reason: CancelReason) => {
+    metrics.refuse(`egress: ${why}`);
+    return refuse(reason);
+  };
+  const isListed = ({ text }: Authority, address: string): boolean =>
+    allowed.authorities.includes(text) || isInRanges(address, allowed.ranges);
+
+  /** Rules 1 and 2. */
+  const targetOf = (head: RequestHead, body: Uint8Array): Outcome<Authority, CancelReason> => {
+    if (!isMeshRequest(head.method, head.target)) return refused("not of the mesh", "forbidden");
+    const target = parseAuthority(head.authority);
+    if (target === undefined) return refused("no address", "unreachable");
+    // Some servers do not read the body of a GET, and would take it for another request.
+    const isBodyWrong = head.method === "GET" && body.length > 0;
+    if (isBodyWrong || (promisedLength(head.fields) ?? body.length) !== body.length)
+      return refused("an invalid length", "failed");
+    if (isListed(target, target.host)) return accept(target);
+    if (!announced.has(target.text)) {
+      // The nara there may have sent its hey_there before this server started.
+      parts.hint(target);
+      return refused("announced by nobody", "forbidden");
     }
-    if (!budget.targets.of(target).take(1)) return tooManyRequests;
-    return requestsTo.take(target, source) ? undefined : tooManyToTarget;
+    return isSystemPort(target.port) ? refused("a port of no nara", "forbidden") : accept(target);
   };
 
-  return (name, source, head, incoming) => {
-    const budget = budgets.of(name);
-    const target = rules.targetOf(head);
-    const refuseRequest = ({ counted, reason }: EgressRefusal): ExchangeListener => {
-      metrics.refuse(counted);
-      incoming.cancel(reason);
-      return ignoringListener;
-    };
-    if (!target.ok) return refuseRequest(target.refusal);
-    if (!hasValidLength(head)) return refuseRequest(invalidLength);
-    const stopCounting = connections.add(source, () =>
-      outgoing.fail(tooManyAtOnce.counted, tooManyAtOnce.reason),
-    );
-    if (stopCounting === undefined) return refuseRequest(tooManyAtOnce);
-    const refusal = refusalFor(budget, target.value.text, source);
-    if (refusal !== undefined) {
-      stopCounting();
-      return refuseRequest(refusal);
+  /** Rule 3. */
+  const addressOf = async (target: Authority): Promise<Outcome<string, CancelReason>> => {
+    const { host, text } = target;
+    const isTrusted = allowed.authorities.includes(text);
+    const addresses = isIP(host) === 0 ? await resolveHost(host, isTrusted) : [host];
+    const [first] = addresses;
+    if (first === undefined) return refused("unknown host", "unreachable");
+    const unlisted = addresses.filter((address) => !isListed(target, address));
+    // A host name with one forbidden address is not a mistake but an attack, so all of them are refused.
+    if (unlisted.length === 0 || unlisted.every(await parts.openInternet())) return accept(first);
+    parts.hint(target);
+    return refused("a forbidden range", "forbidden");
+  };
+
+  const ping = async (authority: Authority, address: string): Promise<PingedNara | undefined> => {
+    const answer = await requestOverHttp(sources, {
+      ...{ authority, address, method: "GET", target: "/ping", fields: [], body: new Uint8Array() },
+      ...{ timeoutMs: pingMs, maxAnswerBytes: maxPingAnswerBytes },
+    });
+    return answer.ok ? readPing(answer.value) : undefined;
+  };
+
+  /** Rule 4. @returns the answer to `/ping`, if the relay has just asked for it */
+  const checkNara = async (
+    target: Authority,
+    address: string,
+    source: Source,
+  ): Promise<Outcome<Uint8Array | undefined, CancelReason>> => {
+    // A target on the operator's list needs no hey_there, because naras that only gossip send none.
+    const isExpected = (nara: NaraKey | undefined): boolean =>
+      nara !== undefined && (isListed(target, address) || announced.isAt(target.text, nara));
+    const noNara = () => refused("no nara answers there", "unreachable");
+    const key = `${target.text} ${address}`;
+    const last = pings.get(key);
+    if (last !== undefined) {
+      if (isExpected(await last.answered)) return accept(undefined);
+      if (clock.monotonicMs() - last.sentAtMs < silentMs) return noNara();
+      if (pings.get(key) !== last) return checkNara(target, address, source);
     }
-    budget.open += 1;
-    const beganMs = nowMs();
-    const outgoing = createOutgoingRequest({
-      head,
-      exchange: incoming,
-      limits,
-      bytes: budget.bytes,
-      onDone: (outcome) => {
-        // After a cancelled request, the relay may still be resolving a name or waiting for an
-        // answer to `/ping`.
-        void destinationFound.then(() => {
-          stopCounting();
-          budget.open -= 1;
-        });
-        if (!outcome.ok) return metrics.refuse(outcome.refusal);
-        metrics.add("egress_requests", 1);
-        metrics.observeMs(nowMs() - beganMs);
-      },
-      onBytes: (count) => metrics.add("egress_bytes", count),
-    });
-    const destinationFound = rules.findDestination(target.value, source).then((destination) => {
-      if (!destination.ok) {
-        return outgoing.fail(destination.refusal.counted, destination.refusal.reason);
-      }
-      const { address, pingAnswer } = destination.value;
-      // The relay has just sent the same request. Sending it again would double the time that the
-      // nara measures and uses as the distance (src/nara/services/coordinates).
-      if (pingAnswer !== undefined && head.target === "/ping") {
-        return outgoing.answerWith(pingAnswer);
-      }
-      const localAddress = parts.localAddressOf(name, address);
-      outgoing.send({ address, authority: target.value, localAddress });
-    });
-    return outgoing.listener;
+    if (!source.mayRequest(limits.cost.lookUp)) return refuse("busy");
+    const answered = ping(target, address);
+    pings.set(key, { sentAtMs: clock.monotonicMs(), answered });
+    const nara = await answered;
+    if (nara === undefined || !isExpected(nara)) return noNara();
+    announced.confirm(nara);
+    return accept(nara.body);
+  };
+
+  return async ({ name, source }, head, body) => {
+    const target = targetOf(head, body);
+    if (!target.ok) return target;
+    const address = await addressOf(target.value);
+    if (!address.ok) return address;
+    const pinged = await checkNara(target.value, address.value, source);
+    if (!pinged.ok) return pinged;
+    // Sending the same request again would double the time that the nara measures and uses as the distance.
+    const answer =
+      pinged.value !== undefined && head.target === "/ping"
+        ? accept(jsonAnswer(pinged.value))
+        : await requestOverHttp(sources, {
+            ...head,
+            body,
+            authority: target.value,
+            address: address.value,
+            localAddress: parts.localAddressOf(name, address.value),
+            timeoutMs: streamLimits.exchangeTimeoutMs,
+            maxAnswerBytes: maxBatchBytes,
+          });
+    if (!answer.ok) return refused(answer.refusal, answer.refusal);
+    metrics.add("egress_requests", 1);
+    metrics.add("egress_bytes", body.length + answer.value.body.length);
+    return accept(answerOf(answer.value));
   };
 }
 
-const invalidLength: EgressRefusal = { counted: "egress: an invalid length", reason: "failed" };
-const tooManyAtOnce: EgressRefusal = { counted: "egress: too many at once", reason: "busy" };
-const tooManyRequests: EgressRefusal = { counted: "egress: too many requests", reason: "busy" };
-
-interface OutgoingRequestParts {
-  readonly head: RequestHead;
-  readonly exchange: Exchange;
-  readonly limits: EgressLimits;
-  readonly bytes: TokenBucket;
-  /** Called once. A refusal is the reason in `/metrics`. */
-  onDone(outcome: Outcome<true>): void;
-  onBytes(count: number): void;
-}
-interface OutgoingRequest {
-  readonly listener: ExchangeListener;
-  /** Starts the HTTP request. Called when the destination is known. */
-  send(to: {
-    readonly address: string;
-    readonly authority: Authority;
-    readonly localAddress: string | undefined;
-  }): void;
-  /** Answers with this JSON without sending a request. */
-  answerWith(json: Uint8Array): void;
-  fail(counted: string, reason: CancelReason): void;
+export function jsonAnswer(body: Uint8Array, type = jsonUtf8): WholeResponse {
+  const length = ["content-length", String(body.length)] as const;
+  return { head: { status: 200, fields: [["content-type", type], length] }, body };
 }
 
-/**
- * One request to another server. The part of its body that comes before `send` waits. The tunnel's
- * window limits its size.
- */
-function createOutgoingRequest(parts: OutgoingRequestParts): OutgoingRequest {
-  const { head, exchange: incoming, limits } = parts;
-  const fields = requestFields(head.fields);
-  const promised = promisedLength(fields);
-  const waiting = createByteQueue();
-  let outgoing: ClientRequest | undefined;
-  let requestWriter: BatchingWriter | undefined;
-  let flow: BodyFlow | undefined;
-  let receivedBytes = 0;
-  let isComplete = false;
-  let isDone = false;
-
-  const finish = (outcome: Outcome<true>): void => {
-    if (isDone) return;
-    isDone = true;
-    waiting.clear();
-    parts.onDone(outcome);
-  };
-  const fail = (counted: string, reason: CancelReason): void => {
-    if (isDone) return;
-    finish(refuse(counted));
-    incoming.cancel(reason);
-    outgoing?.destroy();
-  };
-  const spend = (count: number): boolean => {
-    parts.onBytes(count);
-    if (parts.bytes.take(count)) return true;
-    fail("egress: too many bytes", "busy");
-    return false;
-  };
-
-  const answer = (response: IncomingMessage) => {
-    flow = createBodyFlow(response);
-    response.on("error", () => fail("egress: an answer cut short", "failed"));
-    const status = response.statusCode ?? 0;
-    if (!incoming.respond({ status, fields: fieldsFromRaw(response.rawHeaders) })) {
-      return fail("egress: an answer that is no HTTP", "failed");
-    }
-    let pieces = 0;
-    let received = 0;
-    response.on("data", (bytes: Buffer) => {
-      if (isDone || !spend(bytes.length)) return;
-      pieces += 1;
-      received += bytes.length;
-      if (pieces > maxPiecesOfAnswer(received)) {
-        return fail("egress: an answer in too small pieces", "failed");
-      }
-      if (!incoming.write(bytes)) flow?.pause();
-    });
-    response.on("end", () => {
-      if (!response.complete) return fail("egress: an answer cut short", "failed");
-      incoming.end();
-      finish(accept(true));
-      // Also ends the connection when the whole request was sent. Otherwise a peer that never reads
-      // it could keep the connection.
-      outgoing?.destroy();
-    });
-  };
-
-  return {
-    fail,
-    answerWith: (json) => {
-      if (isDone || !spend(json.length)) return;
-      const fields = [
-        ["content-type", jsonUtf8],
-        ["content-length", String(json.length)],
-      ] as const;
-      incoming.respond({ status: 200, fields });
-      incoming.write(json);
-      incoming.end();
-      finish(accept(true));
-    },
-    send: ({ address, authority, localAddress }) => {
-      if (isDone) return;
-      const headers: Record<string, string> = { host: authority.text, connection: "close" };
-      for (const [name, value] of fields) headers[name] = value;
-      const options: RequestOptions & { readonly highWaterMark: number } = {
-        // Uses a new connection, because the checked address is valid for this request only.
-        agent: false,
-        host: address,
-        port: authority.port,
-        ...(localAddress === undefined ? {} : { localAddress }),
-        method: head.method,
-        path: head.target,
-        headers,
-        maxHeaderSize: limits.maxHeadBytes,
-        timeout: limits.silenceMs,
-        highWaterMark: readAheadOfPausedBytes,
-      };
-      const sent = openRequest(options);
-      outgoing = sent;
-      requestWriter = createBatchingWriter(sent, incoming.consumed);
-      const connectTimer = setTimeout(
-        () => fail("egress: no connection in time", "unreachable"),
-        limits.connectMs,
-      );
-      sent.once("socket", (socket) => socket.once("connect", () => clearTimeout(connectTimer)));
-      sent.once("timeout", () => fail("egress: silence", "deadline"));
-      // Requests of naras expect no interim answer. A server could send them without end.
-      sent.once("information", () => fail("egress: an answer that is no HTTP", "failed"));
-      sent.once("response", answer);
-      sent.once("error", () => {
-        if (flow === undefined) fail("egress: nobody there", "unreachable");
-        else fail("egress: an answer cut short", "failed");
-      });
-      sent.once("close", () => {
-        clearTimeout(connectTimer);
-        fail("egress: an answer cut short", "failed");
-      });
-      requestWriter.write(waiting.take(waiting.length()));
-      if (isComplete) requestWriter.end();
-    },
-    listener: {
-      onBody: (bytes) => {
-        if (isDone || !spend(bytes.length)) return;
-        receivedBytes += bytes.length;
-        // Without a content length, only a chunked request can have a body, and a GET is not
-        // chunked.
-        if (receivedBytes > (promised ?? (isBodied(head.method) ? Number.POSITIVE_INFINITY : 0))) {
-          return fail("egress: a body longer than promised", "failed");
-        }
-        if (requestWriter === undefined) waiting.push(bytes);
-        else requestWriter.write(bytes);
-      },
-      onEnd: () => {
-        isComplete = true;
-        if (promised !== undefined && receivedBytes !== promised) {
-          return fail("egress: a body shorter than promised", "failed");
-        }
-        requestWriter?.end();
-      },
-      onDrain: () => flow?.resume(),
-      onCancel: (reason) => {
-        finish(refuse(`egress: ${reason}`));
-        outgoing?.destroy();
-      },
-    },
-  };
+function readPing({ head, body }: WholeResponse): PingedNara | undefined {
+  const read = decodeGoStream(pingAnswer, fromUtf8(body));
+  if (head.status !== 200 || !read.ok) return undefined;
+  const { from: name, public_key: publicKey } = read.value;
+  const isNara = isValidPeerName(name) && decodeBase64(publicKey)?.length === 32;
+  return isNara ? { name, publicKey, body } : undefined;
 }
 
-/**
- * Go naras write chunks of 2 KB or more, and TCP segments have at least 536 bytes. Hundreds of answers can
- * arrive at the same moment, so the limit is stricter than that for requests (body-flow.ts).
- */
-const maxPiecesOfAnswer = (bytes: number): number => 100 + bytes / 256;
-
-/** Some servers do not read the body of a GET, and would take it for another request. */
-function hasValidLength({ method, fields }: RequestHead): boolean {
-  const length = promisedLength(fields) ?? 0;
-  return length === 0 || (length > 0 && isBodied(method));
-}
-
-const isBodied = (method: string): boolean => ["POST", "PUT", "PATCH"].includes(method);
+/** Ports of mail, shells and similar services (RFC 6335 §6). Strangers could announce them. */
+const isSystemPort = (port: number): boolean => port < 1024 && port !== 80 && port !== 443;

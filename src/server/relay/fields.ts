@@ -19,12 +19,10 @@ export const forwardedFields = (fields: HeadFields): HeadFields =>
 
 /**
  * The headers that are sent to other servers: only those that naras send each other. Attackers
- * cannot send any other header.
+ * cannot send any other header. The relay adds the length itself.
  */
 export const requestFields = (fields: HeadFields): HeadFields =>
-  fields.filter(
-    ([name]) => name === "content-type" || name === "content-length" || name.startsWith("x-nara-"),
-  );
+  fields.filter(([name]) => name === "content-type" || name.startsWith("x-nara-"));
 
 /** @param raw names and values alternately, as Node provides them. */
 export function fieldsFromRaw(raw: readonly string[]): HeadFields {

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { ownNetworksReadEveryMs } from "./limits.ts";
 import { createOpenInternet, publicHostsOf } from "./open-internet.ts";
 
 test("the server's networks and public addresses are forbidden, and read again after a minute", async () => {
@@ -29,7 +28,7 @@ test("the server's networks and public addresses are forbidden, and read again a
 
   networks = ["4.4.4.4/32"];
   addresses = [];
-  nowMs += ownNetworksReadEveryMs;
+  nowMs += 60_000;
   expect(await isOpen("8.8.8.200")).toBe(true);
   expect(await isOpen("4.4.4.4")).toBe(false);
   // DNS did not answer, so the last known addresses still count.
@@ -53,8 +52,8 @@ test("the names that the operator gives lead to this server, with or without a p
   expect(publicHostsOf({ meshHost: undefined, addressing: ports })).toEqual([]);
   expect(publicHostsOf({ meshHost: "Nara.example", addressing: ports })).toEqual(["nara.example"]);
   expect(publicHostsOf({ meshHost: "[2600::1]", addressing: ports })).toEqual(["2600::1"]);
-  const publicUrls = ["https://nara.example", "https://[2600::2]:8443"];
-  expect(publicHostsOf({ meshHost: undefined, publicUrls, addressing: ports })).toEqual([
+  const publicUrl = ["https://nara.example", "https://[2600::2]:8443"];
+  expect(publicHostsOf({ meshHost: undefined, publicUrl, addressing: ports })).toEqual([
     "nara.example",
     "2600::2",
   ]);

@@ -2,12 +2,11 @@
  * Decides which addresses naras may call without the operator's list: public ones, but neither this
  * server's own addresses nor others in its networks. (docs/reference/server.md, Which addresses naras may call)
  */
-import { isIP, isIPv4 } from "node:net";
+import { isIP } from "node:net";
+import { parseAuthority } from "../base/authority.ts";
+import { type IpRange, ipRangesOf, isInRanges, isPublic } from "../base/ip-ranges.ts";
 import { interfaceAddresses } from "../entry/own-hosts.ts";
-import type { Addressing } from "./addressing.ts";
-import { parseAuthority } from "./authority.ts";
-import { createIsPublic, createRanges, type IpRange, readIpRange } from "./ip-ranges.ts";
-import { ownNetworksReadEveryMs } from "./limits.ts";
+import type { Addressing } from "./addresses.ts";
 import type { Resolve } from "./resolve.ts";
 import { ipv4Text } from "./slots.ts";
 
@@ -28,9 +27,11 @@ export interface OpenInternetParts {
   readonly interfaceNetworks?: () => readonly string[];
 }
 
+/** They rarely change, and a DNS lookup can take 2 s. */
+const ownNetworksReadEveryMs = 60_000;
+
 export function createOpenInternet(parts: OpenInternetParts): OpenInternet {
   const { nowMs, publicHosts, resolve, interfaceNetworks = readInterfaceNetworks } = parts;
-  const isPublic = createIsPublic();
   /** The last known addresses of each public host. They are kept while DNS does not answer. */
   const addressesOfHosts = new Map<string, readonly string[]>();
   let readAtMs = 0;
@@ -47,12 +48,11 @@ export function createOpenInternet(parts: OpenInternetParts): OpenInternet {
   const readRule = async (): Promise<(address: string) => boolean> => {
     await resolveHosts();
     const ownAddresses = [...addressesOfHosts.values()].flat();
-    const isOwn = createRanges([
-      ...interfaceNetworks().flatMap(rangesOf),
+    const own = [
+      ...ipRangesOf(...interfaceNetworks(), ...ownAddresses),
       ...meshRangesOf(parts.addressing),
-      ...ownAddresses.map((address) => ({ address, bits: isIPv4(address) ? 32 : 128 })),
-    ]);
-    return (address) => isPublic(address) && !isOwn(address);
+    ];
+    return (address) => isPublic(address) && !isInRanges(address, own);
   };
   return () => {
     if (current === undefined || nowMs() - readAtMs >= ownNetworksReadEveryMs) {
@@ -66,30 +66,26 @@ export function createOpenInternet(parts: OpenInternetParts): OpenInternet {
 /** The names that lead to this server from outside. In host mode, every name in the domain does. */
 export function publicHostsOf({
   meshHost = "",
-  publicUrls = [],
+  publicUrl = [],
   addressing,
 }: {
   readonly meshHost: string | undefined;
-  readonly publicUrls?: readonly string[] | undefined;
+  readonly publicUrl?: readonly string[] | undefined;
   readonly addressing: Addressing;
 }): readonly string[] {
   const authority = parseAuthority(meshHost);
   return [
     ...(authority === undefined ? [] : [authority.host]),
-    ...publicUrls.map((url) => new URL(url).hostname.replace(/^\[(.*)\]$/, "$1")),
+    ...publicUrl.map((url) => new URL(url).hostname.replace(/^\[(.*)\]$/, "$1")),
     ...(addressing.mode === "hosts" ? [addressing.domain, `nara.${addressing.domain}`] : []),
   ];
 }
 
-const meshRangesOf = (addressing: Addressing | undefined): readonly IpRange[] => {
+/** The range of `--mesh-cidr`. */
+export const meshRangesOf = (addressing: Addressing | undefined): readonly IpRange[] => {
   if (addressing?.mode !== "prefix") return [];
   const { first, count } = addressing.prefix;
-  return [{ address: ipv4Text(first), bits: 32 - Math.log2(count) }];
-};
-
-const rangesOf = (text: string): readonly IpRange[] => {
-  const read = readIpRange(text);
-  return read.ok ? [read.value] : [];
+  return ipRangesOf(`${ipv4Text(first)}/${32 - Math.log2(count)}`);
 };
 
 const readInterfaceNetworks = (): readonly string[] =>

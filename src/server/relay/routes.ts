@@ -1,144 +1,91 @@
 /**
- * Decides where a nara's request goes: to the relay itself, to another nara of this relay, to a
- * nara of another relay over the bus, or to another server. (docs/reference/server.md, The mesh)
+ * Decides where a call goes: to a nara of this relay, to one of another relay over the bus, or to another
+ * server (docs/reference/server.md, The mesh). Only the headers of fields.ts pass, in both directions.
  */
-import { createByteQueue } from "../../tunnel/byte-queue.ts";
-import { relayAuthority } from "../../tunnel/directory.ts";
-import type { RequestHead } from "../../tunnel/frames.ts";
-import { keptChauPath } from "../../tunnel/kept-chau.ts";
-import { type Exchange, type ExchangeListener, ignoringListener } from "../../tunnel/streams.ts";
-import type { Bus } from "../bus/bus.ts";
-import { type NetworkSource, unlimitedSource } from "../entry/sources.ts";
-import type { Directory } from "./directory.ts";
+import { accept, refuse } from "../../nara/base/outcome.ts";
+import { sourceHeader } from "../../nara/mesh/wire/source.ts";
+import { fromFieldText, type RequestHead } from "../../tunnel/frames.ts";
+import type { ServerContext } from "../base/context.ts";
+import type { Bus } from "../cluster/bus.ts";
+import type { Blocklist } from "../entry/blocklist.ts";
+import type { Source } from "../entry/source.ts";
+import { callOnBus } from "./bus-calls.ts";
+import type { Call, CallResult } from "./calls.ts";
 import type { Egress } from "./egress.ts";
-import { forwardRequest } from "./forward-request.ts";
-import type { KeptChaus } from "./kept-chaus.ts";
-import type { Metrics } from "./metrics.ts";
-import type { RequestBudgets, Requester } from "./request-budgets.ts";
-import {
-  type RequestRefusal,
-  reserveExchange,
-  type TargetNara,
-  takeChannel,
-} from "./target-nara.ts";
-
-export interface RoutesParts {
-  readonly nowMs: () => number;
-  readonly metrics: Metrics;
-  readonly requestBudgets: RequestBudgets;
-  /** Finds the nara of this relay with this address. */
-  find(authority: string): TargetNara | undefined;
-  /** Undefined: this relay is alone. */
-  readonly bus: Bus | undefined;
-  readonly egress: Egress;
-  /** Answers requests to the relay itself, except those about chaus. */
-  readonly directory: Directory;
-  readonly keptChaus: Pick<KeptChaus, "receive">;
-}
+import { forwardedFields } from "./fields.ts";
 
 export interface Routes {
-  /**
-   * Forwards a request from a nara of this relay.
-   *
-   * @param source the network from which its tunnel comes.
-   */
-  routeFromNara(
+  /** A call that has arrived at the mesh address of this nara. Undefined if no relay has it now. */
+  fromOutside(
     name: string,
-    source: NetworkSource,
+    source: Source,
     head: RequestHead,
-    exchange: Exchange,
-  ): ExchangeListener;
-  /** Forwards a request from another relay to a nara of this one. */
-  routeFromOtherRelay(
-    targetNara: TargetNara,
-    head: RequestHead,
-    exchange: Exchange,
-  ): ExchangeListener;
+    body: Uint8Array,
+  ): Promise<CallResult | undefined>;
+  /** The calls of a nara of this relay. */
+  fromNara(name: string, source: Source): Call;
+  /** Calls that wait for the head of their answer, and how many of them are on the bus. */
+  readonly open: { readonly calls: number; readonly onBus: number };
+}
+
+export interface RoutesParts extends Pick<ServerContext, "clock" | "metrics"> {
+  readonly bus: Bus;
+  readonly blocklist: Blocklist;
+  readonly egress: Egress;
+  nameAt(authority: string): string | undefined;
+  /** Undefined unless the nara is at this relay now. */
+  callOf(name: string): Call | undefined;
 }
 
 export function createRoutes(parts: RoutesParts): Routes {
-  const { nowMs, metrics, requestBudgets, find, bus, egress } = parts;
-  const answeredSince = (beganMs: number) => (): void => {
-    metrics.add("neighbour_requests", 1);
-    metrics.observeMs(nowMs() - beganMs);
-  };
-  const refuse = (exchange: Exchange, refusal: RequestRefusal): ExchangeListener => {
-    metrics.refuse(refusal);
-    exchange.cancel(refusal === "this nara is away" ? "unreachable" : "busy");
-    return ignoringListener;
-  };
-  const toLocalNara = (
-    targetNara: TargetNara,
-    head: RequestHead,
-    exchange: Exchange,
-    requester: Requester,
-  ): ExchangeListener => {
-    const channel = takeChannel(targetNara, head, requester, requestBudgets);
-    return channel.ok
-      ? forwardRequest(head, exchange, channel.value, answeredSince(nowMs()))
-      : refuse(exchange, channel.refusal);
-  };
-  return {
-    // The other relay has already checked the budget of the source.
-    routeFromOtherRelay: (targetNara, head, exchange) =>
-      toLocalNara(targetNara, head, exchange, { via: "another relay", source: unlimitedSource }),
-    routeFromNara: (name, source, head, exchange) => {
-      const authority = head.authority.toLowerCase();
-      if (authority === relayAuthority) {
-        return head.method === "POST" && head.target === keptChauPath
-          ? parts.keptChaus.receive(name, exchange)
-          : parts.directory(name, head, exchange);
-      }
-      const localNara = find(authority);
-      if (localNara !== undefined)
-        return toLocalNara(localNara, head, exchange, { via: "this relay", source });
-      if (bus === undefined) return egress(name, source, head, exchange);
-      const beganMs = nowMs();
-      return bufferUntilDecided(
-        bus.isRegistered(authority).then((isRegistered) => () => {
-          if (!isRegistered) return egress(name, source, head, exchange);
-          if (!requestBudgets.takeFromSource(authority, head, source))
-            return refuse(exchange, "too many requests from one source");
-          const exchanges = requestBudgets.exchangesOf(authority);
-          const channel = reserveExchange(bus.openerFor(authority), exchanges, source);
-          return channel.ok
-            ? forwardRequest(head, exchange, channel.value, answeredSince(beganMs))
-            : refuse(exchange, channel.refusal);
-        }),
-      );
-    },
-  };
-}
+  const { clock, metrics, bus, blocklist } = parts;
+  const open = { calls: 0, onBus: 0 };
 
-/**
- * Keeps a request until it is known where it goes. The tunnel's window limits how much of it can
- * wait.
- */
-function bufferUntilDecided(decided: Promise<() => ExchangeListener>): ExchangeListener {
-  const waiting = createByteQueue();
-  let listener: ExchangeListener | undefined;
-  let isComplete = false;
-  let isCancelled = false;
-  void decided.then((start) => {
-    if (isCancelled) return;
-    listener = start();
-    if (waiting.length() > 0) listener.onBody(waiting.take(waiting.length()));
-    if (isComplete) listener.onEnd();
-  });
+  /** Undefined if no relay has this nara. */
+  const callRelayed = async (
+    name: string | undefined,
+    source: Source,
+    { fields, ...rest }: RequestHead,
+    body: Uint8Array,
+  ): Promise<CallResult | undefined> => {
+    // Naras limit their work for each source. The caller must not choose this header.
+    const others = forwardedFields(fields).filter(([field]) => field !== sourceHeader);
+    const head = { ...rest, fields: [...others, [sourceHeader, source.code] as const] };
+    const call = name === undefined ? undefined : parts.callOf(name);
+    if (call !== undefined) return call(head, body);
+    open.onBus += 1;
+    const result = await callOnBus(bus, head, body);
+    open.onBus -= 1;
+    return result;
+  };
+
+  const counted = async <Result extends CallResult | undefined>(
+    head: RequestHead,
+    call: () => Promise<Result>,
+  ): Promise<Result | CallResult> => {
+    const [, caller = ""] = head.fields.find(([field]) => field === "x-nara-name") ?? [];
+    if (blocklist.hasNara(fromFieldText(caller))) return refuse("forbidden");
+    const beganMs = clock.monotonicMs();
+    open.calls += 1;
+    const result = await call();
+    open.calls -= 1;
+    if (!result?.ok) return result;
+    metrics.observeMs(clock.monotonicMs() - beganMs);
+    const { status, fields } = result.value.head;
+    return accept({ ...result.value, head: { status, fields: forwardedFields(fields) } });
+  };
+
   return {
-    onBody: (bytes) => {
-      if (listener === undefined) waiting.push(bytes);
-      else listener.onBody(bytes);
-    },
-    onEnd: () => {
-      isComplete = true;
-      listener?.onEnd();
-    },
-    onDrain: () => listener?.onDrain(),
-    onCancel: (reason) => {
-      isCancelled = true;
-      waiting.clear();
-      listener?.onCancel(reason);
-    },
+    open,
+    fromOutside: (name, source, head, body) =>
+      counted(head, () => callRelayed(name, source, head, body)),
+    fromNara: (name, source) => (head, body) =>
+      counted(head, async () => {
+        const target = parts.nameAt(head.authority.toLowerCase());
+        const relayed = await callRelayed(target, source, head, body);
+        if (relayed?.ok) metrics.add("neighbour_requests", 1);
+        if (relayed !== undefined || target !== undefined) return relayed ?? refuse("unreachable");
+        return parts.egress({ name, source }, head, body);
+      }),
   };
 }

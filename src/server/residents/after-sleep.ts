@@ -9,9 +9,11 @@ import { maxSyncEvents } from "../../nara/base/limits.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { kindsFetchedAfterSleep } from "../../nara/services/recovery/catch-up.ts";
 import { zineSpanNs } from "../../nara/sync/zine.ts";
-import { sleepCheckedEveryMs } from "../limits.ts";
 import { sendOldReports } from "./old-reports.ts";
 import { askedOutsiderCount, outsidersOf, type ReportingResident } from "./outsiders.ts";
+
+/** Each sleep of the machine costs up to this much uptime. */
+const sleepCheckedEveryMs = 2000;
 
 export interface SleepWatch {
   /** Checks now, so that no file is written with a sleep that nobody has noticed. Never rejects. */

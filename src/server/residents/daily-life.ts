@@ -16,7 +16,7 @@ import { newestFirst } from "../../nara/events/time-order.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline } from "../../nara/neighbours/neighbourhood.ts";
 import { postcardMessages } from "./postcard-messages.ts";
-import { welcomeMs } from "./welcome.ts";
+import { isAmongOurselves, welcomeMs } from "./welcome.ts";
 
 export type LivingResident = Pick<
   Nara,
@@ -37,6 +37,8 @@ export interface DailyLifeParts {
   residents(): readonly LivingResident[];
   /** Whether the residents have their quiet hours now. */
   isQuiet(): boolean;
+  /** Whether a nara is a visitor of this server. The residents leave all others alone. By default, all are. */
+  isVisitor?(name: string): boolean;
   /** When a nara last came, or its owner came back without a hey_there, in Unix milliseconds. */
   arrivedAtMs(name: string): number;
   /** The topic of the next tease. It is shared with the welcome, so that jokes are not repeated. */
@@ -86,15 +88,16 @@ type TurnAction = (roles: TurnRoles) => Promise<boolean>;
 
 /** @returns a function that ends it */
 export function startDailyLife(parts: DailyLifeParts): Cancel {
-  const { clock, random, residents, arrivedAtMs } = parts;
-  const turnActions = createTurnActions(parts);
+  const { clock, random, residents, arrivedAtMs, isVisitor = () => true } = parts;
+  const turnActions = createTurnActions(parts, (name) => isVisitor(name) || isResident(name));
+  const isResident = (name: string): boolean => residents().some((one) => one.name === name);
   let turnCount = 0;
 
   /** The online visitors, each with the time since its latest arrival. */
   const visitorsOf = (resident: LivingResident) =>
     resident
       .neighbours()
-      .filter((one) => isOnline(one) && !residents().some(({ name }) => name === one.name))
+      .filter((one) => isOnline(one) && isVisitor(one.name) && !isResident(one.name))
       .map(({ name }) => {
         const arrivals = resident.runtime.ledger
           .about(name)
@@ -144,11 +147,11 @@ export function startDailyLife(parts: DailyLifeParts): Cancel {
   return () => cancel();
 }
 
-function createTurnActions({
-  clock,
-  random,
-  nextTopic,
-}: DailyLifeParts): Readonly<Record<(typeof turns)[number], TurnAction>> {
+/** @param isOurs whether a nara is a resident or a visitor of this server */
+function createTurnActions(
+  { clock, random, nextTopic }: DailyLifeParts,
+  isOurs: (name: string) => boolean,
+): Readonly<Record<(typeof turns)[number], TurnAction>> {
   /** The topic is kept for the next turn if all teases were refused. */
   let topic: TeaseTopic | undefined;
   let postcardCount = 0;
@@ -195,7 +198,7 @@ function createTurnActions({
       return played.ok;
     },
     async writePostcard({ actor }) {
-      if (!isInSmallNetwork(actor)) return false;
+      if (!isInSmallNetwork(actor) || !isAmongOurselves(actor, isOurs)) return false;
       const message = postcardMessages[postcardCount++ % postcardMessages.length] ?? "";
       return (await actor.sendPostcard(message)).ok;
     },
@@ -207,6 +210,7 @@ function createTurnActions({
           .postcards.carriedCards.filter(
             ({ atMs, answer }) => answer === "" && msOf(clock.nowNs()) - atMs < answeredWithinMs,
           )
+          .filter(({ from }) => isOurs(from))
           .map((card) => ({ ...card, carrier })),
       );
       const [latest] = [...cards].sort((one, other) => other.atMs - one.atMs);

@@ -1,24 +1,24 @@
-import { appendFileSync, existsSync, mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { createNetwork } from "../../../tests/support/network.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { chosenQuip } from "../../nara/events/quips.ts";
 import { openManners } from "../../nara/identity/manners.ts";
 import { zeroStatus } from "../../nara/neighbours/status.ts";
-import { type AskedResident, createEmbeddedNaras } from "./embedded-naras.ts";
-import { createLineFile, type LineFile } from "./line-file.ts";
+import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createMemoryStore } from "../store/memory-store.ts";
+import { type AskedResident, openEmbeddedNaras } from "./embedded-naras.ts";
 
-function knownTo(residents: readonly AskedResident[], file?: LineFile) {
-  const known = createEmbeddedNaras(file);
+const newStore = () => createMemoryStore(createVirtualClock());
+
+async function knownTo(residents: readonly AskedResident[], store = newStore()) {
+  const known = await openEmbeddedNaras(store);
   for (const resident of residents) known.add(resident);
   return known;
 }
 
 test("residents know how a nara looks, whether it is online, and what it did last", async () => {
   const network = createNetwork();
-  const known = knownTo([network.join("alice"), network.join("bob")]);
+  const known = await knownTo([network.join("alice"), network.join("bob")]);
   const carol = network.join("carol", { manners: { ...openManners, nickname: "<b>Caro</b>" } });
   await network.clock.advance(600_000);
   const { id, publicKey, aura, personality } = carol.view().me;
@@ -58,7 +58,7 @@ test("residents know how a nara looks, whether it is online, and what it did las
 test("an embedded nara stays asleep when the residents have forgotten it", async () => {
   const network = createNetwork();
   const alice = network.join("alice");
-  const known = knownTo([alice]);
+  const known = await knownTo([alice]);
   const carol = network.join("carol");
   await network.clock.advance(60_000);
   const { aura } = carol.view().me;
@@ -67,53 +67,54 @@ test("an embedded nara stays asleep when the residents have forgotten it", async
   expect(known.find("carol")).toMatchObject({ aura, isOnline: false });
 });
 
-test("an embedded nara is asleep after a restart, and damaged lines of the file are ignored", async () => {
-  const folder = mkdtempSync(join(tmpdir(), "nara-embedded-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const path = join(folder, "souls.embedded");
-  const logged: string[] = [];
-  const file = createLineFile(path, ({ text }) => logged.push(text));
+test("an embedded nara is asleep after a restart", async () => {
+  const store = newStore();
   const network = createNetwork();
-  const known = knownTo([network.join("alice")], file);
+  const known = await knownTo([network.join("alice")], store);
   network.join("carol");
   await network.clock.advance(60_000);
   const carol = known.find("carol");
   expect(carol?.isOnline).toBe(true);
-  expect(existsSync(path)).toBe(false);
-  await known.write();
+  known.write();
+  await network.clock.advance(1);
+  const asleep = { ...carol, buzz: 0, isOnline: false, lastAction: null };
+  expect((await knownTo([], store)).find("carol")).toEqual(asleep);
+});
 
-  const asleep = { ...carol, isOnline: false, lastAction: null };
-  expect(knownTo([], file).find("carol")).toEqual(asleep);
-  expect(logged).toEqual([]);
-
-  appendFileSync(path, '{"name":"bob"}\n{"name":');
-  const restarted = knownTo([], file);
-  expect([restarted.find("carol"), restarted.find("bob")]).toEqual([asleep, undefined]);
-  expect(logged).toEqual([`${path} has damaged lines, which are ignored (2)`]);
+test("the looks from the file of an earlier version move into the store, without its damaged lines", async () => {
+  const store = newStore();
+  const network = createNetwork();
+  const known = await knownTo([network.join("alice")]);
+  const line = JSON.stringify(known.find("alice"));
+  (await openEmbeddedNaras(store, [line, '{"name":"bob"}', '{"name":'])).write();
+  await network.clock.advance(1);
+  const restarted = await knownTo([], store);
+  expect(restarted.find("alice")).toMatchObject({ name: "alice", isOnline: false });
+  expect(restarted.find("bob")).toBeUndefined();
 });
 
 test("a nara keeps its looks if its first reader comes after a restart", async () => {
-  let lines: readonly string[] = [];
-  const file: LineFile = {
-    read: (parse) => lines.flatMap((line) => parse(line) ?? []),
-    write: async (written) => {
-      lines = written;
-    },
-  };
+  const store = newStore();
   const network = createNetwork();
-  const known = knownTo([network.join("alice")], file);
+  const known = await knownTo([network.join("alice")], store);
   const carol = network.join("carol");
   await network.clock.advance(60_000);
   const { id, aura, personality } = carol.view().me;
   await Promise.all([carol.stop(), network.clock.advance(3 * 3_600_000)]);
-  await known.write();
-  expect(knownTo([], file).find("carol")).toMatchObject({ id, aura, personality, isOnline: false });
+  known.write();
+  await network.clock.advance(1);
+  expect((await knownTo([], store)).find("carol")).toMatchObject({
+    id,
+    aura,
+    personality,
+    isOnline: false,
+  });
 });
 
 test("a nara keeps its looks while the residents have only its hey_there", async () => {
   const network = createNetwork();
   const alice = network.join("alice");
-  const known = knownTo([alice]);
+  const known = await knownTo([alice]);
   const carol = network.join("carol");
   await network.clock.advance(60_000);
   known.find("carol");
@@ -130,13 +131,13 @@ test("a nara keeps its looks while the residents have only its hey_there", async
 
 test("a single resident is known, but no nara that nobody has met", async () => {
   const network = createNetwork();
-  const known = knownTo([network.join("alice")]);
+  const known = await knownTo([network.join("alice")]);
   await network.clock.advance(1000);
   expect(known.find("alice")).toMatchObject({ name: "alice", isOnline: true });
   for (const name of ["bob", "", "ali", "__proto__"]) {
     expect(known.find(name)).toBeUndefined();
   }
-  expect(knownTo([]).find("alice")).toBeUndefined();
+  expect((await knownTo([])).find("alice")).toBeUndefined();
 });
 
 test("no event is read to find a nara, because quiet naras would cost a search of all events", async () => {
@@ -145,7 +146,7 @@ test("no event is read to find a nara, because quiet naras would cost a search o
   await network.clock.advance(60_000);
   network.join("bob");
   await network.clock.advance(60_000);
-  const known = knownTo([alice]);
+  const known = await knownTo([alice]);
   for (const read of ["newest", "about", "events", "ofKind"] as const) {
     vi.spyOn(alice.runtime.ledger, read).mockImplementation(() => expect.fail(read));
   }

@@ -1,7 +1,8 @@
 /** What the residents know about a nara, for embeds and pictures on other websites. */
+import { LRUCache } from "lru-cache";
 import * as v from "valibot";
-import { setNewest } from "../../nara/base/bounded-map.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
+import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { chosenQuip, hasQuips } from "../../nara/events/quips.ts";
 import { socialAction } from "../../nara/events/social.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
@@ -10,9 +11,8 @@ import type { Ledger } from "../../nara/ledger/ledger.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline, type Neighbour } from "../../nara/neighbours/neighbourhood.ts";
 import type { EmbeddedNara, LastAction } from "../../nara/view/view.ts";
-import type { LineFile } from "./line-file.ts";
-
-export type { EmbeddedNara } from "../../nara/view/view.ts";
+import { limits } from "../base/limits.ts";
+import type { Store } from "../store/store.ts";
 
 /** The part of a resident that is asked. */
 export type AskedResident = Pick<Nara, "name" | "neighbour" | "neighbours" | "runtime" | "me">;
@@ -27,25 +27,25 @@ export interface EmbeddedNaras {
    * @param name any text.
    */
   find(name: string): EmbeddedNara | undefined;
-  /** Remembers the looks of all neighbours, and writes them into the file, if there is one. Never rejects. */
-  write(): Promise<void>;
+  /** Remembers the looks of all neighbours, and stores those that have changed. */
+  write(): void;
 }
 
-/** Residents forget a young nara after a day of absence, but a website may show it for years. */
-const maxRememberedNaras = 2_000;
-
-/** @param file keeps the looks of the found naras across restarts, as JSON, one nara in each line */
-export function createEmbeddedNaras(file?: LineFile): EmbeddedNaras {
+/**
+ * Residents forget a young nara after a day of absence, but a website may show it for years. So its looks
+ * are kept in the store.
+ *
+ * @param earlierLines looks as JSON, from the file in which earlier versions kept them
+ */
+export async function openEmbeddedNaras(
+  store: Store,
+  earlierLines: readonly string[] = [],
+): Promise<EmbeddedNaras> {
   /** Each with the last actions of all naras that it remembers. */
   const residents = new Map<AskedResident, LastActions>();
-  const lastFound = new Map<string, EmbeddedNara>();
+  const lastFound = await openKeptLooks(store, "embedded-looks", earlierLines);
   /** Naras that no website has asked for yet. They have their own room, so they never displace the others. */
-  const lastMet = new Map<string, EmbeddedNara>();
-  const remember = (nara: EmbeddedNara): void =>
-    setNewest(lastFound, nara.name, nara, maxRememberedNaras);
-  for (const looks of file?.read(readLooks) ?? []) {
-    remember({ ...looks, isOnline: false, lastAction: null });
-  }
+  const lastMet = await openKeptLooks(store, "met-looks", []);
 
   const askResidents = (name: string): EmbeddedNara | undefined => {
     const [latest, ...others] = [...residents]
@@ -73,21 +73,60 @@ export function createEmbeddedNaras(file?: LineFile): EmbeddedNaras {
     add: (resident) => void residents.set(resident, followLastActions(resident.runtime.ledger)),
     find(name) {
       const nara = lookUp(name);
-      if (nara !== undefined) remember(nara);
+      if (nara !== undefined) lastFound.keep(nara);
       return nara;
     },
-    async write() {
+    write() {
       const neighbours = [...residents.keys()].flatMap((resident) => resident.neighbours());
       for (const name of new Set(neighbours.map(({ name }) => name))) {
         const nara = lookUp(name);
         if (!nara?.aura.primary) continue;
-        if (lastFound.has(name)) lastFound.set(name, nara);
-        else setNewest(lastMet, name, nara, maxRememberedNaras);
+        (lastFound.get(name) === undefined ? lastMet : lastFound).keep(nara);
       }
-      // If the next start has no room for all, it keeps the last lines.
-      const onlyMet = [...lastMet.values()].filter(({ name }) => !lastFound.has(name));
-      const naras = [...onlyMet, ...lastFound.values()];
-      await file?.write(naras.map((nara) => JSON.stringify(looksOf(nara))));
+      lastFound.write();
+      lastMet.write();
+    },
+  };
+}
+
+/** The latest naras, in memory and in a table of the store. */
+async function openKeptLooks(store: Store, tableName: string, earlierLines: readonly string[]) {
+  const table = store.table({ name: tableName, ...limits.store.looks });
+  /** What was stored by this process, without the buzz, which changes all the time. */
+  const written = new Map<string, string>();
+  const changed = new Set<string>();
+  const naras = new LRUCache<string, EmbeddedNara>({
+    max: limits.store.looks.maxEntries,
+    noDisposeOnSet: true,
+    dispose(_nara, name) {
+      written.delete(name);
+      changed.delete(name);
+      void table.delete(name);
+    },
+  });
+  const keep = (nara: EmbeddedNara): void => {
+    naras.set(nara.name, nara);
+    changed.add(nara.name);
+  };
+  const asleep = (line: string): readonly EmbeddedNara[] => {
+    const looks = v.safeParse(storedLooks, line);
+    return looks.success ? [{ ...looks.output, isOnline: false, lastAction: null }] : [];
+  };
+  for (const name of await table.list("")) {
+    const stored = await table.get(name);
+    for (const nara of asleep(stored ? fromUtf8(stored) : "")) naras.set(name, nara);
+  }
+  for (const nara of earlierLines.flatMap(asleep)) if (!naras.has(nara.name)) keep(nara);
+  return {
+    keep,
+    get: (name: string) => naras.peek(name),
+    write(): void {
+      for (const nara of [...changed].flatMap((name) => naras.peek(name) ?? [])) {
+        const text = JSON.stringify({ ...looksOf(nara), buzz: 0 });
+        if (written.get(nara.name) !== text) void table.put(nara.name, utf8(text));
+        written.set(nara.name, text);
+      }
+      changed.clear();
     },
   };
 }
@@ -140,12 +179,6 @@ const storedLooks = v.pipe(
     buzz: v.number(),
   }),
 );
-
-/** Undefined if the line is damaged. */
-function readLooks(line: string): EmbeddedLooks | undefined {
-  const looks = v.safeParse(storedLooks, line);
-  return looks.success ? looks.output : undefined;
-}
 
 interface LastActions {
   /** Null if the ledger contains none, or has forgotten the last one. */

@@ -1,8 +1,11 @@
 /** A file that the server reads at its start and replaces from time to time. It can run without it. */
 import { existsSync, readFileSync } from "node:fs";
 import type { Log } from "../../nara/base/ports.ts";
+import { errorReason } from "../base/error-code.ts";
 import { replaceFile } from "../base/replace-file.ts";
-import { errorReason } from "../error-code.ts";
+
+/** Time between two updates of the files beside the souls. A crash loses later changes. */
+export const stateFilesWrittenEveryMs = 60_000;
 
 export interface LineFile {
   /**

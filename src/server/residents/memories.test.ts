@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { dumpLines } from "../../nara/backup/dump.ts";
 import type { MemoryOwner } from "../../nara/backup/restore.ts";
 import { newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
-import { oneLine } from "../terminal-log.ts";
+import { oneLine } from "../base/log.ts";
 import { createMemories } from "./memories.ts";
 
 let folder = "";

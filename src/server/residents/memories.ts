@@ -16,9 +16,9 @@ import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { decodeSyncEvent, isSigned, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { countUnprovedCheckpoints } from "../../nara/trust/unproved-checkpoints.ts";
+import { errorReason } from "../base/error-code.ts";
 import { replaceFile } from "../base/replace-file.ts";
-import { errorReason } from "../error-code.ts";
-import type { Options } from "../options.ts";
+import type { Options } from "../options/options.ts";
 
 export interface MemoriesParts {
   readonly options: Pick<Options, "memories" | "dump">;

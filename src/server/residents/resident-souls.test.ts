@@ -14,7 +14,6 @@ import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { createSystemRandom } from "../../adapters/random.ts";
 import type { LogLine, Random } from "../../nara/base/ports.ts";
-import { warningsTo } from "../testing.ts";
 import {
   type ChosenResidents,
   chooseResidents,
@@ -78,12 +77,14 @@ async function choose(
 ): Promise<StartedResidents> {
   const lines: LogLine[] = [];
   const random = createSystemRandom();
-  const chosen = await chooseResidents({ options, defaultFile, random, log: warningsTo(lines) });
+  const log = (line: LogLine) => void lines.push(line);
+  const chosen = await chooseResidents({ options, defaultFile, random, log });
   if (!chosen.ok) throw new Error(chosen.refusal);
   onTestFinished(chosen.value.release);
   await chosen.value.storeNewSouls();
   const names = chosen.value.identities.map(({ name }) => name);
-  return { ...chosen.value, names, warnings: lines.map(({ text }) => text) };
+  const warnings = lines.filter(({ level }) => level !== "info").map(({ text }) => text);
+  return { ...chosen.value, names, warnings };
 }
 
 const byDefault = { souls: undefined, residents: 7 };

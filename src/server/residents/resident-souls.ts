@@ -3,10 +3,13 @@ import { existsSync } from "node:fs";
 import { accept, type Outcome } from "../../nara/base/outcome.ts";
 import type { Log, Random } from "../../nara/base/ports.ts";
 import { type Identity, mintIdentity } from "../../nara/identity/identity.ts";
-import { candidatesPerResident, defaultResidents } from "../limits.ts";
-import type { Options } from "../options.ts";
-import { lockFile } from "./process-lock.ts";
+import { lockFile } from "../base/process-lock.ts";
+import { defaultResidents } from "../options/option-table.ts";
+import type { Options } from "../options/options.ts";
 import { addToSoulsFile, isReadableByOthers, readSoulsFile } from "./souls-file.ts";
+
+/** Souls that are minted for each resident. The most different ones are used. */
+const candidatesPerResident = 12;
 
 export interface ResidentSoulsParts {
   readonly options: Pick<Options, "souls" | "residents">;

@@ -17,8 +17,7 @@ import { oldestFirst } from "../../nara/events/time-order.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import type { OnlineState } from "../../nara/identity/looks.ts";
 import { missingAfterNs } from "../../nara/projections/online-status.ts";
-import { stateFilesWrittenEveryMs } from "../limits.ts";
-import { createLineFile } from "./line-file.ts";
+import { createLineFile, stateFilesWrittenEveryMs } from "./line-file.ts";
 import { createReportSigner, type RememberingResident, type WithRuntime } from "./report-signer.ts";
 
 export interface ResidentUptimes {

@@ -5,7 +5,6 @@ import type { Guide, MeshTransport } from "../../nara/base/mesh-transport.ts";
 import type { Cancel, Clock, Crypto, Log, Plaza, Ports, Random } from "../../nara/base/ports.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import type { WebApi } from "../../nara/web-api/web-api.ts";
-import { residentStaggerMs } from "../limits.ts";
 import type { LivingResident } from "./daily-life.ts";
 import type { AskedResident } from "./embedded-naras.ts";
 import type { GuardedResident } from "./heap-guard.ts";
@@ -49,6 +48,8 @@ export interface Residents {
   stop(): Promise<void>;
 }
 
+/** Time between two residents that join, so that not all howdys come at the same time. */
+const residentStaggerMs = 400;
 /** All residents have joined after this time, however many there are. */
 const maxJoinMs = 10_000;
 

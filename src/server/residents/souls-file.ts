@@ -5,9 +5,9 @@ import { dirname } from "node:path";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { type Identity, identityNamed } from "../../nara/identity/identity.ts";
 import { parseSoul } from "../../nara/identity/soul.ts";
+import { errorCode, errorReason } from "../base/error-code.ts";
+import { limits } from "../base/limits.ts";
 import { replaceFile } from "../base/replace-file.ts";
-import { errorCode, errorReason } from "../error-code.ts";
-import { maxResidents } from "../limits.ts";
 
 /**
  * Empty lines and lines that begin with `#` are skipped. A file that does not exist has no souls. A
@@ -36,7 +36,8 @@ export function readSoulsFile(file: string): Outcome<readonly Identity[]> {
       return refuse(`${at}: "${name}" lives here already`);
     }
     residents.push(resident.value);
-    if (residents.length > maxResidents) return refuse(`${at}: more than ${maxResidents} souls`);
+    const most = limits.server.residents;
+    if (residents.length > most) return refuse(`${at}: more than ${most} souls`);
   }
   return accept(residents);
 }

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { accept } from "../../nara/base/outcome.ts";
 import { chosenQuip } from "../../nara/events/quips.ts";
 import { newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
+import type { Neighbour } from "../../nara/neighbours/neighbourhood.ts";
 import { stranger } from "../../nara/services/presence/presence-change.ts";
 import { createSeededRandom } from "../../nara/testing/seeded-random.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
@@ -9,12 +10,17 @@ import { createWelcome, type WelcomingResident } from "./welcome.ts";
 
 const proven = { tier: "proven", vouchers: [], forgotten: undefined } as const;
 
-function openServer(isQuiet = () => false) {
+function openServer(isQuiet = () => false, isVisitor = (_name: string) => true) {
   const clock = createVirtualClock();
   const done: string[] = [];
   const quips: number[] = [];
   const left = new Set<string>();
-  const welcome = createWelcome({ clock, random: createSeededRandom(1), isQuiet });
+  const welcome = createWelcome({ clock, random: createSeededRandom(1), isQuiet, isVisitor });
+  const neighbour = (other: string): Neighbour => ({
+    ...stranger(other),
+    isMet: true,
+    life: { ...stranger(other).life, online: left.has(other) ? "OFFLINE" : "ONLINE" },
+  });
   const known: SyncEvent[] = [];
   const listeners: Parameters<WelcomingResident["runtime"]["ledger"]["onAdd"]>[0][] = [];
   for (const name of ["alice", "bob", "erin"]) {
@@ -27,11 +33,8 @@ function openServer(isQuiet = () => false) {
     };
     welcome.add({
       ...{ name, runtime: { ledger } },
-      neighbour: (other) => ({
-        ...stranger(other),
-        isMet: true,
-        life: { ...stranger(other).life, online: left.has(other) ? "OFFLINE" : "ONLINE" },
-      }),
+      neighbour,
+      neighbours: () => known.map(({ emitter }) => neighbour(emitter)),
       wave: async (target) => {
         done.push(`wave at ${target}`);
         return accept({ way: "direct", isKept: true });
@@ -167,4 +170,12 @@ test("visitors that return get jokes that no other visitor and no daily tease ha
   }
   const welcomed = done.flatMap((deed) => /^(\w+) tease of/.exec(deed)?.[1] ?? []);
   expect(new Set([...daily, ...welcomed]).size).toBe(30);
+});
+
+test("on a joined plaza only visitors of this server are welcomed, and no postcard travels to others", async () => {
+  const { clock, done, arrive } = openServer(undefined, (name) => name === "carol");
+  arrive("gopher");
+  arrive("carol");
+  await clock.advance(60_000);
+  expect(done).toEqual(["newcomer tease of carol", "wave at carol", "game with carol"]);
 });

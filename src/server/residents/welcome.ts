@@ -21,7 +21,10 @@ import { isOnline } from "../../nara/neighbours/neighbourhood.ts";
 import { createRotation } from "./rotation.ts";
 
 export interface WelcomingResident
-  extends Pick<Nara, "name" | "neighbour" | "wave" | "tease" | "sendPostcard" | "play"> {
+  extends Pick<
+    Nara,
+    "name" | "neighbour" | "neighbours" | "wave" | "tease" | "sendPostcard" | "play"
+  > {
   readonly runtime: { readonly ledger: Pick<Ledger, "about" | "onAdd"> };
 }
 
@@ -30,6 +33,8 @@ export interface WelcomeParts {
   readonly random: Pick<Random, "fraction">;
   /** Whether the residents have their quiet hours now. */
   isQuiet(): boolean;
+  /** Whether a nara is a visitor of this server. The residents leave all others alone. By default, all are. */
+  isVisitor?(name: string): boolean;
 }
 
 export interface Welcomer {
@@ -100,7 +105,14 @@ const greetingsAfterReturn: readonly [GreetingText, ...GreetingText[]] = [
   (name) => `welcome back, ${name}! the moths were very bored`,
 ];
 
-export function createWelcome({ clock, random, isQuiet }: WelcomeParts): Welcomer {
+/** A postcard travels to all naras that are online, so residents write none while others than these are. */
+export const isAmongOurselves = (
+  resident: Pick<Nara, "neighbours">,
+  isOurs: (name: string) => boolean,
+): boolean => resident.neighbours().every((one) => !isOnline(one) || isOurs(one.name));
+
+export function createWelcome(parts: WelcomeParts): Welcomer {
+  const { clock, random, isQuiet, isVisitor = () => true } = parts;
   const residents: WelcomingResident[] = [];
   const welcomedAtNs = new Map<string, bigint>();
   const lastReturns = new Map<string, Script>();
@@ -110,6 +122,9 @@ export function createWelcome({ clock, random, isQuiet }: WelcomeParts): Welcome
   const nextGreeting = createRotation(greetings, random);
   const nextGreetingAfterReturn = createRotation(greetingsAfterReturn, random);
   const isWithinRate = createRateLimit(clock, Object.keys(perMinute).length);
+
+  const isOurs = (name: string): boolean =>
+    isVisitor(name) || residents.some((one) => one.name === name);
 
   const waiting = new Set<Cancel>();
   const later = (ms: number, task: () => void): void => {
@@ -136,6 +151,8 @@ export function createWelcome({ clock, random, isQuiet }: WelcomeParts): Welcome
       later(afterMs[kind], () => {
         const visitor = resident?.neighbour(name);
         if (resident === undefined || visitor === undefined || !isOnline(visitor)) return;
+        if (!isVisitor(name) || (kind === "postcard" && !isAmongOurselves(resident, isOurs)))
+          return;
         if (!isQuiet() && isWithinRate(kind, perMinute[kind])) void act(resident);
       });
     // A resident that has just teased the visitor by itself may not do so again.

@@ -11,8 +11,8 @@ import { setImmediate } from "node:timers/promises";
 import pLimit from "p-limit";
 import * as v from "valibot";
 import type { Clock, Log } from "../../nara/base/ports.ts";
+import { errorReason } from "../base/error-code.ts";
 import { replaceFile } from "../base/replace-file.ts";
-import { errorReason } from "../error-code.ts";
 import { createLocalStore, type TableMedium } from "./local-store.ts";
 import type { Store } from "./store.ts";
 

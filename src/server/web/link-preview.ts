@@ -3,7 +3,7 @@ import { titles as titlesTexts } from "../../locales/en/common.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { addressOf, type View, viewAt } from "../../shared/addresses.ts";
 import { escapeHtml } from "../../shared/escape-html.ts";
-import { cardPixels } from "../cards/draw-card.ts";
+import { cardPixels } from "./draw-card.ts";
 
 interface PreviewPicture {
   readonly path: string;

@@ -10,99 +10,64 @@
  * Anybody can leave any file here. So links to it are refused, because they would offer it as a download
  * from the operator's host name.
  */
-import type { ServerResponse } from "node:http";
-import { maxParcelBytes } from "../../nara/base/limits.ts";
-import { refuse } from "../../nara/base/outcome.ts";
+import { Hono } from "hono";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
-import { createClientCounter, sharedPlaces } from "../entry/client-counter.ts";
-import { closeConnectionOf } from "../entry/end-connection.ts";
-import { readBody } from "../entry/read-body.ts";
-import type { NetworkSource } from "../entry/sources.ts";
-import { movingLimits } from "../limits.ts";
-import { createSourceBudgets } from "../relay/budgets.ts";
-import { inPieces } from "./in-pieces.ts";
+import { limits } from "../base/limits.ts";
+import { type HttpCall, holdUntilClosed } from "../entry/http-server.ts";
+import type { Store } from "../store/store.ts";
+import type { WebRoutes } from "./web-routes.ts";
 
-export interface MeetingPlaces {
-  /**
-   * @param outgoing where the answer is sent. A parcel needs its room until this is closed.
-   * @returns undefined if the path is not that of a meeting place
-   */
-  answer(
-    request: Request,
-    outgoing: ServerResponse,
-    source: NetworkSource,
-  ): Promise<Response | undefined>;
+export interface MeetingPlacesParts {
+  readonly clock: Pick<Clock, "after">;
+  readonly store: Store;
 }
 
-interface Parcel {
-  /** Undefined while it is still being received. */
-  content?: Uint8Array<ArrayBuffer>;
-  /** Undefined until somebody fetches it. */
-  reader?: ServerResponse;
-  readonly cancelForgetting: Cancel;
-  /** Gives its room to others. */
-  readonly release: () => void;
-}
+const statusOfWrite = { stored: 201, exists: 409, full: 503, failed: 503 };
 
-export function createMeetingPlaces(clock: Pick<Clock, "monotonicMs" | "after">): MeetingPlaces {
-  const uploads = createSourceBudgets(movingLimits.uploadsPerAddress, clock.monotonicMs);
-  const room = createClientCounter(sharedPlaces(movingLimits.maxParcels));
-  const parcels = new Map<string, Parcel>();
-
-  const receive = async (
-    place: string,
-    request: Request,
-    source: NetworkSource,
-  ): Promise<Response> => {
-    const length = Number(request.headers.get("content-length") ?? Number.NaN);
-    if (!(length > 0) || request.body === null) return answerWith(411);
-    if (length > maxParcelBytes) return answerWith(413);
-    if (parcels.has(place)) return answerWith(409);
-    if (!uploads.take(source)) return answerWith(429);
-    const release = room.add(source, () => {
-      if (parcel.reader === undefined) forget(place);
-      else closeConnectionOf(parcel.reader);
-    });
-    if (release === undefined) return answerWith(503);
-    const cancelForgetting = clock.after(movingLimits.keptMs, () => forget(place));
-    const parcel: Parcel = { cancelForgetting, release };
-    parcels.set(place, parcel);
-    const isKept = (): boolean => parcels.get(place) === parcel;
-    const body = await readBody(request.body, maxParcelBytes, isKept).catch(() => refuse(400));
-    if (!isKept()) return answerWith(503);
-    if (!body.ok) {
-      forget(place);
-      return answerWith(body.refusal);
-    }
-    parcel.content = new Uint8Array(body.value);
-    return answerWith(201);
+export function createMeetingPlaces({ clock, store }: MeetingPlacesParts): WebRoutes {
+  const { keptMs, maxEntries } = limits.store.parcels;
+  const parcels = store.table({ name: "parcels", keptMs, maxEntries });
+  /** A parcel counts for its source until it is fetched or has expired. */
+  const counted = new Map<string, Cancel>();
+  const stopCounting = (place: string): void => {
+    counted.get(place)?.();
+    counted.delete(place);
   };
 
-  const forget = (place: string): void => {
-    parcels.get(place)?.cancelForgetting();
-    parcels.get(place)?.release();
-    parcels.delete(place);
+  const receive = async (place: string, { body, source }: HttpCall): Promise<number> => {
+    if (body.length === 0) return 411;
+    const leavePlace =
+      source.mayRequest(limits.cost.file) && source.takePlace("parcels", maxEntries);
+    if (!leavePlace) return 429;
+    const written = await parcels.create(place, body);
+    if (written === "stored") {
+      stopCounting(place);
+      const stopTimer = clock.after(keptMs, () => stopCounting(place));
+      counted.set(place, () => {
+        stopTimer();
+        leavePlace();
+      });
+    } else leavePlace();
+    return statusOfWrite[written];
   };
 
-  const handOver = (place: string, outgoing: ServerResponse): Response => {
-    const parcel = parcels.get(place);
-    if (parcel?.content === undefined) return answerWith(204);
-    parcels.delete(place);
-    parcel.cancelForgetting();
-    parcel.reader = outgoing;
-    outgoing.once("close", parcel.release);
-    return answerWith(200, parcel.content);
+  const handOver = async (place: string, { source, response }: HttpCall): Promise<Response> => {
+    const parcel = await parcels.get(place);
+    if (parcel === undefined) return answerWith(204);
+    if (!holdUntilClosed(source, response)(parcel.length)) return answerWith(503);
+    // Only one device gets it.
+    if (!(await parcels.delete(place))) return answerWith(204);
+    stopCounting(place);
+    return answerWith(200, new Uint8Array(parcel));
   };
 
-  return {
-    async answer(request, outgoing, source) {
-      const [, place] = /^\/moving\/([0-9a-f]{32})$/.exec(new URL(request.url).pathname) ?? [];
-      if (place === undefined) return undefined;
-      if (request.method === "PUT") return receive(place, request, source);
-      if (request.method !== "GET") return answerWith(405);
-      return isFollowedLink(request) ? answerWith(406) : handOver(place, outgoing);
-    },
-  };
+  const routes: WebRoutes = new Hono();
+  return routes.all("/moving/:place{[0-9a-f]{32}}", async ({ req, env }) => {
+    const place = req.param("place");
+    if (req.method === "PUT") return answerWith(await receive(place, env));
+    if (req.method !== "GET") return answerWith(405);
+    return isFollowedLink(req.raw) ? answerWith(406) : handOver(place, env);
+  });
 }
 
 /** Browsers ask for HTML when they open an address, and for anything when a script fetches it. */
@@ -110,10 +75,9 @@ const isFollowedLink = ({ headers }: Request): boolean =>
   headers.get("accept")?.includes("text/html") === true;
 
 const answerWith = (status: number, body?: Uint8Array<ArrayBuffer>): Response =>
-  new Response(body && inPieces(body), {
+  new Response(body ?? null, {
     status,
     headers: {
-      ...(body && { "content-length": String(body.length) }),
       "content-type": "application/octet-stream",
       "cache-control": "no-store",
       "x-content-type-options": "nosniff",

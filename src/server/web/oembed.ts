@@ -6,7 +6,7 @@
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { viewAt } from "../../shared/addresses.ts";
 import { escapeHtml } from "../../shared/escape-html.ts";
-import { cardPixels } from "../cards/draw-card.ts";
+import { cardPixels } from "./draw-card.ts";
 
 const frame = { width: 320, height: 240 };
 

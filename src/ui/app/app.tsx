@@ -4,7 +4,7 @@ import { createEffect, Match, Show, Switch } from "solid-js";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import { applyAura, tintBrowserFrame } from "../base/apply-aura.ts";
 import { writeLastLooks } from "../base/last-looks.ts";
-import type { Connection, createNaraClient } from "../base/nara-client.ts";
+import type { createNaraClient, NaraConnection } from "../base/nara-client.ts";
 import { createPageContext, PageContextProvider, usePage, useTexts } from "../base/page-context.ts";
 import { InTurn } from "../components/in-turn.tsx";
 import { Part } from "../components/part.tsx";
@@ -18,7 +18,7 @@ const SoulUnreadable = loadLater((views) => views.SoulUnreadable);
 const OnOtherDevice = loadLater((views) => views.OnOtherDevice);
 const AmongReaders = loadLater((views) => views.AmongReaders);
 
-export const App = (props: { readonly host: Connection; readonly catalogue: Catalogue }) => {
+export const App = (props: { readonly host: NaraConnection; readonly catalogue: Catalogue }) => {
   const context = createPageContext(props.host, props.catalogue);
   guardNote(context);
   return (

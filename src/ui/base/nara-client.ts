@@ -27,7 +27,7 @@ import { applyMessage, emptyCopy, type HostCopy } from "./host-copy.ts";
 import type { WithKnownLooks } from "./known-looks.ts";
 
 /** The connection to the host (src/worker/connect.ts). */
-export interface Connection {
+export interface NaraConnection {
   post(message: ToHost): void;
   onMessage(listener: (message: ToPage) => void): void;
   /** Says why the nara does not answer; undefined when it answers again. */
@@ -68,7 +68,7 @@ export interface NaraClient {
 }
 
 export const createNaraClient = (
-  connection: Connection,
+  connection: NaraConnection,
   texts: Catalogue["client"],
   withKnownLooks: WithKnownLooks = (neighbours) => neighbours,
 ): NaraClient => {

@@ -21,7 +21,7 @@ import { createKnownLooks, type RememberedPerson, rememberedPeople } from "./kno
 import { createLandscapeMotion } from "./landscape-motion.ts";
 import { type LastLooks, readLastLooks } from "./last-looks.ts";
 import { createNames, type NaraNames } from "./names.ts";
-import { type Connection, createNaraClient, type NaraClient } from "./nara-client.ts";
+import { createNaraClient, type NaraClient, type NaraConnection } from "./nara-client.ts";
 import { createPageValues, type PageValues } from "./page-values.ts";
 import { betweenFrames, createStartQueue, type StartQueue } from "./start-queue.ts";
 
@@ -86,7 +86,7 @@ export type PageFlag =
 
 export const PageContextProvider = createContext<PageContext>();
 
-export const createPageContext = (host: Connection, catalogue: Catalogue): PageContext => {
+export const createPageContext = (host: NaraConnection, catalogue: Catalogue): PageContext => {
   const values = createPageValues(window);
   const lastLooks = readLastLooks(values);
   const flags = createPageFlags(values);

@@ -11,7 +11,7 @@ import {
   type ToPage,
   withDelta,
 } from "../../worker/protocol.ts";
-import type { Connection } from "../base/nara-client.ts";
+import type { NaraConnection } from "../base/nara-client.ts";
 import { memoryAnswers } from "./sample-memory.ts";
 import {
   sampleAcquaintance,
@@ -25,7 +25,7 @@ import {
   sampleView,
 } from "./sample-view.ts";
 
-export interface FakeHost extends Connection {
+export interface FakeHost extends NaraConnection {
   /** Sends the next delta. */
   sendDelta(delta: NaraViewDelta): void;
   setState(state: HostState): void;

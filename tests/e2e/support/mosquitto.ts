@@ -54,7 +54,7 @@ export async function startMosquitto(
 }
 
 /** Debian installs mosquitto in a folder that is not in the PATH of ordinary users. */
-function findProgram(program: string): string | undefined {
+export function findProgram(program: string): string | undefined {
   const folders = [...(process.env.PATH ?? "").split(delimiter), "/usr/sbin", "/usr/local/sbin"];
   return folders.map((folder) => join(folder, program)).find(existsSync);
 }

@@ -1,7 +1,7 @@
 /** Servers, folders and naras that end with their test or their file. */
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { afterAll, expect, onTestFinished, vi } from "vitest";
 import { createNobleCrypto } from "../../../src/adapters/crypto/noble-crypto.ts";
 import { inventedNara } from "../../support/invented-nara.ts";
@@ -37,6 +37,15 @@ export function foldersForFile(): () => string {
   const parent = mkdtempSync(join(tmpdir(), "nara-"));
   afterAll(() => rmSync(parent, { recursive: true, force: true, maxRetries: 3 }));
   return () => mkdtempSync(join(parent, "f"));
+}
+
+/** The text of each file, by its path in the folder. */
+export function filesIn(folder: string): Record<string, string> {
+  const paths = readdirSync(folder, { recursive: true, encoding: "utf8" });
+  const files = paths.map((path) => join(folder, path)).filter((path) => statSync(path).isFile());
+  return Object.fromEntries(
+    files.map((file) => [relative(folder, file), readFileSync(file, "latin1")]),
+  );
 }
 
 /** For things that another process does without telling, such as writing a file. */

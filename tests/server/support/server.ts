@@ -13,6 +13,8 @@ export interface StartSettings {
   readonly cwd?: string;
   /** Options for Node itself, such as `--max-old-space-size=128`. */
   readonly nodeOptions?: readonly string[];
+  /** A command that changes the rights or limits of its process, and then becomes Node. */
+  readonly wrapper?: readonly string[];
   /** A `dist` folder. */
   readonly build?: string;
   /** Names of the default options that are left out, such as `--port`. */
@@ -103,13 +105,11 @@ async function withDefaults(options: readonly string[], { without = [] }: StartS
 
 function launch(
   options: readonly string[],
-  { env, cwd, nodeOptions = [], build = buildFolder }: StartSettings,
+  { env, cwd, nodeOptions = [], wrapper = [], build = buildFolder }: StartSettings,
 ): ServerProcess & { readonly ready: Promise<RegExpExecArray> } {
-  const child = spawn(
-    process.execPath,
-    [...nodeOptions, join(build, "server", "main.js"), ...options],
-    { env: { ...env }, cwd, stdio: ["ignore", "pipe", "pipe"] },
-  );
+  const main = join(build, "server", "main.js");
+  const [command = "", ...args] = [...wrapper, process.execPath, ...nodeOptions, main, ...options];
+  const child = spawn(command, args, { env: { ...env }, cwd, stdio: ["ignore", "pipe", "pipe"] });
   const kill = () => child.kill("SIGKILL");
   process.once("exit", kill);
   const ended = new Promise<number | null>((end) => child.once("close", end));
@@ -123,7 +123,7 @@ function launch(
     child.stdout.setEncoding("utf8").on("data", (text: string) => {
       stdout += text;
       const address = /(https?):\/\/[^\s/]+:(\d+)/.exec(stdout);
-      if (address !== null && stdout.includes("Ctrl+C")) start(address);
+      if (address !== null && /Ctrl\+C|"The server is running/.test(stdout)) start(address);
     }),
   );
   return {

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { request as requestOverTls } from "node:https";
 import { connect, type Socket } from "node:net";
+import type { EmbeddedNara } from "../../../src/nara/view/view.ts";
 
 export interface Call {
   readonly method?: string;
@@ -53,6 +54,13 @@ export async function watch(target: Target, path: string, call: Call = {}) {
     },
     close: () => void answer.destroy(),
   };
+}
+
+/** What an embed learns about this nara now. */
+export async function newsOf(server: Target, name: string): Promise<EmbeddedNara | null> {
+  const news = await watch(server, `/embed/${name}/news`);
+  await news.waitFor("\n\ndata: ").finally(news.close);
+  return JSON.parse(/\n\ndata: (.*)/.exec(news.text())?.[1] ?? "");
 }
 
 /** A connection that ignores errors. It does not read until the caller does. */

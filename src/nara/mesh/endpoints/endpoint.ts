@@ -44,8 +44,7 @@ export interface Endpoint {
  */
 export type AnswerCost = "free" | "measured" | ((bodyBytes: number) => number);
 
-export interface EndpointRequest
-  extends Pick<MeshRequest, "method" | "headers" | "spendUnprovenBudget"> {
+export interface EndpointRequest extends Pick<MeshRequest, "method" | "headers"> {
   readonly rawQuery: string;
   /** UTF-8 text of the body. */
   readonly body: string;

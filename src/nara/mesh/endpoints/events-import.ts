@@ -87,12 +87,11 @@ function createImportAnswerer(parts: EventsImportParts): Endpoint["answer"] {
     return "signature verification failed";
   };
 
-  return async ({ method, body, spendUnprovenBudget }) => {
+  return async ({ method, body }) => {
     if (method !== "POST") return methodNotAllowed();
     const mayRead =
       (await isNewFromOwner(body)) ||
-      (isWithinRate(sharedKey, batchUnitsPerMinute, batchUnits(body)) &&
-        spendUnprovenBudget?.() !== false);
+      isWithinRate(sharedKey, batchUnitsPerMinute, batchUnits(body));
     if (!mayRead) {
       countDrop("rate_limited");
       return refused(403, "Authentication failed: too many failed attempts");

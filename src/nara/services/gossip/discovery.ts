@@ -40,10 +40,7 @@ const firstSearchMs = 6_000;
 /** Time of the second search, and the period after it (mesh-runtime-checkpoints §1, Discovery). */
 const secondSearchMs = 35_000;
 const searchPeriodMs = 300_000;
-/**
- * Naras that are contacted in one search: as many as a relay allows at the same time
- * (docs/reference/server.md, Limits).
- */
+/** Naras that are contacted in one search: as many as a relay lists (docs/reference/tunnel.md §5). */
 const maxContacts = 16;
 /**
  * If the other nara does not know the key of this one, it looks it up in this time (key-lookup.ts).

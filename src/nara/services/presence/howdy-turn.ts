@@ -18,7 +18,7 @@
  * too many of a crowd. So its rank is the number of hey_theres between its own and the one to answer.
  * Each rank then belongs to exactly one nara. The first nine volunteer. When messages arrive late, only
  * seven do, because naras without this delay have already answered from the reserve.
- * (docs/reference/protocol/presence-and-life.md §2, Howdy; docs/explanation/open-internet.md, 9)
+ * (docs/reference/protocol/presence-and-life.md §2, Howdy; docs/explanation/scale.md)
  */
 
 import type { Random } from "../../base/ports.ts";

@@ -53,10 +53,7 @@ const maxNeighboursShortMemory = 5;
  * ignored.
  */
 const maxNeighboursRead = 20;
-/**
- * A howdy is small, because everybody on the plaza receives it (docs/explanation/open-internet.md,
- * 9).
- */
+/** A howdy is small, because everybody on the plaza receives it (docs/explanation/scale.md). */
 export const maxHowdyBytes = 3 * 1024;
 /**
  * Size of one neighbour. The one with the longest possible name has 600 bytes. Larger ones would

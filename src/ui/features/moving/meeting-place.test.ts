@@ -3,7 +3,8 @@ import { Socket } from "node:net";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { meetingPlace as texts } from "../../../locales/en/me.ts";
 import { createVirtualClock } from "../../../nara/testing/virtual-clock.ts";
-import { sourceOfAddress } from "../../../server/entry/sources.ts";
+import { createTestSource } from "../../../server/entry/testing.ts";
+import { createMemoryStore } from "../../../server/store/memory-store.ts";
 import { createMeetingPlaces } from "../../../server/web/meeting-places.ts";
 import { newMovingCode } from "../../../worker/moving/moving-code.ts";
 import { isOnlyOnThisComputer, leaveParcel, waitForParcel } from "./meeting-place.ts";
@@ -22,10 +23,13 @@ const serve = (answer: (request: Request) => Promise<Response | undefined>): voi
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ["setTimeout"] });
-  const places = createMeetingPlaces(createVirtualClock());
-  serve((request) => {
-    const outgoing = new ServerResponse(new IncomingMessage(new Socket()));
-    return places.answer(request, outgoing, sourceOfAddress("192.0.2.1"));
+  const clock = createVirtualClock();
+  const places = createMeetingPlaces({ clock, store: createMemoryStore(clock) });
+  const { source } = createTestSource();
+  serve(async (sent) => {
+    const request = new IncomingMessage(new Socket());
+    const body = new Uint8Array(await sent.arrayBuffer());
+    return places.fetch(sent, { request, response: new ServerResponse(request), body, source });
   });
 });
 afterEach(() => {

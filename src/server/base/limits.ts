@@ -1,0 +1,116 @@
+/**
+ * All limits of the server (docs/explanation/server.md). Each leaves honest naras far more than they need.
+ * A test writes this table into docs/reference/limits.md, so each limit has one line with its meaning.
+ */
+const kb = 1024;
+const mb = 1024 * kb;
+const secondMs = 1000;
+const minuteMs = 60 * secondMs;
+const dayMs = 24 * 60 * minuteMs;
+
+export const limits = {
+  /** One IPv4 address, or one IPv6 /56. A class of 100 people fits. */
+  source: {
+    /** Open connections of all kinds. At most a quarter of those of the server. */
+    connections: 2000,
+    /** Bytes that the server keeps for it: unfinished messages, open calls, unread answers. */
+    memoryBytes: 128 * mb,
+    /** Connections, HTTP requests and calls on the mesh. Some cost more than one. */
+    requests: { perSecond: 500, burst: 25_000 },
+    /** What it publishes on all plazas. A message counts 1 KB more, and once for every 100 readers. */
+    publishedBytes: { perSecond: 128 * kb, burst: 8 * mb },
+    /** Processor time that the server needs to read its bytes. Above it, the source loses all connections. */
+    readingMs: { perSecond: 300, burst: 600 },
+    /** Its part of mesh addresses, places on a plaza, villages and parcels. It may always have 16. */
+    share: 0.75,
+  },
+  /** What counts as more than one request. */
+  cost: {
+    /** A connection with TLS. */
+    tlsHandshake: 10,
+    /** A signature that the server verifies, for a tunnel or a kept chau. */
+    proof: 20,
+    /** A list of naras, or the first call to an address elsewhere. */
+    lookUp: 20,
+    /** A picture that is drawn, or a parcel that is stored. */
+    file: 250,
+    /** A village that opens. */
+    village: 1000,
+  },
+  /** Each connection. */
+  connection: {
+    /** Size: one message on a plaza. The head of an HTTP request has 16 KB, a body on the mesh 4 MB. */
+    messageBytes: 320 * kb,
+    /** Queue: bytes that wait for its reader. Above half of it, it misses messages of the plaza. */
+    queueBytes: 2 * mb,
+    /** Deadline: for a handshake, a CONNECT, the head of a request, and the next request. */
+    deadlineMs: 10 * secondMs,
+    /** Heartbeat: it must read, answer a ping, and finish what it has begun to send. */
+    heartbeatMs: minuteMs,
+  },
+  /** The whole server. */
+  server: {
+    /** Open connections. At most half of the files that the process may open. */
+    connections: 10_000,
+    /** Bytes that it keeps for all sources. Above it, each may keep 1 MB. */
+    memoryBytes: 512 * mb,
+    /** Entries in each list in memory, such as idle sources and announced naras. */
+    remembered: 20_000,
+    /** Lists of events that all residents read at the same time. */
+    listsAtOnce: 4,
+    /** Hey_theres that the relay verifies. */
+    heyTheres: { perSecond: 200, burst: 2000 },
+    /** Warnings in the log that others cause. */
+    warnings: { perSecond: 0.1, burst: 20 },
+    /** Time to stop. */
+    stopMs: 2500,
+    /** More time to stop, with `--dump`. */
+    dumpMs: 20 * secondMs,
+    /** Residents. More are a load test, for which the simulation is better. */
+    residents: 200,
+  },
+  /** The main plaza. */
+  plaza: {
+    /** Connected clients. */
+    clients: 2000,
+    /** Topic filters of one client. A nara needs 14. */
+    filters: 32,
+    /** Messages that wait for their delivery. Further ones are dropped. */
+    waitingBytes: 16 * mb,
+    /** Requests for old events to one nara. A Go nara answers all of them at any length. */
+    eventRequests: { perSecond: 1 / 15, burst: 12 },
+  },
+  /** A village. All other limits are those of the main plaza. */
+  village: {
+    /** Connected readers. */
+    clients: 250,
+    /** Requests for old events to one nara. Ours answer only a few of them. */
+    eventRequests: { perSecond: 10, burst: 1000 },
+    /** Villages at the same time. One with readers is never closed for another. */
+    open: 32,
+    /** It stays open without readers, so that somebody who goes from page to page meets the same residents. */
+    emptyMs: minuteMs,
+    /** New residents replace those that have heard this much. A message counts 2 KB more. */
+    heardBytes: 4 * mb,
+  },
+  /** Calls to naras at other servers. */
+  egress: {
+    /** Time for the relay's own `/ping`, as in the reference. */
+    pingMs: 2 * secondMs,
+    /** A nara that has answered is not checked again for this time. */
+    answeredMs: 5 * minuteMs,
+    /** An address without a nara is not checked again for this time. */
+    silentMs: 10 * secondMs,
+  },
+  /** The tables of the store. A full table takes no new entries. */
+  store: {
+    /** The key that each name belongs to, after its nara was last here. */
+    names: { keptMs: 7 * dayMs, maxEntries: 50_000 },
+    /** The looks of naras, for embeds and pictures. The oldest make room. */
+    looks: { keptMs: 365 * dayMs, maxEntries: 2000 },
+    /** Sealed naras that move to another device, with up to 1 MB each. */
+    parcels: { keptMs: 5 * minuteMs, maxEntries: 256 },
+    /** Chaus of naras that have just disappeared. */
+    chaus: { keptMs: 2 * minuteMs, maxEntries: 10_000 },
+  },
+};

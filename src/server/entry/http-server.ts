@@ -1,0 +1,159 @@
+/**
+ * All HTTP servers of the process: the page, the mesh addresses and the web APIs. Each request goes the same
+ * way before its handler gets it:
+ *
+ * 1. Its source is found, and pays for it (sources.ts).
+ * 2. Its whole body is read. It counts as memory of the source until the answer is sent.
+ * 3. It waits for its source's turn, so that a flood does not delay others.
+ */
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
+import { createServer as createHttpsServer } from "node:https";
+import type { Socket } from "node:net";
+import type { SecureContextOptions } from "node:tls";
+import { createByteQueue } from "../../tunnel/byte-queue.ts";
+import { limits } from "../base/limits.ts";
+import { blockedText } from "./blocklist.ts";
+import { type MemoryHold, overLimit, type Source } from "./source.ts";
+import type { Sources } from "./sources.ts";
+
+export interface HttpCall {
+  readonly request: IncomingMessage;
+  readonly response: ServerResponse;
+  readonly body: Uint8Array;
+  readonly source: Source;
+}
+
+export interface HttpServerParts {
+  readonly sources: Sources;
+  readonly maxBodyBytes: number;
+  /** With it, the server uses HTTPS. */
+  readonly tls?: SecureContextOptions | undefined;
+  answer(call: HttpCall): void;
+  /** Takes over a connection that asks for a WebSocket. `refusal` says why it must be closed then. */
+  upgrade?(request: IncomingMessage, head: Buffer, source: Source, refusal?: string): void;
+}
+
+/** The server does not listen yet. */
+export function createHttpServer(parts: HttpServerParts): Server {
+  const { sources, tls, upgrade } = parts;
+  const { deadlineMs, heartbeatMs } = limits.connection;
+  const options = {
+    headersTimeout: deadlineMs,
+    keepAliveTimeout: deadlineMs,
+    requestTimeout: heartbeatMs,
+    connectionsCheckingInterval: deadlineMs / 5,
+  };
+  const server: Server =
+    tls === undefined
+      ? createServer(options)
+      : createHttpsServer({ ...options, ...tls, handshakeTimeout: deadlineMs });
+  // A little longer than a call on the mesh, which has its own deadline.
+  server.timeout = heartbeatMs + deadlineMs;
+  // With a limit, Node drops further headers without notice, also those that a proxy has added.
+  server.maxHeadersCount = 0;
+
+  const cost = tls === undefined ? 1 : limits.cost.tlsHandshake;
+  server.on("connection", (socket: Socket) => sources.admit(socket, { cost, mayBeProxy: true }));
+  server.on(tls === undefined ? "connection" : "secureConnection", sources.measureReading);
+
+  /** The answers of each connection that are not sent yet. */
+  const unanswered = new WeakMap<Socket, ServerResponse[]>();
+  server.on("request", (request, response) => {
+    const { socket } = request;
+    const earlier = unanswered.get(socket)?.filter(({ closed }) => !closed) ?? [];
+    // Honest clients wait for each answer, but their next request may come before Node reports it as sent.
+    if (earlier.length > 1 || socket.destroyed) return void socket.destroy();
+    unanswered.set(socket, [...earlier, response]);
+    const source = sources.ofRequest(request);
+    if (source === undefined) return refuseRequest(response, 403, blockedText);
+    const refusal = refusalFor(source);
+    if (refusal !== undefined) return refuseRequest(response, 429, refusal);
+    readBody(response, parts.maxBodyBytes, holdUntilClosed(source, response), (body) => {
+      const answerInTurn = (): void =>
+        source.inTurn(() => socket.destroyed || parts.answer({ request, response, body, source }));
+      if (earlier[0]?.closed === false) earlier[0].once("close", answerInTurn);
+      else answerInTurn();
+    });
+  });
+
+  if (upgrade === undefined) return server;
+  return server.on("upgrade", (request, socket: Socket, head) => {
+    // Node has removed its own listener, and its timeouts no longer apply.
+    socket.on("error", ignore);
+    const source = sources.ofRequest(request);
+    if (source === undefined) return void socket.destroy();
+    const refusal = refusalFor(source);
+    source.inTurn(() => socket.destroyed || upgrade(request, head, source, refusal));
+  });
+}
+
+const ignore = (): void => {};
+
+function refusalFor(source: Source): string | undefined {
+  if (source.isCutOff()) return overLimit.reading;
+  if (!source.mayStay()) return overLimit.connections;
+  return source.mayRequest() ? undefined : overLimit.requests;
+}
+
+function readBody(
+  response: ServerResponse,
+  maxBytes: number,
+  hold: MemoryHold,
+  onBody: (body: Uint8Array) => void,
+): void {
+  const request = response.req;
+  const body = createByteQueue();
+  const refuse = (status: number, why: string): void => {
+    body.clear();
+    request.off("data", collect).off("end", finish).resume();
+    refuseRequest(response, status, why);
+  };
+  const refuseTooLarge = (): void => refuse(413, `a body may have ${maxBytes} bytes`);
+  const collect = (piece: Buffer): void => {
+    body.push(piece);
+    if (body.length() > maxBytes) refuseTooLarge();
+    else if (!hold(body.length())) refuse(503, overLimit.memory);
+  };
+  const finish = (): void => onBody(body.take(body.length()));
+  if (Number(request.headers["content-length"]) > maxBytes) refuseTooLarge();
+  else request.on("data", collect).on("end", finish);
+}
+
+/** Counts bytes as memory of the source until the answer is sent or its connection is lost. */
+export function holdUntilClosed(source: Source, response: ServerResponse): MemoryHold {
+  const { socket } = response.req;
+  let hold: MemoryHold | undefined;
+  const release = (): void => {
+    hold?.(0);
+    socket.off("close", release);
+  };
+  return (bytes) => {
+    if (socket.destroyed || response.closed) return false;
+    if (hold === undefined) {
+      // An answer that waits behind another one gets no `close` from Node.
+      socket.on("close", release);
+      response.on("close", release);
+    }
+    hold ??= source.hold();
+    return hold(bytes);
+  };
+}
+
+/** Keep browsers from running or showing an answer, for texts that strangers have written. */
+export const dataOnlyHeaders = {
+  "content-security-policy": "sandbox; default-src 'none'",
+  "x-content-type-options": "nosniff",
+  "cross-origin-resource-policy": "same-origin",
+  "cache-control": "no-store",
+} as const;
+
+/** Answers with a sentence, and closes the connection, so that a client cannot go on asking at no cost. */
+export function refuseRequest(response: ServerResponse, status: number, why: string): void {
+  response.writeHead(status, {
+    ...dataOnlyHeaders,
+    "content-type": "text/plain; charset=utf-8",
+    connection: "close",
+    ...([429, 503].includes(status) && { "retry-after": "5" }),
+  });
+  response.end(`${why}\n`);
+}

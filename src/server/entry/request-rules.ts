@@ -1,0 +1,202 @@
+/**
+ * Decides which requests may enter the server. All ports use the same rules (promise 3 in
+ * docs/explanation/threat-model.md):
+ *
+ * - `Host` must be a name of this server, or an IP address. A website that uses DNS rebinding sends
+ *   its own host name, so it is refused. It cannot do the same with an IP address.
+ *   A server that does not know its address also accepts names that come through a proxy with HTTPS, for
+ *   the public page and for WebSockets. A foreign website has no certificate at that proxy.
+ * - `Origin` must be the `host:port` in `Host` (with `--tls-cert` only over HTTPS), or be listed by
+ *   `--public-url` or `--origin`. Browsers always send it with WebSockets and when a page wants to
+ *   read the answer. Other programs send none and pass.
+ * - Without `Origin`, `Sec-Fetch-Site` must not say that a page of another website requests
+ *   something to embed, such as an image. The files of the page are an exception.
+ */
+import type { IncomingHttpHeaders } from "node:http";
+import { isIP } from "node:net";
+import { LRUCache } from "lru-cache";
+import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import type { ServerContext } from "../base/context.ts";
+import { createOwnHosts, readHost } from "./own-hosts.ts";
+
+export interface RequestRefusal {
+  readonly status: 400 | 403 | 421;
+  /** As it is counted in `/metrics`. */
+  readonly reason: string;
+  /** A sentence for people. It says which option is missing. */
+  readonly sentence: string;
+}
+
+export interface RequestRules {
+  /** Checks `Host`, `Origin` and `Sec-Fetch-Site`. Undefined when the request may enter. */
+  refusalOf(headers: IncomingHttpHeaders): RequestRefusal | undefined;
+  /** The same without `Sec-Fetch-Site`, because other websites may embed the files of the page. */
+  refusalOfPageRequest(headers: IncomingHttpHeaders): RequestRefusal | undefined;
+  /** Checks all except `Host`. For callers that check it themselves. */
+  refusalOfWebsite(headers: IncomingHttpHeaders): RequestRefusal | undefined;
+  /**
+   * The `host:port` that a nara called, for the challenge of its tunnel. It must be a name or an
+   * address of this server, if the server knows them. Otherwise a server in between could use our
+   * challenge. A refusal is not counted here.
+   */
+  calledHost(headers: IncomingHttpHeaders): Outcome<string, RequestRefusal>;
+}
+
+export interface RequestRulesParts extends Pick<ServerContext, "warn" | "metrics"> {
+  /** Host names of this server, from the options. */
+  readonly ownHosts?: readonly string[];
+  /** Origins of this server's own pages, like `https://nara.example`. */
+  readonly publicUrl?: readonly string[];
+  /** Origins of pages that are hosted elsewhere. */
+  readonly origin?: readonly string[];
+  /** Browsers reach the server through a container's port or a platform, at an address that no option names. */
+  readonly isAddressUnknown?: boolean;
+  /** Whether the server itself serves HTTPS. */
+  readonly usesTls?: boolean;
+}
+
+export function createRequestRules(parts: RequestRulesParts): RequestRules {
+  const {
+    publicUrl: publicUrls = [],
+    origin: origins = [],
+    usesTls = false,
+    warn,
+    metrics,
+  } = parts;
+  const ownHosts = createOwnHosts([
+    ...(parts.ownHosts ?? []),
+    ...publicUrls.map((url) => new URL(url).hostname),
+  ]);
+  const allowedOrigins = new Set([...publicUrls, ...origins].map(normalOrigin));
+  const publicOrigins = new Set(publicUrls.map(normalOrigin));
+  /** Values of `Host` that were accepted without a proxy, because parsing is slow. */
+  const acceptedHosts = new LRUCache<string, true>({ max: 256 });
+
+  /**
+   * Whether a page of this server calls. With TLS, anybody in the network could forge a page without
+   * HTTPS.
+   */
+  const isOwnPage = (origin: string, host: string): boolean =>
+    isOfHost(origin, host) && (!usesTls || new URL(origin).protocol === "https:");
+  const isAllowedPage = (origin: string, host: string): boolean =>
+    allowedOrigins.has(normalOrigin(origin)) || isOwnPage(origin, host);
+  const loggedRefusal = (refusal: RequestRefusal): RequestRefusal => {
+    warn("web", refusal.sentence);
+    return refusal;
+  };
+  const unknownHost = (text: string): RequestRefusal => {
+    const host = readHost(text)?.host ?? text;
+    return loggedRefusal({
+      status: 421,
+      reason: "not a host of ours",
+      // Anybody can send any name, so the sentence has no option that could be copied as it is.
+      sentence:
+        `This server does not know the host name ${host}. ` +
+        "If it is a name of this server, add it with --public-url.",
+    });
+  };
+
+  /** @param isAnswerPublic every website may read the answer anyway */
+  const refusalOfHost = (
+    headers: IncomingHttpHeaders,
+    isAnswerPublic = false,
+  ): RequestRefusal | undefined => {
+    const { host = "" } = headers;
+    if (acceptedHosts.has(host)) return undefined;
+    const called = readHost(host);
+    if (called === undefined) {
+      return { status: 400, reason: "not a host", sentence: "The Host header is no host name." };
+    }
+    if (isIP(called.host) !== 0 || ownHosts.has(called.host)) {
+      acceptedHosts.set(host, true);
+      return undefined;
+    }
+    const mayTrustProxy = parts.isAddressUnknown && (isAnswerPublic || isWebSocket(headers));
+    if (mayTrustProxy && isThroughHttpsProxy(headers)) return undefined;
+    return unknownHost(host.toLowerCase());
+  };
+  const refusalOfOrigin = ({
+    origin,
+    host = "",
+  }: IncomingHttpHeaders): RequestRefusal | undefined => {
+    if (origin === undefined) return undefined;
+    if (isAllowedPage(origin, host)) return undefined;
+    const page = normalOrigin(origin);
+    return loggedRefusal({
+      status: 403,
+      reason: "a page of another website",
+      sentence:
+        page === "null"
+          ? "Pages without an address of their own may not use this server."
+          : `Pages from ${page} may not use this server without --origin, or --public-url if they are its own.`,
+    });
+  };
+  const refusalOfEmbedding = (headers: IncomingHttpHeaders): RequestRefusal | undefined => {
+    if (headers.origin !== undefined || !isEmbedded(headers)) return undefined;
+    return loggedRefusal({
+      status: 403,
+      reason: "a page of another website",
+      sentence: "Pages of other websites may not embed anything from a nara's address.",
+    });
+  };
+  const refusalOfWebsite = (headers: IncomingHttpHeaders): RequestRefusal | undefined =>
+    refusalOfOrigin(headers) ?? refusalOfEmbedding(headers);
+  const countRefusal = (refusal: RequestRefusal | undefined): RequestRefusal | undefined => {
+    if (refusal !== undefined) metrics.refuse(refusal.reason);
+    return refusal;
+  };
+
+  return {
+    refusalOf: (headers) => countRefusal(refusalOfHost(headers) ?? refusalOfWebsite(headers)),
+    refusalOfPageRequest: (headers) =>
+      countRefusal(refusalOfHost(headers, true) ?? refusalOfOrigin(headers)),
+    refusalOfWebsite: (headers) => countRefusal(refusalOfWebsite(headers)),
+    calledHost: ({ host = "", origin = "" }) => {
+      // A proxy may have replaced `Host`. A page opens its tunnel at the server that it came from.
+      const isListed = publicOrigins.has(normalOrigin(origin));
+      const called =
+        isListed || isOwnPage(origin, host) ? new URL(origin).host : host.toLowerCase();
+      return parts.isAddressUnknown || ownHosts.has(readHost(called)?.host ?? "")
+        ? accept(called)
+        : refuse(unknownHost(called));
+    },
+  };
+}
+
+/**
+ * Whether a page of another website embeds the answer. The destination is a document when a person
+ * follows a link.
+ */
+const isEmbedded = (headers: IncomingHttpHeaders): boolean =>
+  headers["sec-fetch-site"] === "cross-site" && headers["sec-fetch-dest"] !== "document";
+
+/** A page can forge the first header in `fetch`, but not in a WebSocket, and never its `Origin`. */
+const isThroughHttpsProxy = (headers: IncomingHttpHeaders): boolean =>
+  /^(https|wss)\b/.test(String(headers["x-forwarded-proto"])) &&
+  !headers.origin?.startsWith("http:");
+
+/** A page cannot set this header in other requests. */
+const isWebSocket = (headers: IncomingHttpHeaders): boolean => "sec-websocket-key" in headers;
+
+/** Whether the origin has this `host:port`. The scheme may differ, because of proxies. */
+function isOfHost(origin: string, host: string): boolean {
+  if (normalOrigin(origin) === "null") return false;
+  const { protocol, host: pageHost } = new URL(origin);
+  const scheme = protocol === "https:" ? "https:" : "http:";
+  const [page, called] = [readHost(pageHost, scheme), readHost(host, scheme)];
+  return page !== undefined && page.host === called?.host && page.port === called.port;
+}
+
+const visibleAsciiExceptPercent = "[!-$&-~]";
+/** Browsers send host names in ASCII, without percent signs. Others take long to parse. */
+const plainOrigin = new RegExp(`^https?:${visibleAsciiExceptPercent}{1,300}$`, "i");
+
+/**
+ * Writes each origin in one way. Returns `null` for pages that belong to no website (`Origin:
+ * null`, `file:`).
+ */
+function normalOrigin(origin: string): string {
+  if (!plainOrigin.test(origin) || !URL.canParse(origin)) return "null";
+  const url = new URL(origin);
+  return url.origin.replace(/\.(?=:\d+$|$)/, "");
+}

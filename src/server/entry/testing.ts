@@ -1,0 +1,18 @@
+/** For tests of code that needs a source. */
+import { limits } from "../base/limits.ts";
+import { createSource, type SourceLimits } from "./source.ts";
+
+/** A source whose time only passes when the test sets it. */
+export function createTestSource(own: Partial<SourceLimits> = {}, memoryOfAll = { bytes: 0 }) {
+  const time = { ms: 0 };
+  const exceeded: string[] = [];
+  const source = createSource({
+    network: "192.0.2.1",
+    code: "code",
+    limits: { ...limits.source, ...own },
+    memoryOfAll,
+    nowMs: () => time.ms,
+    onOverLimit: (limit) => exceeded.push(limit),
+  });
+  return { source, time, exceeded };
+}

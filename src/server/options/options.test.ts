@@ -1,0 +1,318 @@
+import { expect, test } from "vitest";
+import { openManners } from "../../nara/identity/manners.ts";
+import { memoryProfile } from "../../nara/identity/memory-mode.ts";
+import { ipRangesOf } from "../base/ip-ranges.ts";
+import { type Options, parseOptions } from "./options.ts";
+
+const optionsOf = (line: string, environment: Record<string, string> = {}): Options => {
+  const parsed = parseOptions(line === "" ? [] : line.split(" "), environment);
+  if (!parsed.ok) throw new Error(parsed.refusal);
+  if (parsed.value.type !== "run") throw new Error(parsed.value.type);
+  return parsed.value.options;
+};
+const printedFor = (option: string): string => {
+  const parsed = parseOptions([option], {});
+  return parsed.ok && parsed.value.type === "print" ? parsed.value.text : "";
+};
+const refusalOf = (line: string, environment: Record<string, string> = {}): string => {
+  const parsed = parseOptions(line.split(" "), environment);
+  return parsed.ok ? "accepted" : parsed.refusal;
+};
+
+test("without options, the server has its own plaza and seven residents, and only this machine can reach it", () => {
+  expect(optionsOf("")).toMatchObject({
+    ...{ host: "127.0.0.1", port: 8080, certificateFiles: undefined, isAddressUnknown: false },
+    ...{ publicUrl: [], origin: [], embedOn: [], trustProxy: [] },
+    ...{ plaza: [], plazaInsecure: false, plazaTcp: 1883, bus: [] },
+    ...{ residents: 7, memoryMode: memoryProfile("short"), transport: "auto" },
+    ...{ manners: openManners, calmResidents: false },
+    ...{ metrics: false, verbose: false, logFormat: "text" },
+    mesh: { mode: "ports", range: { first: 7500, last: 7999 } },
+    allowEgress: { authorities: [], ranges: [] },
+  });
+});
+
+test("every option can be given on the command line, with or without an equals sign", () => {
+  const options = optionsOf(
+    "--port 0 --host=:: --plaza wss://plaza.example/mqtt --plaza-user me --plaza-pass=a=b " +
+      "--plaza-insecure --plaza-tcp off --residents=0 --souls my.txt --verbose",
+  );
+  expect(options).toMatchObject({
+    port: 0,
+    host: "::",
+    plaza: [{ scheme: "wss", host: "plaza.example", port: 443, user: "me", password: "a=b" }],
+    plazaInsecure: true,
+    plazaTcp: undefined,
+    residents: 0,
+    souls: "my.txt",
+    verbose: true,
+  });
+});
+
+test("every option can be given in the environment, and the command line replaces it", () => {
+  const environment = {
+    NARA_TAB_PORT: "9000",
+    NARA_TAB_PLAZA: "mqtts://plaza.example",
+    NARA_TAB_PLAZA_USER: "me",
+    NARA_TAB_PLAZA_PASS: "secret",
+    NARA_TAB_PLAZA_INSECURE: "false",
+    NARA_TAB_RESIDENTS: "2",
+    NARA_TAB_VERBOSE: "1",
+    NARA_TAB_SOULS: "",
+  };
+  const options = optionsOf("--port 9001", environment);
+  expect(options).toMatchObject({
+    port: 9001,
+    plaza: [{ address: "mqtts://plaza.example", user: "me", password: "secret" }],
+    plazaInsecure: false,
+    residents: 2,
+    verbose: true,
+  });
+  expect(options.souls).toBeUndefined();
+});
+
+test("user and password can be given in the plaza's URL, and are removed from it", () => {
+  const options = optionsOf("--plaza mqtt://me:p%40ss@plaza.example:1884");
+  expect(options.plaza).toMatchObject([
+    { user: "me", password: "p@ss", address: "mqtt://plaza.example:1884" },
+  ]);
+});
+
+test("a souls file decides how many residents there are, unless their number is given", () => {
+  expect(optionsOf("--souls my.txt").residents).toBe(undefined);
+  expect(optionsOf("--souls my.txt --residents 3").residents).toBe(3);
+  expect(optionsOf("--souls off")).toMatchObject({ souls: false, residents: 7 });
+});
+
+test("residents have the same settings as a nara in a page", () => {
+  const line = "--memory-mode 5000 --transport gossip --read-only --quiet-hours 22:30-07:00";
+  expect(optionsOf(line)).toMatchObject({
+    memoryMode: { ...memoryProfile("custom"), maxEvents: 5000 },
+    transport: "gossip",
+    manners: { ...openManners, readOnly: true, quietHours: { fromMinute: 1350, toMinute: 420 } },
+  });
+});
+
+test("naras with a tunnel can have a port, a host or an IP address of their own", () => {
+  expect(optionsOf("--mesh-domain relay.example").mesh).toEqual({
+    mode: "hosts",
+    domain: "relay.example",
+    port: 7433,
+  });
+  expect(optionsOf("--mesh-cidr 127.1.0.0/16 --mesh-port 7434").mesh).toEqual({
+    mode: "prefix",
+    prefix: { first: 0x7f010000, count: 65_536 },
+    port: 7434,
+  });
+});
+
+test("allowed targets can be given in one option or in several", () => {
+  const list = {
+    authorities: ["nara.example:7433"],
+    ranges: ipRangesOf("127.0.0.0/8", "100.64.0.0/10"),
+  };
+  const three = ["127.0.0.0/8", "nara.example:7433", "100.64.0.0/10"];
+  expect(optionsOf(`--allow-egress ${three.join(",")}`).allowEgress).toEqual(list);
+  expect(optionsOf(three.map((one) => `--allow-egress ${one}`).join(" ")).allowEgress).toEqual(
+    list,
+  );
+});
+
+test("the server's names, other websites and proxies can be given in one option or in several", () => {
+  const options = optionsOf(
+    "--public-url https://Nara.example/,http://nara.example:8080 --public-url https://b.example " +
+      "--origin https://pages.example --trust-proxy loopback --trust-proxy 10.0.0.0/8",
+  );
+  expect(options).toMatchObject({
+    publicUrl: ["https://nara.example", "http://nara.example:8080", "https://b.example"],
+    origin: ["https://pages.example"],
+    trustProxy: ipRangesOf("127.0.0.0/8", "::1", "10.0.0.0/8"),
+  });
+});
+
+test("mesh addresses contain the public host name if others can reach the mesh ports", () => {
+  const publicUrl = "--public-url https://nara.example";
+  expect(optionsOf(`${publicUrl} --host 0.0.0.0`).meshHost).toBe("nara.example");
+  expect(optionsOf(`${publicUrl} --host 0.0.0.0 --mesh-host a.example`).meshHost).toBe("a.example");
+  expect(optionsOf(publicUrl).meshHost).toBeUndefined();
+});
+
+test("a wrong option is refused in one line that names it", () => {
+  const cases: readonly (readonly [string, RegExp])[] = [
+    ["--prot 80", /^unknown option "--prot"/],
+    ["8080", /^unknown option "8080"/],
+    ["--port", /^--port needs a value/],
+    ["--port --verbose", /^--port needs a value/],
+    ["--port 65536", /^--port must be 0 to 65535, not "65536"/],
+    ["--port 80a", /^--port must be .* not "80a"/],
+    ["--port -1", /^--port must be .* not "-1"/],
+    ["--plaza-tcp never", /^--plaza-tcp must be 0 to 65535 or off, not "never"/],
+    ["--residents 1000", /^--residents must be 0 to 200, not "1000"/],
+    ["--residents 1.5", /^--residents must be/],
+    [
+      "--memory-mode 10",
+      /^--memory-mode must be short, medium, hog or 1000 to 1000000 events, not/,
+    ],
+    ["--transport pigeon", /^--transport must be auto, hybrid, mqtt, gossip, not "pigeon"/],
+    ["--api 0 --residents 0", /^--api opens a web API for each resident/],
+    ["--quiet-hours 22-7", /^--quiet-hours must be like 22:00-07:00, not "22-7"/],
+    ["--quiet-hours 22:00-24:00", /^--quiet-hours must be like/],
+    [
+      "--plaza http://plaza.example",
+      /^--plaza: "http:\/\/plaza.example" is not the address of a plaza/,
+    ],
+    ["--plaza plaza", /^--plaza: "plaza" is not a URL/],
+    ["--host a/b", /^--host must be an address, not "a\/b"/],
+    ["--public-url nara.example", /^--public-url must be like https:\/\/nara.example, not "nara/],
+    ["--public-url https://a.example/x", /^--public-url must be like https:\/\/nara.example/],
+    ["--origin null", /^--origin must be like https:\/\/nara.example, not "null"/],
+    ["--trust-proxy nara.example", /^--trust-proxy: "nara.example" is no address, no CIDR/],
+    ["--mesh-ports 7500", /^--mesh-ports must be like 7500-7999 or off, not "7500"/],
+    ["--mesh-ports 8000-7000", /^--mesh-ports must be/],
+    ["--mesh-ports 0-70000", /^--mesh-ports must be/],
+    ["--mesh-host a/b", /^--mesh-host must be a host, not "a\/b"/],
+    ["--mesh-domain Relay/x", /^--mesh-domain must be a domain like relay.example, not "Relay\/x"/],
+    ["--mesh-cidr 127.1.0.0", /^--mesh-cidr: The range must be like 127.1.0.0\/16/],
+    ["--mesh-cidr 127.1.0.1/16", /^--mesh-cidr: .* first address: 127.1.0.0\/16/],
+    ["--mesh-port 0", /^--mesh-port must be 1 to 65535/],
+    [
+      "--mesh-cidr 127.1.0.0/16 --mesh-ports 1-2",
+      /^--mesh-ports and --mesh-cidr cannot be used together/,
+    ],
+    [
+      "--bus redis://me:hunter2@a",
+      /^--bus must be like nats:\/\/127.0.0.1:4222, not "redis:\/\/a"/,
+    ],
+    ["--tls-cert cert.pem", /^--tls-cert needs --tls-key too/],
+    ["--tls-key key.pem", /^--tls-key needs --tls-cert too/],
+    ["--log-format xml", /^--log-format must be text or json/],
+    ["--transport gossip --mesh-ports off", /^--transport gossip needs a mesh/],
+    ["--bus nats://a --mesh-ports off", /^--bus needs a mesh/],
+    ["--lan --host 10.0.0.1", /^--lan and --host cannot be used together/],
+    ["--allow-egress localhost", /^--allow-egress: "localhost" is neither HOST:PORT nor a CIDR/],
+    ["--verbose=yes", /^--verbose takes no value/],
+    ["--plaza-user me", /^--plaza-user needs --plaza too/],
+    ["--plaza mqtt://plaza.example --plaza-tcp 1884", /^--plaza-tcp is for the server's own plaza/],
+  ];
+  for (const [line, refusal] of cases) expect(refusalOf(line), line).toMatch(refusal);
+  expect(refusalOf("--verbose", { NARA_TAB_PORT: "http" })).toMatch(/^NARA_TAB_PORT must be/);
+});
+
+test("a refusal never repeats a password", () => {
+  expect(refusalOf("--plaza-password=hunter2")).not.toContain("hunter2");
+  expect(refusalOf("--plaza http://me:hunter2@plaza.example")).not.toContain("hunter2");
+  expect(refusalOf("--plaza me:hunter2@plaza.example")).not.toContain("hunter2");
+  expect(refusalOf("mqtt://me:hunter2@plaza.example")).not.toContain("hunter2");
+});
+
+test("the help text contains options with their default values and their environment variables", () => {
+  const help = printedFor("--help");
+  for (const part of ["--port PORT", "(8080)", "--plaza-tcp PORT|off", "(1883)", "--souls FILE"]) {
+    expect(help).toContain(part);
+  }
+  expect(help).toContain("NARA_TAB_PLAZA_USER");
+});
+
+test("--version prints the version, and a variable of that name does not keep the server from starting", () => {
+  expect(printedFor("--version")).toMatch(/^\d+\.\d+\.\d+$/);
+  expect(optionsOf("", { NARA_TAB_VERSION: "0.2.0" }).port).toBe(8080);
+});
+
+test("with PORT, the server opens only this port, on all networks", () => {
+  expect(optionsOf("", { PORT: "3000" })).toMatchObject({
+    host: "0.0.0.0",
+    port: 3000,
+    plazaTcp: undefined,
+    mesh: { mode: "inside" },
+    isAddressUnknown: true,
+    trustProxy: expect.arrayContaining([...ipRangesOf("10.0.0.0/8")]),
+  });
+  expect(refusalOf("--verbose", { PORT: "http" })).toMatch(/^PORT must be/);
+});
+
+test("where Go naras may listen, naras get no addresses that only this server can call", () => {
+  expect(optionsOf("--plaza mqtt://a.example", { PORT: "3000" }).mesh).toBeUndefined();
+  expect(optionsOf("--mesh-ports off").mesh).toBeUndefined();
+  expect(optionsOf("--mesh-ports off --plaza-tcp off").mesh).toEqual({ mode: "inside" });
+});
+
+test("options replace what PORT implies", () => {
+  const line =
+    "--port 9000 --plaza-tcp 1883 --mesh-domain a.example --public-url https://a.example";
+  expect(optionsOf(line, { PORT: "3000" })).toMatchObject({
+    port: 9000,
+    plazaTcp: 1883,
+    mesh: { mode: "hosts" },
+    isAddressUnknown: false,
+  });
+});
+
+test("--lan prefers the address in a home network, and refuses a machine without a network", () => {
+  const loopback = { address: "127.0.0.1", family: "IPv4", internal: true } as const;
+  const others = ["172.17.0.1", "100.64.0.3", "192.168.1.20"].map((address) => ({
+    ...loopback,
+    address,
+    internal: false,
+  }));
+  expect(parseOptions(["--lan"], {}, [loopback, ...others])).toMatchObject({
+    value: {
+      options: {
+        host: "0.0.0.0",
+        lanAddresses: ["192.168.1.20", "172.17.0.1", "100.64.0.3"],
+        meshHost: "192.168.1.20",
+      },
+    },
+  });
+  expect(parseOptions(["--lan"], {}, [loopback])).toMatchObject({
+    refusal: expect.stringMatching(/^--lan needs a network/),
+  });
+});
+
+test.for([
+  ["", ".nara"],
+  ["--data-dir /data", "/data"],
+  ["--data-dir off", undefined],
+  ["--souls my.txt", "my.txt.data"],
+  ["--souls off", undefined],
+  ["--souls off --data-dir /data", "/data"],
+] as const)("with '%s', the data folder is %s, and has the blocklist", ([line, dataDir]) => {
+  expect(optionsOf(line)).toMatchObject({
+    dataDir,
+    isDataDirNamed: line.includes("--data-dir"),
+    soulsFile: dataDir && `${dataDir}/souls`,
+    blocklist: dataDir && `${dataDir}/blocklist`,
+  });
+});
+
+test("--plaza and --bus take several addresses, and a password may contain a comma", () => {
+  const { plaza, bus } = optionsOf(
+    "--plaza mqtt://me:a,b@one,mqtt://two --plaza wss://three --bus nats://one,tls://two --bus nats://three",
+  );
+  expect(plaza).toMatchObject([
+    { host: "one", password: "a,b" },
+    { host: "two" },
+    { host: "three" },
+  ]);
+  expect(bus).toEqual(["nats://one", "tls://two", "nats://three"]);
+});
+
+test("a repeated option causes a warning, unless it is a list", () => {
+  const line = "--port 1 --port 2 --bus nats://one --bus nats://two";
+  expect(parseOptions(line.split(" "), {})).toMatchObject({
+    value: {
+      options: { port: 2 },
+      warnings: [expect.stringMatching(/^--port is given several times/)],
+    },
+  });
+});
+
+test("the variables in which Kubernetes describes services are no options", () => {
+  const service = "tcp://10.43.0.7:8080";
+  const environment = {
+    NARA_TAB_PORT: service,
+    NARA_TAB_MESH_PORT: service,
+    NARA_TAB_SERVICE_HOST: "10.43.0.7",
+  };
+  expect(optionsOf("", environment)).toEqual(optionsOf(""));
+  expect(optionsOf("", { ...environment, PORT: "3000" }).port).toBe(3000);
+});

@@ -1,0 +1,118 @@
+/**
+ * Delivers each message to the members whose filters match its topic, in the order of arrival. It stores
+ * nothing for later (docs/explanation/server.md, The plaza).
+ *
+ * Delivering takes time for each copy. So messages wait here, and are delivered in short slices between
+ * which the server does its other work.
+ */
+import mqttPacket from "mqtt-packet";
+import type { Clock } from "../../nara/base/ports.ts";
+import { limits } from "../base/limits.ts";
+import { bytesPerPiece } from "../entry/connection.ts";
+import { filtersMatching } from "./topics.ts";
+
+export interface PlazaMessage {
+  readonly topic: string;
+  readonly payload: Uint8Array;
+  /** The message as a PUBLISH with QoS 0. All members share these bytes. */
+  readonly packet: Uint8Array;
+}
+
+/** A client of a plaza, or a nara of this process. */
+export interface Member {
+  deliver(message: PlazaMessage): void;
+  /** @param code of a WebSocket's close frame */
+  close(code: number, reason: string): void;
+}
+
+export interface Membership {
+  /** False if the member has too many filters. */
+  subscribe(filter: string): boolean;
+  unsubscribe(filter: string): void;
+  leave(): void;
+}
+
+export interface Broker {
+  join(member: Member): Membership;
+  members(): readonly Member[];
+  count(): number;
+  /** False if too many messages wait. */
+  publish(topic: string, payload: Uint8Array): boolean;
+  /** Delivers all waiting messages now. */
+  flush(): void;
+}
+
+/** The bytes of one slice fit into the queue of a reader that keeps up. */
+const slice = { ms: 10, bytes: limits.connection.queueBytes / 8 };
+
+export function createBroker(clock: Pick<Clock, "monotonicMs">): Broker {
+  const members = new Set<Member>();
+  const subscribers = new Map<string, Set<Member>>();
+  const waiting: PlazaMessage[] = [];
+  let waitingBytes = 0;
+  let nextSlice: NodeJS.Immediate | undefined;
+
+  const deliverSlice = (): void => {
+    const endMs = clock.monotonicMs() + slice.ms;
+    for (let bytes = 0; bytes < slice.bytes && clock.monotonicMs() < endMs; ) {
+      const message = waiting.shift();
+      if (message === undefined) break;
+      bytes += sizeOf(message);
+      waitingBytes -= sizeOf(message);
+      const readers = filtersMatching(message.topic).flatMap((filter) => [
+        ...(subscribers.get(filter) ?? []),
+      ]);
+      for (const reader of new Set(readers)) reader.deliver(message);
+    }
+    clearImmediate(nextSlice);
+    nextSlice = waiting.length > 0 ? setImmediate(deliverSlice) : undefined;
+  };
+
+  return {
+    members: () => [...members],
+    count: () => members.size,
+    join(member) {
+      const filters = new Set<string>();
+      const unsubscribe = (filter: string): void => {
+        filters.delete(filter);
+        subscribers.get(filter)?.delete(member);
+        if (subscribers.get(filter)?.size === 0) subscribers.delete(filter);
+      };
+      members.add(member);
+      return {
+        subscribe(filter) {
+          if (!members.has(member) || filters.size >= limits.plaza.filters) return false;
+          filters.add(filter);
+          subscribers.set(filter, (subscribers.get(filter) ?? new Set()).add(member));
+          return true;
+        },
+        unsubscribe,
+        leave() {
+          members.delete(member);
+          for (const filter of filters) unsubscribe(filter);
+        },
+      };
+    },
+    publish(topic, payload) {
+      if (waitingBytes > limits.plaza.waitingBytes) return false;
+      const message = messageOn(topic, payload);
+      waitingBytes += sizeOf(message);
+      waiting.push(message);
+      nextSlice ??= setImmediate(deliverSlice);
+      return true;
+    },
+    flush() {
+      while (waiting.length > 0) deliverSlice();
+    },
+  };
+}
+
+export function messageOn(topic: string, { buffer, byteOffset, length }: Uint8Array): PlazaMessage {
+  const payload = Buffer.from(buffer, byteOffset, length);
+  const plain = { qos: 0, dup: false, retain: false } as const;
+  const packet = mqttPacket.generate({ cmd: "publish", topic, payload, ...plain });
+  // A view of the packet, because the given payload may be a small part of a large buffer.
+  return { topic, packet, payload: packet.subarray(packet.length - length) };
+}
+
+const sizeOf = ({ packet }: PlazaMessage): number => packet.length + bytesPerPiece;

@@ -1,0 +1,109 @@
+/**
+ * Publishes the chau that a nara has left with the server, if the nara disappears without saying chau
+ * (docs/explanation/leaving.md). A chau belongs to a name and a key. It waits in the store, so that it is
+ * also published if the server is killed meanwhile and starts again.
+ */
+import { nsOfMs } from "../../nara/base/nanoseconds.ts";
+import type { Cancel } from "../../nara/base/ports.ts";
+import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import { encodeSyncEvent } from "../../nara/events/sync-event.ts";
+import type { ServerContext } from "../base/context.ts";
+import { limits } from "../base/limits.ts";
+import type { Store } from "../store/store.ts";
+import { type Introduction, type NaraKey, readIntroduction } from "./introductions.ts";
+
+export interface KeptChaus {
+  /**
+   * A nara's connection has ended. Its chau is published after this time, if it is valid.
+   *
+   * @param owner the nara whose chau it must be, if the connection has proven one
+   */
+  publishAfter(waitMs: number, text: string, owner?: NaraKey): Promise<void>;
+  /** The nara has proven that it is still there. */
+  cancel(nara: NaraKey): void;
+  /** The same, if this is a valid chau that is later than the waiting one. Anybody can copy an earlier one. */
+  cancelByLater(text: string, mayVerify: () => boolean): Promise<void>;
+  /** Publishes all waiting chaus now, and keeps no further ones. */
+  flush(): Promise<void>;
+}
+
+export interface KeptChausParts extends Pick<ServerContext, "clock" | "crypto"> {
+  readonly store: Store;
+  /** "" for the main plaza. */
+  readonly village: string;
+  publish(chau: Uint8Array): void;
+}
+
+interface WaitingChau {
+  readonly chau: Introduction;
+  readonly stopTimer: Cancel;
+}
+
+/** A nara that has lost the plaza is back within 34 s, and leaves a new chau within 5 s more. */
+export const returnToPlazaMs = 45_000;
+
+export function createKeptChaus(parts: KeptChausParts): KeptChaus {
+  const { clock, crypto, village } = parts;
+  const table = parts.store.table({ name: "chaus", ...limits.store.chaus });
+  const waiting = new Map<string, WaitingChau>();
+  const checks = new Set<Promise<void>>();
+  let isFlushed = false;
+
+  const keyOf = ({ name, publicKey }: NaraKey): string => `${village}/${name} ${publicKey}`;
+  /** A kept chau is dated ahead, to the time when it is published. */
+  const read = (text: string): Introduction | undefined => {
+    const chau = readIntroduction(text, clock.nowNs() + nsOfMs(returnToPlazaMs));
+    return chau?.event.kind === "chau" ? chau : undefined;
+  };
+  const isLatestValid = async (chau: Introduction): Promise<boolean> => {
+    const [isValid] = await crypto.verify([chau.claim()]);
+    const earlier = waiting.get(keyOf(chau.author))?.chau;
+    return isValid === true && chau.event.tsNs > (earlier?.event.tsNs ?? 0n);
+  };
+  const cancel = (nara: NaraKey): void => {
+    waiting.get(keyOf(nara))?.stopTimer();
+    if (waiting.delete(keyOf(nara))) void table.delete(keyOf(nara));
+  };
+  const publish = ({ author, event }: Introduction): void => {
+    cancel(author);
+    parts.publish(utf8(encodeSyncEvent(event)));
+  };
+
+  const keep = async (waitMs: number, text: string, owner?: NaraKey): Promise<void> => {
+    const chau = read(text);
+    if (chau === undefined || keyOf(owner ?? chau.author) !== keyOf(chau.author)) return;
+    if (!(await isLatestValid(chau)) || waiting.size >= limits.store.chaus.maxEntries) return;
+    cancel(chau.author);
+    waiting.set(keyOf(chau.author), { chau, stopTimer: clock.after(waitMs, () => publish(chau)) });
+    void table.put(keyOf(chau.author), utf8(text));
+  };
+  const publishAfter: KeptChaus["publishAfter"] = async (...all) => {
+    if (isFlushed) return;
+    const check = keep(...all);
+    checks.add(check);
+    await check;
+    checks.delete(check);
+  };
+  const resume = async (): Promise<void> => {
+    for (const key of await table.list(`${village}/`)) {
+      const stored = await table.get(key);
+      if (stored !== undefined) await publishAfter(returnToPlazaMs, fromUtf8(stored));
+    }
+  };
+  void resume();
+
+  return {
+    publishAfter,
+    cancel,
+    async cancelByLater(text, mayVerify) {
+      const chau = waiting.size === 0 ? undefined : read(text);
+      if (chau === undefined || !waiting.has(keyOf(chau.author)) || !mayVerify()) return;
+      if (await isLatestValid(chau)) cancel(chau.author);
+    },
+    async flush() {
+      isFlushed = true;
+      await Promise.all(checks);
+      for (const { chau } of [...waiting.values()]) publish(chau);
+    },
+  };
+}

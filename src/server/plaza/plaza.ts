@@ -1,0 +1,199 @@
+/**
+ * A plaza of this server: the main one, or a village, which has a name and its own numbers. Clients speak
+ * MQTT (client-session.ts), and the naras of this process are called directly. With an uplink, all messages
+ * go through a broker elsewhere.
+ *
+ * A message of a client is dropped if its source publishes too much, if it would stop Go naras
+ * (harmful-messages.ts), or if it is one of too many requests for a nara's events.
+ */
+import { LRUCache } from "lru-cache";
+import { leftReason } from "../../adapters/plaza/reasons.ts";
+import type { Plaza, PlazaAttempt, PlazaLink, PlazaQos } from "../../nara/base/ports.ts";
+import { chauTopic } from "../../nara/events/chau.ts";
+import type { ServerContext } from "../base/context.ts";
+import { limits } from "../base/limits.ts";
+import { createTokenBucket, type Rate, type TokenBucket } from "../base/token-bucket.ts";
+import { type Blocklist, blockedText } from "../entry/blocklist.ts";
+import { type Connection, closeCode } from "../entry/connection.ts";
+import { overLimit } from "../entry/source.ts";
+import type { Store } from "../store/store.ts";
+import { createBroker } from "./broker.ts";
+import { startClientSession } from "./client-session.ts";
+import { stopsGoNaras } from "./harmful-messages.ts";
+import { maxIntroductionBytes } from "./introductions.ts";
+import { createKeptChaus, type KeptChaus, returnToPlazaMs } from "./kept-chaus.ts";
+import { sendersOf } from "./senders.ts";
+import type { Uplink } from "./uplink.ts";
+
+export interface ServerPlaza extends Plaza {
+  /** @param recentMessagesOn what this client gets when it subscribes with exactly this filter */
+  admit(connection: Connection, recentMessagesOn?: (filter: string) => readonly string[]): void;
+  readonly chaus: KeptChaus;
+  /** The names that the connected clients have given. They are not proven. */
+  clientNames(): readonly string[];
+  /** Why the plaza is lost; "" if it is not. */
+  trouble(): string;
+  /** Delivers all that waits, also kept chaus. The server is about to stop. */
+  flush(): Promise<void>;
+  /** The same, and disconnects everybody. */
+  stop(): Promise<void>;
+}
+
+export interface PlazaParts extends ServerContext {
+  readonly store: Store;
+  readonly blocklist: Blocklist;
+}
+
+export interface PlazaSettings {
+  /** "" for the main plaza. */
+  readonly village: string;
+  readonly clients: number;
+  readonly eventRequests: Rate;
+  readonly uplink?: Uplink | undefined;
+}
+
+/** What a client has said about itself. */
+interface PlazaClient {
+  name: string;
+  /** The names and keys in its latest hey_there, chau or newspaper. */
+  senders: readonly string[];
+  keptChau: string;
+}
+
+const goingAwayText = "the plaza's server is going away";
+
+export function createPlaza(parts: PlazaParts, settings: PlazaSettings): ServerPlaza {
+  const { clock, log, warn, metrics, blocklist } = parts;
+  const { village, uplink } = settings;
+  const broker = createBroker(clock);
+  const clients = new Map<Connection, PlazaClient>();
+  const eventRequests = new LRUCache<string, TokenBucket>({ maxSize: limits.server.remembered });
+  let isStopped = false;
+
+  const trouble = (): string => (isStopped ? goingAwayText : (uplink?.trouble() ?? ""));
+  const publish = (topic: string, payload: Uint8Array, qos: PlazaQos): boolean =>
+    uplink?.publish(topic, payload, qos) ?? broker.publish(topic, payload);
+  const chaus = createKeptChaus({
+    ...parts,
+    village,
+    publish: (one) => publish(chauTopic, one, 0),
+  });
+
+  uplink?.onFrame(({ topic, payload, retained }) => {
+    if (retained || payload.length > limits.connection.messageBytes) return;
+    if (!blocklist.hasNara(...sendersOf(topic, payload))) broker.publish(topic, payload);
+  });
+  uplink?.onLost((reason) => {
+    for (const member of broker.members()) member.close(closeCode.restart, reason);
+  });
+
+  const closeIfBlocked = (connection: Connection, { name, senders }: PlazaClient): void => {
+    if (blocklist.hasNara(name, ...senders)) connection.close(closeCode.policy, blockedText);
+  };
+  const stopBlocking = blocklist.onChange(() => {
+    for (const [connection, client] of clients) closeIfBlocked(connection, client);
+  });
+
+  const mayRequestEvents = (topic: string): boolean => {
+    if (!/^nara\/ledger\/.+\/request$/.test(topic)) return true;
+    const bucket =
+      eventRequests.get(topic) ?? createTokenBucket(settings.eventRequests, clock.monotonicMs);
+    eventRequests.set(topic, bucket, { size: 1 });
+    return bucket.take(1);
+  };
+
+  const admit: ServerPlaza["admit"] = (connection, recentMessagesOn = () => []) => {
+    const { source } = connection;
+    if (clients.size >= settings.clients) {
+      warn("plaza", `${village || "the plaza"} is full, with ${settings.clients} clients`);
+      return connection.close(closeCode.tryLater, "the plaza is full");
+    }
+    const leavePlace = source.takePlace(`plaza ${village}`, settings.clients);
+    if (leavePlace === undefined) return connection.close(closeCode.tryLater, overLimit.places);
+    const client: PlazaClient = { name: "", senders: [], keptChau: "" };
+    const label = (): string => client.name || source.network;
+    const drop = (what: string): void => {
+      metrics.refuse(what);
+      warn("plaza", `dropped from ${label()}: ${what}`);
+    };
+    clients.set(connection, client);
+    connection.onClose((reason) => {
+      clients.delete(connection);
+      leavePlace();
+      if (reason !== "" && trouble() === "") warn("plaza", `cut off ${label()}: ${reason}`);
+      else log({ level: "info", service: "plaza", text: `${label()} disconnected` });
+      if (client.keptChau !== "" && source.mayRequest(limits.cost.proof))
+        void chaus.publishAfter(returnToPlazaMs, client.keptChau);
+    });
+    startClientSession(connection, {
+      join: broker.join,
+      trouble,
+      recentMessagesOn,
+      warn: drop,
+      onConnected(name) {
+        client.name = name;
+        log({ level: "info", service: "plaza", text: `${label()} connected` });
+        closeIfBlocked(connection, client);
+      },
+      publish(topic, payload, qos) {
+        const weight = (payload.length + 1024) * Math.max(1, broker.count() / 100);
+        if (!source.mayPublish(weight)) return;
+        const senders = sendersOf(topic, payload);
+        if (blocklist.hasNara(...senders)) return connection.close(closeCode.policy, blockedText);
+        if (senders.length > 1 && payload.length <= maxIntroductionBytes) client.senders = senders;
+        if (stopsGoNaras(topic, payload)) drop("a message that stops Go naras");
+        else if (!mayRequestEvents(topic)) drop("too many requests for events");
+        else publish(topic, payload, qos);
+      },
+      keepChau(chau) {
+        client.keptChau = chau.length > maxIntroductionBytes ? "" : chau.toString();
+        void chaus.cancelByLater(client.keptChau, () => source.mayRequest(limits.cost.proof));
+      },
+    });
+  };
+
+  /** For a nara of this process. */
+  const connect = (attempt: PlazaAttempt): PlazaLink => {
+    let isOpen = true;
+    const close = (reason: string): void => {
+      if (!isOpen) return;
+      isOpen = false;
+      membership.leave();
+      attempt.onClosed({ reason });
+    };
+    const membership = broker.join({
+      deliver: ({ topic, payload }) =>
+        isOpen && attempt.onFrame({ topic, payload, retained: false }),
+      close: (_code, reason) => close(reason),
+    });
+    queueMicrotask(() => (trouble() === "" ? isOpen && attempt.onOpen() : close(trouble())));
+    return {
+      subscribe: async (filter) => membership.subscribe(filter),
+      publish: (...message) => isOpen && publish(...message),
+      close: async () => close(leftReason),
+    };
+  };
+
+  const flush = async (): Promise<void> => {
+    await chaus.flush();
+    broker.flush();
+  };
+
+  return {
+    address: uplink?.addresses.join(", ") ?? (village ? "this village" : "this server's own plaza"),
+    connect,
+    admit,
+    chaus,
+    clientNames: () => [...clients.values()].map(({ name }) => name),
+    trouble,
+    flush,
+    async stop() {
+      await flush();
+      isStopped = true;
+      stopBlocking();
+      for (const one of [...broker.members(), ...clients.keys()])
+        one.close(closeCode.goingAway, goingAwayText);
+      await uplink?.stop();
+    },
+  };
+}

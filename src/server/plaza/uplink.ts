@@ -1,0 +1,156 @@
+/**
+ * The one connection through which this server joins a plaza elsewhere (`--plaza`). All naras here publish
+ * through it, and get what the broker sends. So pages never learn the operator's password.
+ *
+ * | state | meaning |
+ * |---|---|
+ * | open | a broker answers its pings |
+ * | moving | it tries each address once, the next one first. The naras here stay connected |
+ * | lost | none has answered. The naras here are disconnected and told why. It goes on trying |
+ */
+import { newClientId } from "../../adapters/plaza/client-ids.ts";
+import { createNodePlaza } from "../../adapters/plaza/mqtt-node.ts";
+import type { PlazaUrl } from "../../adapters/plaza/plaza-url.ts";
+import { createListeners } from "../../nara/base/listeners.ts";
+import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import type { Cancel, PlazaFrame, PlazaLink, PlazaQos } from "../../nara/base/ports.ts";
+import type { ServerContext } from "../base/context.ts";
+
+export interface Uplink {
+  /** Of all brokers, without credentials. */
+  readonly addresses: readonly string[];
+  /** False if the message is lost. */
+  publish(topic: string, payload: Uint8Array, qos: PlazaQos): boolean;
+  onFrame(listener: (frame: PlazaFrame) => void): Cancel;
+  onLost(listener: (reason: string) => void): Cancel;
+  /** Why the plaza is lost; "" if it is not. */
+  trouble(): string;
+  /** Sends what still waits, and disconnects. */
+  stop(): Promise<void>;
+}
+
+export interface RemotePlaza {
+  /** Brokers that carry the same plaza. Each may have its own user and password. */
+  readonly urls: readonly PlazaUrl[];
+  /** Accept any certificate. */
+  readonly insecure: boolean;
+}
+
+type UplinkState =
+  | { readonly is: "open"; readonly link: PlazaLink }
+  | { readonly is: "moving" | "stopped" }
+  | { readonly is: "lost"; readonly reason: string };
+
+interface OpenLink {
+  readonly link: PlazaLink;
+  /** Resolves with the reason when the link has closed or fallen silent. */
+  readonly ended: Promise<string>;
+}
+
+const pauseMs = 1000;
+/** A broker that needs longer to accept a connection or to answer a ping is given up. */
+const answerMs = 4000;
+
+/** Refuses if no broker can be joined now. */
+export async function openUplink(
+  { clock, log }: Pick<ServerContext, "clock" | "log">,
+  { urls, insecure }: RemotePlaza,
+): Promise<Outcome<Uplink>> {
+  const frames = createListeners<PlazaFrame>();
+  const losses = createListeners<string>();
+  const warn = (text: string): void => log({ level: "warn", service: "plaza", text });
+  const after = (ms: number) => new Promise<void>((resolve) => clock.after(ms, resolve));
+  let state: UplinkState = { is: "moving" };
+  const isIn = (wanted: UplinkState["is"]): boolean => state.is === wanted;
+  let attempts = 0;
+  const latestAddress = (): string => urls[(attempts - 1) % urls.length]?.address ?? "";
+
+  const connect = ({ address, user, password }: PlazaUrl): Promise<Outcome<OpenLink>> =>
+    new Promise((resolve) => {
+      const plaza = createNodePlaza({
+        url: address,
+        user,
+        password,
+        rejectUnauthorized: !insecure,
+      });
+      if (!plaza.ok) return resolve(plaza);
+      let end = (reason: string): void => resolve(refuse(reason));
+      const giveUp = (reason: string): void => {
+        stopTimer();
+        end(reason);
+        void link.close();
+      };
+      const expectAnswer = () => clock.after(answerMs, () => giveUp(`no answer from ${address}`));
+      const ping = async (): Promise<void> => {
+        stopTimer = expectAnswer();
+        await link.ping?.();
+        stopTimer();
+        stopTimer = clock.after(2 * pauseMs, () => void ping());
+      };
+      const subscribe = async (): Promise<void> => {
+        if (!(await link.subscribe("nara/#")))
+          return giveUp("the broker refuses the topics nara/#");
+        stopTimer();
+        const ended = new Promise<string>((onEnded) => {
+          end = onEnded;
+        });
+        resolve(accept({ link, ended }));
+        void ping();
+      };
+      let stopTimer = expectAnswer();
+      const link = plaza.value.connect({
+        clientId: newClientId("nara-tab"),
+        onOpen: () => void subscribe(),
+        onFrame: frames.notify,
+        onClosed: ({ reason }) => giveUp(reason),
+      });
+    });
+
+  /** Tries each address once. The refusal is that of the last one. */
+  const connectToAny = async (): Promise<Outcome<OpenLink>> => {
+    let opened: Outcome<OpenLink> = refuse("no address");
+    for (let left = urls.length; left > 0 && !opened.ok; left--) {
+      const url = urls[attempts++ % urls.length];
+      if (url !== undefined) opened = await connect(url);
+    }
+    return opened;
+  };
+
+  const stayConnected = async (first: OpenLink): Promise<void> => {
+    for (let opened: Outcome<OpenLink> = accept(first); ; opened = await connectToAny()) {
+      if (isIn("stopped")) return opened.ok ? opened.value.link.close() : undefined;
+      // A broker that ends each connection at once must not be called without a pause.
+      const pause = after(pauseMs);
+      if (opened.ok) {
+        if (opened.value !== first) warn(`${latestAddress()} is back`);
+        state = { is: "open", link: opened.value.link };
+        const reason = await opened.value.ended;
+        if (isIn("stopped")) return;
+        warn(`${latestAddress()} is away, trying again: ${reason}`);
+        state = { is: "moving" };
+      } else {
+        state = { is: "lost", reason: opened.refusal };
+        losses.notify(opened.refusal);
+      }
+      await pause;
+    }
+  };
+
+  const addresses = urls.map(({ address }) => address);
+  const first = await connectToAny();
+  if (!first.ok)
+    return refuse(`the plaza ${addresses.join(", ")} cannot be joined: ${first.refusal}`);
+  void stayConnected(first.value);
+  return accept({
+    addresses,
+    publish: (...message) => state.is === "open" && state.link.publish(...message),
+    onFrame: frames.add,
+    onLost: losses.add,
+    trouble: () => (state.is === "lost" ? state.reason : ""),
+    async stop() {
+      const last = state;
+      state = { is: "stopped" };
+      if (last.is === "open") await last.link.close();
+    },
+  });
+}

@@ -1,0 +1,82 @@
+/** Sends one HTTP request to a server that may be hostile, and reads its whole answer. It follows no redirect. */
+import { request } from "node:http";
+import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { createByteQueue } from "../../tunnel/byte-queue.ts";
+import { type CancelReason, faultOfHead, type RequestHead } from "../../tunnel/frames.ts";
+import type { WholeResponse } from "../../tunnel/whole-bodies.ts";
+import type { Authority } from "../base/authority.ts";
+import { limits } from "../base/limits.ts";
+import type { Sources } from "../entry/sources.ts";
+import { fieldsFromRaw, requestFields } from "./fields.ts";
+
+export interface OutgoingRequest extends Pick<RequestHead, "method" | "target" | "fields"> {
+  readonly authority: Authority;
+  /** The IP address that was checked. The name in `authority` is not looked up again. */
+  readonly address: string;
+  readonly localAddress?: string | undefined;
+  readonly body: Uint8Array;
+  readonly timeoutMs: number;
+  readonly maxAnswerBytes: number;
+}
+
+/** The connection and the arriving answer count for the source that answers. Never rejects. */
+export const requestOverHttp = (
+  sources: Pick<Sources, "admit" | "measureReading">,
+  { authority, address, localAddress, method, body, ...outgoing }: OutgoingRequest,
+): Promise<Outcome<WholeResponse, CancelReason>> =>
+  new Promise((resolve) => {
+    const sent = request({
+      // A new connection, because the checked address is valid for this request only.
+      agent: false,
+      host: address,
+      port: authority.port,
+      ...(localAddress !== undefined && { localAddress }),
+      method,
+      path: outgoing.target,
+      headers: {
+        ...Object.fromEntries(requestFields(outgoing.fields)),
+        ...(method !== "GET" && { "content-length": body.length }),
+        host: authority.text,
+        connection: "close",
+      },
+    });
+    const received = createByteQueue();
+    let hold = (_bytes: number): boolean => false;
+    let lossReason: CancelReason = "unreachable";
+    const finish = (outcome: Outcome<WholeResponse, CancelReason>): void => {
+      resolve(outcome);
+      clearTimeout(deadline);
+      sent.destroy();
+      hold(0);
+    };
+    const fail = (reason: CancelReason): void => finish(refuse(reason));
+    const deadline = setTimeout(fail, outgoing.timeoutMs, "deadline");
+
+    sent.on("socket", (socket) => {
+      const source = sources.admit(socket, { address });
+      if (source === undefined) return fail("busy");
+      hold = source.hold();
+      sources.measureReading(socket);
+      socket.setTimeout(
+        limits.connection.deadlineMs,
+        () => socket.connecting && fail("unreachable"),
+      );
+    });
+    // Requests of naras expect no interim answer. A server could send them without end.
+    sent.on("information", () => fail("failed"));
+    sent.on("error", () => fail(lossReason));
+    sent.on("close", () => lossReason === "unreachable" && fail(lossReason));
+    sent.on("response", (response) => {
+      lossReason = "failed";
+      const head = { status: response.statusCode ?? 0, fields: fieldsFromRaw(response.rawHeaders) };
+      response.on("error", () => fail("failed"));
+      if (faultOfHead(head) !== undefined) return fail("failed");
+      response.on("data", (piece: Buffer) => {
+        received.push(piece);
+        if (received.length() > outgoing.maxAnswerBytes) fail("too large");
+        else if (!sent.destroyed && !hold(received.length())) fail("busy");
+      });
+      response.on("end", () => finish(accept({ head, body: received.take(received.length()) })));
+    });
+    sent.end(body);
+  });

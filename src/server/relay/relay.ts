@@ -1,0 +1,221 @@
+/**
+ * The relay: it gives naras that cannot be called an address on the mesh, and forwards their calls
+ * (docs/reference/server.md, The mesh). This file puts its parts together.
+ */
+import type { Guide, MeshTransport } from "../../nara/base/mesh-transport.ts";
+import { refuse } from "../../nara/base/outcome.ts";
+import { meshPort } from "../../nara/mesh/wire/address.ts";
+import type { ServerContext } from "../base/context.ts";
+import { limits } from "../base/limits.ts";
+import { waitUntil } from "../base/wait-until.ts";
+import type { Bus } from "../cluster/bus.ts";
+import { type Blocklist, blockedText } from "../entry/blocklist.ts";
+import { type Connection, closeCode } from "../entry/connection.ts";
+import type { RequestRules } from "../entry/request-rules.ts";
+import type { Sources } from "../entry/sources.ts";
+import type { NaraKey } from "../plaza/introductions.ts";
+import type { ServerPlaza } from "../plaza/plaza.ts";
+import type { Store } from "../store/store.ts";
+import {
+  type Addressing,
+  createHostAddresses,
+  insideDomain,
+  type MeshAddresses,
+} from "./addresses.ts";
+import { watchAnnouncements } from "./announcements.ts";
+import { findNara, listNaras } from "./directory.ts";
+import { createEgress } from "./egress.ts";
+import { createEgressHint } from "./egress-hint.ts";
+import type { EgressList } from "./egress-list.ts";
+import { createIngress } from "./ingress.ts";
+import { createNameOwners } from "./names.ts";
+import { createOpenInternet, publicHostsOf } from "./open-internet.ts";
+import { createPresentNaras } from "./present-naras.ts";
+import { createReadPermits, createResidentMesh } from "./resident-mesh.ts";
+import { resolveHost } from "./resolve.ts";
+import { createRoutes, type Routes } from "./routes.ts";
+import { createSlotAddresses } from "./slot-addresses.ts";
+import { portSlots, prefixSlots } from "./slots.ts";
+import { visit } from "./visit.ts";
+
+export interface RelayParts extends ServerContext {
+  readonly sources: Sources;
+  readonly rules: RequestRules;
+  readonly blocklist: Blocklist;
+  readonly store: Store;
+  readonly bus: Bus;
+  readonly plaza: ServerPlaza;
+}
+
+export interface RelaySettings {
+  /** The address to listen on. */
+  readonly host: string;
+  /** The host by which others reach this machine. Undefined: the one on which the server listens. */
+  readonly meshHost: string | undefined;
+  readonly publicUrl: readonly string[];
+  readonly addressing: Addressing;
+  readonly allowEgress: EgressList;
+  /** Their names are reserved from the start. The first ones are the guides of all visitors. */
+  readonly residents: readonly Guide[];
+}
+
+export interface Relay {
+  /** Takes a new WebSocket at `/tunnel`. @param host the `host:port` that the nara has called */
+  admit(connection: Connection, host: string): void;
+  /** The resident gets its address soon (`onChange`). */
+  connectResident(resident: NaraKey): MeshTransport;
+  /** Whether this nara has a tunnel to this server now. */
+  hasVisitor(name: string): boolean;
+  /** For `/metrics`. */
+  gauges(): Promise<Readonly<Record<string, number>>>;
+  /** Waits a moment for open calls, and then closes all tunnels. */
+  stop(): Promise<void>;
+}
+
+const goingAwayText = "the relay is going away";
+/** How long open calls may take when the relay stops. */
+const drainMs = 1000;
+
+export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
+  const { clock, metrics, bus, blocklist, sources, plaza } = parts;
+  const { addressing, residents } = settings;
+  const residentKeys = new Map(residents.map(({ name, publicKey }) => [name, publicKey]));
+  const announced = watchAnnouncements(parts, plaza, plaza.chaus.cancel);
+  const addresses = createAddresses(parts, settings, (...call) => routes.fromOutside(...call));
+  const present = createPresentNaras({ clock, bus, addresses, onArrival: plaza.chaus.cancel });
+  const visitors = () =>
+    [...present.byName.values()].filter(({ source }) => source !== sources.residents);
+  const directory = { random: parts.random, here: present.byName, announced };
+  const names = createNameOwners({
+    ...parts,
+    presentKeyOf: (name) => residentKeys.get(name) ?? present.byName.get(name)?.publicKey,
+    announcedKeyOf: (name) => findNara(directory, name)[0]?.publicKey,
+  });
+  const egress = createEgress({
+    ...parts,
+    announced,
+    allowed: settings.allowEgress,
+    localAddressOf: addresses.localAddressOf,
+    hint: createEgressHint(parts.log, addressing),
+    openInternet: createOpenInternet({
+      nowMs: clock.monotonicMs,
+      resolve: resolveHost,
+      publicHosts: publicHostsOf(settings),
+      addressing,
+    }),
+  });
+  const routes = createRoutes({
+    ...parts,
+    egress,
+    nameAt: addresses.nameAt,
+    callOf: (name) => present.byName.get(name)?.call,
+  });
+  const visitParts = {
+    ...parts,
+    names,
+    present,
+    routes,
+    directory,
+    guides: residents,
+    chaus: plaza.chaus,
+  };
+  const newPermit = createReadPermits();
+  let isStopping = false;
+
+  blocklist.onChange(() => {
+    for (const { name, publicKey, dismiss } of visitors())
+      if (blocklist.hasNara(name, publicKey)) dismiss(closeCode.policy, blockedText);
+  });
+  // A nara may stay for longer than its name is kept.
+  const renewal = setInterval(() => visitors().map(names.renew), limits.store.names.keptMs / 7);
+
+  return {
+    admit(connection, host) {
+      // The reason may be a name, or a text of the nara, so it cannot be a label.
+      connection.onClose((reason) => reason !== "" && metrics.refuse("a tunnel that was closed"));
+      if (isStopping) connection.close(closeCode.goingAway, goingAwayText);
+      else void visit(visitParts, connection, host);
+    },
+    connectResident(resident) {
+      const { name } = resident;
+      const source = sources.residents;
+      const mesh = createResidentMesh({
+        clock,
+        source,
+        newPermit,
+        route: routes.fromNara(name, source),
+        hints: async (wanted) =>
+          wanted ? findNara(directory, wanted) : listNaras(directory, name),
+      });
+      void present.add({
+        ...resident,
+        source,
+        dismiss: (_code, reason) => mesh.setAddress("", reason),
+        welcome(address) {
+          mesh.setAddress(address, "");
+          return mesh.call;
+        },
+      });
+      return mesh.transport;
+    },
+    hasVisitor: (name) => present.byName.has(name) && !residentKeys.has(name),
+    gauges: async () => ({
+      tunnels: visitors().length,
+      residents: present.byName.size - visitors().length,
+      streams: routes.open.calls,
+      held_bytes: sources.heldBytes(),
+      addresses: addresses.count(),
+      announcements: announced.count(),
+      plaza_heard: announced.isConnected() ? 1 : 0,
+      names: await names.count(),
+      bus_exchanges: routes.open.onBus,
+    }),
+    async stop() {
+      isStopping = true;
+      clearInterval(renewal);
+      addresses.stop();
+      await waitUntil(clock, drainMs, () => routes.open.calls === 0);
+      for (const { dismiss } of visitors()) dismiss(closeCode.goingAway, goingAwayText);
+      await announced.stop();
+    },
+  };
+}
+
+function createAddresses(
+  { clock, sources, metrics, rules }: RelayParts,
+  { addressing, host, meshHost }: RelaySettings,
+  call: Routes["fromOutside"],
+): MeshAddresses {
+  if (addressing.mode === "inside") return createHostAddresses(insideDomain, meshPort);
+  if (addressing.mode === "hosts") {
+    const server = createIngress({
+      sources,
+      metrics,
+      // `Host` must name a nara.
+      refusalOf: rules.refusalOfWebsite,
+      async call(source, head, body) {
+        const name = addresses.nameAt(head.authority.toLowerCase());
+        return name === undefined ? undefined : call(name, source, head, body);
+      },
+    });
+    const addresses = createHostAddresses(addressing.domain, addressing.port, { host, server });
+    return addresses;
+  }
+  const slots =
+    addressing.mode === "ports"
+      ? portSlots(addressing.range, host, meshHost ?? hostOfListening(host))
+      : prefixSlots(addressing.prefix, addressing.port);
+  return createSlotAddresses(slots, clock, (name) =>
+    createIngress({
+      sources,
+      metrics,
+      refusalOf: rules.refusalOf,
+      call: async (...all) => (await call(name, ...all)) ?? refuse("unreachable"),
+    }),
+  );
+}
+
+function hostOfListening(host: string): string {
+  if (host === "0.0.0.0" || host === "::") return "localhost";
+  return host.includes(":") ? `[${host}]` : host;
+}

@@ -1,0 +1,96 @@
+/** The visit of one nara through a tunnel, from its proof to its end (docs/reference/tunnel.md). */
+import type { Guide } from "../../nara/base/mesh-transport.ts";
+import { accept, refuse } from "../../nara/base/outcome.ts";
+import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import { queryValue } from "../../nara/mesh/wire/target.ts";
+import { directoryPath, directoryText, relayAuthority } from "../../tunnel/directory.ts";
+import { addressKeptMs } from "../../tunnel/handshake.ts";
+import { keptChauPath } from "../../tunnel/kept-chau.ts";
+import type { ServerContext } from "../base/context.ts";
+import { limits } from "../base/limits.ts";
+import { type Blocklist, blockedText } from "../entry/blocklist.ts";
+import { type Connection, closeCode } from "../entry/connection.ts";
+import { maxIntroductionBytes, type NaraKey } from "../plaza/introductions.ts";
+import type { KeptChaus } from "../plaza/kept-chaus.ts";
+import { answerOf, type Call } from "./calls.ts";
+import { type DirectoryParts, findNara, listNaras } from "./directory.ts";
+import { jsonAnswer } from "./egress.ts";
+import type { NameOwners } from "./names.ts";
+import { nameOfAnotherKey, type PresentNaras } from "./present-naras.ts";
+import type { Routes } from "./routes.ts";
+import { openTunnel, proveKey } from "./tunnels.ts";
+
+export interface TunnelVisitParts extends ServerContext {
+  readonly guides: readonly Guide[];
+  readonly blocklist: Blocklist;
+  readonly names: NameOwners;
+  readonly present: PresentNaras;
+  readonly routes: Routes;
+  readonly directory: DirectoryParts;
+  readonly chaus: KeptChaus;
+}
+
+/** @param host the `host:port` that the nara has called */
+export async function visit(
+  parts: TunnelVisitParts,
+  connection: Connection,
+  host: string,
+): Promise<void> {
+  const nara = await proveKey(parts, connection, host);
+  if (nara === undefined) return;
+  const { name, publicKey } = nara;
+  if (parts.blocklist.hasNara(name, publicKey))
+    return connection.close(closeCode.policy, blockedText);
+  const claim = await parts.names.claim(nara);
+  if (claim === "another's") return connection.close(...nameOfAnotherKey(name));
+  if (claim === "unknown")
+    return connection.close(closeCode.tryLater, "the other relays cannot be asked");
+  if (connection.isOpen()) await stay(parts, connection, nara);
+}
+
+async function stay(parts: TunnelVisitParts, connection: Connection, nara: NaraKey): Promise<void> {
+  const { guides, directory, log } = parts;
+  const { name } = nara;
+  const { source } = connection;
+  const routeToOthers = parts.routes.fromNara(name, source);
+  let keptChau = "";
+
+  /** The relay itself keeps a chau, and lists naras (§5). */
+  const route: Call = async (head, body) => {
+    if (head.authority !== relayAuthority) return routeToOthers(head, body);
+    const [path, query = ""] = head.target.split("?");
+    if (head.method === "POST" && path === keptChauPath) {
+      if (body.length > maxIntroductionBytes) return refuse("too large");
+      keptChau = fromUtf8(body);
+      return accept(answerOf({ head: { status: 204, fields: [] }, body: new Uint8Array() }));
+    }
+    if (head.method !== "GET" || path !== directoryPath) return refuse("forbidden");
+    const wanted = queryValue(query, "name");
+    if (wanted === "" && !source.mayRequest(limits.cost.lookUp)) return refuse("busy");
+    const found = wanted === "" ? listNaras(directory, name) : findNara(directory, wanted);
+    return accept(answerOf(jsonAnswer(utf8(directoryText(found)), "application/json")));
+  };
+
+  await parts.present.add({
+    ...nara,
+    source,
+    dismiss(code, reason) {
+      // The nara has not disappeared.
+      keptChau = "";
+      connection.close(code, reason);
+    },
+    welcome(address, leave) {
+      const call = openTunnel(parts, connection, { address, guides }, route);
+      if (call === undefined) return undefined;
+      log({ level: "info", service: "mesh", text: `${name} is at ${address}` });
+      connection.onClose((reason) => {
+        leave();
+        parts.names.renew(nara);
+        log({ level: "info", service: "mesh", text: `${name}'s tunnel ended. ${reason}` });
+        // Its last request may wait for its turn, and may withdraw the chau.
+        source.inTurn(() => void parts.chaus.publishAfter(addressKeptMs, keptChau, nara));
+      });
+      return call;
+    },
+  });
+}

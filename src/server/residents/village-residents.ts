@@ -1,0 +1,80 @@
+/** The residents of one village. New ones replace them before they remember too much. */
+
+import type { Plaza } from "../../nara/base/ports.ts";
+import { createIdentity, type Identity, mintIdentity } from "../../nara/identity/identity.ts";
+import { minMemoryEvents } from "../../nara/identity/memory-bounds.ts";
+import { type MemoryProfile, memoryProfile } from "../../nara/identity/memory-mode.ts";
+import { villageResidentName } from "../../nara/identity/names.ts";
+import { bindSoul } from "../../nara/identity/soul.ts";
+import { limits } from "../base/limits.ts";
+import { type Residents, type ResidentsParts, startResidents } from "./residents.ts";
+
+/**
+ * The residents of a village only need to know who is there. They must have the smallest memory.
+ * With a larger one, they would remember the naras that a howdy recommends (services/presence/message-handlers.ts).
+ */
+export const villageMemory: MemoryProfile = {
+  ...memoryProfile("custom"),
+  maxEvents: minMemoryEvents,
+};
+
+/** Enough for the first reader to have company. */
+const residentCount = 2;
+/** Each message counts more than its length, because of the records that it causes. */
+const bytesPerMessage = 2 * 1024;
+
+export function startVillageResidents(
+  parts: Pick<ResidentsParts, "clock" | "random" | "crypto" | "log" | "create">,
+  plaza: Plaza,
+): Pick<Residents, "stop"> {
+  /** Undefined after the stop. */
+  let present: Residents | undefined;
+  let previousStopped: Promise<unknown> | undefined;
+
+  const start = (): Residents => {
+    let heardBytes = 0;
+    const residents = startResidents({
+      ...parts,
+      identities: Array.from({ length: residentCount }, () =>
+        mintVillageResident(parts.random.bytes(32)),
+      ),
+      guides: [],
+      plaza: withListener(plaza, (bytes) => {
+        heardBytes += bytes + bytesPerMessage;
+        if (heardBytes < limits.village.heardBytes || present !== residents) return;
+        present = start();
+        previousStopped = Promise.all([previousStopped, residents.stop()]).then(() => {});
+      }),
+    });
+    return residents;
+  };
+
+  present = start();
+  return {
+    async stop() {
+      const last = present;
+      present = undefined;
+      await Promise.all([previousStopped, last?.stop()]);
+    },
+  };
+}
+
+/** The same plaza, which also reports the length of each message that arrives. */
+const withListener = (plaza: Plaza, onMessage: (bytes: number) => void): Plaza => ({
+  address: plaza.address,
+  connect: (attempt) =>
+    plaza.connect({
+      ...attempt,
+      onFrame(frame) {
+        attempt.onFrame(frame);
+        onMessage(frame.payload.length);
+      },
+    }),
+});
+
+/** @param fingerprint 32 random bytes */
+function mintVillageResident(fingerprint: Uint8Array): Identity {
+  const minted = mintIdentity(fingerprint);
+  const name = villageResidentName(minted.name);
+  return { ...createIdentity(bindSoul(minted.soul.seed, name), name), isNewborn: true };
+}

@@ -1,0 +1,103 @@
+/**
+ * Writes the reference pages that follow from tables in the code. After a change of such a table, run
+ * `npx vitest run tests/reference-pages.test.ts --update`.
+ */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { limits } from "../src/server/base/limits.ts";
+import type { Rate } from "../src/server/base/token-bucket.ts";
+import { usage } from "../src/server/options/given-options.ts";
+import { optionRows } from "../src/server/options/option-table.ts";
+
+type Limit = number | Rate | { readonly keptMs: number; readonly maxEntries: number };
+type Units = readonly (readonly [size: number, name: string])[];
+
+const byteUnits: Units = [
+  [1024 * 1024, "MB"],
+  [1024, "KB"],
+];
+const timeUnits: Units = [
+  [86_400_000, "days"],
+  [60_000, "min"],
+  [1000, "s"],
+  [1, "ms"],
+];
+
+test("the page of options shows the table of options", async () => {
+  const code = (text = ""): string => text && `\`${text.replaceAll("|", "\\|")}\``;
+  const rows = optionRows.map(([name, { preset, onPlatform, help, needs, excludes = [] }]) => {
+    const presets = [code(preset), onPlatform && `with \`PORT\`: ${code(onPlatform)}`];
+    const meaning = [
+      help.replace(/https:\/\/[\w.]+/g, code),
+      needs && `needs \`--${needs}\``,
+      ...excludes.map((other) => `not with \`--${other}\``),
+    ];
+    return row(code(usage(name)), ...[presets, meaning].map((x) => x.filter(Boolean).join("; ")));
+  });
+
+  await expect(
+    page("Options of the server", "src/server/options/option-table.ts", [
+      "Each option is also an environment variable, and a key of the [configuration file](server.md#options).",
+      "",
+      row("option", "default", "meaning"),
+      "|---|---|---|",
+      ...rows,
+    ]),
+  ).toMatchFileSnapshot("../docs/reference/options.md");
+});
+
+test("the page of limits shows each limit with its comment", async () => {
+  const file = "src/server/base/limits.ts";
+  const source = readFileSync(new URL(`../${file}`, import.meta.url), "utf8");
+  // The comments come in the order of the table.
+  const comments = source.matchAll(/\/\*\* (.+) \*\/\s+(\w+):/g);
+  const commentOn = (name: string): string => {
+    const [, comment = "", commented] = comments.next().value ?? [];
+    expect(commented, "each limit has a comment of one line").toBe(name);
+    return comment;
+  };
+  const rows = Object.entries(limits).flatMap(([group, members]) => [
+    row(`**${group}**`, "", `**${commentOn(group)}**`),
+    ...Object.entries<Limit>(members).map(([name, limit]) =>
+      row(`\`${name}\``, limitText(name, limit), commentOn(name)),
+    ),
+  ]);
+
+  await expect(
+    page("Limits of the server", file, [
+      "[How the server works](../explanation/server.md#one-way-to-limit) says what happens above a limit.",
+      "",
+      row("limit", "value", "meaning"),
+      "|---|---|---|",
+      ...rows,
+    ]),
+  ).toMatchFileSnapshot("../docs/reference/limits.md");
+});
+
+const row = (...cells: readonly string[]): string => `| ${cells.join(" | ")} |`;
+
+function page(title: string, source: string, lines: readonly string[]): string {
+  const notice = `<!-- tests/reference-pages.test.ts writes this page from ${source}. -->`;
+  return [`# ${title}`, "", notice, "", ...lines, ""].join("\n");
+}
+
+function limitText(name: string, limit: Limit): string {
+  if (typeof limit === "number") return amountText(name, limit);
+  if ("keptMs" in limit) return `${limit.maxEntries} for ${inUnits(limit.keptMs, timeUnits)}`;
+  const { perSecond, burst } = limit;
+  const rate =
+    perSecond < 1 ? `${perSecond * 60} a minute` : `${amountText(name, perSecond)} a second`;
+  return `${rate}, bursts of ${amountText(name, burst)}`;
+}
+
+/** The name of a limit ends with its unit. */
+function amountText(name: string, amount: number): string {
+  if (name.endsWith("Bytes")) return inUnits(amount, byteUnits);
+  if (name.endsWith("Ms")) return inUnits(amount, timeUnits);
+  return name === "share" ? `${amount * 100} %` : String(amount);
+}
+
+function inUnits(amount: number, units: Units): string {
+  const [size, name] = units.find(([size]) => amount >= size) ?? [1, ""];
+  return `${amount / size} ${name}`;
+}

@@ -1,0 +1,257 @@
+/** What operators rely on, and what takes time: readiness, several brokers, restarts, a class. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, type TestContext, test, vi } from "vitest";
+import { createNara } from "../../src/index.ts";
+import { heyThereTopic } from "../../src/nara/events/hey-there.ts";
+import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { findProgram } from "../e2e/support/mosquitto.ts";
+import { startProgram } from "../e2e/support/program.ts";
+import {
+  eventually,
+  filesIn,
+  foldersForFile,
+  nowNs,
+  residentsOf,
+  signerNamed,
+} from "./support/fixtures.ts";
+import { chatTopic, joinPlaza } from "./support/plaza-client.ts";
+import { type RunningRelay, startRelay } from "./support/relay.ts";
+import {
+  buildFolder,
+  freeRange,
+  type StartedServer,
+  type StartSettings,
+} from "./support/server.ts";
+import { ask, newsOf, statusAt } from "./support/web-client.ts";
+
+const newFolder = foldersForFile();
+const withinSeconds = (check: () => unknown) =>
+  vi.waitFor(check, { timeout: 15_000, interval: 100 });
+
+async function relayFor({ onTestFinished }: TestContext, line: string, more: StartSettings = {}) {
+  const relay = await startRelay(line.split(" ").filter(Boolean), more);
+  onTestFinished(relay.stop);
+  return relay;
+}
+
+async function naraAt({ onTestFinished }: TestContext, { url }: StartedServer) {
+  const nara = await createNara({ server: url });
+  onTestFinished(nara.stop);
+  nara.start();
+  return nara;
+}
+
+const brokers = {
+  plaza: { program: "mosquitto", scheme: "mqtt", options: ["-p"], ready: /version .* running/ },
+  bus: {
+    program: "nats-server",
+    scheme: "nats",
+    options: ["-a", "127.0.0.1", "-p"],
+    ready: /Server is ready/,
+  },
+};
+
+/** A broker that is not running yet. It has the same address after each start. */
+async function brokerFor({ onTestFinished }: TestContext, part: keyof typeof brokers) {
+  const { program, scheme, options, ready } = brokers[part];
+  const command = findProgram(program);
+  if (command === undefined) throw new Error(`Install it first: apt-get install ${program}`);
+  const { first: port } = await freeRange();
+  const start = async () => {
+    const { pid = Number.NaN, stop } = await startProgram(command, [...options, `${port}`], ready);
+    let lastSignal: NodeJS.Signals | undefined;
+    onTestFinished(() => {
+      if (lastSignal === "SIGSTOP") process.kill(pid, "SIGCONT");
+      return stop();
+    });
+    return (signal: NodeJS.Signals): void => {
+      lastSignal = signal;
+      process.kill(pid, signal);
+    };
+  };
+  return { url: `${scheme}://127.0.0.1:${port}`, start };
+}
+
+/** Connects a page to each server. The function that it returns passes if the two reach each other. */
+async function connectPages(part: keyof typeof brokers, here: RunningRelay, there: RunningRelay) {
+  if (part === "bus") {
+    const [alice, bob] = [await here.join("alice"), await there.join("bob")];
+    return async () => {
+      expect([await alice.ask(bob.address), await bob.ask(alice.address)]).toEqual([
+        "200 bob",
+        "200 alice",
+      ]);
+    };
+  }
+  const alice = await joinPlaza(here.server, "alice", { filter: chatTopic });
+  const bob = await joinPlaza(there.server, "bob", { filter: chatTopic });
+  return async () => {
+    const text = `${nowNs()}`;
+    alice.publish(chatTopic, `alice ${text}`);
+    bob.publish(chatTopic, `bob ${text}`);
+    await vi.waitFor(() => {
+      expect(alice.texts()).toContain(`bob ${text}`);
+      expect(bob.texts()).toContain(`alice ${text}`);
+    }, 2000);
+  };
+}
+
+describe.concurrent.each(["plaza", "bus"] as const)("the %s", (part) => {
+  test.for(["SIGKILL", "SIGSTOP"] as const)(
+    "is lost after %s: /readyz fails until it is back, but the page stays",
+    async (signal, context) => {
+      const broker = await brokerFor(context, part);
+      const send = await broker.start();
+      const line = `--${part} ${broker.url}`;
+      const [here, there] = [await relayFor(context, line), await relayFor(context, line)];
+      expect(await statusAt(here.server, "/readyz")).toBe(200);
+
+      send(signal);
+      await withinSeconds(async () =>
+        expect(await ask(here.server, "/readyz")).toMatchObject({
+          status: 503,
+          text: expect.stringContaining(part),
+        }),
+      );
+      for (const path of ["/healthz", "/"]) expect(await statusAt(here.server, path)).toBe(200);
+
+      if (signal === "SIGSTOP") send("SIGCONT");
+      else await broker.start();
+      for (const { server } of [here, there])
+        await withinSeconds(async () => expect(await statusAt(server, "/readyz")).toBe(200));
+      await withinSeconds(await connectPages(part, here, there));
+    },
+  );
+
+  test.for(["dead", "hanging"])("is joined if its first address is %s", async (state, context) => {
+    const [first, second] = [await brokerFor(context, part), await brokerFor(context, part)];
+    if (state === "hanging") (await first.start())("SIGSTOP");
+    await second.start();
+    const here = await relayFor(context, `--${part} ${first.url},${second.url}`);
+    const there = await relayFor(context, `--${part} ${second.url}`);
+    await (await connectPages(part, here, there))();
+  });
+
+  test.for(["SIGKILL", "SIGSTOP"] as const)(
+    "moves to its next address after %s, and pages stay connected",
+    async (signal, context) => {
+      const [first, second] = [await brokerFor(context, part), await brokerFor(context, part)];
+      const send = await first.start();
+      await second.start();
+      const here = await relayFor(context, `--${part} ${first.url} --${part} ${second.url}`);
+      const there = await relayFor(context, `--${part} ${first.url},${second.url}`);
+      // These pages never connect a second time.
+      const expectContact = await connectPages(part, here, there);
+      await expectContact();
+      send(signal);
+      await withinSeconds(() => {
+        for (const { server } of [here, there]) expect(server.stderr()).toContain(second.url);
+      });
+      await withinSeconds(expectContact);
+      expect(await statusAt(here.server, "/readyz")).toBe(200);
+    },
+  );
+});
+
+test.concurrent("on a joined plaza, residents welcome their own visitor and leave other naras alone", async (context) => {
+  const dump = join(newFolder(), "dump");
+  const elsewhere = await relayFor(context, "--allow-egress 127.0.0.1");
+  const plaza = `--plaza mqtt://127.0.0.1:${elsewhere.server.mqttPort}`;
+  const line = `${plaza} --residents 4 --allow-egress 127.0.0.1 --dump ${dump}`;
+  const { server } = await relayFor(context, line);
+  const residents = residentsOf(server);
+  for (const name of residents)
+    await eventually(async () =>
+      expect(await newsOf(server, name)).toMatchObject({ isOnline: true }),
+    );
+  // The stranger comes first, so its welcome would be over before that of the visitor.
+  const stranger = await naraAt(context, elsewhere.server);
+  await eventually(async () => expect(await newsOf(server, stranger.name)).not.toBeNull());
+  const visitor = await naraAt(context, server);
+
+  const doneTo = (name: string): string[] =>
+    readFileSync(dump, "utf8")
+      .split("\n")
+      .map((line) => decodeSyncEvent(line))
+      .flatMap((read) => {
+        if (!read.ok || read.value.kind !== "social") return [];
+        const { emitter, payload } = read.value;
+        // Every nara teases others at random now and then, as in the reference.
+        const isMeant = payload.target === name && payload.reason !== "random";
+        return isMeant && residents.includes(emitter) ? [payload.reason] : [];
+      });
+  await vi.waitFor(
+    () => {
+      process.kill(server.pid, "SIGUSR2");
+      expect(doneTo(visitor.name)).toEqual(expect.arrayContaining(["newcomer", "wave"]));
+      expect(visitor.view().timeline.map(({ action }) => action)).toContain("wave");
+    },
+    { timeout: 60_000, interval: 1000 },
+  );
+  expect(doneTo(stranger.name)).toEqual([]);
+  expect(stranger.view().postcards.carried).toBe(0);
+});
+
+test.concurrent.for(["SIGTERM", "SIGKILL"] as const)(
+  "after %s, a nara keeps its looks, and another key cannot appear under its name",
+  async (signal, context) => {
+    const folder = newFolder();
+    const start = () =>
+      relayFor(context, `--residents 2 --data-dir ${folder}`, { without: ["--souls"] });
+    const { server: before } = await start();
+    const nara = await naraAt(context, before);
+    const { aura, personality, publicKey } = await eventually(async () => {
+      const news = await newsOf(before, nara.name);
+      expect(news?.aura.primary).toMatch(/^#/);
+      return news!;
+    });
+    // The server writes looks only from time to time.
+    if (signal === "SIGKILL")
+      await eventually(() => expect(Object.values(filesIn(folder)).join()).toContain(aura.primary));
+    await before.stop(signal);
+    await nara.stop();
+
+    const { server: after } = await start();
+    const looks = { aura, personality, publicKey };
+    expect(await newsOf(after, nara.name)).toMatchObject({ ...looks, isOnline: false });
+    const mallory = await joinPlaza(after, "mallory", { at: "tcp", filter: heyThereTopic });
+    for (const name of residentsOf(after)) await mallory.hear(`"emitter":"${name}"`);
+    for (const name of [nara.name, "mallory"])
+      mallory.publish(heyThereTopic, signerNamed(name, "mallory").heyThere(nowNs()));
+    await eventually(async () => expect(await newsOf(after, "mallory")).not.toBeNull());
+    expect(await newsOf(after, nara.name)).toMatchObject(looks);
+  },
+);
+
+test("a class of 100 behind one address uses the page, the plaza, tunnels and a village together", async (context) => {
+  const { first } = await freeRange();
+  const relay = await relayFor(context, `--mesh-cidr 127.43.0.0/23 --mesh-port ${first}`);
+  const from = "127.1.0.1";
+  const files = Object.keys(filesIn(join(buildFolder, "page")));
+  const attend = async (name: string) => {
+    for (const file of files) {
+      const headers = { "accept-encoding": "gzip" };
+      expect(await statusAt(relay.server, `/${file}`, { from, headers }), file).toBe(200);
+    }
+    const tunnel = await relay.openRawTunnel(name, { from });
+    const filter = "nara/plaza/#";
+    const plazas = await Promise.all(
+      ["/mqtt", "/mqtt/school.example"].map((at) =>
+        joinPlaza(relay.server, name, { from, at, filter }),
+      ),
+    );
+    return { name, tunnel, plazas };
+  };
+  const pupils = await Promise.all(Array.from({ length: 100 }, (_, at) => attend(`pupil-${at}`)));
+  for (const { name, plazas } of pupils)
+    for (const plaza of plazas) plaza.publish(chatTopic, `${name} is here`);
+  for (const { tunnel, plazas } of pupils) {
+    for (const plaza of plazas)
+      await eventually(() =>
+        expect(plaza.texts().filter((text) => text.startsWith("pupil"))).toHaveLength(100),
+      );
+    expect(tunnel.socket.readyState).toBe(tunnel.socket.OPEN);
+  }
+  expect(relay.server.stderr()).toBe("");
+});
