@@ -9,6 +9,7 @@ import {
 } from "@playwright/test";
 import { villageLine } from "../../src/ui/components/embed-line.ts";
 import { handIcons } from "../../src/worker/protocol.ts";
+import { joinPlaza } from "../server/support/plaza-client.ts";
 import { visit as openOwnPage } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { startWebsite, type Website } from "./support/website.ts";
@@ -25,7 +26,6 @@ test.beforeAll(async ({ launchOptions }) => {
   const args = [...(launchOptions.args ?? []), "--disable-features=Translate"];
   browser = await chromium.launch({ ...launchOptions, args });
 });
-// All readers have one address, and those of earlier tests would use up its names in the village.
 test.beforeEach(async () => {
   server = await startServer("--residents", "1", "--mesh-ports", "off");
   website.html = `<script src="${server.url}/embed.js" async></script>`;
@@ -95,6 +95,17 @@ test("one button greets another reader, who stands before the residents", async 
   await expect(frameOn(one).getByRole("status")).toContainText("waves at you");
   await expect(frameOn(other).getByRole("button", { name, pressed: true })).toBeFocused();
   await expect(frameOn(other).getByRole("button", { name: "Keep this creature" })).toBeVisible();
+});
+
+test("a reader for whom there is no place is told the limit", async () => {
+  const [ports, at] = [{ port: Number(new URL(server.url).port), mqttPort: 0 }, "/mqtt/localhost"];
+  const fill = async (): Promise<void> => {
+    for (let count = 0; ; count++) await joinPlaza(ports, `reader-${count}`, { at });
+  };
+  await expect(fill()).rejects.toThrow();
+  await expect(frameOn(await visit()).getByRole("status")).toHaveText(
+    "The server says no: too many naras from your address.",
+  );
 });
 
 test("a reader waves at another one", async () => {

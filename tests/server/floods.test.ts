@@ -154,6 +154,15 @@ test.each([
   for (const socket of sockets) socket.destroy();
 });
 
+test.each([
+  ["without a Host", "GET / HTTP/1.1\r\n\r\n"],
+  ["with an unknown Expect", getText("/", "Expect: x\r\n")],
+])("requests %s cannot pile up behind a stream", async (_, request) => {
+  const socket = rawSocket(ports.api, newAttacker());
+  socket.write(bytesOf(getText("/events"), repeated(100, request)));
+  await textUntilClosed(socket);
+});
+
 test("a request in pieces of one byte is answered", async () => {
   const socket = rawSocket(server.port, newAttacker());
   const answer = textUntilClosed(socket);

@@ -38,6 +38,13 @@ const outcomeOf = async (relay: RunningRelay, name: string, keyOwner = name) =>
 const welcome = /^\{"/;
 const nameIsTaken = /^\d{4} .*another/;
 
+test("a name that a nara without a mesh address has announced is not given to another key", async () => {
+  const relay = await relayForTest("");
+  await relay.announce({ alice: "" });
+  expect(await outcomeOf(relay, "alice", "mallory")).toMatch(nameIsTaken);
+  expect(await outcomeOf(relay, "alice")).toMatch(welcome);
+});
+
 describe("the data folder", () => {
   test.each([
     ["SIGTERM", "", ".nara"],
@@ -288,6 +295,8 @@ describe("the blocklist", () => {
     );
     const page = await joinPlaza(server, "alice", { filter: "nara/#" });
     const elsewhere = await joinPlaza(broker, "tool");
+    const heyThere = Buffer.from(signerNamed("troll").heyThere(nowNs())).toString();
+    elsewhere.publish(heyThereTopic, heyThere.replaceAll('"troll"', '"\\u0074roll"'));
     for (const name of ["troll", "eve", "bob"]) {
       elsewhere.publish(`nara/newspaper/${name}`, signerNamed(name).newspaper());
       elsewhere.publish(heyThereTopic, signerNamed(name).heyThere(nowNs()));

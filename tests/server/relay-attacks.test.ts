@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import type { WebSocket } from "ws";
 import { attacker, startWithBystander } from "./support/bystander.ts";
 import { startRawPeer } from "./support/peers.ts";
-import { call, dial, readToEnd, until } from "./support/relay.ts";
+import { call, dial, readToEnd, startRelay, until } from "./support/relay.ts";
 
 const times = <Value>(count: number, make: (at: number) => Value): Value[] =>
   Array.from({ length: count }, (_, at) => make(at));
@@ -108,6 +108,69 @@ test("large requests to a nara that reads nothing do not fill the memory", async
     untilStalled(() => sockets.reduce((sum, socket) => sum + socket.writableLength, 0)),
   );
   for (const socket of sockets) socket.destroy();
+});
+
+test("a call counts as memory also after its answer has begun, and ends when its caller leaves", async () => {
+  const { relay } = await startWithBystander();
+  const deaf = await relay.openRawTunnel("mallory", { from: attacker });
+  const caller = await relay.openRawTunnel("eve", { from: attacker });
+  const requests = () => deaf.frames.filter(({ type }) => type === "request");
+  const head = { method: "POST", authority: deaf.address, target: "/dm", fields: [] };
+  const piece = { type: "body", stream: 1, bytes: Buffer.alloc(16_000) } as const;
+  caller.say({ type: "request", stream: 1, head }, ...times(10, () => piece));
+  caller.say({ type: "end", stream: 1 });
+  const { stream } = await until(() => requests()[0]);
+  deaf.say({ type: "response", stream, head: { status: 200, fields: [] } });
+  deaf.say({ type: "body", stream, bytes: Buffer.from("x") });
+  await until(() => caller.frames.some(({ type }) => type === "body"));
+  const held = await relay.metric("held_bytes");
+  expect(held).toBeGreaterThan(160_000);
+
+  const sockets = times(10, () => dial(deaf.address, attacker));
+  for (const socket of sockets) socket.write(get);
+  await until(() => requests().length === 11);
+  expect(await relay.metric("held_bytes")).toBeGreaterThan(held + 160_000);
+  for (const socket of sockets) socket.destroy();
+  caller.say({ type: "cancel", stream: 1, reason: "gone" });
+  await until(() => deaf.frames.filter(({ type }) => type === "cancel").length === 11);
+  await until(async () => (await relay.metric("held_bytes")) < 1000);
+});
+
+test("calls that pile up at a slow nara are refused before their source loses a tunnel", async () => {
+  const relay = await startRelay(["--mesh-ports", "off", "--plaza-tcp", "off"]);
+  onTestFinished(relay.stop);
+  const from = "127.1.0.1";
+  const slow = await relay.openRawTunnel("slow", { from: "127.1.0.2" });
+  const head = { method: "GET", authority: slow.address, target: "/ping", fields: [] };
+  const callers = [];
+  for (let at = 0; at < 70; at++) callers.push(await relay.openRawTunnel(`kid-${at}`, { from }));
+  for (const { say } of callers)
+    for (const stream of times(64, (at) => 2 * at + 1))
+      say({ type: "request", stream, head }, { type: "end", stream });
+  const frames = [slow, ...callers].map((one) => one.frames);
+  await until(() => frames.flat().filter(({ type }) => type !== "end").length >= 70 * 64);
+  expect(frames.flat().some(({ type }) => type === "cancel")).toBe(true);
+  expect(await relay.metric("held_bytes")).toBeLessThan(70 * 1024 * 1024);
+  expect(await relay.metric("tunnels")).toBe(71);
+});
+
+test("calls to a nara elsewhere count as connections of the caller, not of that nara", async () => {
+  const { relay } = await startWithBystander();
+  const peer = await startRawPeer(() => {});
+  onTestFinished(peer.stop);
+  const mallory = await relay.openRawTunnel("mallory", { from: attacker });
+  const head = { method: "GET", authority: peer.address, target: "/coordinates", fields: [] };
+  // More than the connections of one source, in groups that a tunnel may have open.
+  const isRefused = () => mallory.frames.some(({ type }) => type === "cancel");
+  for (let sent = 0; !isRefused(); sent += 60) {
+    const streams = times(60, (at) => 2 * (sent + at) + 1);
+    for (const stream of streams)
+      mallory.say({ type: "request", stream, head }, { type: "end", stream });
+    await until(() => peer.heard.length > sent + 60 || isRefused());
+    for (const stream of streams) mallory.say({ type: "cancel", stream, reason: "gone" });
+  }
+  await until(() => relay.server.stderr().includes(attacker));
+  expect((await call(relay.address, { from: "127.0.0.1" })).status).toBe(200);
 });
 
 test("callers that read nothing do not fill the memory", async () => {

@@ -35,6 +35,8 @@ export interface BrokerConnection {
   readonly stream: Duplex;
   /** Why the connection closed, if it is known. To be called after it has closed. */
   explain(): Promise<string | undefined>;
+  /** To be called after `explain`. */
+  isRefused?(): boolean;
 }
 
 export interface MqttPlazaSettings {
@@ -66,6 +68,8 @@ function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink
   let life: "opening" | "open" | "closing" | "closed" = "opening";
   let client: MqttClient | undefined;
   let unacknowledged = 0;
+  /** For each ping without an answer, those who wait for it. Brokers answer in order. */
+  const pings: (() => void)[][] = [];
   let fault: unknown;
   let connectDeadline: ReturnType<typeof setTimeout> | undefined;
   let hasTimedOut = false;
@@ -87,6 +91,7 @@ function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink
     markEnded();
     attempt.onClosed({
       reason: explainsRefusal(fault) ? faultReason : (explanation ?? faultReason),
+      ...(connection?.isRefused?.() && { isRefused: true }),
     });
   };
 
@@ -101,7 +106,9 @@ function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink
     // The `connect` event comes several timers later, because mqtt.js first looks for stored messages.
     client.on("packetreceive", ({ cmd }) => {
       if (cmd === "connack") queueMicrotask(open);
+      if (cmd === "pingresp") for (const onAnswer of pings.shift() ?? []) onAnswer();
     });
+    client.on("packetsend", ({ cmd }) => cmd === "pingreq" && pings.push([]));
     client.on("message", (topic, payload, { retain }) => {
       const frame = { topic, payload: Uint8Array.from(payload), retained: retain };
       // Called outside mqtt.js, because it stops reading after an error in a handler.
@@ -151,6 +158,12 @@ function openLink(settings: MqttPlazaSettings, attempt: PlazaAttempt): PlazaLink
         if (client === undefined || life !== "open") return;
         client.once("packetreceive", () => resolve());
         client.sendPing();
+      }),
+    whenRead: () =>
+      new Promise((resolve) => {
+        if (client === undefined || life !== "open") return;
+        client.sendPing();
+        pings.at(-1)?.push(resolve);
       }),
     publish: (topic, payload, qos) => {
       if (!client?.connected || life !== "open") return false;

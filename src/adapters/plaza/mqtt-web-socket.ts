@@ -3,7 +3,7 @@ import type { Plaza } from "../../nara/base/ports.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
 import { type BrokerConnection, createMqttPlaza, type MqttPlazaSettings } from "./mqtt-plaza.ts";
 import { parsePlazaUrl } from "./plaza-url.ts";
-import { reasonOf, reasonOfWebSocket } from "./reasons.ts";
+import { reasonOf, reasonOfWebSocket, refusalCodes } from "./reasons.ts";
 import { createWebSocketStream } from "./web-socket-stream.ts";
 
 /** MQTT 3.1.1 §6: the name of the WebSocket subprotocol. */
@@ -37,6 +37,7 @@ export function createWebSocketPlaza(settings: WebSocketPlazaSettings): Plaza {
 
 function connectionOn(socket: WebSocket, address: string, texts?: CurrentTexts): BrokerConnection {
   let isOpened = false;
+  let isRefused = false;
   let fault: unknown;
   socket.addEventListener("open", () => {
     isOpened = true;
@@ -50,6 +51,7 @@ function connectionOn(socket: WebSocket, address: string, texts?: CurrentTexts):
 
   return {
     stream,
+    isRefused: () => isRefused,
     explain: async () => {
       if (fault !== undefined) return reasonOf(fault, texts?.());
       let timer: ReturnType<typeof setTimeout> | undefined;
@@ -58,6 +60,7 @@ function connectionOn(socket: WebSocket, address: string, texts?: CurrentTexts):
       });
       const closeEvent = await Promise.race([closed, timeout]);
       clearTimeout(timer);
+      isRefused = closeEvent !== undefined && refusalCodes.includes(closeEvent.code);
       return closeEvent && reasonOfWebSocket(closeEvent, isOpened, address, texts?.());
     },
   };

@@ -19,6 +19,8 @@ export const leftReason = "left the plaza";
  * The code is from the range for private use (RFC 6455 §7.4.2).
  */
 export const noBrokerCode = 4502;
+/** The close codes "policy violation" and "try again later". */
+export const refusalCodes: readonly number[] = [1008, 1013];
 
 export function reasonOf(fault: unknown, { unreachable }: Texts = english): string {
   const { code, message = "" } = faultParts(fault);

@@ -100,6 +100,8 @@ export const notices = {
   notUpToDate: (why: string) => `This page is not up to date. ${why}`,
   switchedOff: "Your nara stays away from the others.",
   noConnection: "No connection.",
+  refused: (untranslatedDetail: string) =>
+    `The server says no: ${untranslatedDetail.replace(/\.$/, "")}.`,
   failedPostcard: "One of your postcards has not come back.",
   offlineOnPurpose: "You chose this under the hood.",
   nextTryIn: (offlineMs: number, waitMs: number) =>

@@ -92,6 +92,7 @@ export const notices: typeof english.notices = {
   notUpToDate: (why) => `Esta página no está al día. ${why}`,
   switchedOff: "Tu nara se mantiene apartado de los demás.",
   noConnection: "Sin conexión.",
+  refused: () => "El servidor no admite a tu nara. Quizá hay demasiados naras aquí o en tu red.",
   failedPostcard: "Una de tus postales no ha vuelto.",
   offlineOnPurpose: "Lo elegiste bajo el capó.",
   nextTryIn: (offlineMs, waitMs) =>

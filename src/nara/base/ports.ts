@@ -73,6 +73,8 @@ export type PlazaQos = 0 | 1;
 /** Why a connection ended or failed, as a short sentence for people. */
 export interface PlazaClosed {
   readonly reason: string;
+  /** The server was reached, and has refused this client: because of a limit, or a rule of its operator. */
+  readonly isRefused?: true;
 }
 
 export interface PlazaAttempt {
@@ -90,6 +92,8 @@ export interface PlazaLink {
   subscribe(filter: string): Promise<boolean>;
   /** Resolves when the broker is heard again. Never resolves if the connection is dead. */
   ping?(): Promise<void>;
+  /** Resolves when the broker has read all that was published. Never resolves if the connection is dead. */
+  whenRead?(): Promise<void>;
   /**
    * Sends a message that the broker must not store. Returns false if the connection is not open.
    * The message is lost then.

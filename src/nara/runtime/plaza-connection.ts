@@ -8,6 +8,7 @@ import type {
   Cancel,
   Clock,
   Plaza,
+  PlazaClosed,
   PlazaFrame,
   PlazaLink,
   PlazaQos,
@@ -17,14 +18,13 @@ import type {
 export type PlazaView =
   | { readonly state: "connecting"; readonly address: string; readonly attempt: number }
   | { readonly state: "open"; readonly address: string; readonly sinceMs: number }
-  | {
+  | (PlazaClosed & {
       readonly state: "offline";
       readonly address: string;
       readonly sinceMs: number;
-      readonly reason: string;
       /** 0 if the nara does not want to be on the plaza (`MeshView.mode` "gossip"). */
       readonly nextTryAtMs: number;
-    };
+    });
 
 /** Pause before a new connection: a whole number of seconds from 5 to 34 (presence-and-life §1). */
 const reconnectPauseS = { least: 5, choices: 30 };
@@ -126,7 +126,7 @@ export function createPlazaConnection(parts: PlazaConnectionParts): PlazaConnect
       onFrame(frame) {
         if (generation === ownGeneration) parts.onFrame(frame);
       },
-      onClosed({ reason }) {
+      onClosed(closed) {
         if (generation !== ownGeneration) return;
         generation += 1;
         link = undefined;
@@ -135,7 +135,7 @@ export function createPlazaConnection(parts: PlazaConnectionParts): PlazaConnect
           1000 * (reconnectPauseS.least + Math.floor(random.fraction() * reconnectPauseS.choices));
         lostAtMs ??= wallMs();
         const nextTryAtMs = wallMs() + pauseMs;
-        setState({ state: "offline", address, sinceMs: lostAtMs, reason, nextTryAtMs });
+        setState({ state: "offline", address, sinceMs: lostAtMs, ...closed, nextTryAtMs });
         cancelRetry = clock.after(pauseMs, connect);
       },
     });

@@ -1,5 +1,6 @@
 /**
- * All limits of the server (docs/explanation/server.md). Each leaves honest naras far more than they need.
+ * How much the server accepts and keeps (docs/explanation/server.md). Each limit leaves honest naras far more
+ * than they need. The sizes of a protocol's fields, and pauses between attempts, stand beside their code.
  * A test writes this table into docs/reference/limits.md, so each limit has one line with its meaning.
  */
 const kb = 1024;
@@ -13,6 +14,8 @@ export const limits = {
   source: {
     /** Open connections of all kinds. At most a quarter of those of the server. */
     connections: 2000,
+    /** Further connections, which only learn why they are refused. */
+    spareConnections: 100,
     /** Bytes that the server keeps for it: unfinished messages, open calls, unread answers. */
     memoryBytes: 128 * mb,
     /** Connections, HTTP requests and calls on the mesh. Some cost more than one. */
@@ -21,8 +24,14 @@ export const limits = {
     publishedBytes: { perSecond: 128 * kb, burst: 8 * mb },
     /** Processor time that the server needs to read its bytes. Above it, the source loses all connections. */
     readingMs: { perSecond: 300, burst: 600 },
-    /** Its part of mesh addresses, places on a plaza, villages and parcels. It may always have 16. */
+    /** Its part of mesh addresses, places on a plaza, villages and parcels. */
     share: 0.75,
+    /** Places of each kind that it may have, even if they are more than its share. */
+    leastPlaces: 16,
+    /** Requests that are answered for it in one turn of the event loop. */
+    turnTasks: 16,
+    /** Time for these requests. */
+    turnMs: 5,
   },
   /** What counts as more than one request. */
   cost: {
@@ -39,8 +48,10 @@ export const limits = {
   },
   /** Each connection. */
   connection: {
-    /** Size: one message on a plaza. The head of an HTTP request has 16 KB, a body on the mesh 4 MB. */
-    messageBytes: 320 * kb,
+    /** Size: one packet on a plaza. It is the largest message that a nara accepts, and its topic. */
+    packetBytes: 257 * kb,
+    /** Size: one body on the mesh, or one WebSocket message to a plaza. The head of a request has 16 KB. */
+    bodyBytes: 4 * mb,
     /** Queue: bytes that wait for its reader. Above half of it, it misses messages of the plaza. */
     queueBytes: 2 * mb,
     /** Deadline: for a handshake, a CONNECT, the head of a request, and the next request. */
@@ -52,8 +63,14 @@ export const limits = {
   server: {
     /** Open connections. At most half of the files that the process may open. */
     connections: 10_000,
-    /** Bytes that it keeps for all sources. Above it, each may keep 1 MB. */
+    /** Bytes that it keeps for all sources. */
     memoryBytes: 512 * mb,
+    /** Bytes that each source may still keep above that. */
+    leastMemoryBytes: mb,
+    /** Bytes that wait for a slow disk in each table, or for the bus in each direction. */
+    backlogBytes: 48 * mb,
+    /** Pictures of naras in memory, with up to 400 KB each. As many may wait to be drawn. */
+    pictures: 64,
     /** Entries in each list in memory, such as idle sources and announced naras. */
     remembered: 20_000,
     /** Lists of events that all residents read at the same time. */
@@ -75,7 +92,7 @@ export const limits = {
     clients: 2000,
     /** Topic filters of one client. A nara needs 14. */
     filters: 32,
-    /** Messages that wait for their delivery. Further ones are dropped. */
+    /** Messages that wait for their delivery, or for the broker of `--plaza`. Further ones are dropped. */
     waitingBytes: 16 * mb,
     /** Requests for old events to one nara. A Go nara answers all of them at any length. */
     eventRequests: { perSecond: 1 / 15, burst: 12 },

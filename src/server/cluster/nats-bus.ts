@@ -7,9 +7,11 @@
  * | `nara.2.to.<SHA-256 of the subject, in hex>` | pieces of messages and requests |
  * | `nara.2.answer.<server>.<request>` | pieces of answers |
  */
+
 import { createHash, randomUUID } from "node:crypto";
 import type { Msg, NatsConnection, Subscription } from "@nats-io/transport-node";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
+import { limits } from "../base/limits.ts";
 import { type Bus, type BusAnswer, maxBusMessageBytes } from "./bus.ts";
 import { createMemoryBus } from "./memory-bus.ts";
 import { answersPing, type NatsParts, openNatsLink } from "./nats-link.ts";
@@ -26,8 +28,6 @@ const root = "nara.2";
 /** The status that NATS sends when nobody listens to a subject (docs.nats.io, "no responders"). */
 const noRespondersCode = 503;
 const defaultMaxPayload = 1024 * 1024;
-/** Messages are dropped while NATS has not confirmed this much. It ends a reader that lags by 64 MB. */
-const maxUnconfirmedBytes = 3 * maxBusMessageBytes;
 
 /** Refuses if no address answers. Later it moves between the addresses by itself (nats-link.ts). */
 export async function connectToNats(parts: NatsParts): Promise<Outcome<Bus>> {
@@ -60,7 +60,8 @@ export async function connectToNats(parts: NatsParts): Promise<Outcome<Bus>> {
   function send(subject: string, message: Uint8Array, options: { reply?: string } = {}): void {
     const nats = connection();
     if (nats === undefined || message.length > maxBusMessageBytes) return;
-    if (unconfirmedBytes + message.length > maxUnconfirmedBytes) return;
+    // NATS ends a reader that lags by 64 MB.
+    if (unconfirmedBytes + message.length > limits.server.backlogBytes) return;
     for (const piece of cutIntoPieces(message, nats.info?.max_payload ?? defaultMaxPayload)) {
       nats.publish(subject, piece, options);
     }

@@ -4,11 +4,11 @@
  */
 import { randomUUID } from "node:crypto";
 import { LRUCache } from "lru-cache";
+import { limits } from "../base/limits.ts";
 import { maxBusMessageBytes } from "./bus.ts";
 
 const idBytes = 16;
 const headBytes = idBytes + 8;
-const unfinishedLimits = { max: 1000, maxSize: 4 * maxBusMessageBytes, ttl: 30_000 };
 
 export function* cutIntoPieces(message: Uint8Array, maxPieceBytes: number): Iterable<Uint8Array> {
   const head = Buffer.alloc(headBytes, randomUUID().replaceAll("-", ""), "hex");
@@ -29,7 +29,9 @@ export function createPieceJoiner(): (
   piece: Uint8Array,
 ) => Uint8Array | undefined {
   const unfinished = new LRUCache<string, { bytes: Uint8Array; filled: number }>({
-    ...unfinishedLimits,
+    max: limits.server.remembered,
+    maxSize: limits.server.backlogBytes,
+    ttl: limits.connection.heartbeatMs,
     ttlAutopurge: true,
   });
   return (receiver, piece) => {

@@ -35,6 +35,7 @@ export function watchBlocklist(file: string | undefined, log: Log): Blocklist {
       if (errorCode(error) !== "ENOENT")
         return warn(`${file} cannot be read (${errorReason(error)}), so the last list stays`);
     }
+    const wasEmpty = naras.size + ranges.length === 0;
     [naras, ranges] = [new Set(), []];
     for (const [index, line] of text.split("\n").entries()) {
       const entry = line.replace(/#.*/, "").trim();
@@ -43,7 +44,8 @@ export function watchBlocklist(file: string | undefined, log: Log): Blocklist {
       else if (isValidPeerName(entry) || decodeBase64(entry)?.length === 32) naras.add(entry);
       else if (entry !== "") warn(`${file}, line ${index + 1}: no name, key, address or CIDR`);
     }
-    if (text !== "") warn(`${file} blocks ${naras.size} naras and ${ranges.length} networks`);
+    if (text !== "" || !wasEmpty)
+      warn(`${file} blocks ${naras.size} naras and ${ranges.length} networks`);
     changes.notify();
   };
 

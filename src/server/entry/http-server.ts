@@ -3,8 +3,9 @@
  * way before its handler gets it:
  *
  * 1. Its source is found, and pays for it (sources.ts).
- * 2. Its whole body is read. It counts as memory of the source until the answer is sent.
- * 3. It waits for its source's turn, so that a flood does not delay others.
+ * 2. Its `Host` and `Origin` are checked (request-rules.ts).
+ * 3. Its whole body is read. It counts as memory of the source until the answer is sent.
+ * 4. It waits for its source's turn, so that a flood does not delay others.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { createServer as createHttpsServer } from "node:https";
@@ -13,6 +14,7 @@ import type { SecureContextOptions } from "node:tls";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
 import { limits } from "../base/limits.ts";
 import { blockedText } from "./blocklist.ts";
+import type { RequestRefusal } from "./request-rules.ts";
 import { type MemoryHold, overLimit, type Source } from "./source.ts";
 import type { Sources } from "./sources.ts";
 
@@ -28,9 +30,10 @@ export interface HttpServerParts {
   readonly maxBodyBytes: number;
   /** With it, the server uses HTTPS. */
   readonly tls?: SecureContextOptions | undefined;
+  refusalOf(request: IncomingMessage): RequestRefusal | undefined;
   answer(call: HttpCall): void;
-  /** Takes over a connection that asks for a WebSocket. `refusal` says why it must be closed then. */
-  upgrade?(request: IncomingMessage, head: Buffer, source: Source, refusal?: string): void;
+  /** Takes over a connection that asks for a WebSocket. `limit` says why it must be closed then. */
+  upgrade?(request: IncomingMessage, head: Buffer, source: Source, limit?: string): void;
 }
 
 /** The server does not listen yet. */
@@ -42,6 +45,8 @@ export function createHttpServer(parts: HttpServerParts): Server {
     keepAliveTimeout: deadlineMs,
     requestTimeout: heartbeatMs,
     connectionsCheckingInterval: deadlineMs / 5,
+    // Node would answer such requests itself, and nobody would count them.
+    requireHostHeader: false,
   };
   const server: Server =
     tls === undefined
@@ -54,11 +59,13 @@ export function createHttpServer(parts: HttpServerParts): Server {
 
   const cost = tls === undefined ? 1 : limits.cost.tlsHandshake;
   server.on("connection", (socket: Socket) => sources.admit(socket, { cost, mayBeProxy: true }));
-  server.on(tls === undefined ? "connection" : "secureConnection", sources.measureReading);
+  server.on(tls === undefined ? "connection" : "secureConnection", (socket: Socket) =>
+    sources.measureReading(socket),
+  );
 
   /** The answers of each connection that are not sent yet. */
   const unanswered = new WeakMap<Socket, ServerResponse[]>();
-  server.on("request", (request, response) => {
+  const onRequest = (request: IncomingMessage, response: ServerResponse) => {
     const { socket } = request;
     const earlier = unanswered.get(socket)?.filter(({ closed }) => !closed) ?? [];
     // Honest clients wait for each answer, but their next request may come before Node reports it as sent.
@@ -66,15 +73,18 @@ export function createHttpServer(parts: HttpServerParts): Server {
     unanswered.set(socket, [...earlier, response]);
     const source = sources.ofRequest(request);
     if (source === undefined) return refuseRequest(response, 403, blockedText);
-    const refusal = refusalFor(source);
-    if (refusal !== undefined) return refuseRequest(response, 429, refusal);
+    const limit = reachedLimit(source);
+    if (limit !== undefined) return refuseRequest(response, 429, limit);
+    const refusal = parts.refusalOf(request);
+    if (refusal !== undefined) return refuseRequest(response, refusal.status, refusal.sentence);
     readBody(response, parts.maxBodyBytes, holdUntilClosed(source, response), (body) => {
       const answerInTurn = (): void =>
         source.inTurn(() => socket.destroyed || parts.answer({ request, response, body, source }));
       if (earlier[0]?.closed === false) earlier[0].once("close", answerInTurn);
       else answerInTurn();
     });
-  });
+  };
+  server.on("request", onRequest).on("checkExpectation", onRequest);
 
   if (upgrade === undefined) return server;
   return server.on("upgrade", (request, socket: Socket, head) => {
@@ -82,14 +92,14 @@ export function createHttpServer(parts: HttpServerParts): Server {
     socket.on("error", ignore);
     const source = sources.ofRequest(request);
     if (source === undefined) return void socket.destroy();
-    const refusal = refusalFor(source);
-    source.inTurn(() => socket.destroyed || upgrade(request, head, source, refusal));
+    const limit = reachedLimit(source);
+    source.inTurn(() => socket.destroyed || upgrade(request, head, source, limit));
   });
 }
 
 const ignore = (): void => {};
 
-function refusalFor(source: Source): string | undefined {
+function reachedLimit(source: Source): string | undefined {
   if (source.isCutOff()) return overLimit.reading;
   if (!source.mayStay()) return overLimit.connections;
   return source.mayRequest() ? undefined : overLimit.requests;

@@ -18,14 +18,10 @@ export function listenOn(server: Server, options: ListenOptions): Promise<Outcom
     server.on("error", onError);
     server.listen(options.port, options.host, () => {
       server.off("error", onError);
-      // Without a listener, a later error while accepting a connection would end the process.
-      server.on("error", ignoreError);
       resolve(accept((server.address() as AddressInfo).port));
     });
   });
 }
-
-const ignoreError = (): void => {};
 
 /**
  * `host:port` for a URL. A server that listens on all addresses has the same URL as the default one, because

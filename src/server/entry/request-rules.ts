@@ -14,7 +14,6 @@
  */
 import type { IncomingHttpHeaders } from "node:http";
 import { isIP } from "node:net";
-import { LRUCache } from "lru-cache";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import type { ServerContext } from "../base/context.ts";
 import { createOwnHosts, readHost } from "./own-hosts.ts";
@@ -69,8 +68,6 @@ export function createRequestRules(parts: RequestRulesParts): RequestRules {
   ]);
   const allowedOrigins = new Set([...publicUrls, ...origins].map(normalOrigin));
   const publicOrigins = new Set(publicUrls.map(normalOrigin));
-  /** Values of `Host` that were accepted without a proxy, because parsing is slow. */
-  const acceptedHosts = new LRUCache<string, true>({ max: 256 });
 
   /**
    * Whether a page of this server calls. With TLS, anybody in the network could forge a page without
@@ -102,15 +99,11 @@ export function createRequestRules(parts: RequestRulesParts): RequestRules {
     isAnswerPublic = false,
   ): RequestRefusal | undefined => {
     const { host = "" } = headers;
-    if (acceptedHosts.has(host)) return undefined;
     const called = readHost(host);
     if (called === undefined) {
       return { status: 400, reason: "not a host", sentence: "The Host header is no host name." };
     }
-    if (isIP(called.host) !== 0 || ownHosts.has(called.host)) {
-      acceptedHosts.set(host, true);
-      return undefined;
-    }
+    if (isIP(called.host) !== 0 || ownHosts.has(called.host)) return undefined;
     const mayTrustProxy = parts.isAddressUnknown && (isAnswerPublic || isWebSocket(headers));
     if (mayTrustProxy && isThroughHttpsProxy(headers)) return undefined;
     return unknownHost(host.toLowerCase());

@@ -27,7 +27,7 @@ export interface Source {
   isCutOff(): boolean;
   /** Creates a counter for the bytes that one connection or call keeps in memory. */
   hold(): MemoryHold;
-  /** Whether it uses less than half of its memory. */
+  /** Whether it uses less than half of its memory. Above that, it gets no new calls and misses messages. */
   hasSpareMemory(): boolean;
   /**
    * Takes one of `total` places of a kind. Undefined if the source has its share already.
@@ -60,10 +60,6 @@ export interface SourceParts extends Pick<Source, "network" | "code"> {
   onOverLimit(limit: keyof typeof overLimit): void;
 }
 
-/** What one source may do in one turn of the event loop. */
-const turn = { tasks: 16, ms: 5 };
-const alwaysAllowed = { places: 16, memoryBytes: 1024 * 1024 };
-
 export function createSource(parts: SourceParts): Source {
   const { limits: own, memoryOfAll, nowMs } = parts;
   const requests = createTokenBucket(own.requests, nowMs);
@@ -81,15 +77,17 @@ export function createSource(parts: SourceParts): Source {
   };
   const isWithinMemory = (): boolean =>
     memoryBytes <=
-    (memoryOfAll.bytes > limits.server.memoryBytes ? alwaysAllowed.memoryBytes : own.memoryBytes);
+    (memoryOfAll.bytes > limits.server.memoryBytes
+      ? limits.server.leastMemoryBytes
+      : own.memoryBytes);
   const addPlaces = (kind: string, count: number): void => {
     places.set(kind, (places.get(kind) ?? 0) + count);
     if (places.get(kind) === 0) places.delete(kind);
   };
   const runTurn = (): void => {
-    const endMs = nowMs() + turn.ms;
+    const endMs = nowMs() + own.turnMs;
     let done = 0;
-    while (done < Math.min(waiting.length, turn.tasks) && nowMs() < endMs) waiting[done++]?.();
+    while (done < Math.min(waiting.length, own.turnTasks) && nowMs() < endMs) waiting[done++]?.();
     waiting.splice(0, done);
     if (waiting.length > 0) setImmediate(runTurn);
   };
@@ -117,9 +115,9 @@ export function createSource(parts: SourceParts): Source {
         return more <= 0 || within("memory", isWithinMemory());
       };
     },
-    hasSpareMemory: () => memoryBytes < own.memoryBytes / 2,
+    hasSpareMemory: () => within("memory", memoryBytes < own.memoryBytes / 2),
     takePlace(kind, total) {
-      const share = Math.max(alwaysAllowed.places, total * own.share);
+      const share = Math.max(own.leastPlaces, total * own.share);
       if (!within("places", (places.get(kind) ?? 0) < share)) return undefined;
       addPlaces(kind, 1);
       return () => addPlaces(kind, -1);

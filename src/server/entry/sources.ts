@@ -15,8 +15,13 @@ import { createSource, overLimit, type Source, type SourceLimits } from "./sourc
 export interface Sources {
   /** Counts a connection for its source until it closes. Closes it if there is no room, and returns undefined. */
   admit(socket: Socket, options?: AdmitOptions): Source | undefined;
-  /** Counts the time that all listeners of an admitted connection need for its bytes. */
-  measureReading(socket: Socket): void;
+  /**
+   * Counts the time that all listeners of an admitted connection need for its bytes.
+   *
+   * @param sender the default is the source that the connection counts for
+   */
+  measureReading(socket: Socket, sender?: Source): void;
+  at(address: string): Source;
   /**
    * Who has sent a request. A connection of a trusted proxy counts for this client from now on.
    * Undefined if the operator has blocked the client.
@@ -33,8 +38,8 @@ export interface Sources {
 interface AdmitOptions {
   /** In requests. The default is one. */
   readonly cost?: number;
-  /** The default is that of the other end, which a connection that is still opening does not have. */
-  readonly address?: string;
+  /** The server opens this connection, to this address and for this source. */
+  readonly outgoing?: { readonly address: string; readonly caller: Source };
   /** It speaks HTTP, in which a trusted proxy names its clients. */
   readonly mayBeProxy?: boolean;
 }
@@ -47,13 +52,12 @@ export interface SourcesParts extends Pick<ServerContext, "clock" | "warn" | "me
   readonly sourceLimits?: SourceLimits | undefined;
 }
 
-/** Connections above the limit of a source, which only learn why they are refused. */
-const spareConnections = 100;
 /** A longer time was spent on something else, such as collecting garbage. */
 const maxMsOfPiece = 100;
 
 const endless = { perSecond: Number.MAX_VALUE, burst: Number.MAX_VALUE };
 const ownSourceLimits: SourceLimits = {
+  ...limits.source,
   connections: Number.POSITIVE_INFINITY,
   memoryBytes: limits.server.memoryBytes / 2,
   requests: endless,
@@ -90,7 +94,9 @@ export function createSources(parts: SourcesParts): Sources {
   const sourceAt = (address: string): Source => {
     const network = networkOf(address);
     const known = connected.get(network) ?? idle.get(network);
-    return known ?? newSource(network, { ...sourceLimits, connections });
+    const source = known ?? newSource(network, { ...sourceLimits, connections });
+    if (known === undefined) idle.set(network, source);
+    return source;
   };
   const release = (socket: Socket): void => {
     const source = clients.get(socket)?.source;
@@ -124,24 +130,32 @@ export function createSources(parts: SourcesParts): Sources {
     residents: newSource("residents", ownSourceLimits),
     heldBytes: () => memoryOfAll.bytes,
     waitForClosing: () => waitUntil(clock, closingMs, () => clients.size === 0),
-    admit(socket, { cost = 1, address = peerOf(socket), mayBeProxy = false } = {}) {
+    admit(socket, { cost = 1, outgoing, mayBeProxy = false } = {}) {
+      const address = outgoing?.address ?? peerOf(socket);
       const isProxy = mayBeProxy && isInRanges(address, trustedProxies);
-      const source = assign(socket, isProxy ? proxies : sourceAt(address), address);
+      const source = assign(
+        socket,
+        isProxy ? proxies : (outgoing?.caller ?? sourceAt(address)),
+        address,
+      );
       const isFull = clients.size > maxConnections;
       if (isFull) {
         metrics.refuse("too many connections");
         warn("limits", `the server has ${maxConnections} connections, and refuses further ones`);
       }
-      const isCrowded = source.sockets.size > connections + spareConnections && !source.mayStay();
+      const withSpares = connections + sourceLimits.spareConnections;
+      const isCrowded = source.sockets.size > withSpares && !source.mayStay();
       const isWelcome = address !== "" && !blocklist.hasAddress(address) && !isFull && !isCrowded;
       if (isWelcome && !source.isCutOff() && source.mayRequest(cost)) return source;
       release(socket.destroy());
       return undefined;
     },
-    measureReading(socket) {
+    at: sourceAt,
+    measureReading(socket, sender) {
       socket.prependListener("data", () => {
         endPiece();
-        const source = clients.get(socket)?.source ?? sourceAt(peerOf(socket));
+        const source = sender ?? clients.get(socket)?.source ?? sourceAt(peerOf(socket));
+        if (sender?.isCutOff()) socket.destroy();
         piece = { source, elapsedMs: startStopwatch() };
         process.nextTick(endPiece);
       });

@@ -4,9 +4,9 @@
  */
 import mqttPacket, { type Packet } from "mqtt-packet";
 import { readPacketHeader } from "../../adapters/plaza/packet-splitter.ts";
-import { maxFrameBytes } from "../../nara/base/limits.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
+import { limits } from "../base/limits.ts";
 
 export interface PacketReader {
   push(bytes: Uint8Array): void;
@@ -19,8 +19,6 @@ export interface PacketReader {
   unfinishedBytes(): number;
 }
 
-/** The largest payload that a nara accepts, and its topic. */
-const maxPublishBytes = maxFrameBytes + 1024;
 /** A CONNECT with a name, a user and a password of a kilobyte each, or the filters of a nara. */
 const maxOtherBytes = 4 * 1024;
 /** The first byte of a PUBLISH, without its flags (MQTT 3.1.1 §3.3.1). */
@@ -57,7 +55,8 @@ export function createPacketReader(): PacketReader {
       if (header === "unfinished") return accept(undefined);
       const length = header.headerBytes + header.bodyBytes;
       const first = waiting.at(0) ?? 0;
-      const maxBytes = (first & 0xf0) === publishByte ? maxPublishBytes : maxOtherBytes;
+      const maxBytes =
+        (first & 0xf0) === publishByte ? limits.connection.packetBytes : maxOtherBytes;
       if (length > maxBytes) {
         const needsNoAnswer = (first & 0xf6) === publishByte;
         if (!needsNoAnswer) return refuse(`a packet of ${length} bytes; ${maxBytes} are allowed`);

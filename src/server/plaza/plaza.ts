@@ -71,17 +71,18 @@ export function createPlaza(parts: PlazaParts, settings: PlazaSettings): ServerP
   let isStopped = false;
 
   const trouble = (): string => (isStopped ? goingAwayText : (uplink?.trouble() ?? ""));
-  const publish = (topic: string, payload: Uint8Array, qos: PlazaQos): boolean =>
-    uplink?.publish(topic, payload, qos) ?? broker.publish(topic, payload);
+  /** @param sender the network of a client; "" for this server */
+  const publish = (sender: string, topic: string, payload: Uint8Array, qos: PlazaQos): boolean =>
+    uplink?.publish(sender, topic, payload, qos) ?? broker.publish(topic, payload);
   const chaus = createKeptChaus({
     ...parts,
     village,
-    publish: (one) => publish(chauTopic, one, 0),
+    publish: (one) => publish("", chauTopic, one, 0),
   });
 
   uplink?.onFrame(({ topic, payload, retained }) => {
-    if (retained || payload.length > limits.connection.messageBytes) return;
-    if (!blocklist.hasNara(...sendersOf(topic, payload))) broker.publish(topic, payload);
+    if (retained || payload.length > limits.connection.packetBytes) return;
+    if (!blocklist.hasNara(...sendersOf(payload))) broker.publish(topic, payload);
   });
   uplink?.onLost((reason) => {
     for (const member of broker.members()) member.close(closeCode.restart, reason);
@@ -112,15 +113,17 @@ export function createPlaza(parts: PlazaParts, settings: PlazaSettings): ServerP
     if (leavePlace === undefined) return connection.close(closeCode.tryLater, overLimit.places);
     const client: PlazaClient = { name: "", senders: [], keptChau: "" };
     const label = (): string => client.name || source.network;
+    /** The operator may want to block this address. */
+    const offender = (): string => `${client.name || "a client"} at ${source.network}`;
     const drop = (what: string): void => {
       metrics.refuse(what);
-      warn("plaza", `dropped from ${label()}: ${what}`);
+      warn("plaza", `dropped from ${offender()}: ${what}`);
     };
     clients.set(connection, client);
     connection.onClose((reason) => {
       clients.delete(connection);
       leavePlace();
-      if (reason !== "" && trouble() === "") warn("plaza", `cut off ${label()}: ${reason}`);
+      if (reason !== "" && trouble() === "") warn("plaza", `cut off ${offender()}: ${reason}`);
       else log({ level: "info", service: "plaza", text: `${label()} disconnected` });
       if (client.keptChau !== "" && source.mayRequest(limits.cost.proof))
         void chaus.publishAfter(returnToPlazaMs, client.keptChau);
@@ -138,12 +141,13 @@ export function createPlaza(parts: PlazaParts, settings: PlazaSettings): ServerP
       publish(topic, payload, qos) {
         const weight = (payload.length + 1024) * Math.max(1, broker.count() / 100);
         if (!source.mayPublish(weight)) return;
-        const senders = sendersOf(topic, payload);
+        const senders = sendersOf(payload);
         if (blocklist.hasNara(...senders)) return connection.close(closeCode.policy, blockedText);
         if (senders.length > 1 && payload.length <= maxIntroductionBytes) client.senders = senders;
         if (stopsGoNaras(topic, payload)) drop("a message that stops Go naras");
         else if (!mayRequestEvents(topic)) drop("too many requests for events");
-        else publish(topic, payload, qos);
+        else if (!publish(source.network, topic, payload, qos))
+          drop("more than the plaza can carry now");
       },
       keepChau(chau) {
         client.keptChau = chau.length > maxIntroductionBytes ? "" : chau.toString();
@@ -169,7 +173,7 @@ export function createPlaza(parts: PlazaParts, settings: PlazaSettings): ServerP
     queueMicrotask(() => (trouble() === "" ? isOpen && attempt.onOpen() : close(trouble())));
     return {
       subscribe: async (filter) => membership.subscribe(filter),
-      publish: (...message) => isOpen && publish(...message),
+      publish: (...message) => isOpen && publish("", ...message),
       close: async () => close(leftReason),
     };
   };

@@ -13,14 +13,14 @@ import { createNodePlaza } from "../../adapters/plaza/mqtt-node.ts";
 import type { PlazaUrl } from "../../adapters/plaza/plaza-url.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
-import type { Cancel, PlazaFrame, PlazaLink, PlazaQos } from "../../nara/base/ports.ts";
+import type { Cancel, PlazaFrame, PlazaLink } from "../../nara/base/ports.ts";
 import type { ServerContext } from "../base/context.ts";
+import { createFairSender, type FairSender } from "./fair-sender.ts";
 
 export interface Uplink {
   /** Of all brokers, without credentials. */
   readonly addresses: readonly string[];
-  /** False if the message is lost. */
-  publish(topic: string, payload: Uint8Array, qos: PlazaQos): boolean;
+  readonly publish: FairSender["publish"];
   onFrame(listener: (frame: PlazaFrame) => void): Cancel;
   onLost(listener: (reason: string) => void): Cancel;
   /** Why the plaza is lost; "" if it is not. */
@@ -37,7 +37,7 @@ export interface RemotePlaza {
 }
 
 type UplinkState =
-  | { readonly is: "open"; readonly link: PlazaLink }
+  | { readonly is: "open"; readonly link: PlazaLink; readonly sender: FairSender }
   | { readonly is: "moving" | "stopped" }
   | { readonly is: "lost"; readonly reason: string };
 
@@ -122,13 +122,15 @@ export async function openUplink(
       // A broker that ends each connection at once must not be called without a pause.
       const pause = after(pauseMs);
       if (opened.ok) {
-        if (opened.value !== first) warn(`${latestAddress()} is back`);
-        state = { is: "open", link: opened.value.link };
+        if (opened.value !== first) warn(`joined the plaza again, at ${latestAddress()}`);
+        const { link } = opened.value;
+        state = { is: "open", link, sender: createFairSender(link) };
         const reason = await opened.value.ended;
         if (isIn("stopped")) return;
         warn(`${latestAddress()} is away, trying again: ${reason}`);
         state = { is: "moving" };
       } else {
+        if (!isIn("lost")) warn(`the plaza is lost, trying again: ${opened.refusal}`);
         state = { is: "lost", reason: opened.refusal };
         losses.notify(opened.refusal);
       }
@@ -143,14 +145,16 @@ export async function openUplink(
   void stayConnected(first.value);
   return accept({
     addresses,
-    publish: (...message) => state.is === "open" && state.link.publish(...message),
+    publish: (...message) => state.is === "open" && state.sender.publish(...message),
     onFrame: frames.add,
     onLost: losses.add,
     trouble: () => (state.is === "lost" ? state.reason : ""),
     async stop() {
       const last = state;
       state = { is: "stopped" };
-      if (last.is === "open") await last.link.close();
+      if (last.is !== "open") return;
+      last.sender.flush();
+      await last.link.close();
     },
   });
 }

@@ -23,9 +23,9 @@ export interface Announcements {
   isAt(address: string, nara: NaraKey): boolean;
   /** The nara has answered at its address. */
   confirm(nara: NaraKey): void;
-  /** The naras with this name, the one that was heard first at the beginning. */
-  named(name: string): Iterable<MeshHint>;
-  /** Those that have answered come first. In both groups, the latest come first. */
+  /** The nara that was heard first with this name. Its `meshIp` is "" if it has no address. */
+  firstNamed(name: string): MeshHint | undefined;
+  /** Those with an address. Those that have answered come first. In both groups, the latest come first. */
   all(): Iterable<MeshHint>;
   count(): number;
   isConnected(): boolean;
@@ -60,18 +60,14 @@ export function watchAnnouncements(
   const find = (nara: NaraKey) => answered.peek(idOf(nara)) ?? heard.peek(idOf(nara));
   const verifications = createTokenBucket(limits.server.heyTheres, clock.monotonicMs);
 
-  /** @param meshIp undefined if the nara has left its address */
-  const keep = (nara: NaraKey, meshIp: string | undefined, tsNs: bigint) => {
+  /** @param meshIp "" if the nara has no address. Its name belongs to it all the same */
+  const keep = (nara: NaraKey, meshIp: string, tsNs: bigint) => {
     const room = answered.has(idOf(nara)) ? answered : heard;
     const one = find(nara) ?? { ...nara, meshIp: "", tsNs };
-    if (meshIp === undefined) {
-      room.delete(idOf(nara));
-      return unindex(one);
-    }
     byAddress.remove(one.meshIp, one);
     room.set(idOf(nara), Object.assign(one, { meshIp, tsNs }));
     byName.add(one.name, one);
-    byAddress.add(meshIp, one);
+    if (meshIp !== "") byAddress.add(meshIp, one);
   };
 
   const onFrame = async ({ payload }: PlazaFrame): Promise<void> => {
@@ -84,7 +80,7 @@ export function watchAnnouncements(
     const [isProven] = await crypto.verify([claim()]);
     // A newer hey_there may have been verified in the meantime.
     if (isProven !== true || !isNews()) return;
-    keep(author, authorityOfMeshIp(event.payload.MeshIP)?.text, event.tsNs);
+    keep(author, authorityOfMeshIp(event.payload.MeshIP)?.text ?? "", event.tsNs);
     onHeyThere(author);
   };
 
@@ -110,10 +106,10 @@ export function watchAnnouncements(
       heard.delete(idOf(nara));
       answered.set(idOf(nara), one);
     },
-    named: byName.get,
+    firstNamed: (name) => byName.get(name).values().next().value,
     *all() {
-      yield* answered.values();
-      yield* heard.values();
+      for (const room of [answered, heard])
+        for (const one of room.values()) if (one.meshIp !== "") yield one;
     },
     count: () => heard.size + answered.size,
     isConnected: () => connection.state().state === "open",

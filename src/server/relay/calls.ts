@@ -12,10 +12,15 @@ import {
 } from "../../tunnel/frames.ts";
 import type { Exchange, ExchangeListener, Streams } from "../../tunnel/streams.ts";
 import type { WholeResponse } from "../../tunnel/whole-bodies.ts";
+import { limits } from "../base/limits.ts";
 import type { MemoryHold, Source } from "../entry/source.ts";
 
-/** Never rejects. */
-export type Call = (head: RequestHead, body: Uint8Array) => Promise<CallResult>;
+/**
+ * Never rejects.
+ *
+ * @param left aborts when the caller has left. Then a page need not answer
+ */
+export type Call = (head: RequestHead, body: Uint8Array, left?: AbortSignal) => Promise<CallResult>;
 export type CallResult = Outcome<CallAnswer, CancelReason>;
 
 /** Whoever gets an answer must read it to its end, or cancel it. */
@@ -26,10 +31,15 @@ export interface CallAnswer {
   cancel(): void;
 }
 
-/** The same as in a nara (src/adapters/mesh/tunnel-exchanges.ts). */
-export const maxRequestBytes = 4 * 1024 * 1024;
 /** What an open call takes besides its bodies: its heads, its objects and its timers. */
-export const bytesPerCall = 32 * 1024;
+const bytesPerCall = 32 * 1024;
+
+/**
+ * Counts a new call. It is refused when half of the source's memory is used, so that calls to slow naras never
+ * cost the source its connections.
+ */
+export const mayBeginCall = (source: Source, hold: MemoryHold, bodyBytes: number): boolean =>
+  source.hasSpareMemory() && hold(bytesPerCall + bodyBytes);
 
 export function answerOf({ head, body }: WholeResponse): CallAnswer {
   const pieces = body.length === 0 ? [] : [body];
@@ -58,7 +68,7 @@ export async function readWhole(
 /** Calls the nara at the other end of a tunnel. */
 export const callThrough =
   (streams: Pick<Streams, "open">): Call =>
-  (head, body) =>
+  (head, body, left) =>
     new Promise((resolve) => {
       const unread = createByteQueue();
       let state: "open" | "end" | "broken" = "open";
@@ -81,6 +91,7 @@ export const callThrough =
       };
       const cancel = (): void => {
         exchange?.cancel("gone");
+        resolve(refuse("gone"));
         breakOff();
       };
       const exchange = streams.open(head, {
@@ -102,16 +113,19 @@ export const callThrough =
       if (exchange === undefined) return resolve(refuse("busy"));
       exchange.write(body);
       exchange.end();
+      if (left?.aborted) cancel();
+      else left?.addEventListener("abort", cancel);
     });
 
 /** Reads a request from a tunnel, makes the call, and sends its answer back. */
 export function serveCall(
   exchange: Exchange,
   source: Source,
-  call: (body: Uint8Array) => Promise<CallResult>,
+  call: (body: Uint8Array, left: AbortSignal) => Promise<CallResult>,
 ): ExchangeListener {
   const hold = source.hold();
   const body = createByteQueue();
+  const leaving = new AbortController();
   let state: "reading" | "calling" | "cancelled" = "reading";
   let wake = (): void => {};
   const isCancelled = (): boolean => state === "cancelled";
@@ -120,19 +134,21 @@ export function serveCall(
     // A call that is under way keeps its memory until it has ended.
     if (state === "reading") hold(0);
     state = "cancelled";
+    leaving.abort();
     wake();
   };
   const cancel = (reason: CancelReason): void => {
     exchange.cancel(reason);
     onCancel();
   };
-  const sendAnswer = async (answer: CallAnswer): Promise<void> => {
+  /** @param callBytes the request may still wait for the other nara, although its answer has begun */
+  const sendAnswer = async (answer: CallAnswer, callBytes: number): Promise<void> => {
     if (!exchange.respond(answer.head)) cancel("failed");
     while (!isCancelled()) {
       const piece = await answer.read();
       if (piece === "end") return exchange.end();
       if (piece === "broken") cancel("failed");
-      else if (!hold(bytesPerCall + piece.length)) cancel("busy");
+      else if (!hold(callBytes + piece.length)) cancel("busy");
       else if (!exchange.write(piece) && !isCancelled()) {
         await new Promise<void>((onRoom) => {
           wake = onRoom;
@@ -142,18 +158,19 @@ export function serveCall(
     answer.cancel();
   };
   const forward = async (): Promise<void> => {
-    const result = isCancelled() ? undefined : await call(body.take(body.length()));
-    if (result?.ok) await sendAnswer(result.value);
+    const callBytes = bytesPerCall + body.length();
+    const result = isCancelled() ? undefined : await call(body.take(body.length()), leaving.signal);
+    if (result?.ok) await sendAnswer(result.value, callBytes);
     else cancel(result?.refusal ?? "gone");
     hold(0);
   };
 
-  if (!source.mayRequest() || !hold(bytesPerCall)) cancel("busy");
+  if (!source.mayRequest() || !mayBeginCall(source, hold, 0)) cancel("busy");
   return {
     onBody(bytes) {
       body.push(bytes);
       exchange.consumed(bytes.length);
-      if (body.length() > maxRequestBytes) cancel("too large");
+      if (body.length() > limits.connection.bodyBytes) cancel("too large");
       else if (!isCancelled() && !hold(bytesPerCall + body.length())) cancel("busy");
     },
     onEnd() {

@@ -3,35 +3,27 @@ import type { MeshHint } from "../../nara/base/mesh-transport.ts";
 import type { Random } from "../../nara/base/ports.ts";
 import { shuffled } from "../../nara/base/shuffled.ts";
 import { maxListedNaras } from "../../tunnel/directory.ts";
-import type { Source } from "../entry/source.ts";
 import type { Announcements } from "./announcements.ts";
 
 export interface DirectoryParts {
   readonly random: Pick<Random, "fraction">;
   /** The naras of this relay, by name. */
-  readonly here: ReadonlyMap<string, MeshHint & { readonly source: Source }>;
-  readonly announced: Pick<Announcements, "all" | "named">;
+  readonly here: ReadonlyMap<string, MeshHint>;
+  readonly announced: Pick<Announcements, "all" | "firstNamed">;
 }
 
 /** The list is chosen from this many announced naras. */
 const maxAnnounced = 16 * maxListedNaras;
 
 export function findNara({ here, announced }: DirectoryParts, name: string): readonly MeshHint[] {
-  const [first] = announced.named(name);
-  return [here.get(name) ?? first].filter((one) => one !== undefined);
+  const nara = here.get(name) ?? announced.firstNamed(name);
+  return nara?.meshIp ? [nara] : [];
 }
 
-/** Some naras, by chance. Those of this relay come first, and their sources take turns. */
+/** Some naras, by chance. Those of this relay come first. */
 export function listNaras(parts: DirectoryParts, asker: string): readonly MeshHint[] {
   const { random, here } = parts;
-  const counts = new Map<Source, number>();
-  const local = shuffled([...here.values()], random)
-    .map((nara) => {
-      counts.set(nara.source, (counts.get(nara.source) ?? 0) + 1);
-      return { nara, round: counts.get(nara.source) ?? 0 };
-    })
-    .sort((one, other) => one.round - other.round)
-    .map(({ nara }) => nara);
+  const local = shuffled([...here.values()], random);
   const elsewhere = new Map<string, MeshHint>();
   for (const { name } of parts.announced.all()) {
     if (elsewhere.size >= maxAnnounced) break;

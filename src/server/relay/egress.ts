@@ -111,10 +111,14 @@ export function createEgress(parts: EgressParts): Egress {
     return refused("a forbidden range", "forbidden");
   };
 
-  const ping = async (authority: Authority, address: string): Promise<PingedNara | undefined> => {
+  const ping = async (
+    authority: Authority,
+    address: string,
+    caller: Source,
+  ): Promise<PingedNara | undefined> => {
     const answer = await requestOverHttp(sources, {
       ...{ authority, address, method: "GET", target: "/ping", fields: [], body: new Uint8Array() },
-      ...{ timeoutMs: pingMs, maxAnswerBytes: maxPingAnswerBytes },
+      ...{ caller, timeoutMs: pingMs, maxAnswerBytes: maxPingAnswerBytes },
     });
     return answer.ok ? readPing(answer.value) : undefined;
   };
@@ -137,7 +141,7 @@ export function createEgress(parts: EgressParts): Egress {
       if (pings.get(key) !== last) return checkNara(target, address, source);
     }
     if (!source.mayRequest(limits.cost.lookUp)) return refuse("busy");
-    const answered = ping(target, address);
+    const answered = ping(target, address, source);
     pings.set(key, { sentAtMs: clock.monotonicMs(), answered });
     const nara = await answered;
     if (nara === undefined || !isExpected(nara)) return noNara();
@@ -159,6 +163,7 @@ export function createEgress(parts: EgressParts): Egress {
         : await requestOverHttp(sources, {
             ...head,
             body,
+            caller: source,
             authority: target.value,
             address: address.value,
             localAddress: parts.localAddressOf(name, address.value),

@@ -6,10 +6,12 @@ import { type CancelReason, faultOfHead, type RequestHead } from "../../tunnel/f
 import type { WholeResponse } from "../../tunnel/whole-bodies.ts";
 import type { Authority } from "../base/authority.ts";
 import { limits } from "../base/limits.ts";
+import type { Source } from "../entry/source.ts";
 import type { Sources } from "../entry/sources.ts";
 import { fieldsFromRaw, requestFields } from "./fields.ts";
 
 export interface OutgoingRequest extends Pick<RequestHead, "method" | "target" | "fields"> {
+  readonly caller: Source;
   readonly authority: Authority;
   /** The IP address that was checked. The name in `authority` is not looked up again. */
   readonly address: string;
@@ -19,10 +21,10 @@ export interface OutgoingRequest extends Pick<RequestHead, "method" | "target" |
   readonly maxAnswerBytes: number;
 }
 
-/** The connection and the arriving answer count for the source that answers. Never rejects. */
+/** The connection counts for the caller, and the arriving answer for the source that sends it. Never rejects. */
 export const requestOverHttp = (
-  sources: Pick<Sources, "admit" | "measureReading">,
-  { authority, address, localAddress, method, body, ...outgoing }: OutgoingRequest,
+  sources: Sources,
+  { caller, authority, address, localAddress, method, body, ...outgoing }: OutgoingRequest,
 ): Promise<Outcome<WholeResponse, CancelReason>> =>
   new Promise((resolve) => {
     const sent = request({
@@ -41,7 +43,8 @@ export const requestOverHttp = (
       },
     });
     const received = createByteQueue();
-    let hold = (_bytes: number): boolean => false;
+    const sender = sources.at(address);
+    const hold = sender.hold();
     let lossReason: CancelReason = "unreachable";
     const finish = (outcome: Outcome<WholeResponse, CancelReason>): void => {
       resolve(outcome);
@@ -53,10 +56,9 @@ export const requestOverHttp = (
     const deadline = setTimeout(fail, outgoing.timeoutMs, "deadline");
 
     sent.on("socket", (socket) => {
-      const source = sources.admit(socket, { address });
-      if (source === undefined) return fail("busy");
-      hold = source.hold();
-      sources.measureReading(socket);
+      if (sources.admit(socket, { outgoing: { address, caller } }) === undefined)
+        return fail("busy");
+      sources.measureReading(socket, sender);
       socket.setTimeout(
         limits.connection.deadlineMs,
         () => socket.connecting && fail("unreachable"),

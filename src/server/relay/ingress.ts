@@ -3,8 +3,9 @@
  * without changing what was signed. Node's strict parser refuses requests that two programs could understand
  * differently.
  */
-import type { Server, ServerResponse } from "node:http";
-import { type CancelReason, faultOfHead, type RequestHead } from "../../tunnel/frames.ts";
+import type { IncomingMessage, Server, ServerResponse } from "node:http";
+import { type CancelReason, faultOfHead } from "../../tunnel/frames.ts";
+import { limits } from "../base/limits.ts";
 import type { Metrics } from "../base/metrics.ts";
 import {
   createHttpServer,
@@ -13,10 +14,10 @@ import {
   refuseRequest,
 } from "../entry/http-server.ts";
 import type { RequestRules } from "../entry/request-rules.ts";
-import type { Source } from "../entry/source.ts";
+import { overLimit, type Source } from "../entry/source.ts";
 import type { Sources } from "../entry/sources.ts";
 import { answerHeaders, faultOfAnswer } from "./answer-rules.ts";
-import { type CallAnswer, type CallResult, maxRequestBytes } from "./calls.ts";
+import { type Call, type CallAnswer, type CallResult, mayBeginCall } from "./calls.ts";
 import { fieldsFromRaw, occurrences, promisedLength } from "./fields.ts";
 
 export interface IngressParts {
@@ -24,7 +25,7 @@ export interface IngressParts {
   readonly metrics: Metrics;
   readonly refusalOf: RequestRules["refusalOf"];
   /** Undefined if nobody has the address in the head. */
-  call(source: Source, head: RequestHead, body: Uint8Array): Promise<CallResult | undefined>;
+  call(source: Source, ...call: Parameters<Call>): Promise<CallResult | undefined>;
 }
 
 const statusOfCancel: Readonly<Record<CancelReason, number>> = {
@@ -41,8 +42,16 @@ const statusOfCancel: Readonly<Record<CancelReason, number>> = {
 export const createIngress = (parts: IngressParts): Server =>
   createHttpServer({
     sources: parts.sources,
-    maxBodyBytes: maxRequestBytes,
-    answer: (httpCall) => void answerCaller(parts, httpCall),
+    maxBodyBytes: limits.connection.bodyBytes,
+    refusalOf: (request) => parts.refusalOf({ ...request.headers, host: hostOf(request) }),
+    async answer(httpCall) {
+      const { source, body, response } = httpCall;
+      // A call on the bus goes on if its caller leaves, so it counts until its own end.
+      const hold = source.hold();
+      if (mayBeginCall(source, hold, body.length)) await answerCaller(parts, httpCall);
+      else refuseRequest(response, 503, overLimit.memory);
+      hold(0);
+    },
   });
 
 async function answerCaller(parts: IngressParts, httpCall: HttpCall): Promise<void> {
@@ -51,18 +60,14 @@ async function answerCaller(parts: IngressParts, httpCall: HttpCall): Promise<vo
     parts.metrics.refuse(why);
     refuseRequest(response, status, why);
   };
-  const host = withoutSecondPort(request.headers.host ?? "");
-  const refusal = parts.refusalOf({ ...request.headers, host });
-  if (refusal !== undefined) return refuseRequest(response, refusal.status, refusal.sentence);
   const { method = "", url: target = "", rawHeaders } = request;
-  const head = { method, target, authority: host, fields: fieldsFromRaw(rawHeaders) };
+  const head = { method, target, authority: hostOf(request), fields: fieldsFromRaw(rawHeaders) };
   const fault = occurrences(rawHeaders, "host") > 1 ? "the same header twice" : faultOfHead(head);
   if (fault !== undefined) return refuse(400, fault);
 
-  // The call goes on if its caller leaves, so it counts until its end.
-  const hold = source.hold();
-  const result = hold(body.length) ? await parts.call(source, head, body) : busy;
-  hold(0);
+  const leaving = new AbortController();
+  response.on("close", () => response.writableFinished || leaving.abort());
+  const result = await parts.call(source, head, body, leaving.signal);
   if (result === undefined) return refuse(421, "nobody has this address");
   if (!result.ok) {
     const why =
@@ -80,8 +85,6 @@ async function answerCaller(parts: IngressParts, httpCall: HttpCall): Promise<vo
   parts.metrics.add("request_bytes", body.length);
   parts.metrics.add("response_bytes", sentBytes);
 }
-
-const busy: CallResult = { ok: false, refusal: "busy" };
 
 /** Closes the connection if the body breaks off or has not the promised length. Then the result is undefined. */
 async function sendBody(
@@ -116,5 +119,5 @@ async function sendBody(
 }
 
 /** Some Go programs add the mesh's port to an address that has one, and send `Host: 127.0.0.1:7501:7433`. */
-const withoutSecondPort = (host: string): string =>
+const hostOf = ({ headers: { host = "" } }: IncomingMessage): string =>
   host.replace(/^([^:]+|\[[^\]]+\])(:\d{1,5}):\d{1,5}$/, "$1$2");

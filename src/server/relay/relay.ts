@@ -89,7 +89,7 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
   const names = createNameOwners({
     ...parts,
     presentKeyOf: (name) => residentKeys.get(name) ?? present.byName.get(name)?.publicKey,
-    announcedKeyOf: (name) => findNara(directory, name)[0]?.publicKey,
+    announcedKeyOf: (name) => announced.firstNamed(name)?.publicKey,
   });
   const egress = createEgress({
     ...parts,
@@ -193,9 +193,9 @@ function createAddresses(
       metrics,
       // `Host` must name a nara.
       refusalOf: rules.refusalOfWebsite,
-      async call(source, head, body) {
+      async call(source, head, ...rest) {
         const name = addresses.nameAt(head.authority.toLowerCase());
-        return name === undefined ? undefined : call(name, source, head, body);
+        return name === undefined ? undefined : call(name, source, head, ...rest);
       },
     });
     const addresses = createHostAddresses(addressing.domain, addressing.port, { host, server });

@@ -19,8 +19,7 @@ export interface Routes {
   fromOutside(
     name: string,
     source: Source,
-    head: RequestHead,
-    body: Uint8Array,
+    ...call: Parameters<Call>
   ): Promise<CallResult | undefined>;
   /** The calls of a nara of this relay. */
   fromNara(name: string, source: Source): Call;
@@ -45,14 +44,13 @@ export function createRoutes(parts: RoutesParts): Routes {
   const callRelayed = async (
     name: string | undefined,
     source: Source,
-    { fields, ...rest }: RequestHead,
-    body: Uint8Array,
+    ...[{ fields, ...rest }, body, left]: Parameters<Call>
   ): Promise<CallResult | undefined> => {
     // Naras limit their work for each source. The caller must not choose this header.
     const others = forwardedFields(fields).filter(([field]) => field !== sourceHeader);
     const head = { ...rest, fields: [...others, [sourceHeader, source.code] as const] };
     const call = name === undefined ? undefined : parts.callOf(name);
-    if (call !== undefined) return call(head, body);
+    if (call !== undefined) return call(head, body, left);
     open.onBus += 1;
     const result = await callOnBus(bus, head, body);
     open.onBus -= 1;
@@ -77,12 +75,12 @@ export function createRoutes(parts: RoutesParts): Routes {
 
   return {
     open,
-    fromOutside: (name, source, head, body) =>
-      counted(head, () => callRelayed(name, source, head, body)),
-    fromNara: (name, source) => (head, body) =>
+    fromOutside: (name, source, head, body, left) =>
+      counted(head, () => callRelayed(name, source, head, body, left)),
+    fromNara: (name, source) => (head, body, left) =>
       counted(head, async () => {
         const target = parts.nameAt(head.authority.toLowerCase());
-        const relayed = await callRelayed(target, source, head, body);
+        const relayed = await callRelayed(target, source, head, body, left);
         if (relayed?.ok) metrics.add("neighbour_requests", 1);
         if (relayed !== undefined || target !== undefined) return relayed ?? refuse("unreachable");
         return parts.egress({ name, source }, head, body);

@@ -5,6 +5,7 @@
 
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { meshPort } from "../../nara/mesh/wire/address.ts";
+import { readIpRange } from "../base/ip-ranges.ts";
 
 export interface PortRange {
   readonly first: number;
@@ -73,13 +74,11 @@ export function prefixSlots(prefix: Ipv4Prefix, port: number): Slots {
 
 /** Reads a prefix like `127.1.0.0/16`. It must have between 4 and 2²⁴ addresses. */
 export function readIpv4Prefix(text: string): Outcome<Ipv4Prefix> {
-  const [, address = "", bits] = /^(\d+\.\d+\.\d+\.\d+)\/(\d{1,2})$/.exec(text) ?? [];
-  const parts = address.split(".").map(Number);
-  const length = Number(bits);
-  if (parts.length !== 4 || parts.some((part) => part > 255) || !(length >= 8 && length <= 30)) {
+  const [address, length = 0] = readIpRange(text) ?? [];
+  if (address?.kind() !== "ipv4" || length < 8 || length > 30) {
     return refuse("The range must be like 127.1.0.0/16, from /8 to /30");
   }
-  const first = parts.reduce((sum, part) => sum * 256 + part, 0);
+  const first = Buffer.from(address.toByteArray()).readUInt32BE();
   const count = 2 ** (32 - length);
   return first % count === 0
     ? accept({ first, count })

@@ -77,7 +77,8 @@ export function openTunnel(
       unsentBytes: connection.unsentBytes,
       close: (reason) => connection.close(closeCode.policy, reason),
     },
-    serve: (head, exchange) => serveCall(exchange, connection.source, (body) => route(head, body)),
+    serve: (head, exchange) =>
+      serveCall(exchange, connection.source, (...rest) => route(head, ...rest)),
     onClosed: () => {},
   });
   connection.onMessage = (bytes, isBinary) => {

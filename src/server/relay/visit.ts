@@ -56,8 +56,8 @@ async function stay(parts: TunnelVisitParts, connection: Connection, nara: NaraK
   let keptChau = "";
 
   /** The relay itself keeps a chau, and lists naras (§5). */
-  const route: Call = async (head, body) => {
-    if (head.authority !== relayAuthority) return routeToOthers(head, body);
+  const route: Call = async (head, body, left) => {
+    if (head.authority !== relayAuthority) return routeToOthers(head, body, left);
     const [path, query = ""] = head.target.split("?");
     if (head.method === "POST" && path === keptChauPath) {
       if (body.length > maxIntroductionBytes) return refuse("too large");

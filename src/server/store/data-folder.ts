@@ -34,6 +34,8 @@ export async function openStore(
   }
   const lock = await lockFile(folder);
   if (lock === undefined) return unusable(`another server uses ${folder}`);
+  const unlocked = `${folder} cannot be locked, so make sure that no other server uses it`;
+  if (!lock.protects) log({ level: "warn", service: "store", text: unlocked });
   const store = createFolderStore({ folder, clock, log });
   return accept({ ...store, close: () => store.close().finally(lock.release) });
 }

@@ -3,6 +3,7 @@
  * their times in memory. The values are in a `TableMedium`: memory or a folder.
  */
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
+import { limits } from "../base/limits.ts";
 import type { Store, Table, TableSpec, WriteResult } from "./store.ts";
 
 /** Holds the values of one table. It gets one call at a time for each key, and never rejects. */
@@ -18,8 +19,7 @@ export interface TableMedium {
 
 const maxKeyBytes = 400;
 const sweepEveryMs = 10_000;
-/** Writes fail while this much waits for a slow disk. Each counts with its bookkeeping. */
-const maxWaitingBytes = 64 * 1024 * 1024;
+/** What a write that waits takes besides its value. */
 const bookkeepingBytes = 1024;
 
 export function createLocalStore(clock: Clock, mediumOf: (name: string) => TableMedium): Store {
@@ -105,7 +105,7 @@ function openTable(
   }
 
   async function write(how: "put" | "create", key: string, value: Uint8Array) {
-    if (isClosed || waitingBytes > maxWaitingBytes) return "failed";
+    if (isClosed || waitingBytes > limits.server.backlogBytes) return "failed";
     if (Buffer.byteLength(key) > maxKeyBytes) return "failed";
     const copy = new Uint8Array(value);
     waitingBytes += copy.length + bookkeepingBytes;

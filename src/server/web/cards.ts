@@ -38,12 +38,10 @@ type Files = Readonly<Record<"png" | "svg", Uint8Array<ArrayBuffer>>>;
 
 /** A picture is drawn again after this time. Drawing takes 50 ms. */
 const freshMs = 60_000;
-/** A picture needs up to 400 KB in both formats. */
-const maxKept = 64;
 
 export function createCards({ clock, findNara }: CardsParts): WebRoutes {
   /** By name. All unknown naras share the picture with the name "". */
-  const pictures = new LRUCache<string, CachedPicture>({ max: maxKept });
+  const pictures = new LRUCache<string, CachedPicture>({ max: limits.server.pictures });
   const oneAtATime = pLimit(1);
   let loaded: Promise<DrawCard> | undefined;
 
@@ -59,7 +57,8 @@ export function createCards({ clock, findNara }: CardsParts): WebRoutes {
     const key = nara === undefined ? "" : name;
     const kept = pictures.get(key);
     if (kept !== undefined && clock.monotonicMs() - kept.drawnAtMs < freshMs) return kept;
-    if (oneAtATime.pendingCount >= maxKept || !source.mayRequest(limits.cost.file)) return kept;
+    const isBusy = oneAtATime.pendingCount >= limits.server.pictures;
+    if (isBusy || !source.mayRequest(limits.cost.file)) return kept;
     const picture: CachedPicture = {
       status: nara === undefined ? 404 : 200,
       files: oneAtATime(draw, nara === undefined ? cardOfUnknown : cardOf(nara)),

@@ -54,7 +54,8 @@ export async function startWebApis(parts: WebApisParts): Promise<Outcome<WebApis
     const server = createHttpServer({
       sources,
       maxBodyBytes: maxBatchBytes,
-      answer: (call) => void api.then((joined) => answer(rules, joined, call)),
+      refusalOf: ({ headers }) => rules.refusalOf(headers),
+      answer: (call) => void api.then((joined) => answer(joined, call)),
     });
     servers.push(server);
     const opened = await listenOn(server, {
@@ -71,11 +72,9 @@ export async function startWebApis(parts: WebApisParts): Promise<Outcome<WebApis
   return accept({ urls, stop });
 }
 
-async function answer(rules: RequestRules, api: WebApi, call: HttpCall): Promise<void> {
+async function answer(api: WebApi, call: HttpCall): Promise<void> {
   const { request, response, source, body } = call;
   if (request.socket.destroyed) return;
-  const refusal = rules.refusalOf(request.headers);
-  if (refusal !== undefined) return refuseRequest(response, refusal.status, refusal.sentence);
   for (const [name, value] of Object.entries(dataOnlyHeaders)) response.setHeader(name, value);
   // Pages of other websites get this far only if `--origin` lists them.
   const { origin } = request.headers;

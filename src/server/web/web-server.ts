@@ -66,12 +66,11 @@ export function createWebServer(parts: WebServerParts): Server {
     tls,
     maxBodyBytes: maxParcelBytes,
     upgrade: createUpgrade(parts),
+    refusalOf: (request) => refusalOf(rules, request),
     answer(call) {
       const { request, response } = call;
       // A whole URL could name another host than the one that is checked.
       if (!request.url?.startsWith("/")) return refuseRequest(response, 400, "not a path");
-      const refusal = refusalOf(rules, request);
-      if (refusal !== undefined) return refuseRequest(response, refusal.status, refusal.sentence);
       calls.set(request, call);
       void listener(request, response);
     },
@@ -118,7 +117,7 @@ function createRoutes(parts: WebServerParts): WebRoutes {
 
 function createUpgrade({ rules, admitTunnel, admitToPlaza }: WebServerParts) {
   // The second name is the one that clients of MQTT 3.1 request.
-  const plazaSockets = webSocketServer(limits.connection.messageBytes, "mqtt", "mqttv3.1");
+  const plazaSockets = webSocketServer(limits.connection.bodyBytes, "mqtt", "mqttv3.1");
   const tunnelSockets = webSocketServer(maxFrameBytes, tunnelProtocol);
 
   const admit = (connection: Connection, request: IncomingMessage, village?: string) => {

@@ -20,10 +20,15 @@ export const troublesOf = (
   const [why, { plaza }] = [trouble(), view];
   return [
     why && texts.notUpToDate(why),
-    plaza.state === "offline" && (isLeftOnPurpose(plaza) ? texts.switchedOff : texts.noConnection),
+    plaza.state === "offline" && absenceText(texts, plaza),
     clockSkewText(texts, view.clockSkewMs),
   ].filter((line) => typeof line === "string");
 };
+
+function absenceText(texts: Catalogue["notices"], plaza: OfflinePlaza): string {
+  if (isLeftOnPurpose(plaza)) return texts.switchedOff;
+  return plaza.isRefused ? texts.refused(plaza.reason) : texts.noConnection;
+}
 
 export const offlineText = (
   texts: Catalogue["notices"],
