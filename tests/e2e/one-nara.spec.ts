@@ -8,7 +8,7 @@ let server: TestServer;
 
 test.beforeEach(async () => {
   broker = await startBroker();
-  server = await startServer("--residents", "0", "--plaza", broker.url);
+  server = await startServer("--residents", "0", "--plaza", broker.url, "--verbose");
 });
 
 test.afterEach(async () => {
@@ -16,9 +16,15 @@ test.afterEach(async () => {
   await broker.stop();
 });
 
-/** The clients on the plaza, without the server's own client. */
-const naras = (): readonly string[] =>
-  broker.clients().filter((clientId) => clientId !== "nara-relay");
+/** One name for each connection to the plaza, as the server's log tells. */
+function naras(): readonly string[] {
+  const names: string[] = [];
+  for (const [, name = "", what] of server.output().matchAll(/(\S+) (connected|disconnected)$/gm)) {
+    if (what === "connected") names.push(name);
+    else if (names.includes(name)) names.splice(names.indexOf(name), 1);
+  }
+  return names;
+}
 
 test("three tabs are one nara on the plaza, which says chau when the last one closes", {
   tag: "@core",

@@ -19,11 +19,11 @@ export interface TestBroker {
   readonly port: number;
   /** For MQTT over WebSocket. */
   readonly webSocketUrl: string;
-  /** Names of the connected naras. */
+  /** Names of the connected clients. All naras of a server share one. */
   clients(): readonly string[];
   /** Everything that clients published so far. */
   published(): readonly PublishedMessage[];
-  /** The client of each such message so far, in order. */
+  /** The author of each such message so far, in order. */
   sendersOf(kind: "hey_there" | "chau"): readonly string[];
   /** Closes all connections and stops listening. */
   stop(): Promise<void>;
@@ -77,7 +77,9 @@ export async function startBroker(
     clients: () => [...clients].map(nameIn),
     published: () => heard,
     sendersOf: (kind) =>
-      heard.filter(({ topic }) => topic === `nara/plaza/${kind}`).map(({ clientId }) => clientId),
+      heard
+        .filter(({ topic }) => topic === `nara/plaza/${kind}`)
+        .map(({ payload }) => JSON.parse(payload).emitter),
     stop: async () => {
       for (const connection of connections) {
         connection.destroy();
