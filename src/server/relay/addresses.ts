@@ -33,6 +33,8 @@ export interface MeshAddresses {
   release(name: string): void;
   /** The name of the nara that has or just had this address, with or without port. */
   nameAt(authority: string): string | undefined;
+  /** What all relays call this address on the bus. */
+  onBus(authority: string): string;
   /** The nara's own IP address, if it has one from which its requests can reach `remote`. */
   localAddressOf(name: string, remote: string): string | undefined;
   count(): number;
@@ -79,6 +81,11 @@ export function createHostAddresses(
       const [, name, host, givenPort = port] =
         /^([^.]+)\.([^:]+)(?::(\d+))?$/.exec(authority) ?? [];
       return host === domain && Number(givenPort) === port ? name : undefined;
+    },
+    // Each relay of a domain may have another port.
+    onBus(authority) {
+      const [host = ""] = authority.toLowerCase().split(":");
+      return host.endsWith(`.${domain}`) ? host : authority;
     },
     localAddressOf: () => undefined,
     count: () => names.size,

@@ -36,14 +36,11 @@ export const serveOnBus = (bus: Bus, address: string, source: Source, call: Call
 /** Undefined if no relay has this address, or the bus is lost. */
 export async function callOnBus(
   bus: Bus,
+  address: string,
   ...[head, body]: Parameters<Call>
 ): Promise<CallResult | undefined> {
   const request = pack({ type: "request", stream: 1, head }, body);
-  const reply = await bus.request(
-    subjectOf(head.authority),
-    request,
-    streamLimits.exchangeTimeoutMs,
-  );
+  const reply = await bus.request(subjectOf(address), request, streamLimits.exchangeTimeoutMs);
   if (!reply.ok) return reply.refusal === "no answer" ? refuse("deadline") : undefined;
   const { frame, body: answered = body } = unpack(reply.value) ?? {};
   if (frame?.type === "response") return accept(answerOf({ head: frame.head, body: answered }));

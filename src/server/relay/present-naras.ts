@@ -82,7 +82,7 @@ export function createPresentNaras(parts: PresentNarasParts): PresentNaras {
     let hasLeft = false;
     let callNara: Call | undefined;
     const call: Call = async (...request) => callNara?.(...request) ?? refuse("unreachable");
-    const onBus = serveOnBus(bus, address.value, source, call);
+    const onBus = serveOnBus(bus, addresses.onBus(address.value), source, call);
     const leave = (): void => {
       if (hasLeft) return;
       hasLeft = true;

@@ -107,7 +107,7 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
   const routes = createRoutes({
     ...parts,
     egress,
-    nameAt: addresses.nameAt,
+    addresses,
     callOf: (name) => present.byName.get(name)?.call,
   });
   const visitParts = {

@@ -9,6 +9,7 @@ import type { ServerContext } from "../base/context.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { Blocklist } from "../entry/blocklist.ts";
 import type { Source } from "../entry/source.ts";
+import type { MeshAddresses } from "./addresses.ts";
 import { callOnBus } from "./bus-calls.ts";
 import type { Call, CallResult } from "./calls.ts";
 import type { Egress } from "./egress.ts";
@@ -31,7 +32,7 @@ export interface RoutesParts extends Pick<ServerContext, "clock" | "metrics"> {
   readonly bus: Bus;
   readonly blocklist: Blocklist;
   readonly egress: Egress;
-  nameAt(authority: string): string | undefined;
+  readonly addresses: Pick<MeshAddresses, "nameAt" | "onBus">;
   /** Undefined unless the nara is at this relay now. */
   callOf(name: string): Call | undefined;
 }
@@ -52,7 +53,7 @@ export function createRoutes(parts: RoutesParts): Routes {
     const call = name === undefined ? undefined : parts.callOf(name);
     if (call !== undefined) return call(head, body, left);
     open.onBus += 1;
-    const result = await callOnBus(bus, head, body);
+    const result = await callOnBus(bus, parts.addresses.onBus(head.authority), head, body);
     open.onBus -= 1;
     return result;
   };
@@ -79,7 +80,7 @@ export function createRoutes(parts: RoutesParts): Routes {
       counted(head, () => callRelayed(name, source, head, body, left)),
     fromNara: (name, source) => (head, body, left) =>
       counted(head, async () => {
-        const target = parts.nameAt(head.authority.toLowerCase());
+        const target = parts.addresses.nameAt(head.authority.toLowerCase());
         const relayed = await callRelayed(target, source, head, body, left);
         if (relayed?.ok) metrics.add("neighbour_requests", 1);
         if (relayed !== undefined || target !== undefined) return relayed ?? refuse("unreachable");

@@ -107,6 +107,7 @@ export function createSlotAddresses(
       away.add(name);
     },
     nameAt: (authority) => names.get(authority),
+    onBus: (authority) => authority,
     localAddressOf(name, remote) {
       const lease = leases.get(name);
       if (lease === undefined || !slots.hasHostPerSlot) return undefined;
