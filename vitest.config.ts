@@ -5,6 +5,8 @@ const memoryTests = ["src/nara/ledger/shared-texts.test.ts", "src/tunnel/byte-qu
 
 /** Files that take long, or need another program. Only the project "slow" runs them. */
 const slowTests = "**/*.slow.test.ts";
+/** They check that the page comes within two seconds, so they run while no other test uses the processors. */
+const floodTests = "tests/server/{floods,relay-attacks}.test.ts";
 
 /** For projects that start the built server. */
 const globalSetup = ["tests/server/support/build.ts"];
@@ -30,11 +32,12 @@ const projects = {
   isolated: { include: memoryTests, exclude: [slowTests] },
   server: {
     include: ["tests/server/*.test.ts"],
-    exclude: [slowTests],
+    exclude: [floodTests, slowTests],
     isolate: false,
     globalSetup,
     testTimeout: 40_000,
   },
+  floods: { include: [floodTests], isolate: false, globalSetup, testTimeout: 40_000 },
   slow: { include: [`{src,tests}/${slowTests}`], globalSetup },
 };
 
