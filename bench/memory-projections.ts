@@ -1,19 +1,22 @@
 /**
- * Measures the projections: the cost of each added or forgotten event, and of reading opinions of
- * all naras.
+ * Measures the projections and the lives: the cost of each added or forgotten event, and of reading the
+ * lives and the clout of all naras.
  */
-import { newSyncEvent, type SyncEvent } from "../src/nara/events/sync-event.ts";
+import { msOf } from "../src/nara/base/nanoseconds.ts";
+import type { SyncEvent } from "../src/nara/events/sync-event.ts";
 import type { AddedEvent, ForgottenEvent } from "../src/nara/ledger/ledger.ts";
 import { createProjections } from "../src/nara/projections/projections.ts";
+import { createWatchedLives } from "../src/nara/testing/watched-lives.ts";
 import type { EventMix } from "./event-mix.ts";
 import { median, printMeasurement } from "./report.ts";
 
 /** For all projections together. */
 const perEventBudgetUs = 5;
-/** For the opinions of 500 naras at 320 000 events. */
-const opinionsBudgetMs = 5;
+/** For the lives of 500 naras at 320 000 events. */
+const livesBudgetMs = 5;
 /** For the clout of all naras: the duration of one frame. */
 const cloutBudgetMs = 16;
+const evidenceMs = 600_000;
 const runs = 9;
 const rounds = 3;
 /** A nara with 320 000 events has run for a long time, so its code is compiled. */
@@ -34,8 +37,8 @@ export function reportProjections(mix: EventMix, nowNs: bigint): void {
   }
   const crowd = `of ${mix.naras.length} at ${mix.events.length} events`;
   for (const [name, figure, budgetMs] of [
-    ["opinions", middle("firstMs"), opinionsBudgetMs],
-    ["opinions after a new event about each", middle("afterNewsMs"), opinionsBudgetMs],
+    ["lives", middle("firstMs"), livesBudgetMs],
+    ["lives after a new event about each", middle("afterNewsMs"), livesBudgetMs],
     ["clout", middle("cloutMs"), cloutBudgetMs],
   ] as const) {
     const budget = `≤ ${budgetMs} ms`;
@@ -54,25 +57,31 @@ type ProjectionCosts = ReturnType<typeof measure>;
 function measure({ naras, events }: EventMix, nowNs: bigint) {
   const nowS = Number(nowNs / 1_000_000_000n);
   const ledger = createEventSource();
-  const { opinions, clout } = createProjections(ledger, observer, { nowNs: () => nowNs });
+  const { clout } = createProjections(ledger, observer);
+  // Each nara has the evidence of ten minutes, which is as much as the lives keep.
+  const nowMs = msOf(nowNs);
+  const { lives, passUntil } = createWatchedLives(nowMs - evidenceMs);
+  for (let atMs = nowMs - evidenceMs; atMs <= nowMs; atMs += 30_000) {
+    passUntil(atMs);
+    for (const { name } of naras) lives.takeContact(name, atMs);
+  }
   const perEventUs = (announce: (event: SyncEvent) => void): number =>
     (durationMs(() => events.forEach(announce)) * 1000) / events.length;
-  const opinionsOfAll = (): number =>
+  const livesOfAll = (): number =>
     durationMs(() => {
-      for (const { name } of naras) opinions.opinionOf(name, nowS);
+      for (const { name } of naras) lives.lifeOf(name);
     });
-  const news = naras.map(({ name }) => firstSeen(name, nowNs));
-  const opinionsAfterNews = (): number => {
-    news.forEach(ledger.announceAdded);
-    const ms = opinionsOfAll();
-    news.forEach(ledger.announceForgotten);
-    return ms;
+  const livesAfterNews = (_: unknown, run: number): number => {
+    const atMs = nowMs + (run + 1) * 1000;
+    passUntil(atMs);
+    for (const { name } of naras) lives.takeContact(name, atMs);
+    return livesOfAll();
   };
 
   return {
     addedUs: perEventUs(ledger.announceAdded),
-    firstMs: opinionsOfAll(),
-    afterNewsMs: median(Array.from({ length: runs }, opinionsAfterNews)),
+    firstMs: livesOfAll(),
+    afterNewsMs: median(Array.from({ length: runs }, livesAfterNews)),
     cloutMs: median(
       Array.from({ length: runs }, (_, at) => durationMs(() => clout.scores(nowS + at))),
     ),
@@ -85,15 +94,6 @@ const observer = {
   personality: { agreeableness: 50, sociability: 50, chill: 50 },
 };
 
-const firstSeen = (subject: string, tsNs: bigint): SyncEvent =>
-  newSyncEvent("observation", tsNs, {
-    observer: "newcomer",
-    subject,
-    type: "first-seen",
-    importance: 3n,
-    start_time: tsNs / 1_000_000_000n,
-  });
-
 function durationMs(task: () => unknown): number {
   const startMs = performance.now();
   task();
@@ -105,12 +105,11 @@ function durationMs(task: () => unknown): number {
  * measured.
  */
 function createEventSource() {
-  const proven = { tier: "proven", vouchers: [] } as const;
+  const proven = { proof: "proven", vouchers: [] } as const;
   let added = (_: AddedEvent): void => {};
   let forgotten = (_: ForgottenEvent): void => {};
   return {
     events: () => [],
-    trustOf: () => proven,
     onAdd(listener: (added: AddedEvent) => void) {
       added = listener;
       return () => {};
@@ -119,7 +118,6 @@ function createEventSource() {
       forgotten = listener;
       return () => {};
     },
-    onVouch: () => () => {},
     announceAdded: (event: SyncEvent): void => added({ event, forgotten: undefined, ...proven }),
     announceForgotten: (event: SyncEvent): void =>
       forgotten({ event, reason: "capacity", ...proven }),

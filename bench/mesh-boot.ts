@@ -96,7 +96,7 @@ export async function reportBoot(isSmall: boolean): Promise<void> {
 
 /**
  * Whether every nara keeps the event and passes it on. No nara passes on the observations of a nara
- * without standing (sync/shareable-events.ts). A ledger keeps only five pings for each target. Some
+ * that is not trusted (sync/shareable-events.ts). A ledger keeps only five pings for each target. Some
  * personalities ignore social events, and the residents get random personalities.
  */
 function canTravel(event: SyncEvent): boolean {
@@ -175,5 +175,5 @@ async function measureBootMs(port: number, required: number): Promise<number> {
 
 function explainMissingEvents({ runtime, view }: Nara): string {
   const drops = runtime.drops.all().map(({ reason, count }) => `${count} ${reason}`);
-  return [...drops, `given up ${view().mesh.lastRecovery?.givenUp.join(", ")}`].join(", ");
+  return [...drops, `answers from ${view().mesh.lastRecovery?.sources.join(", ")}`].join(", ");
 }

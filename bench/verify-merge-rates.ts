@@ -10,7 +10,6 @@ import type { Crypto } from "../src/nara/base/ports.ts";
 import { encodeBase64 } from "../src/nara/codec/base64.ts";
 import type { SyncEvent } from "../src/nara/events/sync-event.ts";
 import { createLedger, type Ledger } from "../src/nara/ledger/ledger.ts";
-import { inParallel } from "../src/nara/services/recovery/in-parallel.ts";
 import { runInTurns } from "../src/nara/sync/list-message.ts";
 import {
   readSyncResponse,
@@ -20,7 +19,7 @@ import {
 import { createEventGate } from "../src/nara/trust/gate.ts";
 import { createIntake } from "../src/nara/trust/intake.ts";
 import { createKeyring } from "../src/nara/trust/keyring.ts";
-import { createStanding } from "../src/nara/trust/standing.ts";
+import { inParallel } from "../src/server/residents/in-parallel.ts";
 import { type EventMix, type MixedNara, mixWithRealSignatures } from "./event-mix.ts";
 import { longestPauseMs } from "./longest-pause.ts";
 import { type RawClaim, rawClaims, rawVerify } from "./raw-verify.ts";
@@ -148,17 +147,20 @@ function createMergeRun(port: Crypto, known: readonly MixedNara[]): MergeRun {
   const ledger: Ledger = createLedger({ capacity: Number.POSITIVE_INFINITY });
   const keyring = createKeyring({ name: "me", id: "my-id", publicKey: "" }, () => 0);
   for (const { name, publicKey } of known) keyring.pin(name, "", encodeBase64(publicKey));
+  const tierOf = () => "trusted" as const;
   let refused = 0;
   const intake = createIntake({
     gate: createEventGate({
       clock: { nowNs: () => untilNs },
       crypto: port,
       keyring,
-      standing: createStanding({ me: "", keyring }),
+      tierOf,
       me: "me",
     }),
     ledger,
+    me: "me",
     keyring,
+    tierOf,
     clock,
     personality: { agreeableness: 50, sociability: 50, chill: 50 },
     countDrop(reason) {

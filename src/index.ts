@@ -8,31 +8,60 @@ import type { Cancel, Log } from "./nara/base/ports.ts";
 import { identityOf } from "./nara/identity/given-identity.ts";
 import { mintIdentity } from "./nara/identity/identity.ts";
 import { createNara as createAnyNara, type Nara } from "./nara/nara.ts";
-import type { NaraView, ViewPartName } from "./nara/view/view-parts.ts";
+import type { Service } from "./nara/runtime/service.ts";
+import {
+  asMethods,
+  type CommandsOf,
+  joinTables,
+  type ViewsOf,
+} from "./nara/runtime/service-api.ts";
+import type { ServiceCommands } from "./nara/services/service-list.ts";
+import type { NoteStore } from "./nara/services/stash/note-store.ts";
+import type { NaraView } from "./nara/view/view-parts.ts";
 
+/** For your own services (docs/tutorials/writing-a-service.md). */
+export { accept, type Outcome, refuse } from "./nara/base/outcome.ts";
+export { bool, float64, list, safeInt, struct, text } from "./nara/codec/go-types.ts";
+export { ephemeral, meshRequest } from "./nara/runtime/message-patterns.ts";
+export { type Service, type ServiceContext, service } from "./nara/runtime/service.ts";
+export { command, shortText } from "./nara/runtime/service-api.ts";
 /** For websites that show naras without this library (docs/how-to/embedding.md). */
 export type { EmbedNews, NaraEmbedElement, NaraEmbedEvents } from "./ui/embed/embed-element.ts";
 
-export interface NaraOptions {
+export type { NoteStore };
+
+export interface NaraOptions<Own = never> {
   /** Web address of a nara server, for example `https://nara.example`. */
   readonly server: string;
   /** Soul and name of a nara that lived before. Without them, a new nara is born. */
   readonly soul?: string;
   readonly name?: string;
+  /** Keeps a sealed copy of the note, so that it survives a restart of all naras that keep it. */
+  readonly noteStore?: NoteStore;
+  /** Your own services. Their parts of the view and their commands are added to the nara. */
+  readonly services?: readonly Own[];
 }
 
-export interface LibraryNara
-  extends Pick<Nara, "name" | "start" | "view" | "tease" | "play" | "sendPostcard"> {
+/** The commands of all its services are methods, for example `tease`, `play` and `sendPostcard`. */
+export type LibraryNara<Own = never> = NaraControls<NaraView & ViewsOf<Own>> &
+  ServiceCommands &
+  CommandsOf<Own>;
+
+export interface NaraControls<View> extends Pick<Nara, "name" | "start" | "stash"> {
+  view(): View;
   /** With soul and name, the same nara can live again. Keep the soul secret. */
   readonly soul: string;
   /** Calls the listener with a part of the view each time it has changed. */
-  watch<Part extends ViewPartName>(part: Part, listener: (value: NaraView[Part]) => void): Cancel;
+  watch<Part extends keyof View>(part: Part, listener: (value: View[Part]) => void): Cancel;
   /** Says chau and disconnects. */
   stop(): Promise<void>;
 }
 
-/** @throws if the address or the soul is invalid */
-export async function createNara({ server, soul, name = "" }: NaraOptions): Promise<LibraryNara> {
+/** @throws if the address or the soul is invalid, or the name of a command is taken */
+export async function createNara<Own extends Service = never>(
+  options: NaraOptions<Own>,
+): Promise<LibraryNara<Own>> {
+  const { server, soul, name = "", services = [], noteStore } = options;
   const clock = createSystemClock();
   const random = createSystemRandom();
   const found =
@@ -51,12 +80,17 @@ export async function createNara({ server, soul, name = "" }: NaraOptions): Prom
   });
   const nara = createAnyNara({
     identity,
+    extraServices: services,
+    noteStore,
     // Checkpoints are kept for a long time, and most programs soon end.
     checkpointSchedule: "when-asked",
     ports: { clock, random, crypto, log: logErrors, ...connection },
   });
-  return {
-    ...nara,
+  const controls: NaraControls<NaraView> = {
+    name: nara.name,
+    start: nara.start,
+    stash: nara.stash,
+    view: nara.view,
     watch: (part, listener) =>
       nara.watch((changes) => {
         if (changes[part] !== undefined) listener(nara.view()[part]);
@@ -64,6 +98,7 @@ export async function createNara({ server, soul, name = "" }: NaraOptions): Prom
     soul: identity.soulText,
     stop: () => nara.stop().finally(connection.mesh.stop),
   };
+  return joinTables([asMethods(nara.runtime.commands)], controls) as LibraryNara<Own>;
 }
 
 /** Node 20 has no WebSocket. That of `ws` has all that a nara uses. */

@@ -68,6 +68,7 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "identity",
     "events",
     "ledger",
+    "life",
     "projections",
     "trust",
     "neighbours",

@@ -75,7 +75,7 @@ const maxWaitForWelcomeMs = 10_000;
 
 /**
  * The same plaza, whose subscriptions wait until the relay has answered. Its welcome names the guides, and
- * a nara without guides would believe everybody (docs/explanation/standing.md).
+ * a nara without guides would believe everybody (docs/explanation/trust-and-life.md).
  */
 export function subscribingAfterWelcome(
   plaza: Plaza,

@@ -1,14 +1,16 @@
 /**
  * Answers the requests that a nara gets over HTTP: from other naras, and from tools and dashboards.
  */
+
 import type { MeshHandler } from "./base/mesh-transport.ts";
 import type { KeyPair, Ports } from "./base/ports.ts";
 import type { CreateEndpoint, MeshNeighbour } from "./mesh/endpoints/endpoint.ts";
 import { createWorkBudget, type WorkBudget } from "./mesh/endpoints/work-budget.ts";
 import { createMeshRouter } from "./mesh/router.ts";
 import type { ChangeableSettings, NaraServices } from "./nara-services.ts";
-import type { Neighbour } from "./neighbours/neighbourhood.ts";
+import type { Neighbour } from "./neighbours/neighbour.ts";
 import type { Runtime } from "./runtime/runtime.ts";
+import { listAcquaintances } from "./trust/acquaintances.ts";
 import type { WebApi } from "./web-api/web-api.ts";
 
 /**
@@ -49,7 +51,10 @@ export function createNaraRequests(parts: NaraRequestsParts): NaraRequests {
   const { ports, keyPair, runtime, services, settings, lookUpKey } = parts;
   const { presence, postcards, coordinates, gossip } = services;
   const { mesh, keyring, ledger, projections, intake } = runtime;
-  const workBudget = createWorkBudget({ clock: ports.clock, knownSinceMs: keyring.pinnedAtMs });
+  const workBudget = createWorkBudget({
+    clock: ports.clock,
+    tierOf: runtime.trust.tierOf,
+  });
   const toMeshNeighbour = ({ name, life }: Neighbour): MeshNeighbour => ({
     name,
     meshIp: mesh.peers.addressesOf(name)[0] ?? "",
@@ -64,22 +69,17 @@ export function createNaraRequests(parts: NaraRequestsParts): NaraRequests {
     keyring,
     ledger,
     clout: projections.clout,
-    uptimes: projections.uptimes,
     extraEndpoints: parts.extraEndpoints,
     intake,
     meshIp: mesh.address,
-    hasSaidChau: () => presence.own.life().online === "OFFLINE",
+    hasSaidChau: presence.hasLeft,
     coordinates: coordinates.place,
     neighbour(name) {
       const neighbour = presence.neighbour(name);
       return neighbour === undefined ? undefined : toMeshNeighbour(neighbour);
     },
     neighbours: () => presence.neighbours().map(toMeshNeighbour),
-    standing: runtime.standing,
-    lifeOf: (name) =>
-      name === runtime.me.name
-        ? presence.own.life()
-        : (presence.neighbour(name)?.life ?? runtime.standing.storedLifeOf(name)),
+    acquaintances: () => listAcquaintances(runtime),
     onSignOfLife: presence.signOfLife,
     onZine: gossip.countExchange,
     zineContents: gossip.zineContents,

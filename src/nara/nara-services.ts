@@ -23,12 +23,9 @@ import { createPostcards, type Postcards } from "./services/postcards/postcards.
 import type { EarlierLife } from "./services/presence/own-state.ts";
 import { createPresence, type Presence } from "./services/presence/presence.ts";
 import { createRecovery, type Recovery } from "./services/recovery/recovery.ts";
-import { gameNote } from "./services/rock-paper-scissors/note.ts";
-import {
-  createRockPaperScissors,
-  type RockPaperScissors,
-} from "./services/rock-paper-scissors/rock-paper-scissors.ts";
+import { listServices } from "./services/service-list.ts";
 import { createSocial, type Social } from "./services/social/social.ts";
+import type { NoteStore } from "./services/stash/note-store.ts";
 import { createStash, type Stash } from "./services/stash/stash.ts";
 import { trendNote } from "./services/trends/trend-names.ts";
 import { createTrends, type Trends } from "./services/trends/trends.ts";
@@ -49,8 +46,10 @@ export interface NaraServicesParts {
   readonly settings: ChangeableSettings;
   readonly checkpointSchedule: CheckpointSchedule;
   readonly mayHaveNote: boolean;
+  readonly noteStore: NoteStore | undefined;
   readonly earlierLife: EarlierLife | undefined;
   readonly onReplaced: (() => void) | undefined;
+  readonly extraServices: readonly Service[];
   /** Gets notified when a service has changed a part of the view. */
   readonly feed: ViewFeed;
 }
@@ -63,7 +62,6 @@ export interface NaraServices {
   readonly gossip: Gossip;
   readonly direct: DirectMessages;
   readonly social: Social;
-  readonly games: RockPaperScissors;
   readonly recovery: Recovery;
   readonly ownClout: OwnClout;
   readonly coordinates: ReturnType<typeof createCoordinates>;
@@ -96,12 +94,14 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
     manners: () => settings.manners,
     trend: () => trends.trend(),
     earlierLife: parts.earlierLife,
-    askAbout: (subject, isEnough) => recovery.askAbout(subject, isEnough),
-    askWhetherLeft: (subject, sinceS) => recovery.askWhetherLeft(subject, sinceS),
+    askWhetherLeft: (subject) => recovery.askWhetherLeft(subject),
     keepsNoteOf: (name) => stash.keepsNoteOf(name),
     listener: {
       onSeenAlive: (before, after) => social.sawAlive(before, after),
-      onMissedMessages: (sinceNs) => recovery.catchUp(sinceNs),
+      onMissedMessages(sinceNs) {
+        guides.askAgain();
+        recovery.catchUp(sinceNs);
+      },
       onOwnChange: feed.meChanged,
       onNeighbour(name) {
         feed.neighbourChanged(name);
@@ -111,7 +111,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
       onNote: feed.addNote,
     },
   });
-  const guides = createGuides({ neighbours: presence.neighbours });
+  const guides = createGuides();
   const coordinates = createCoordinates({
     neighbours: neighboursToCall.neighbours,
     noteRoundTrip: presence.noteRoundTrip,
@@ -120,24 +120,19 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
     me: identity.name,
     keyPair,
     verify: ports.crypto.verify,
-    neighbours: presence.neighbours,
     place: coordinates.place,
     addBuzz,
     sendAnswer: (writer, stamp) => social.waveOrStamp(writer, `stamp ${stamp}`),
-    onChange: feed.postcardsChanged,
   });
   const checkpoints = createCheckpoints({
     schedule: parts.checkpointSchedule,
     neighbours: presence.neighbours,
     booting: () => presence.own.booting(),
-    hasMissedMessages: presence.hasMissedMessages,
-    refusesCheckpoint: presence.refusesCheckpoint,
-    ownLife: () => presence.own.life(),
     onChange: feed.checkpointsChanged,
-    onNote: feed.addNote,
   });
   const stash = createStash({
     mayHaveNote: parts.mayHaveNote,
+    noteStore: parts.noteStore,
     memory,
     neighbours: presence,
     onChange: feed.stashChanged,
@@ -151,6 +146,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
     chattiness: () => presence.own.chattiness(),
     signOfLife: presence.signOfLife,
     certainPresenceOf: presence.certainPresenceOf,
+    recentReports: presence.recentReports,
     hasJustReturned: presence.hasJustReturned,
     onChange: feed.meshChanged,
   });
@@ -176,14 +172,6 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
       (settings.manners.followsTrends || trends.trend().name !== "") && mayBeSocialNow(),
     onStep: (step, trend) => feed.addNote(trendNote(step, trend, identity.name)),
   });
-  const games = createRockPaperScissors({
-    personality: identity.personality,
-    mayPlayNow: () => !settings.manners.readOnly && !presence.own.isQuiet(),
-    onPlayed(played, isChallenger) {
-      feed.gamesChanged();
-      feed.addNote({ ...gameNote(played), isChallenger });
-    },
-  });
   const plazaExchange = createPlazaExchange(identity.name);
   const oneDevice = createOneDevice(
     { name: identity.name, publicKey: encodeBase64(keyPair.publicKey) },
@@ -192,7 +180,6 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
   const recovery = createRecovery({
     neighbours: neighboursToCall,
     memory,
-    ownStartS: () => presence.own.life().startTimeS,
     onChange: feed.meshChanged,
     askOnPlaza: plazaExchange.ask,
   });
@@ -212,26 +199,24 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
     gossip,
     direct,
     social,
-    games,
     recovery,
     ownClout,
     coordinates,
     // Presence is the last one, so that `stop` sends its chau before it waits for anything.
     inOrder: [
       oneDevice,
-      guides,
+      guides.service,
       gossip.service,
       direct.service,
-      social.service,
       trends.service,
       recovery.service,
       plazaExchange.service,
       ownClout.service,
       coordinates.service,
-      postcards.service,
       stash.service,
       checkpoints.service,
-      games.service,
+      ...listServices({ social, postcards }),
+      ...parts.extraServices,
       presence.service,
     ],
   };

@@ -116,10 +116,11 @@ test("naras of a restored backup are listed, and have a profile", async () => {
     Signature: "",
   });
   await alice.remember([heyThere, chau].map((event) => signSyncEvent(event, "carol", keyPair)));
+  await clock.pass({ seconds: 5 });
   const { naras } = JSON.parse(textOf(await ask(7001, "/narae.json")));
   expect(naras.find(({ Name }: { Name: string }) => Name === "carol")).toMatchObject({
     Online: "OFFLINE",
-    LastSeen: secondsOf(clock.nowNs() - 3_000_000_000_000n),
+    LastSeen: secondsOf(chau.tsNs),
   });
   expect(JSON.parse(textOf(await ask(7001, "/profile/carol.json")))).toMatchObject({
     name: "carol",

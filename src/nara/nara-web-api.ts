@@ -13,6 +13,8 @@ export const createNaraWebApi: WebApiFactory = (nara, otherwise) => {
     keyring,
     ledger,
     projections,
+    lives: runtime.lives,
+    tierOf: runtime.trust.tierOf,
     status: () => presence.own.status(),
     life: () => presence.own.life(),
     barrio: () => presence.own.barrio(),

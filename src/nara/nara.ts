@@ -8,12 +8,10 @@
  */
 
 import type { MemoryOwner } from "./backup/restore.ts";
-import type { Hand } from "./base/hands.ts";
-import { accept, type Outcome, refuse } from "./base/outcome.ts";
+import { type Outcome, refuse } from "./base/outcome.ts";
 import type { Cancel, Ports } from "./base/ports.ts";
 import { alwaysEnglish, type CurrentTexts } from "./base/texts.ts";
 import { encodeBase64 } from "./codec/base64.ts";
-import type { Wave } from "./events/social.ts";
 import { withKnownId } from "./events/unsigned-fields.ts";
 import { type HostInfo, unknownHost } from "./identity/host.ts";
 import type { Identity } from "./identity/identity.ts";
@@ -26,16 +24,16 @@ import { createKeyLookup } from "./mesh/key-lookup.ts";
 import { createTransport } from "./mesh/transport-mode.ts";
 import { createNaraRequests, type WebApiFactory } from "./nara-requests.ts";
 import { type ChangeableSettings, createNaraServices } from "./nara-services.ts";
-import type { Neighbour } from "./neighbours/neighbourhood.ts";
+import type { Neighbour } from "./neighbours/neighbour.ts";
 import { reachableNeighbours } from "./neighbours/reachable.ts";
 import { createRuntime, type Runtime } from "./runtime/runtime.ts";
+import type { Service } from "./runtime/service.ts";
+import { asMethods, joinTables } from "./runtime/service-api.ts";
 import type { CheckpointSchedule, Checkpoints } from "./services/checkpoints/checkpoints.ts";
-import type { Delivery } from "./services/gossip/direct.ts";
 import type { OwnClout } from "./services/own-clout/own-clout.ts";
-import type { Postcards } from "./services/postcards/postcards.ts";
 import type { EarlierLife } from "./services/presence/own-state.ts";
-import type { GameResult } from "./services/rock-paper-scissors/rock-paper-scissors.ts";
-import type { Social } from "./services/social/social.ts";
+import type { ServiceCommands } from "./services/service-list.ts";
+import type { NoteStore } from "./services/stash/note-store.ts";
 import type { Stash } from "./services/stash/stash.ts";
 import { meshView } from "./view/mesh-view.ts";
 import { createRecall, type Recall } from "./view/recall.ts";
@@ -63,11 +61,15 @@ export interface NaraParts {
   readonly checkpointSchedule?: CheckpointSchedule;
   /** Mesh endpoints that not every nara has, such as `residentEndpoints`. Pages do not load their code. */
   readonly extraEndpoints?: readonly CreateEndpoint[];
+  /** Services besides those of services/service-list.ts, with their views and commands. */
+  readonly extraServices?: readonly Service[];
   /**
    * Whether other naras may keep a note for this one (services/stash/stash.ts). By default, this is
    * true unless its soul is new.
    */
   readonly mayHaveNote?: boolean;
+  /** Keeps a sealed copy of the note. Without it, the note is lost if all confidants stop while the nara is away. */
+  readonly noteStore?: NoteStore | undefined;
   /** Turns the web API on from the start. It is off by default. */
   readonly webApi?: WebApiFactory;
   /** From `Nara.life` of the same nara, if it lived elsewhere or was stopped for a while. */
@@ -79,7 +81,8 @@ export interface NaraParts {
   readonly onReplaced?: () => void;
 }
 
-export interface Nara extends MemoryOwner {
+/** The commands of its services are methods too, for example `tease` and `play`. */
+export interface Nara extends MemoryOwner, ServiceCommands {
   readonly name: string;
   readonly runtime: Runtime;
   /** Reads the remembered events, and the reasons for what the nara believes. */
@@ -95,14 +98,6 @@ export interface Nara extends MemoryOwner {
   setTransport(choice: TransportChoice): void;
   /** Turns the web API on, or off with undefined. It answers at the mesh address. */
   setWebApi(create: WebApiFactory | undefined): void;
-  /** Teases a neighbour. The owner can do so once in five minutes. A refusal is a sentence for people. */
-  readonly tease: Social["tease"];
-  /** Waves at a neighbour. A refusal is a sentence for people. */
-  wave(name: string, reason?: Wave): Promise<Outcome<Delivery>>;
-  /** Sends a stamp to the writer of a postcard that this nara has carried. */
-  readonly answerPostcard: Postcards["answer"];
-  /** Challenges a neighbour to rock-paper-scissors. A refusal is a sentence for people. */
-  play(name: string, hand: Hand): Promise<Outcome<GameResult>>;
   /** Changes the manners. Before read-only mode the nara says chau, and after it hey_there. */
   setManners(manners: Manners): void;
   /** Reads the checkpoints about a nara, and asks for a new one about this nara. */
@@ -111,13 +106,14 @@ export interface Nara extends MemoryOwner {
    * Connects to the plaza, and runs until `stop`. If the connection is lost, it is opened again.
    */
   start(): void;
-  /** Sends a postcard, and gives its id. See services/postcards/postcards.ts. */
-  sendPostcard(message: string): Promise<Outcome<string>>;
   /**
-   * The note that other naras keep for this one. See services/stash/stash.ts. A refusal is a sentence
+   * The note that the device and other naras keep. See services/stash/stash.ts. A refusal is a sentence
    * for people.
    */
-  readonly stash: Pick<Stash, "write" | "note" | "earlier">;
+  readonly stash: Pick<Stash, "note" | "earlier" | "exportSealed" | "importSealed"> & {
+    /** Resolves when the device or a confidant keeps the note. */
+    write(text: string): Promise<Outcome<void>>;
+  };
   /** Undefined while it is off. */
   readonly webApi: WebApi | undefined;
   /** What it knows about another nara. */
@@ -132,7 +128,7 @@ export interface Nara extends MemoryOwner {
   catchUp(sinceNs: bigint): void;
   /** Keeps the part `clout` of the view up to date. See services/own-clout/own-clout.ts. */
   readonly followClout: OwnClout["follow"];
-  /** When it was born, and its restarts. */
+  /** When it was born, its restarts and its uptime. */
   life(): EarlierLife;
   view(): NaraView;
   /** Only this part of the view, which takes less time. */
@@ -171,14 +167,11 @@ export function createNara(parts: NaraParts): Nara {
           zines: services.gossip.counts(),
           recoveryProgress: services.recovery.recoveryProgress(),
           lastRecovery: services.recovery.lastRecovery(),
-          caughtUpAtMs: services.recovery.caughtUpAtMs(),
         },
         texts(),
       ),
-    postcards: services.postcards.view,
     stash: services.stash.view,
     checkpoints: services.checkpoints.view,
-    games: services.games.view,
     clout: services.ownClout.view,
   }));
   const services = createNaraServices({
@@ -191,8 +184,10 @@ export function createNara(parts: NaraParts): Nara {
     host: parts.host ?? unknownHost,
     checkpointSchedule: parts.checkpointSchedule ?? "daily",
     mayHaveNote: parts.mayHaveNote ?? !identity.isNewborn,
+    noteStore: parts.noteStore,
     earlierLife: parts.earlierLife,
     onReplaced: parts.onReplaced,
+    extraServices: parts.extraServices ?? [],
   });
   const { presence } = services;
 
@@ -209,6 +204,17 @@ export function createNara(parts: NaraParts): Nara {
     capacity: settings.memory.maxEvents,
     isReadOnly: () => settings.manners.readOnly,
     services: services.inOrder,
+    surroundings: {
+      neighbours: presence.neighbours,
+      isQuiet: () => settings.manners.readOnly || presence.own.isQuiet(),
+      addNote: feed.addNote,
+    },
+    onContact(name) {
+      if (!settings.manners.readOnly) presence.publishKeyFor(name);
+      return presence.neighbour(name)?.status.id;
+    },
+    patienceMsFor: presence.patienceMsFor,
+    onViewChange: feed.serviceChanged,
     onPlaza: feed.plazaChanged,
     onDrop: feed.dropped,
     onIgnoredTease: feed.ignored,
@@ -231,13 +237,13 @@ export function createNara(parts: NaraParts): Nara {
     keyring: runtime.keyring,
     ignoredTeases: runtime.ignoredTeases,
     neighbours: presence.neighbours,
-    hasStanding: runtime.standing.has,
+    lives: runtime.lives,
+    trust: runtime.trust,
     arrivalOf: runtime.arrivalOf,
     place: services.coordinates.place,
     giver: identity,
     cloutOrder: services.ownClout.order,
     mesh,
-    trusted: runtime.standing,
   });
   const requests = createNaraRequests({
     ports,
@@ -252,11 +258,6 @@ export function createNara(parts: NaraParts): Nara {
   /** For everything that the nara would have to send because its owner wants it. */
   const refusalIfReadOnly = () =>
     settings.manners.readOnly ? refuse(texts().refusals.readOnly) : undefined;
-  /** Call this before acting on a neighbour. It returns a refusal in read-only mode, otherwise undefined. */
-  const publishKeyOrRefuse = (name: string) => {
-    if (!settings.manners.readOnly) presence.publishKeyFor(name);
-    return refusalIfReadOnly();
-  };
   let stopAnswering: Cancel = () => {};
   const stop = (): Promise<void> => runtime.stop().finally(stopAnswering);
 
@@ -270,7 +271,7 @@ export function createNara(parts: NaraParts): Nara {
     feed.meshChanged();
   });
 
-  return {
+  const nara: Omit<Nara, keyof ServiceCommands> = {
     name: identity.name,
     runtime,
     recall,
@@ -289,14 +290,6 @@ export function createNara(parts: NaraParts): Nara {
       requests.setWebApi(create);
       feed.meshChanged();
     },
-    tease: async (name, reason) => publishKeyOrRefuse(name) ?? services.social.tease(name, reason),
-    wave: async (name, reason = "wave") =>
-      publishKeyOrRefuse(name) ?? services.social.waveOrStamp(name, reason),
-    answerPostcard: async (id, stamp) =>
-      refusalIfReadOnly() ?? services.postcards.answer(id, stamp),
-    play: async (name, hand) =>
-      publishKeyOrRefuse(name) ??
-      services.games.play(name, hand, presence.neighbour(name)?.status.id),
     setManners(manners) {
       const wasReadOnly = settings.manners.readOnly;
       if (manners.readOnly && !wasReadOnly) presence.beginReadOnly();
@@ -321,23 +314,21 @@ export function createNara(parts: NaraParts): Nara {
     catchUp: services.recovery.catchUp,
     followClout: services.ownClout.follow,
     life() {
-      const { startTimeS, restarts, lastRestartS } = presence.own.life();
-      return { startTimeS, restarts, lastRestartS };
-    },
-    async sendPostcard(message) {
-      const sent = refusalIfReadOnly() ?? (await services.postcards.send(message, texts()));
-      return sent.ok ? accept(sent.value.id) : sent;
+      const { startTimeS, restarts, lastRestartS, totalUptimeS } = presence.own.life();
+      return { startTimeS, restarts, lastRestartS, totalUptimeS };
     },
     stash: {
       async write(text) {
         const refused = refusalIfReadOnly();
         if (refused !== undefined) return refused;
-        const written = await services.stash.write(text);
+        const written = await services.stash.write(text, "device");
         // The refusals of the stash are those of the reference's web API.
         return written.ok ? written : refuse(texts().refusals.nobodyKeepsNote);
       },
       note: services.stash.note,
       earlier: services.stash.earlier,
+      exportSealed: services.stash.exportSealed,
+      importSealed: services.stash.importSealed,
     },
     get webApi() {
       return requests.webApi();
@@ -350,4 +341,5 @@ export function createNara(parts: NaraParts): Nara {
     memories: () => ledger.events().map((event) => withKnownId(event, runtime.keyring.idOf)),
     remember: (events) => runtime.intake.take(events, { path: "import", from: identity.name }),
   };
+  return joinTables([asMethods(runtime.commands)], nara) as Nara;
 }

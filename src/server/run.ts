@@ -47,8 +47,8 @@ export async function run(ports: ProcessPorts, start: StartServer): Promise<void
   let server: RunningServer | undefined;
   let signals = 0;
   const shutDown = (code: number): void => {
-    const deadlineMs =
-      limits.server.stopMs + (options.dump === undefined ? 0 : limits.server.dumpMs);
+    const writesMemories = options.backup || options.dump !== undefined;
+    const deadlineMs = limits.server.stopMs + (writesMemories ? limits.server.dumpMs : 0);
     const deadline = setTimeout(() => {
       complain("ended before all connections were closed");
       ports.exit(code === 0 ? 1 : code);

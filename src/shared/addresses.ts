@@ -1,5 +1,5 @@
 /**
- * The address of every view of the page (docs/explanation/addresses.md). The page shows the view, the
+ * The address of every view of the page (docs/explanation/layout.md, Addresses). The page shows the view, the
  * server answers with the page and a title for link previews, and the service worker does so without
  * a connection. `:subject` stands for any text without a slash, such as a name.
  */

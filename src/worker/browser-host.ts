@@ -17,7 +17,7 @@ import { eventsAboutItself } from "./guest-memories.ts";
 import { createHost, type Host } from "./host.ts";
 import { createHostLanguage } from "./host-language.ts";
 import type { NaraMaker } from "./hosted-nara.ts";
-import { createIndexedDbValues, createValuesInMemory, type KeyValues } from "./key-values.ts";
+import { createIndexedDbValues, createValuesInMemory } from "./key-values.ts";
 import { keepClout } from "./last-clout.ts";
 import type { Locks } from "./locks.ts";
 import { createOutbox } from "./outbox.ts";
@@ -25,7 +25,8 @@ import { watchReachability } from "./reachability.ts";
 import { createSoulStore } from "./soul-store.ts";
 import { fetchPlazaOfConfig } from "./static-config.ts";
 import { hasServer, plazaOfStaticPage } from "./static-host.ts";
-import { createHostStorage } from "./storage.ts";
+import { createHostStorage, type HostStorage } from "./storage.ts";
+import { createNoteStore } from "./stored-note.ts";
 import { createVisits } from "./visits.ts";
 
 /** The scope of a shared or a dedicated worker. */
@@ -79,7 +80,7 @@ async function createNaraMaker(
     values,
     texts,
     ...shared
-  }: SharedPorts & { readonly values: KeyValues; readonly texts: CurrentTexts },
+  }: SharedPorts & { readonly values: HostStorage; readonly texts: CurrentTexts },
   subtle: SubtleCrypto | undefined,
   time: ServerTime,
 ): Promise<NaraMaker> {
@@ -114,6 +115,7 @@ async function createNaraMaker(
         texts,
         ...settings,
         ...continuation,
+        noteStore: createNoteStore(values, identity.id),
         // The readers of a website learn nothing about the machines of others.
         host: isInVillage ? unknownHost : machine,
         // Checkpoints are kept for a long time, and most pages are soon closed.
@@ -142,6 +144,7 @@ async function createNaraMaker(
       return {
         ...nara,
         ...(isInVillage && { memories: () => eventsAboutItself(nara) }),
+        commands: nara.runtime.commands,
         setPublicWebApi,
         visits,
         outbox,

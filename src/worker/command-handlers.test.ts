@@ -1,20 +1,25 @@
 import { expect, test } from "vitest";
 import { accept, refuse } from "../nara/base/outcome.ts";
 import { english } from "../nara/base/texts.ts";
+import { createIdleNara } from "../nara/testing/idle-nara.ts";
+import { isHostCommand } from "./parse-to-host.ts";
 import { accepted, ask, createTestHost, visit } from "./testing/test-host.ts";
 
-test("the answer to a tease has its words, or says why it failed", async () => {
+test("no command of the host hides one of a service", () => {
+  const ofServices = [...createIdleNara().runtime.commands.keys()];
+  expect(ofServices).toContain("play");
+  expect(ofServices.filter(isHostCommand)).toEqual([]);
+});
+
+test("a command that neither the host nor a service has is refused", async () => {
   const host = createTestHost();
-  const page = await visit(host);
-  const teased = { words: "teases fox", way: "direct", isKept: true };
-  expect(await ask(host, page, "tease", { name: "fox" })).toEqual(accept(teased));
-  const refused = refuse("nobody is not here");
-  expect(await ask(host, page, "tease", { name: "nobody" })).toEqual(refused);
+  const answer = await ask(host, await visit(host), "dance" as "wave", ["fox"]);
+  expect(answer).toEqual(refuse("There is no command “dance”."));
 });
 
 test("a command that fails with an error is answered too", async () => {
   const host = createTestHost();
-  const answer = await ask(host, await visit(host), "wave", { name: "defect" });
+  const answer = await ask(host, await visit(host), "play", ["defect", "rock"]);
   expect(answer).toEqual(refuse(english.host.error));
 });
 
@@ -22,11 +27,10 @@ test("the answer to a game has its result, or says why there was none", async ()
   const host = createTestHost();
   const page = await visit(host);
   const played = { name: "fox", mine: "rock", theirs: "scissors", outcome: "won" };
-  expect(await ask(host, page, "play", { name: "fox", hand: "rock" })).toEqual(accept(played));
+  expect(await ask(host, page, "play", ["fox", "rock"])).toEqual(accept(played));
   const refused = refuse("nobody is not here");
-  expect(await ask(host, page, "play", { name: "nobody", hand: "rock" })).toEqual(refused);
-  const well = { name: "fox", hand: "well" as "rock" };
-  expect((await ask(host, page, "play", well)).ok).toBe(false);
+  expect(await ask(host, page, "play", ["nobody", "rock"])).toEqual(refused);
+  expect((await ask(host, page, "play", ["fox", "well" as "rock"])).ok).toBe(false);
 });
 
 test("checkpoints are listed, and a refused proposal says why", async () => {
@@ -102,6 +106,6 @@ test("a connection that dies during a game is named, not the neighbour", async (
   const host = createTestHost();
   const page = await visit(host);
   host.naras.first().loseConnectionAfter(1);
-  const answer = await ask(host, page, "play", { name: "nobody", hand: "rock" });
+  const answer = await ask(host, page, "play", ["nobody", "rock"]);
   expect(answer).toEqual(refuse(english.refusals.notConnected));
 });

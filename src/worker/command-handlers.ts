@@ -5,25 +5,31 @@ import { auraOf } from "../nara/identity/aura.ts";
 import { identityOf, renamedIdentity } from "../nara/identity/given-identity.ts";
 import { type Identity, mintIdentity } from "../nara/identity/identity.ts";
 import type { Details } from "../nara/view/details.ts";
-import type { CommandInputs, CommandName, CommandResults, InspectedSoul } from "./commands.ts";
+import type {
+  CommandInputs,
+  CommandName,
+  CommandResults,
+  HostCommandName,
+  InspectedSoul,
+} from "./commands.ts";
 import { exportEvents, importEvents } from "./event-files.ts";
 import type { HostedNara } from "./hosted-nara.ts";
 import { isSameIdentity, recentlyReplaced } from "./identities.ts";
 import { createMovingCommands } from "./moving/moving-commands.ts";
 import type { NaraRunner, NaraRunnerParts } from "./nara-runner.ts";
+import { isHostCommand } from "./parse-to-host.ts";
 
 type CommandOutcome<Result> = Outcome<Result> | Promise<Outcome<Result>>;
 
-export type CommandHandlers = {
-  readonly [Name in CommandName]: (
-    input: CommandInputs[Name],
-  ) => CommandOutcome<CommandResults[Name]>;
+export type CommandHandlers<Names extends CommandName = CommandName> = {
+  readonly [Name in Names]: (input: CommandInputs[Name]) => CommandOutcome<CommandResults[Name]>;
 };
 
-export function createCommandHandlers(
+/** @returns a function that carries out a command with the input from `parseToHost` */
+export function createCommandHandler(
   runner: NaraRunner,
   parts: Pick<NaraRunnerParts, "clock" | "random" | "storage" | "store" | "texts">,
-): CommandHandlers {
+): (name: string, input: unknown) => CommandOutcome<unknown> {
   const { clock, random, store, texts } = parts;
 
   /** For commands that change which nara runs, or its settings. They run one after the other. */
@@ -51,16 +57,13 @@ export function createCommandHandlers(
     };
 
   /** For what the person does to others now. It must not seem to succeed, or blame a neighbour. */
-  const ifConnected = <Input, Result>(
-    work: (nara: HostedNara, input: Input) => CommandOutcome<Result>,
-  ) =>
-    afterChanges(async (nara, input: Input) => {
-      const notConnected = refuse(texts().refusals.notConnected);
-      if (!(await nara.reachesOthers())) return notConnected;
-      const result = await work(nara, input);
-      // The connection may have died meanwhile.
-      return result.ok || (await nara.reachesOthers()) ? result : notConnected;
-    });
+  const whileConnected = async <Result>(nara: HostedNara, work: () => CommandOutcome<Result>) => {
+    const notConnected = refuse(texts().refusals.notConnected);
+    if (!(await nara.reachesOthers())) return notConnected;
+    const result = await work();
+    // The connection may have died meanwhile.
+    return result.ok || (await nara.reachesOthers()) ? result : notConnected;
+  };
 
   const fromDetails = <Input, Result>(
     read: (details: Details, input: Input) => Result | Promise<Result>,
@@ -97,7 +100,7 @@ export function createCommandHandlers(
 
   const moving = createMovingCommands(runner, parts, describeSoul);
 
-  return {
+  const handlers: CommandHandlers<HostCommandName> = {
     "preview-rename": inTurn(async ({ name }) => {
       const next = renamed(name);
       return next.ok ? accept(describeSoul(next.value)) : next;
@@ -152,12 +155,8 @@ export function createCommandHandlers(
       const isReadOnly = state.status === "running" && state.settings.manners.readOnly;
       return isReadOnly ? refuse(texts().refusals.readOnly) : nara.outbox.send(message);
     }),
-    "answer-postcard": ifConnected((nara, { id, stamp }) => nara.answerPostcard(id, stamp)),
     "discard-postcard": afterChanges((nara, { message }) => nara.outbox.discard(message)),
-    tease: ifConnected((nara, { name }) => nara.tease(name)),
-    wave: ifConnected((nara, { name, reason }) => nara.wave(name, reason)),
-    play: ifConnected((nara, { name, hand }) => nara.play(name, hand)),
-    "propose-checkpoint": ifConnected(({ checkpoints }) => checkpoints.ask()),
+    "propose-checkpoint": afterChanges((nara) => whileConnected(nara, nara.checkpoints.ask)),
     "export-events": afterChanges(async (nara) => {
       const events = nara.memories();
       return accept({ dump: await exportEvents(events, clock), events: events.length });
@@ -181,4 +180,13 @@ export function createCommandHandlers(
     distances: fromDetails((details) => details.distances()),
     clout: fromDetails((details) => details.clout()),
   };
+
+  const askService = (name: string) =>
+    afterChanges((nara, args: unknown) => {
+      const command = nara.commands.get(name);
+      if (command === undefined) return refuse(`There is no command “${name}”.`);
+      return command.sends ? whileConnected(nara, () => command.run(args)) : command.run(args);
+    });
+
+  return (name, input) => (isHostCommand(name) ? handlers[name] : askService(name))(input as never);
 }

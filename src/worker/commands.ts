@@ -1,17 +1,15 @@
 /**
- * What a page can ask of its nara. Each command is declared once, in {@link commands}: the schema of
- * its input and the type of its result. command-handlers.ts carries commands out. Instead of a
- * result a page may get a refusal, which is a sentence for the person who looks at the page.
+ * What a page can ask of its nara. Services bring their own commands (nara/services/service-list.ts).
+ * Those of the host are declared in {@link commands}: the schema of the input and the type of the
+ * result. command-handlers.ts carries commands out. Instead of a result a page may get a refusal,
+ * which is a sentence for the person who looks at the page.
  */
 import * as v from "valibot";
 import type { RestoreReport } from "../nara/backup/restore.ts";
-import { hands } from "../nara/base/hands.ts";
-import { maxDumpBytes, maxParcelBytes, maxStringBytes } from "../nara/base/limits.ts";
+import { maxDumpBytes, maxParcelBytes } from "../nara/base/limits.ts";
 import { utf8Length } from "../nara/codec/utf8.ts";
-import { waves } from "../nara/events/social.ts";
-import { stamps } from "../nara/events/stamps.ts";
-import type { Delivery, TeaseDelivery } from "../nara/services/gossip/direct.ts";
-import type { GameResult } from "../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
+import { shortText as text } from "../nara/runtime/service-api.ts";
+import type { ServiceCommands } from "../nara/services/service-list.ts";
 import type { Note } from "../nara/services/stash/note.ts";
 import { maxNoteBytes } from "../nara/services/stash/note-size.ts";
 import type {
@@ -31,10 +29,6 @@ import type { NamedSoul } from "./soul-store.ts";
 import type { LastVisit } from "./visits.ts";
 import { wholeNumber } from "./whole-number.ts";
 
-const text = v.pipe(
-  v.string(),
-  v.maxLength(maxStringBytes, `a text can have at most ${maxStringBytes} characters`),
-);
 const nothing = v.object({});
 const nameOfNara = v.object({ name: text });
 /** `name` "" stands for the name that the soul itself generates. */
@@ -85,8 +79,10 @@ export const commands = {
   "bring-here": takes(nothing).returns<void>(),
   /** Brings the nara to the village of a website, or back to its plaza if that is "". */
   "go-to-village": takes(v.object({ village: text })).returns<void>(),
-  /** Encrypts the nara and the souvenirs for another device that knows the code. */
-  "pack-nara": takes(v.object({ code: movingCode, souvenirs: v.string() })).returns<{
+  /** Encrypts the nara and what the page keeps for another device that knows the code. */
+  "pack-nara": takes(
+    v.object({ code: movingCode, souvenirs: v.string(), knownLooks: v.string() }),
+  ).returns<{
     readonly parcel: Blob;
   }>(),
   /** Says which nara is in a parcel, and changes nothing. */
@@ -97,11 +93,9 @@ export const commands = {
   "change-setting": takes(settingChange).returns<void>(),
   /** Puts a postcard into the outbox, or sends a failed one again. */
   "send-postcard": takes(v.object({ message: text })).returns<void>(),
-  /** Answers a postcard that the nara has carried. */
-  "answer-postcard": takes(v.object({ id: text, stamp: v.picklist(stamps) })).returns<Delivery>(),
   /** Deletes a postcard from the outbox. */
   "discard-postcard": takes(v.object({ message: text })).returns<void>(),
-  /** Gives a note to confidants. It replaces the one before. */
+  /** Saves a note on the device and with confidants. It replaces the one before, and the earlier one. */
   "write-note": takes(
     v.object({
       text: v.pipe(
@@ -113,14 +107,8 @@ export const commands = {
       ),
     }),
   ).returns<void>(),
-  /** The note that confidants keep. */
+  /** The note, and an earlier one. */
   "read-note": takes(nothing).returns<Notes>(),
-  /** Teases a neighbour. The nara chooses the words. */
-  tease: takes(nameOfNara).returns<TeaseDelivery>(),
-  /** Waves at a neighbour. */
-  wave: takes(v.object({ name: text, reason: v.optional(v.picklist(waves)) })).returns<Delivery>(),
-  /** Challenges a neighbour to rock-paper-scissors. */
-  play: takes(v.object({ name: text, hand: v.picklist(hands) })).returns<GameResult>(),
   /** Proposes a checkpoint about the nara. The view shows the vote and its result. */
   "propose-checkpoint": takes(nothing).returns<void>(),
   /** The checkpoints about a nara, the latest first. */
@@ -169,12 +157,14 @@ export interface ReplacedNara extends InspectedSoul {
 export interface InspectedParcel extends InspectedSoul {
   /** "" for the plaza of this server. */
   readonly plazaUrl: string;
+  /** As given to `pack-nara`. */
+  readonly knownLooks: string;
 }
 
 export interface Notes {
   /** Null if there is none. */
   readonly note: Note | null;
-  /** An older note that was found after a newer one was written. */
+  /** An older version that the person has not replaced. */
   readonly earlier: Note | null;
 }
 
@@ -184,18 +174,24 @@ export interface ExportedEvents {
   readonly events: number;
 }
 
-export type CommandName = keyof typeof commands;
+export type HostCommandName = keyof typeof commands;
+export type CommandName = keyof CommandInputs;
 
-/** The input of each command. */
+/** The input of each command. That of a service is the list of its arguments. */
 export type CommandInputs = {
-  readonly [Name in CommandName]: v.InferOutput<(typeof commands)[Name]["schema"]>;
-};
+  readonly [Name in HostCommandName]: v.InferOutput<(typeof commands)[Name]["schema"]>;
+} & { readonly [Name in keyof ServiceCommands]: Parameters<ServiceCommands[Name]> };
 
 /** The result of each command. */
 export type CommandResults = {
-  readonly [Name in CommandName]: (typeof commands)[Name] extends Command<unknown, infer Result>
+  readonly [Name in HostCommandName]: (typeof commands)[Name] extends Command<unknown, infer Result>
     ? Result
     : never;
+} & {
+  readonly [Name in keyof ServiceCommands]: Extract<
+    Awaited<ReturnType<ServiceCommands[Name]>>,
+    { ok: true }
+  >["value"];
 };
 
 interface Command<Input, Result> {

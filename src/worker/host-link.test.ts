@@ -131,7 +131,7 @@ test("a host of an older protocol may end, and the page says hello to the next o
 
 test("when the browser restarts the worker, the page says hello to the new one, with its copy of the nara", async () => {
   const page = setUp();
-  const life = { startTimeS: 1, restarts: 0, lastRestartS: 1 };
+  const life = { startTimeS: 1, restarts: 0, lastRestartS: 1, totalUptimeS: 0 };
   const copy = { naraId: "n1", life, memories: new Blob(["events"]) };
   page.link.hello();
   await page.clock.settle();

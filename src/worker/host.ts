@@ -18,13 +18,12 @@ import { refuse } from "../nara/base/outcome.ts";
 import type { Cancel } from "../nara/base/ports.ts";
 import type { NaraViewDelta } from "../nara/view/view-parts.ts";
 import { mergeDeltas } from "../nara/view/view-parts.ts";
-import { createCommandHandlers } from "./command-handlers.ts";
-import type { CommandName } from "./commands.ts";
+import { createCommandHandler } from "./command-handlers.ts";
 import type { HostLanguage } from "./host-language.ts";
 import { createNaraCopies } from "./nara-copies.ts";
 import { createNaraRunner, type NaraRunnerParts } from "./nara-runner.ts";
 import { parseToHost } from "./parse-to-host.ts";
-import { type CommandCall, type PagePort, protocolVersion, type ToHost } from "./protocol.ts";
+import { type PagePort, protocolVersion, type ToHost } from "./protocol.ts";
 
 export interface HostParts extends Omit<NaraRunnerParts, "onState" | "onDelta">, HostLanguage {
   /** How the clock is corrected, if it is. */
@@ -106,7 +105,7 @@ export function createHost(parts: HostParts): Host {
   });
   parts.storage.onState(sendStateToAll);
 
-  const handlers = createCommandHandlers(runner, parts);
+  const handleCommand = createCommandHandler(runner, parts);
   const copies = createNaraCopies({
     clock,
     runner,
@@ -179,13 +178,14 @@ export function createHost(parts: HostParts): Host {
     parts.close();
   };
 
-  const runCommand = async <Name extends CommandName>(
+  const runCommand = async (
     page: ConnectedPage,
     id: number,
-    { name, input }: CommandCall<Name>,
+    name: string,
+    input: unknown,
   ): Promise<void> => {
     try {
-      page.port.post({ type: "result", id, result: await handlers[name](input) });
+      page.port.post({ type: "result", id, result: await handleCommand(name, input) });
     } catch (error) {
       page.port.post({ type: "result", id, result: refuse(parts.texts().host.error) });
       parts.log({ level: "warn", service: "host", text: `${name}: ${String(error)}` });
@@ -203,7 +203,7 @@ export function createHost(parts: HostParts): Host {
         removePage(page);
         break;
       case "command":
-        void runCommand(page, parsed.id, parsed);
+        void runCommand(page, parsed.id, parsed.name, parsed.input);
         break;
       case "bad-command":
         page.port.post({ type: "result", id: parsed.id, result: refuse(parsed.why) });

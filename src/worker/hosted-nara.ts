@@ -14,9 +14,10 @@ type MethodsUsedByHost =
   | ("stopWithoutChau" | "life")
   | ("setMemory" | "setTransport" | "setManners")
   | ("memories" | "remember" | "recall" | "checkpoints")
-  | ("stash" | "tease" | "wave" | "play" | "answerPostcard");
+  | "stash";
 
 export interface HostedNara extends Pick<Nara, MethodsUsedByHost> {
+  readonly commands: Nara["runtime"]["commands"];
   /** Switches the public web API on or off. */
   setPublicWebApi(isPublic: boolean): void;
   readonly visits: Pick<Visits, "last">;

@@ -416,7 +416,7 @@ test("a nara that was opened on another device rests here, until the person brin
   expect(stateOf(page)).toEqual({ status: "on-other-device", name: "zorro" });
   expect(host.naras.first().calls).toEqual(["start", "stop without chau"]);
   expect(other.naras.all).toEqual([]);
-  expect(await ask(host, page, "tease", { name: "bob" })).toMatchObject({
+  expect(await ask(host, page, "play", ["bob", "rock"])).toMatchObject({
     refusal: "zorro is on another device now. Bring it back first.",
   });
   expect(await ask(host, page, "bring-here", {})).toEqual(accepted);
@@ -477,7 +477,11 @@ test("a nara moves to another device in a parcel, and the one that lived there c
   const [moving, replaced] = [from.naras.first(), to.naras.first()];
   await ask(from, sender, "change-setting", { setting: "transport", value: "hybrid" });
   const code = newMovingCode();
-  const packed = await askAndWait(from, sender, "pack-nara", { code, souvenirs: "[]" });
+  const packed = await askAndWait(from, sender, "pack-nara", {
+    code,
+    souvenirs: "[]",
+    knownLooks: "",
+  });
   if (!packed.ok) throw new Error(packed.refusal);
   const parcel = { ...packed.value, code };
   expect(await askAndWait(to, receiver, "inspect-parcel", parcel)).toMatchObject({
@@ -505,7 +509,11 @@ test("a nara that is here already gets the memories in its parcel, and says no c
   const host = createTestHost();
   const page = await visit(host);
   const code = newMovingCode();
-  const packed = await askAndWait(host, page, "pack-nara", { code, souvenirs: "[]" });
+  const packed = await askAndWait(host, page, "pack-nara", {
+    code,
+    souvenirs: "[]",
+    knownLooks: "",
+  });
   if (!packed.ok) throw new Error(packed.refusal);
   expect(await askAndWait(host, page, "unpack-nara", { ...packed.value, code })).toEqual(
     accept("[]"),

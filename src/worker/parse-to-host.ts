@@ -3,14 +3,15 @@ import * as v from "valibot";
 import { type Language, textsByLanguage } from "../locales/languages.ts";
 import { maxStringBytes } from "../nara/base/limits.ts";
 import { type Texts, withDetail } from "../nara/base/texts.ts";
-import { type CommandName, commands, memoryDump } from "./commands.ts";
+import { commands, type HostCommandName, memoryDump } from "./commands.ts";
 import { earlierLife } from "./moving/earlier-life.ts";
-import type { CommandCall, ToHost } from "./protocol.ts";
+import type { ToHost } from "./protocol.ts";
 import { wholeNumber } from "./whole-number.ts";
 
 export type ParsedMessage =
-  | ToHost
-  /** An unknown command, or one with invalid input. The page gets a refusal. */
+  | Exclude<ToHost, { type: "command" }>
+  | v.InferOutput<typeof envelope>
+  /** A command with invalid input. The page gets a refusal. */
   | { readonly type: "bad-command"; readonly id: number; readonly why: string };
 
 const text = v.pipe(v.string(), v.maxLength(maxStringBytes));
@@ -74,8 +75,8 @@ export function parseToHost(
   const asCommand = v.safeParse(envelope, message);
   if (!asCommand.success) return undefined;
   const { id, name, input } = asCommand.output;
-  if (!isCommandName(name))
-    return { type: "bad-command", id, why: `There is no command “${name}”.` };
+  // A service parses the input of its commands itself.
+  if (!isHostCommand(name)) return asCommand.output;
   const parsed = v.safeParse(commands[name].schema, input);
   if (!parsed.success) {
     return {
@@ -84,7 +85,8 @@ export function parseToHost(
       why: withDetail(texts, texts.host.invalidInput, parsed.issues[0].message),
     };
   }
-  return { type: "command", id, ...({ name, input: parsed.output } as CommandCall) };
+  return { type: "command", id, name, input: parsed.output };
 }
 
-const isCommandName = (name: string): name is CommandName => Object.hasOwn(commands, name);
+export const isHostCommand = (name: string): name is HostCommandName =>
+  Object.hasOwn(commands, name);

@@ -1,6 +1,7 @@
 /**
  * The messages between pages and the worker that hosts their nara. Commands, settings and parts of
- * the view are declared in commands.ts, settings.ts and src/nara/view/view-parts.ts.
+ * the view are declared in commands.ts, settings.ts and src/nara/view/view-parts.ts, or by the
+ * services themselves.
  *
  * | page says | host answers |
  * |---|---|
@@ -44,7 +45,7 @@ export { postcardLimit } from "../nara/services/postcards/postcard-text.ts";
 /** UTF-8 bytes of a note. */
 export { maxNoteBytes as longestNoteBytes } from "../nara/services/stash/note-size.ts";
 export { keepsSocial, remembersPostcards } from "../nara/trust/personality-filter.ts";
-export { viewParts, withDelta } from "../nara/view/view-parts.ts";
+export { viewPartOf, withDelta } from "../nara/view/view-parts.ts";
 export type * from "./commands.ts";
 export type { MemoryChoice } from "./memory-choice.ts";
 export type { KeptPostcard } from "./outbox.ts";

@@ -93,7 +93,9 @@ export function createVisits({ nara, identity, values, clock }: VisitsParts): Vi
   const save = (): void => {
     const { neighbours, timeline } = nara.view();
     if (!isConnected(nara) || neighbours.length === 0) return;
-    const known = neighbours.map(({ name, id, aura, personality, online }) => ({
+    // The guides also tell of absent strangers, which have no looks.
+    const met = neighbours.filter(({ online, aura }) => online === "ONLINE" || aura.primary !== "");
+    const known = met.map(({ name, id, aura, personality, online }) => ({
       name,
       id,
       aura,

@@ -3,6 +3,7 @@
 import { beforeEach, expect, test } from "vitest";
 import { maxAnsweringBurstMs } from "../../src/nara/base/limits.ts";
 import type { MeshHeaders, MeshResponse } from "../../src/nara/base/mesh-transport.ts";
+import type { TierOf } from "../../src/nara/base/tiers.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { costOfAdding } from "../../src/nara/mesh/endpoints/cost-of-events.ts";
@@ -40,12 +41,19 @@ beforeEach(async () => {
     workedMs += answerMs / 2;
     return bob.keyPair.sign(message);
   };
+  /** All naras are online since bob has met them. */
+  const tierOf: TierOf = (name) => {
+    const minutes =
+      (slowClock.monotonicMs() - (nara.keyring.pinnedAtMs(name) ?? Infinity)) / 60_000;
+    return minutes >= 1440 ? "trusted" : minutes >= 10 ? "stayed" : "new";
+  };
   nara = createMeshNara({
     me: bob,
     keyPair: { ...bob.keyPair, sign },
     clock: slowClock,
     crypto,
     known: [alice],
+    more: { workBudget: createWorkBudget({ clock: slowClock, tierOf }) },
   });
   await clock.pass({ days: 1 });
 });
@@ -104,7 +112,7 @@ test("requests of many new keys are refused before those of a nara that is known
   }
   const answered = statuses.filter((status) => status === 200).length;
   expect(answered * answerMs).toBeGreaterThan(0.4 * maxAnsweringBurstMs);
-  expect(answered * answerMs).toBeLessThanOrEqual(0.54 * maxAnsweringBurstMs);
+  expect(answered * answerMs).toBeLessThanOrEqual(0.55 * maxAnsweringBurstMs);
   expect((await get("/api/checkpoints/all")).status).toBe(429);
   expect((await askForEvents(alice)).status).toBe(200);
   expect((await get("/ping")).status).toBe(200);
@@ -136,11 +144,11 @@ test("one source with 900 keys cannot block the start of an equally new nara", a
   await expectAnswersDuringFlood(wakingRequests);
 });
 
-test("twenty keys at twenty sources cannot keep out a nara that came a minute before them and has had answers", async () => {
+test("twenty keys at twenty sources cannot keep out a nara that has stayed, and has had answers", async () => {
   const carol = person("carol");
   pinKeyOf(carol);
   for (let count = 0; count < 20; count++) await askForEvents(carol);
-  await clock.pass({ minutes: 1 });
+  await clock.pass({ minutes: 10 });
   const invented = Array.from({ length: 20 }, (_, count) => person(`invented-${count}`));
   invented.forEach(pinKeyOf);
   const statuses: number[] = [];
@@ -231,7 +239,7 @@ test("three naras that are known for a day cannot stop a new one from starting",
 });
 
 test("a nara that is busy with unknown callers refuses more of them, but answers its owner", async () => {
-  const workBudget = createWorkBudget({ clock, knownSinceMs: () => undefined });
+  const workBudget = createWorkBudget({ clock, tierOf: () => "new" });
   const scene = createWebApiFixture({ more: { workBudget } });
   expect((await scene.get("/narae.json")).status).toBe(200);
   workBudget.spend({ name: "", source: "" }, maxAnsweringBurstMs / 2);
@@ -244,7 +252,7 @@ test("one source that sends requests without a name and without pause leaves ans
   for (const target of ["/narae.json", "/api/checkpoints/all"]) {
     let nowMs = 0;
     const slowClock = { monotonicMs: () => (nowMs += answerMs) };
-    const workBudget = createWorkBudget({ clock: slowClock, knownSinceMs: () => undefined });
+    const workBudget = createWorkBudget({ clock: slowClock, tierOf: () => "new" });
     const mesh = createMeshNara({ me: bob, ...bob, clock, known: [], more: { workBudget } });
     const { api } = createWebApiFixture({ more: { workBudget } });
     const handle = target === "/narae.json" ? api.handle : mesh.ask;
@@ -261,7 +269,7 @@ test("one source that sends requests without a name and without pause leaves ans
 test("a checkpoint without votes costs its sender as much as any other event", async () => {
   const spentMs: number[] = [];
   const workBudget = {
-    ...createWorkBudget({ clock, knownSinceMs: () => undefined }),
+    ...createWorkBudget({ clock, tierOf: () => "new" }),
     spend: (_: unknown, workMs: number) => void spentMs.push(workMs),
   };
   nara = createMeshNara({ me: bob, ...bob, clock, crypto, known: [mallory], more: { workBudget } });

@@ -3,6 +3,7 @@ import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createNodeCrypto } from "../../src/adapters/crypto/server-crypto.ts";
 import type { DropReason } from "../../src/nara/base/drops.ts";
 import type { KeyPair } from "../../src/nara/base/ports.ts";
+import type { TierOf } from "../../src/nara/base/tiers.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { attestationText, type CheckpointPayload } from "../../src/nara/events/checkpoint.ts";
@@ -14,7 +15,6 @@ import { createEventGate } from "../../src/nara/trust/gate.ts";
 import { createIntake } from "../../src/nara/trust/intake.ts";
 import type { IntakeSource } from "../../src/nara/trust/judgement.ts";
 import { createKeyring, type Keyring } from "../../src/nara/trust/keyring.ts";
-import { createStanding, type Standing } from "../../src/nara/trust/standing.ts";
 import type { Personality } from "../../src/nara/view/view.ts";
 
 const crypto = createNodeCrypto(createSystemClock());
@@ -89,7 +89,6 @@ export const allSources: readonly IntakeSource[] = Object.values(sourcesByPath);
 export interface AttackedNara {
   readonly ledger: Ledger;
   readonly keyring: Keyring;
-  readonly standing: Standing;
   /** Names of authors whose keys alice does not know. */
   readonly unknown: readonly string[];
   /** All dropped events by reason. */
@@ -103,21 +102,29 @@ export interface TakeResult {
   readonly dropped: { readonly [Reason in DropReason]?: number };
 }
 
-/** Alice's ledger. She knows the names, ids and keys of bob, carol, dave and mallory. */
+/** Only these naras are trusted. */
+export const trusting =
+  (...names: readonly string[]): TierOf =>
+  (name) =>
+    names.includes(name) ? "trusted" : "new";
+
+/** Alice's ledger. She knows the names, ids and keys of bob, carol, dave and mallory. By default she trusts all known naras. */
 export function createAttackedNara(
-  options: { readonly capacity?: number; readonly personality?: Personality } = {},
+  options: {
+    readonly capacity?: number;
+    readonly personality?: Personality;
+    readonly tierOf?: TierOf;
+  } = {},
 ): AttackedNara {
   const clock = createVirtualClock({ startNs: nowNs });
-  const keyring = createKeyring(alice, clock.monotonicMs, {
-    hasStanding: (publicKey) => standing.hasKey(publicKey),
-  });
+  const tierOf: TierOf = options.tierOf ?? ((name) => (keyring.keyOf(name) ? "trusted" : "new"));
+  const keyring = createKeyring(alice, clock.monotonicMs, { tierOf });
   for (const { name, id, publicKey } of [bob, carol, dave, mallory])
     keyring.pin(name, id, publicKey);
-  const standing = createStanding({ me: alice.publicKey, keyring });
   const ledger = createLedger({
     capacity: options.capacity ?? 1000,
     isKnown: (name) => keyring.keyOf(name) !== undefined,
-    hasStanding: standing.has,
+    tierOf,
   });
   const unknown: string[] = [];
   const drops = new Map<DropReason, number>();
@@ -125,7 +132,7 @@ export function createAttackedNara(
     clock,
     crypto,
     keyring,
-    standing,
+    tierOf,
     me: alice.name,
     onUnknown: (name) => void unknown.push(name),
   });
@@ -133,14 +140,14 @@ export function createAttackedNara(
     gate,
     ledger,
     keyring,
-    standing,
+    tierOf,
+    me: alice.name,
     personality: options.personality ?? { agreeableness: 50, sociability: 50, chill: 50 },
     countDrop: (reason) => void drops.set(reason, (drops.get(reason) ?? 0) + 1),
   });
   return {
     ledger,
     keyring,
-    standing,
     unknown,
     drops,
     async take(events, source = { path: "direct" }) {

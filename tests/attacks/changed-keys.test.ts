@@ -1,4 +1,4 @@
-/** A free key takes the name of a nara with standing, reports about others, and then gives the name to its owner. */
+/** A free key takes the name of a trusted nara, reports about others, and then gives the name to its owner. */
 import { expect, test } from "vitest";
 import { nsOfS } from "../../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
@@ -8,19 +8,17 @@ import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 import { repeat, withoutSignature } from "./attacked-nara.ts";
 
-/** The guide of alice gives standing to the real bob, but alice knows the name with the key of an impostor. */
+/** The guide of alice trusts the real bob, but alice knows the name with the key of an impostor. */
 async function createScene() {
   const crypto = createSimulatedCrypto();
   const { clock, broker, join } = createNetwork({ crypto });
   const guideKey = encodeBase64(crypto.keyPair(seedOf("guide")).publicKey);
   const alice = join("alice", { guides: [{ name: "guide", publicKey: guideKey }] });
-  const { keyring, ledger, standing, intake } = alice.runtime;
+  const { keyring, ledger, trust, intake } = alice.runtime;
   const bob = inventedNara("bob", crypto);
   const impostor = inventedNara("bob", crypto, "impostor");
   await clock.pass({ seconds: 5 });
-  standing.setReports(guideKey, [
-    { publicKey: bob.publicKey, hasStanding: true, knownMinutes: 2000, onlineMinutes: 2000 },
-  ]);
+  trust.setRecommended([{ name: "bob", publicKey: bob.publicKey }]);
   for (const name of ["carol", "dave"]) keyring.pin(name, "", inventedNara(name, crypto).publicKey);
   keyring.pin("bob", "", impostor.publicKey);
 
@@ -31,12 +29,12 @@ async function createScene() {
     );
   const sendAs = (from: string, events: readonly SyncEvent[]) =>
     Promise.all([intake.take(events, { path: "sync", from }), clock.pass({ seconds: 1 })]);
-  /** A nara forgets the key of a stranger, for example after an old message of it on the plaza. */
+  /** A nara forgets the key of a stranger, for example in a flood of names. */
   const giveNameToOwner = async (): Promise<void> => {
     keyring.forget("bob");
     broker.inject("nara/plaza/hey_there", bob.heyThere(clock.nowNs()));
     await clock.pass({ seconds: 1 });
-    expect(standing.has("bob")).toBe(true);
+    expect(trust.tierOf("bob")).toBe("trusted");
   };
   return { clock, broker, keyring, ledger, bob, lieAbout, sendAs, giveNameToOwner };
 }

@@ -14,13 +14,13 @@ import {
   nowNs,
   repeat,
   signingNara,
+  trusting,
 } from "./attacked-nara.ts";
 import { createVotingNara, proposalBy } from "./voting-nara.ts";
 
-test("new keys share a limit of votes, and leave those for naras with standing", async () => {
+test("new keys share a limit of votes, and leave those for trusted naras", async () => {
   const freeKeys = repeat(votesPerMinuteOfGroup + 20, (index) => signingNara(`key-${index}`));
-  const nara = await createVotingNara([bob, ...freeKeys]);
-  nara.followGuide(bob);
+  const nara = await createVotingNara([bob], freeKeys);
   for (const subject of [...freeKeys, bob]) await nara.receive("propose", proposalBy(subject));
   await nara.pass(5);
   const subjects = nara.published("vote").map((wire) => JSON.parse(wire).subject);
@@ -28,16 +28,16 @@ test("new keys share a limit of votes, and leave those for naras with standing",
   expect(subjects).toContain(bob.name);
 });
 
-test("a ledger keeps only the latest checkpoints about naras without standing", () => {
-  const withStanding = new Set(["bob"]);
-  const ledger = createLedger({ capacity: 20_000, hasStanding: (name) => withStanding.has(name) });
+test("a ledger keeps only the latest checkpoints about naras that are not trusted", () => {
+  const trusted = new Set(["bob"]);
+  const ledger = createLedger({ capacity: 20_000, tierOf: (name) => trusting(...trusted)(name) });
   const payload = checkpointOf(bob, [carol, dave]);
   const add = (subject: string, ageNs: number): void => {
     addEvent(ledger, newSyncEvent("checkpoint", nowNs - BigInt(ageNs), { ...payload, subject }));
   };
   add("bob", 1e9);
   add("steady", 1e9 + 1);
-  withStanding.add("steady");
+  trusted.add("steady");
   add("latest", 0);
   const count = maxCheckpointsOfStrangers + 100;
   for (let index = count; index > 0; index--) add(`key-${index}`, index);

@@ -3,11 +3,9 @@ import { expect, test } from "vitest";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
 import { latestCheckpointOf, provenOnly } from "../../src/nara/ledger/queries.ts";
-import { createProjections } from "../../src/nara/projections/projections.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createMeshNara, textOf } from "../../src/nara/testing/mesh-nara.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
-import { restartsOf } from "../support/reference-queries.ts";
 import { alice, bob, carol, checkpointOf, dave, mallory, nowNs, nowS } from "./attacked-nara.ts";
 
 const eventOf = (payload: ReturnType<typeof checkpointOf>): SyncEvent =>
@@ -20,31 +18,26 @@ function createScene() {
     clock: createVirtualClock({ startNs: nowNs }),
     known: [bob, carol, dave, mallory],
   });
-  const observer = { soulText: "", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
-  const { opinions } = createProjections(nara.ledger, observer, { nowNs: () => nowNs });
   const fetchCheckpoints = async (): Promise<{ total: number; text: string }> => {
     const target = "/api/checkpoints/all";
     const answer = await nara.ask({ method: "GET", target, headers: new Map(), body: utf8("") });
     const text = textOf(answer);
     return { total: Number(/"total":(\d+)/.exec(text)?.[1]), text };
   };
-  return { nara, served: fetchCheckpoints, opinion: () => opinions.opinionOf("bob", Number(nowS)) };
+  return { nara, served: fetchCheckpoints };
 }
 
-test("a later checkpoint that is only hearsay is not used as the latest, not in opinions, and not in answers", async () => {
-  const { nara, served, opinion } = createScene();
+test("a later checkpoint that is only hearsay is neither used as the latest nor served", async () => {
+  const { nara, served } = createScene();
   const proven = eventOf(checkpointOf(bob, [carol, dave], { as_of_time: nowS - 500n }));
   const { added } = await nara.intake.take([proven], { path: "sync", from: "mallory" });
   expect(added).toBe(1);
-  const before = opinion();
   const { observation } = checkpointOf(bob, []);
   const hearsay = eventOf(
     checkpointOf(bob, [], { observation: { ...observation, restarts: 900n } }),
   );
-  expect(addEvent(nara.ledger, hearsay, { tier: "vouched", voucher: "mallory" }).ok).toBe(true);
-  expect(opinion()).toEqual(before);
+  expect(addEvent(nara.ledger, hearsay, { proof: "vouched", voucher: "mallory" }).ok).toBe(true);
   expect(latestCheckpointOf(provenOnly(nara.ledger), "bob")?.id).toBe(proven.id);
-  expect(restartsOf(provenOnly(nara.ledger), "bob")).toBe(7n);
   const { total, text } = await served();
   expect(total).toBe(1);
   expect(text).toContain(proven.id);

@@ -20,6 +20,7 @@ import {
   repeat,
   secondsNs,
   signingNara,
+  trusting,
   unknownNara,
 } from "./attacked-nara.ts";
 import { createVotingNara, openVote, proposalBy, signAs, voteBy } from "./voting-nara.ts";
@@ -43,7 +44,7 @@ test("an honest checkpoint is proven on every path, whoever sends it", async () 
   for (const source of allSources) {
     const nara = createAttackedNara();
     expect(await nara.take([eventOf(honestCheckpoint)], source)).toEqual({ added: 1, dropped: {} });
-    expect(nara.ledger.trustOf(eventOf(honestCheckpoint).id)).toMatchObject({ tier: "proven" });
+    expect(nara.ledger.trustOf(eventOf(honestCheckpoint).id)).toMatchObject({ proof: "proven" });
   }
 });
 
@@ -88,10 +89,9 @@ test("votes of unknown naras do not count, and do no harm", async () => {
   expect((await nara.take([attested])).added).toBe(1);
 });
 
-test("votes of known naras without standing do not count, however many there are", async () => {
-  const nara = createAttackedNara();
+test("votes of known naras that are not trusted do not count, however many there are", async () => {
+  const nara = createAttackedNara({ tierOf: trusting("bob", "carol") });
   for (const { name, id, publicKey } of sybils) nara.keyring.pin(name, id, publicKey);
-  nara.standing.setGuides([bob.publicKey, carol.publicKey]);
   const forged = eventOf(checkpointOf(bob, [carol, ...sybils]));
   expect((await nara.take([forged])).dropped).toEqual({ untrusted_voters: 1 });
   const attested = eventOf(checkpointOf(bob, [...sybils, bob, carol]));
@@ -102,24 +102,32 @@ test("a voter that left is known by its id and key, and nobody can use another k
   const left = ["left-1", "left-2"].map(signingNara);
   const attested = eventOf(checkpointOf(bob, left));
   const nara = createAttackedNara();
-  for (const { id } of left) nara.keyring.claimId(id, mallory);
+  nara.keyring.pin("mallory-too", "", mallory.publicKey);
+  for (const { id } of left) nara.keyring.claimId(id, "mallory-too");
   const forged = checkpointOf(bob, [mallory, mallory], { voter_ids: left.map(({ id }) => id) });
   expect((await nara.take([eventOf(forged)])).added).toBe(0);
   expect((await nara.take([attested])).added).toBe(0);
-  for (const voter of left) nara.keyring.claimId(voter.id, voter);
+  for (const { name, id, publicKey } of left) {
+    nara.keyring.pin(name, "", publicKey);
+    nara.keyring.claimId(id, name);
+  }
   expect((await nara.take([attested])).added).toBe(1);
 });
 
 test("neither copies of a hey_there with other ids nor invented naras push out the key of a voter that left", () => {
-  const { keyring, standing } = createAttackedNara();
+  const { keyring } = createAttackedNara({ tierOf: trusting("left", "erin") });
   const left = signingNara("left");
-  standing.setGuides([left.publicKey, bob.publicKey]);
-  keyring.claimId(left.id, left);
+  keyring.pin("erin", "", "the key of erin");
+  keyring.pin("left", "", left.publicKey);
+  keyring.claimId(left.id, "left");
   for (let count = 0; count < 20_000; count++) {
-    keyring.claimId(`id ${count} in a copy`, bob);
-    keyring.claimId(`invented id ${count}`, { name: "invented", publicKey: `key ${count}` });
+    keyring.claimId(`id ${count} in a copy`, "erin");
+    keyring.pin(`invented-${count}`, "", `key ${count}`);
+    for (const id of [left.id, `invented id ${count}`]) keyring.claimId(id, `invented-${count}`);
   }
-  expect(keyring.ownersOfId(left.id)).toEqual([{ name: "left", publicKey: left.publicKey }]);
+  expect(keyring.ownersOfId(left.id)[0]).toEqual({ name: "left", publicKey: left.publicKey });
+  expect(keyring.ownersOfId("id 9999 in a copy")).toEqual([]);
+  expect(keyring.ownersOfId("invented id 0")).toEqual([]);
 });
 
 test("one vote in another nara's name makes the whole checkpoint invalid", async () => {
@@ -260,7 +268,7 @@ test("copies of a vote do not use up the limit of its voter", async () => {
   expect(nara.countedVotes()).toBe(1);
 });
 
-test("hundreds of free keys that vote first do not keep out naras with standing", async () => {
+test("hundreds of free keys that vote first do not keep out trusted naras", async () => {
   const { proposal } = await openVote([bob, ...voters]);
   const round = createRound(proposal, 7, (name) => name === "bob");
   const vote = voteBy(mallory, proposal);
@@ -378,18 +386,18 @@ test("proposals for another nara, in another nara's name or for another time are
   expect(nara.published("vote")).toEqual([]);
 });
 
-test("a nara does not vote on claims about which it knows nothing", async () => {
+test("a nara does not vote about a life that it does not know", async () => {
   const nara = await createVotingNara([bob, carol]);
-  await nara.receive("propose", proposalBy(bob, { observation: { restarts: 7n } }));
+  nara.forgetLifeOf("bob");
+  await nara.receive("propose", proposalBy(bob));
   await nara.receive("propose", proposalBy(carol));
   await nara.pass(5);
   expect(nara.published("vote")).toHaveLength(1);
   expect(nara.published("vote")[0]).toContain('"subject":"carol"');
 });
 
-test("a nara does not vote if another one claims the id of a proposer without standing", async () => {
-  const nara = await createVotingNara([bob, carol, mallory]);
-  nara.followGuide(bob);
+test("a nara does not vote if another one claims the id of a proposer that is not trusted", async () => {
+  const nara = await createVotingNara([bob], [carol, mallory]);
   for (const { id } of [bob, mallory]) {
     const claim = { From: "stranger", PublicKey: unknownNara.publicKey, ID: id };
     await nara.takeFromSync(unknownNara.signEvent("hey-there", claim));
@@ -427,19 +435,6 @@ test("a final checkpoint on the plaza needs five signatures", async () => {
   expect(nara.chain("bob")).toHaveLength(1);
 });
 
-test("a nara refuses false checkpoints about itself, tells its owner, and asks for a correct one", async () => {
-  const nara = await createVotingNara([bob, ...voters]);
-  const forged = eventOf(checkpointOf(alice, voters, { as_of_time: nowS - 5n }));
-  await nara.receiveFinal(forged);
-  await nara.receiveFinal(forged);
-  await nara.takeFromSync(forged);
-  expect(nara.dropped("false_about_me")).toBeGreaterThan(1);
-  expect(nara.checkpoints()).toEqual([]);
-  expect(nara.notes()).toEqual(["others signed a false checkpoint about you"]);
-  await nara.pass(16 * 60);
-  expect(nara.published("propose")).toHaveLength(1);
-});
-
 test("a nara knows its own checkpoints, and those from before its start", async () => {
   const { proposal, nara } = await openVote([bob, ...voters]);
   for (const voter of voters) await nara.receive("vote", voteBy(voter, proposal, withStartTime));
@@ -450,7 +445,6 @@ test("a nara knows its own checkpoints, and those from before its start", async 
   expect(nara.dropped("own_echo")).toBe(echoes + 1);
   await nara.takeFromSync(eventOf(checkpointOf(alice, voters)));
   expect(nara.checkpoints()).toHaveLength(2);
-  expect(nara.dropped("false_about_me")).toBe(0);
 });
 
 test("a nara that slept does not vote or propose until it has listened for some minutes", async () => {

@@ -8,17 +8,16 @@ import { createInbox } from "../../src/nara/runtime/inbox.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { createKeyring } from "../../src/nara/trust/keyring.ts";
-import { alice, nowNs, repeat, secondsNs } from "./attacked-nara.ts";
+import { alice, nowNs, repeat, secondsNs, trusting } from "./attacked-nara.ts";
 
 const capacity = 20_000;
 const mostAboutOneName = maxUntrustedAboutName(capacity) + eventsPerCheck;
 
-/** Bob has standing, and dave has stayed. */
+/** Bob is trusted, and dave has stayed. */
 const newLedger = () =>
   createLedger({
     capacity,
-    hasStanding: (name) => name === "bob",
-    hasStayed: (name) => name === "dave",
+    tierOf: (name) => (name === "dave" ? "stayed" : trusting("bob")(name)),
   });
 
 const tease = (actor: string, target: string, ageS: number): SyncEvent => ({
@@ -37,7 +36,7 @@ const hearsay = (observer: string, subject: string, ageS: number): SyncEvent =>
 
 test("a ledger keeps a limited number of untrusted events about one name", () => {
   const ledger = newLedger();
-  const byMallory = { tier: "vouched", voucher: "mallory" } as const;
+  const byMallory = { proof: "vouched", voucher: "mallory" } as const;
   for (let index = 0; index < 3000; index++) {
     addEvent(ledger, hearsay(`key-${index}`, "subject", index), byMallory);
     addEvent(ledger, hearsay("observer", `key-${index}`, index), byMallory);

@@ -296,6 +296,7 @@ const cases: readonly EventOnPaths[] = [
       return signedBy(other, newSyncEvent("hey-there", nowNs, heyTherePayload(bob, mallory)));
     },
     verdict: "key_conflict",
+    exceptions: { dm: "not_its_author" },
   },
   {
     name: "a chau with a known name and another key",
@@ -304,6 +305,7 @@ const cases: readonly EventOnPaths[] = [
       return signedBy(other, newSyncEvent("chau", nowNs, heyTherePayload(bob, mallory)));
     },
     verdict: "key_conflict",
+    exceptions: { dm: "not_its_author" },
   },
   {
     name: "a hey-there with a key that did not sign it",

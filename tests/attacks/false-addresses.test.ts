@@ -1,9 +1,11 @@
 /** Nobody signs the address in a howdy, and anybody can pass on a signed answer. So neither proves an address. */
 import { expect, test } from "vitest";
+import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
-import { standingAnswer } from "../../src/nara/mesh/endpoints/standing.ts";
+import { acquaintancesAnswer } from "../../src/nara/mesh/endpoints/acquaintances.ts";
+import { maxPeers } from "../../src/nara/mesh/peers.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/address.ts";
 import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
@@ -32,6 +34,8 @@ function createScene({ isGuide }: { readonly isGuide: boolean }) {
   });
   const bob = join("bob", { meshIp: bobsIp });
   bob.runtime.keyring.pin("alice", "", alice.runtime.me.publicKey);
+  // Without a plaza, bob sends no hey_there that would begin his own life.
+  bob.runtime.lives.takeContact("bob", msOf(clock.nowNs()));
   alice.runtime.keyring.pin("bob", "", publicKey);
   const mallory = mesh.join(mallorysIp);
   const passedOn: string[] = [];
@@ -47,7 +51,7 @@ function createScene({ isGuide }: { readonly isGuide: boolean }) {
 
 test("a signed answer that somebody has passed on does not prove an address", async () => {
   const { clock, runtime } = createScene({ isGuide: false });
-  const asking = runtime.mesh.client.askGuide("bob", "/standing", standingAnswer);
+  const asking = runtime.mesh.client.askGuide("bob", "/acquaintances", acquaintancesAnswer);
   await clock.pass({ seconds: 1 });
   expect((await asking).ok).toBe(true);
   expect(runtime.mesh.peers.isProven("bob")).toBe(false);
@@ -58,7 +62,7 @@ test("a guide is called at the address that the relay names, from the first seco
   await clock.pass({ seconds: 1 });
   void runtime.mesh.client.fetchEvents("bob", {});
   await clock.pass({ seconds: 10 });
-  expect(runtime.standing.waitsForGuides()).toBe(false);
+  expect(runtime.lives.inputOf("bob").evidence).toMatchObject([{ kind: "guides" }]);
   expect(passedOn).toEqual([]);
   expect(lookups.filter((name) => name === "bob")).toHaveLength(1);
 });
@@ -69,15 +73,17 @@ test("the relay corrects an old address of a guide", async () => {
   runtime.mesh.peers.setProven("bob", mallorysIp);
   await clock.pass({ seconds: 10 });
   expect(runtime.mesh.peers.addressesOf("bob")[0]).toBe(bobsIp);
-  expect(passedOn).not.toContain("/standing");
+  expect(passedOn).not.toContain("/acquaintances");
 });
 
-test("another signed answer of a guide does not count as its answer to /standing", async () => {
+test("another signed answer of a guide does not count as its answer to /acquaintances", async () => {
   const { clock, runtime, mesh, bob } = createScene({ isGuide: true });
   const [method, path] = ["POST", "/events/sync"];
   const keyPair = createSimulatedCrypto().keyPair(seedOf("alice of the seed"));
   const mallory = mesh.join("100.64.0.67");
-  await clock.pass({ seconds: 7 });
+  bob.runtime.keyring.pin("carol", "", "the key of carol");
+  bob.runtime.lives.takeContact("carol", msOf(clock.nowNs()));
+  await clock.pass({ seconds: 10 });
   const headers = new Map(signRequest({ name: "alice", keyPair }, clock.nowNs(), { method, path }));
   const request = { method, target: path, headers, body: utf8('{"from":"alice"}') };
   const asking = mallory.send(meshUrl(bobsIp), request, bounds);
@@ -87,10 +93,14 @@ test("another signed answer of a guide does not count as its answer to /standing
   expect(other.value.status).toBe(200);
   void bob.stopWithoutChau();
   await clock.pass({ ms: 100 });
-  mesh.join(bobsIp).serve(async () => other.value);
-  await clock.pass({ seconds: 3 });
-  expect(runtime.drops.of("invalid")).toBe(1);
-  expect(runtime.standing.waitsForGuides()).toBe(true);
+  const asked: string[] = [];
+  mesh.join(bobsIp).serve(async ({ target }) => {
+    asked.push(target);
+    return other.value;
+  });
+  await clock.pass({ seconds: 40 });
+  expect(asked).toContain("/acquaintances");
+  expect(runtime.trust.tierOf("carol")).toBe("trusted");
 });
 
 test("old hey_theres of thousands of names do not push out the addresses of neighbours", async () => {
@@ -100,7 +110,7 @@ test("old hey_theres of thousands of names do not push out the addresses of neig
   join("bob", { meshIp: bobsIp });
   await clock.pass({ minutes: 12 });
   const keyPair = crypto.keyPair(seedOf("mallory"));
-  for (let index = 0; index < 2200; index++) {
+  for (let index = 0; index < maxPeers + 200; index++) {
     const name = `invented-${index}`;
     const payload = { From: name, PublicKey: encodeBase64(keyPair.publicKey), MeshIP: mallorysIp };
     const event = newSyncEvent("hey-there", clock.nowNs() - 400_000_000_000n, payload);
@@ -111,6 +121,7 @@ test("old hey_theres of thousands of names do not push out the addresses of neig
     await clock.pass({ ms: 10 });
   }
   expect(peers.addressesOf("bob")).toEqual([bobsIp]);
+  expect(peers.size).toBeLessThanOrEqual(maxPeers);
 });
 
 test("an old event in a direct message does not move the time at which its author was last seen", async () => {

@@ -38,7 +38,7 @@ test("keys that claim the ids of confidants do not replace them", async () => {
   const alice = openAlice();
   await clock.pass({ minutes: 3 });
   await Promise.all([alice.stash.write("water the fern"), clock.pass({ seconds: 10 })]);
-  const confidants = alice.view().stash.confidants.map(({ name }) => name);
+  const confidants = alice.view().stash.confidants;
   await Promise.all([alice.stop(), clock.pass({ minutes: 1 })]);
 
   const again = openAlice();
@@ -50,6 +50,6 @@ test("keys that claim the ids of confidants do not replace them", async () => {
       0,
     );
   await clock.pass({ minutes: 2 });
-  expect(again.view().stash.confidants.map(({ name }) => name)).toEqual(confidants);
+  expect(again.view().stash.confidants).toEqual(confidants);
   expect(residents.filter((nara) => nara.view().stash.keeping.owners > 0)).toHaveLength(3);
 });

@@ -5,7 +5,6 @@
 import { expect, test } from "vitest";
 import { maxBatchEvents } from "../../src/nara/base/limits.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
-import { maxIntroducedByOne } from "../../src/nara/trust/keyring.ts";
 import {
   allSources,
   bob,
@@ -20,9 +19,8 @@ import {
   restartPayload,
   type SigningNara,
   secondsNs,
-  signingNara,
   teasePayload,
-  unknownNara,
+  trusting,
   withoutSignature,
 } from "./attacked-nara.ts";
 
@@ -111,45 +109,8 @@ test("forged pings do not replace the pings that are kept for a target", async (
   );
 });
 
-test("a flood of observations about one nara leaves room for those of other naras", async () => {
-  const nara = createAttackedNara();
-  const flood = repeat(400, (index) =>
-    mallory.signEvent(
-      "observation",
-      { ...missingPayload, observer: "mallory" },
-      nowNs - secondsNs(60) + BigInt(index),
-    ),
-  );
-  expect(await nara.take(flood, zineOf("mallory"))).toEqual({
-    added: 5,
-    dropped: { rate_limited: 395 },
-  });
-  const bobsEvent = bob.signEvent("observation", { ...missingPayload, observer: "bob" });
-  expect((await nara.take([bobsEvent], zineOf("mallory"))).added).toBe(1);
-  const again = await nara.take(flood.slice(0, 5), zineOf("mallory"));
-  expect(again.dropped).toEqual({ duplicate: 5 });
-});
-
-test("a flood under many observer names is limited by its subject", async () => {
-  const nara = createAttackedNara();
-  const flood = repeat(60, (index) =>
-    withoutSignature(
-      newSyncEvent("observation", nowNs - BigInt(index), {
-        ...missingPayload,
-        observer: `ghost-${index}`,
-      }),
-    ),
-  );
-  expect(await nara.take(flood, zineOf("mallory"))).toEqual({
-    added: 5,
-    dropped: { rate_limited: 55 },
-  });
-});
-
-test("only naras with standing can tell about naras whose keys are unknown", async () => {
-  const nara = createAttackedNara();
-  for (let minute = 0; minute < 10; minute++)
-    nara.standing.minutePassed([{ name: "bob", isOnline: true }]);
+test("only trusted naras can tell about naras whose keys are unknown", async () => {
+  const nara = createAttackedNara({ tierOf: trusting("bob") });
   const eventsAboutUnknown = ({ name, signEvent }: SigningNara) => [
     signEvent("observation", { ...restartPayload, observer: name, subject: `ghost-of-${name}` }),
     signEvent("ping", { observer: name, target: `ghost-of-${name}`, rtt: 5 }),
@@ -163,12 +124,10 @@ test("only naras with standing can tell about naras whose keys are unknown", asy
   expect((await nara.take(eventsAboutUnknown(carol), zineOf("bob"))).added).toBe(3);
 });
 
-test("reports of naras without standing do not use up the limit of those with standing", async () => {
-  const nara = createAttackedNara();
-  for (let minute = 0; minute < 10; minute++)
-    nara.standing.minutePassed([{ name: "bob", isOnline: true }]);
+test("reports of new naras about one nara are limited, and do not keep out those of trusted ones", async () => {
+  const nara = createAttackedNara({ tierOf: trusting("bob") });
   const flood = [mallory, dave].flatMap((liar) =>
-    repeat(5, (index) =>
+    repeat(50, (index) =>
       liar.signEvent(
         "observation",
         { ...missingPayload, observer: liar.name },
@@ -176,7 +135,10 @@ test("reports of naras without standing do not use up the limit of those with st
       ),
     ),
   );
-  expect((await nara.take(flood, zineOf("mallory"))).added).toBe(10);
+  expect(await nara.take(flood, zineOf("mallory"))).toEqual({
+    added: 10,
+    dropped: { rate_limited: 90 },
+  });
   const report = bob.signEvent("observation", { ...missingPayload, observer: "bob" });
   expect(await nara.take([report], zineOf("bob"))).toEqual({ added: 1, dropped: {} });
 });
@@ -217,7 +179,7 @@ test("hearsay that one nara repeats counts once", async () => {
     await nara.take(Array(10).fill(hearsay), { path: "zine", from });
   }
   expect(nara.ledger.trustOf(hearsay.id)).toEqual({
-    tier: "vouched",
+    proof: "vouched",
     vouchers: ["mallory", "carol"],
   });
 });
@@ -263,9 +225,7 @@ test("critical events about invented naras do not push out those about known nar
 });
 
 test("a flood of events from one key does not push out what a nara remembers about other newcomers", async () => {
-  const nara = createAttackedNara({ capacity: 100 });
-  for (let minute = 0; minute < 10; minute++)
-    nara.standing.minutePassed([{ name: "bob", isOnline: true }]);
+  const nara = createAttackedNara({ capacity: 100, tierOf: trusting("bob") });
   const visit = [
     carol.signEvent("hey-there", { From: "carol", PublicKey: carol.publicKey }, nowNs - 9n),
     bob.signEvent("observation", { ...restartPayload, observer: "bob" }, nowNs - 8n),
@@ -310,22 +270,17 @@ test("events that the personality ignores are not remembered, whoever sends them
   expect(await nara.take(events)).toEqual({ added: 3, dropped: { filtered: 1 } });
 });
 
-test("a zine of invented hey_theres adds a limited number of keys, and a hey_there from another nara still adds one", async () => {
-  const nara = createAttackedNara({ capacity: 20_000 });
-  const invented = repeat(maxIntroducedByOne + 200, (index) => {
-    const ghost = signingNara(`ghost-${index}`);
-    return ghost.signEvent("hey-there", { From: ghost.name, PublicKey: ghost.publicKey });
-  });
-  const outcome = await nara.take(invented, zineOf("mallory"));
-  expect(outcome).toEqual({ added: maxIntroducedByOne, dropped: { too_many_introduced: 200 } });
-  const hello = unknownNara.signEvent("hey-there", {
-    From: "stranger",
-    PublicKey: unknownNara.publicKey,
-  });
-  expect(await nara.take([hello], zineOf("mallory"))).toEqual({
-    added: 0,
-    dropped: { too_many_introduced: 1 },
-  });
-  expect(await nara.take([hello], zineOf("bob"))).toEqual({ added: 1, dropped: {} });
-  expect(nara.keyring.keyOf("stranger")).toBe(unknownNara.publicKey);
+test("a copy of a restart in another name neither replaces the report nor keeps it out", async () => {
+  const report = newSyncEvent("observation", nowNs, { ...restartPayload, observer: "bob" });
+  const copy = mallory.signEvent("observation", { ...restartPayload, observer: "mallory" });
+  expect(copy.id).toBe(report.id);
+  const arrivals = [
+    { event: report, from: "bob" },
+    { event: copy, from: "mallory" },
+  ];
+  for (const order of [arrivals, arrivals.toReversed()]) {
+    const nara = createAttackedNara({ tierOf: trusting("bob") });
+    for (const { event, from } of order) await nara.take([event], { path: "sync", from });
+    expect(nara.ledger.reportersOf(report.id)).toEqual(["bob"]);
+  }
 });

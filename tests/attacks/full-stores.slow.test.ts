@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { maxFieldBytes } from "../../src/nara/base/limits.ts";
 import type { KeyPair } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
-import { utf8 } from "../../src/nara/codec/utf8.ts";
+import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { heyThereTopic } from "../../src/nara/events/hey-there.ts";
 import {
   decodeSyncEvent,
@@ -18,7 +18,7 @@ import {
 import { minMemoryEvents } from "../../src/nara/identity/memory-bounds.ts";
 import { memoryProfile } from "../../src/nara/identity/memory-mode.ts";
 import { maxLargeEvents } from "../../src/nara/ledger/large-events.ts";
-import { maxNeighbours } from "../../src/nara/neighbours/neighbourhood.ts";
+import { maxLives } from "../../src/nara/life/lives.ts";
 import { zeroStatus } from "../../src/nara/neighbours/status.ts";
 import {
   encodeNewspaper,
@@ -26,7 +26,9 @@ import {
   newspaperTopic,
 } from "../../src/nara/services/presence/newspaper.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { maxPins } from "../../src/nara/trust/keyring.ts";
 import { createHostilePlaza } from "../support/hostile-plaza.ts";
+import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork } from "../support/network.ts";
 import { usedBytes } from "../support/used-bytes.ts";
 import { repeat, secondsNs } from "./attacked-nara.ts";
@@ -105,8 +107,8 @@ async function startAttack() {
 test("all stores of a resident together fit into its share of the heap", async () => {
   const { bob, clock, plaza, invent, sign, heyThere, publish, sendZine } = await startAttack();
   const wide = repeat(maxLargeEvents, (index) => invent(longText(index, 63, wideLetter), index));
-  const introduced = repeat(2500, (index) => invent(longText(index, 62), index));
-  const speakers = repeat(4000, (index) => invent(longText(index, 63), index));
+  const introduced = repeat(2000, (index) => invent(longText(index, 62), index));
+  const speakers = repeat(2700 - maxLargeEvents, (index) => invent(longText(index, 63), index));
   const byName = new Map([...wide, ...speakers].map((nara) => [nara.name, nara]));
   const pick = (index: number) => introduced[index % introduced.length] ?? invent("", 0);
   const longId = (index: number): string => longText(index, 100, "ā");
@@ -127,6 +129,8 @@ test("all stores of a resident together fit into its share of the heap", async (
   await publish(
     [...byName.values()].map((nara, index) => [heyThereTopic, heyThere(nara, longId(index))]),
   );
+  // The neighbours follow the lives once a second.
+  await clock.pass({ seconds: 1 });
   await publish(
     bob.neighbours().flatMap(({ name }, index) => {
       const nara = byName.get(name);
@@ -138,7 +142,7 @@ test("all stores of a resident together fit into its share of the heap", async (
     const claims = repeat(5000, (index) => heyThere(pick(index + owner), longId(index), earlierNs));
     await sendZine("mallory", claims);
   }
-  for (let round = 1; round <= 8; round++) {
+  for (let round = 1; round <= 10; round++) {
     const reports = introduced.map((nara, index) => {
       const report = {
         observer: nara.name,
@@ -151,12 +155,41 @@ test("all stores of a resident together fit into its share of the heap", async (
     });
     await sendZine("mallory", reports);
   }
-  expect(bob.neighbours()).toHaveLength(maxNeighbours);
-  expect(bob.runtime.keyring.size).toBeGreaterThan(6000);
+  expect(bob.neighbours().length / maxLives).toBeCloseTo(0.96, 1);
+  expect(bob.runtime.keyring.size / maxPins).toBeCloseTo(0.96, 1);
   expect(bob.runtime.ledger.count()).toBe(memory.maxEvents);
   expect(await grownBytes()).toBeLessThan(maxBytesWithFullLedger);
 
   bob.setMemory({ ...memory, maxEvents: minMemoryEvents });
   await clock.pass({ seconds: 1 });
   expect(await grownBytes()).toBeLessThan(maxBytesWithSmallLedger);
-}, 120_000);
+});
+
+test("once all stores are full, an invented name leaves little behind", async () => {
+  const { bob, clock, plaza, invent, heyThere, publish } = await startAttack();
+  bob.setMemory({ ...memory, maxEvents: minMemoryEvents });
+  // All names have one key, because the simulated crypto remembers each key that it has made.
+  const mallory = invent("mallory", 0);
+  const bytesAfterFlood = async (first: number): Promise<number> => {
+    for (let at = first; at < first + maxPins; at += 500) {
+      const naras = repeat(500, (index) => ({ ...mallory, name: longText(at + index, 63) }));
+      await publish(
+        naras.flatMap((nara, index) => [
+          [heyThereTopic, heyThere(nara, longText(at + index, 100))],
+          [
+            newspaperTopic(nara.name),
+            fromUtf8(inventedNara(nara.name, { keyPair: () => nara.keyPair }).newspaper()),
+          ],
+        ]),
+      );
+      await clock.pass({ seconds: 5 });
+    }
+    expect(bob.runtime.lives.names().length / maxLives).toBeCloseTo(0.97, 1);
+    plaza.forgetPublished();
+    return usedBytes();
+  };
+  const before = await bytesAfterFlood(0);
+  // The ids of its messages stay, because their stores have larger limits.
+  const bytesPerName = ((await bytesAfterFlood(maxPins)) - before) / maxPins;
+  expect(bytesPerName).toBeLessThan(500);
+});

@@ -53,7 +53,7 @@ test("an unsigned observation is hearsay in a signed list, and refused elsewhere
     if ("from" in source) {
       expect([source.path, added, dropped]).toEqual([source.path, 1, {}]);
       expect(nara.ledger.trustOf(hearsay.id)).toEqual({
-        tier: "vouched",
+        proof: "vouched",
         vouchers: ["mallory"],
       });
       expect(nara.ledger.get(hearsay.id)).toMatchObject({ emitter: "", sig: "" });
@@ -127,7 +127,7 @@ test("a signed event replaces earlier hearsay of it", async () => {
   const source = { path: "zine", from: "mallory" } as const;
   await nara.take([withoutSignature(original)], source);
   expect(await nara.take([original], source)).toEqual({ added: 1, dropped: {} });
-  expect(nara.ledger.trustOf(original.id)).toEqual({ tier: "proven", vouchers: [] });
+  expect(nara.ledger.trustOf(original.id)).toEqual({ proof: "proven", vouchers: [] });
   expect(await nara.take([withoutSignature(original)], source)).toEqual({
     added: 0,
     dropped: { duplicate: 1 },

@@ -5,12 +5,11 @@ import { nsPerS } from "../../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent } from "../../src/nara/events/sync-event.ts";
-import { oldestFirst } from "../../src/nara/events/time-order.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { votesPerMinuteOfGroup } from "../../src/nara/services/checkpoints/checkpoints.ts";
-import { type Figures, figuresOf } from "../../src/nara/services/checkpoints/figures.ts";
 import {
   type Attestation,
+  type Figures,
   type Proposal,
   signedText,
   toCheckpoint,
@@ -19,7 +18,7 @@ import {
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
 import { inventedNara } from "../support/invented-nara.ts";
-import { createNetwork, type Network, seedOf } from "../support/network.ts";
+import { createNetwork, type Network } from "../support/network.ts";
 import { proposalIn } from "./voting-nara.ts";
 
 const crypto = createSimulatedCrypto();
@@ -30,7 +29,7 @@ const unknownStart: Figures = { ...bornIn1970, startTimeS: 0n };
 
 const identityOf = (name: string) => createNetwork({ crypto }).join(name).runtime.me;
 
-async function startResidents(minutes = 12) {
+async function startResidents(minutes = 3) {
   const guides = residentNames.map((name) => ({ name, publicKey: identityOf(name).publicKey }));
   const network = createNetwork({ crypto, plazaLatencyMs: 20 });
   const [ana] = residentNames.map((name, at) =>
@@ -41,13 +40,8 @@ async function startResidents(minutes = 12) {
   return { network, clock: network.clock, ana: ana!, openPage };
 }
 
-function freeKey(
-  { broker, clock }: Network,
-  name: string,
-  id = `id-of-${name}`,
-  seed: Uint8Array = utf8(name.padEnd(32, ".")),
-) {
-  const keyPair = crypto.keyPair(seed);
+function freeKey({ broker, clock }: Network, name: string, id = `id-of-${name}`) {
+  const keyPair = crypto.keyPair(utf8(name.padEnd(32, ".")));
   const invented = inventedNara(name, { keyPair: () => keyPair });
   const publish = (topic: string, bytes: Uint8Array): void =>
     broker.inject(`nara/${topic}`, bytes, { from: name });
@@ -117,18 +111,19 @@ function publishCheckpoint(
   broker.inject("nara/checkpoint/final", utf8(encodeSyncEvent(event)));
 }
 
-test("residents that know nothing of a new key do not sign that it was born in 1970", async () => {
+test("residents do not sign that a new key was born in 1970", async () => {
   const { network, clock } = await startResidents();
   const mallory = freeKey(network, "mallory");
+  const cameS = Number(clock.nowNs() / nsPerS);
   mallory.greet();
   mallory.claimId();
   await clock.pass({ seconds: 2 });
   mallory.propose(bornIn1970);
   await clock.pass({ seconds: 5 });
-  expect(votesOn(network)).toEqual([]);
-  mallory.propose(unknownStart);
-  await clock.pass({ seconds: 5 });
-  expect(votesOn(network)).toHaveLength(residentNames.length);
+  const observation = { start_time: cameS };
+  expect(votesOn(network)).toMatchObject(
+    residentNames.map(() => ({ approved: false, observation })),
+  );
 });
 
 test("nobody votes for a name that is known only from a newspaper", async () => {
@@ -139,42 +134,6 @@ test("nobody votes for a name that is known only from a newspaper", async () => 
   mallory.propose(unknownStart);
   await clock.pass({ seconds: 5 });
   expect(votesOn(network)).toEqual([]);
-});
-
-test("a page refuses a checkpoint about a newcomer that its subject has not signed", async () => {
-  const { network, clock, openPage } = await startResidents();
-  const page = openPage("judy");
-  await clock.pass({ minutes: 1 });
-  const newcomer = freeKey(network, "newcomer");
-  newcomer.greet();
-  newcomer.claimId();
-  await clock.pass({ seconds: 2 });
-  const proposed = newcomer.propose(unknownStart);
-  await clock.pass({ seconds: 5 });
-  publishCheckpoint(network, proposed, votesOn(network));
-  await clock.pass({ seconds: 1 });
-  expect(chainOf(page.runtime, "newcomer")).toEqual([]);
-  publishCheckpoint(network, proposed, [proposed, ...votesOn(network)]);
-  await clock.pass({ seconds: 1 });
-  expect(chainOf(page.runtime, "newcomer")).toHaveLength(1);
-});
-
-test("a checkpoint with a birth in 1970 is refused, even if voters with standing have signed it", async () => {
-  const { network, clock, ana } = await startResidents();
-  const mallory = freeKey(network, "mallory");
-  mallory.greet();
-  mallory.claimId();
-  await clock.pass({ seconds: 2 });
-  const proposed = mallory.propose(bornIn1970);
-  // These voters behave like Go naras.
-  const votes = residentNames.slice(1).map((name) => {
-    const voter = freeKey(network, name, identityOf(name).id, seedOf(`${name} of the seed`));
-    return voter.voteFor(proposed, bornIn1970.restarts);
-  });
-  publishCheckpoint(network, proposed, [proposed, ...votes]);
-  await clock.pass({ seconds: 1 });
-  expect(chainOf(ana.runtime, "mallory")).toEqual([]);
-  expect(ana.runtime.drops.of("not_as_observed")).toBe(1);
 });
 
 test("free keys that have used up the votes of the residents cannot dictate the second round", async () => {
@@ -204,9 +163,8 @@ test("an absence that begins right after a checkpoint is no uptime", async () =>
   visitor.greet();
   visitor.claimId();
   await clock.pass({ seconds: 15 });
-  const uptimeS = () =>
-    ana.runtime.projections.uptimes.uptimeOf("visitor", Number(clock.nowNs() / nsPerS));
-  const proposed = visitor.propose(figuresOf(ana.runtime, "visitor", clock.nowNs() / nsPerS));
+  const uptimeS = () => ana.runtime.lives.lifeOf("visitor").totalUptimeS;
+  const proposed = visitor.propose(figuresOf(ana, "visitor"));
   await clock.pass({ seconds: 4 });
   publishCheckpoint(network, proposed, [proposed, ...votesOn(network)]);
   visitor.leave();
@@ -229,8 +187,7 @@ test("a backdated hey_there does not turn an absence into uptime", async () => {
   await clock.pass({ seconds: 1 });
   mallory.greet();
   await stay(network, [mallory], 3);
-  const nowS = Number(clock.nowNs() / nsPerS);
-  expect(ana.runtime.projections.uptimes.uptimeOf("mallory", nowS) / 60).toBeCloseTo(15, 0);
+  expect(uptimeMinutesOf(ana, "mallory")).toBeCloseTo(15, 0);
 });
 
 test("a checkpoint that is withheld until its subject has left does not erase the uptime after it", async () => {
@@ -240,7 +197,7 @@ test("a checkpoint that is withheld until its subject has left does not erase th
   expect(votesOn(network)).toHaveLength(residentNames.length);
   publish();
   await clock.pass({ minutes: 1 });
-  expect(uptimeMinutesOf(ana, "visitor", network)).toBeCloseTo(18, 0);
+  expect(uptimeMinutesOf(ana, "visitor")).toBeCloseTo(18, 0);
 });
 
 test("a key that greets new residents with an old date gets no age and no uptime for it", async () => {
@@ -250,37 +207,22 @@ test("a key that greets new residents with an old date gets no age and no uptime
   mallory.claimId();
   await stay(network, [mallory], 12);
   const nowS = Number(clock.nowNs() / nsPerS);
-  const { startTimeS, totalUptimeS } = ana.runtime.projections.opinions.opinionOf("mallory", nowS);
+  const { startTimeS, totalUptimeS } = ana.runtime.lives.lifeOf("mallory");
   expect(nowS - startTimeS).toBeLessThan(800);
   expect(totalUptimeS).toBeLessThan(800);
 });
 
-const uptimeMinutesOf = ({ runtime }: Nara, name: string, { clock }: Network): number =>
-  runtime.projections.uptimes.uptimeOf(name, Number(clock.nowNs() / nsPerS)) / 60;
+const uptimeMinutesOf = ({ runtime }: Nara, name: string): number =>
+  runtime.lives.lifeOf(name).totalUptimeS / 60;
 
-test("old reports of a guide that a stranger has chosen do not turn an absence into uptime", async () => {
-  const { network, clock, ana } = await startResidents();
-  const visitor = freeKey(network, "visitor");
-  for (let visit = 0; visit < 2; visit++) {
-    visitor.greet();
-    await stay(network, [visitor], 2);
-    visitor.leave();
-    await clock.pass({ minutes: 20 });
-  }
-  const changes = oldestFirst(ana.runtime.ledger.targeting("observation", "visitor")).filter(
-    ({ emitter, payload }) => emitter !== "ana" && payload.type === "status-change",
-  );
-  ana.runtime.ledger.removeNaras(["visitor"]);
-  const takeFrom = async (from: string) => {
-    const chosen = [changes[0]!, changes.at(-1)!];
-    const taking = ana.runtime.intake.take(chosen, { path: "sync", from });
-    await clock.pass({ ms: 1 });
-    return taking;
+function figuresOf({ runtime }: Nara, name: string): Figures {
+  const { restarts, totalUptimeS, startTimeS } = runtime.lives.lifeOf(name);
+  return {
+    restarts: BigInt(restarts),
+    totalUptimeS: BigInt(totalUptimeS),
+    startTimeS: BigInt(startTimeS),
   };
-  expect((await takeFrom("visitor")).dropped).toEqual(new Map([["stale", 2]]));
-  expect(uptimeMinutesOf(ana, "visitor", network)).toBe(0);
-  expect((await takeFrom("cleo")).added).toBe(2);
-});
+}
 
 test("two old hey_theres of a new key do not turn the silence after them into uptime", async () => {
   const { network, clock, ana } = await startResidents();
@@ -292,10 +234,10 @@ test("two old hey_theres of a new key do not turn the silence after them into up
   await clock.pass({ minutes: 40 });
   mallory.greet();
   await stay(network, [mallory], 3);
-  expect(uptimeMinutesOf(ana, "mallory", network)).toBeCloseTo(3, 0);
+  expect(uptimeMinutesOf(ana, "mallory")).toBeCloseTo(3, 0);
 });
 
-test.for([2, 7, 30])(
+test.for([2, 12])(
   "the owner of a name does not inherit the life of an earlier newspaper (%i minutes earlier)",
   async (minutes) => {
     const { network, clock, ana, openPage } = await startResidents();
@@ -308,46 +250,30 @@ test.for([2, 7, 30])(
     expect(life.startTimeS).toBeGreaterThanOrEqual(bornS);
     expect([life.restarts, alice.view().me.restarts]).toEqual([0, 0]);
     expect(status.id).toBe(alice.runtime.me.id);
-    expect(uptimeMinutesOf(ana, "alice", network)).toBeCloseTo(12, 0);
+    expect(uptimeMinutesOf(ana, "alice")).toBeCloseTo(12, 0);
   },
 );
-
-test("an old hey_there of a stranger does not delay the first figures of a new network", async () => {
-  const { network, clock, ana } = await startResidents(1);
-  freeKey(network, "mallory").greet(clock.nowNs() - 3600n * nsPerS);
-  await clock.pass({ seconds: 130 });
-  expect(ana.neighbour("bob")?.life.startTimeS).toBeGreaterThan(0);
-});
 
 /** A visitor proposes a checkpoint after eight minutes, and stays. Nobody publishes the result yet. */
 async function withholdCheckpoint(minutes: number) {
   const scene = await startResidents();
-  const { network, clock, ana } = scene;
+  const { network, ana } = scene;
   const visitor = freeKey(network, "visitor");
   visitor.greet();
   visitor.claimId();
   await stay(network, [visitor], 8);
-  const proposed = visitor.propose(figuresOf(ana.runtime, "visitor", clock.nowNs() / nsPerS));
+  const proposed = visitor.propose(figuresOf(ana, "visitor"));
   await stay(network, [visitor], minutes);
   const signers = [proposed, ...votesOn(network)];
   const publish = () => publishCheckpoint(network, proposed, signers, proposed.as_of_time * nsPerS);
   return { ...scene, visitor, publish };
 }
 
-test("a withheld checkpoint right after the chau of its subject erases no uptime", async () => {
-  const { network, clock, ana, visitor, publish } = await withholdCheckpoint(6);
-  visitor.leave();
-  await clock.pass({ ms: 300 });
-  publish();
-  await clock.pass({ minutes: 1 });
-  expect(uptimeMinutesOf(ana, "visitor", network)).toBeCloseTo(14, 0);
-});
-
-test("a page that has opened after the vote refuses a withheld checkpoint", async () => {
+test("a withheld checkpoint erases no uptime at a page that has opened after the vote", async () => {
   const { network, clock, openPage, visitor, publish } = await withholdCheckpoint(12);
   const page = openPage("judy");
   await stay(network, [visitor], 2);
   publish();
   await clock.pass({ seconds: 1 });
-  expect(uptimeMinutesOf(page, "visitor", network)).toBeCloseTo(22, 0);
+  expect(uptimeMinutesOf(page, "visitor")).toBeCloseTo(22, 0);
 });

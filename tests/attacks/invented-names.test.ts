@@ -1,12 +1,10 @@
 /** Attacks with zines in which one free key tells about hundreds of invented naras. */
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { decodeSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
 import { memoryProfile } from "../../src/nara/identity/memory-mode.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { maxNeighbours } from "../../src/nara/neighbours/neighbourhood.ts";
 import { trustedReceiverCount } from "../../src/nara/services/gossip/rounds.ts";
-import { maxReportsPerPeriod } from "../../src/nara/services/presence/report-limit.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { type InventedNara, inventedNara } from "../support/invented-nara.ts";
 import { createNetwork } from "../support/network.ts";
@@ -15,7 +13,10 @@ import { createNetwork } from "../support/network.ts";
 async function startBob(maxEvents = 20_000) {
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto });
-  const bob = network.join("bob", { memory: { ...memoryProfile("short"), maxEvents } });
+  const bob = network.join("bob", {
+    meshIp: "100.64.0.1",
+    memory: { ...memoryProfile("short"), maxEvents },
+  });
   network.join("friend");
   await network.clock.pass({ minutes: 11 });
   const invent = (count: number, first = 0): readonly InventedNara[] =>
@@ -31,23 +32,6 @@ const read = (text: Uint8Array): SyncEvent => {
 
 const takeZine = (nara: Nara, texts: readonly Uint8Array[], from = "mallory") =>
   nara.runtime.intake.take(texts.map(read), { path: "zine", from });
-
-test("invented naras that lost their places do not come back by themselves", async () => {
-  const { clock, bob, invent } = await startBob();
-  const zineLength = 750;
-  for (let first = 0; first <= maxNeighbours; first += zineLength) {
-    await takeZine(
-      bob,
-      invent(zineLength, first).map(({ heyThere }) => heyThere(clock.nowNs())),
-      `mallory-${first}`,
-    );
-  }
-  await clock.pass({ ms: 100 });
-  expect(bob.neighbours().length).toBe(maxNeighbours);
-  const forget = vi.spyOn(bob.runtime.mesh.peers, "forget");
-  await clock.pass({ seconds: 11 });
-  expect(forget).not.toHaveBeenCalled();
-});
 
 test("a nara signs few reports if hundreds of invented naras come and leave, and reports friends first", async () => {
   const { clock, bob, invent, join } = await startBob();
@@ -69,9 +53,9 @@ test("a nara signs few reports if hundreds of invented naras come and leave, and
     if (say === "chau") void alice.stop();
     await clock.pass({ seconds: 15 });
   }
-  expect(bob.runtime.projections.uptimes.isUp("alice")).toBe(false);
-  const periods = 7;
-  expect(countReports() - before).toBeLessThanOrEqual(periods * maxReportsPerPeriod);
+  const aboutAlice = bob.runtime.ledger.targeting("observation", "alice");
+  expect(aboutAlice.filter(({ payload }) => payload.online_state === "OFFLINE")).not.toEqual([]);
+  expect(countReports() - before).toBeLessThan(crowd.length);
 });
 
 test("invented naras with events of their own do not push out what a nara remembers about visitors", async () => {
@@ -94,11 +78,10 @@ test("invented naras with events of their own do not push out what a nara rememb
   }
   expect(ledger.count()).toBe(400);
   expect(ledger.about("visitor")).toEqual(before);
-  const { online } = bob.runtime.projections;
-  expect(online.latestPresenceOf("guest")).toMatchObject({ kind: "chau" });
+  expect(bob.neighbour("guest")?.life.online).toBe("OFFLINE");
 });
 
-test("half of the zines go to naras with standing, however many naras were invented", () => {
+test("half of the zines go to trusted naras, however many naras were invented", () => {
   const fractions = [0, 0.25, 0.5, 0.75];
   for (const count of [1, 2, 3, 4, 5]) {
     const trusted = fractions.map((fraction) => trustedReceiverCount(count, fraction));

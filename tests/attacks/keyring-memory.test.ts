@@ -1,11 +1,7 @@
 /** Messages that make the keyring keep more than its limits intend. */
 import { expect, test } from "vitest";
-import {
-  createKeyring,
-  type KeyConflict,
-  maxIntroducedByOne,
-} from "../../src/nara/trust/keyring.ts";
-import { alice, mallory } from "./attacked-nara.ts";
+import { createKeyring, type KeyConflict, maxPins } from "../../src/nara/trust/keyring.ts";
+import { alice, mallory, repeat } from "./attacked-nara.ts";
 
 const longId = "a".repeat(4000);
 
@@ -14,18 +10,24 @@ test("a keyring keeps no long id, whether it is pinned or only claimed", () => {
   const keyring = createKeyring(alice, () => 0, {
     onConflict: (conflict) => conflicts.push(conflict),
   });
-  keyring.claimId(longId, mallory);
   keyring.pin(mallory.name, longId, mallory.publicKey);
+  keyring.claimId(longId, mallory.name);
   keyring.pin(alice.name, longId, mallory.publicKey);
   expect(keyring.ownersOfId(longId)).toEqual([]);
   expect(conflicts).toEqual([{ name: alice.name, times: 1 }]);
 });
 
-test("a message that does not sign the name of its author frees no place for introduced names", () => {
+test("names that one nara introduces displace each other, and not other newcomers", () => {
   const keyring = createKeyring(alice, () => 0);
-  for (let index = 0; index < maxIntroducedByOne; index++) {
+  keyring.pin("carol", "", "the key of carol");
+  keyring.pinIntroduced("dave", "the key of dave", "bob");
+  for (let index = 0; index < 2 * maxPins; index++) {
     keyring.pinIntroduced(`key-${index}`, `key ${index}`, mallory.name);
+    // A newspaper does not sign the name, so the entry stays one of mallory.
     keyring.pin(`key-${index}`, `id-${index}`, `key ${index}`, false);
   }
-  expect(keyring.pinIntroduced("one-more", "its key", mallory.name)).toBe("too_many_introduced");
+  expect(keyring.size).toBeLessThanOrEqual(maxPins);
+  expect(["carol", "dave"].map(keyring.keyOf)).toEqual(["the key of carol", "the key of dave"]);
+  const ids = repeat(2 * maxPins, (index) => `id-${index}`).filter(keyring.nameOfId);
+  expect(ids.length).toBeLessThan(maxPins);
 });

@@ -10,7 +10,15 @@ import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createMeshNara, textOf } from "../../src/nara/testing/mesh-nara.ts";
 import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
-import { alice, bob, checkpointOf, missingPayload, nowNs, repeat } from "./attacked-nara.ts";
+import {
+  alice,
+  bob,
+  checkpointOf,
+  missingPayload,
+  nowNs,
+  repeat,
+  trusting,
+} from "./attacked-nara.ts";
 
 const longText = `ā${"<".repeat(249)}`;
 /** The room for the names, numbers and signature around a list. */
@@ -25,12 +33,12 @@ const largeEvents = (count: number): SyncEvent[] =>
   repeat(count, (index) => socialEvent(`key-${index}`, longText, nowNs - BigInt(index)));
 
 function ledgerFullOfLargeEvents() {
-  const ledger = createLedger({ capacity: 20_000, hasStanding: (name) => name === "bob" });
+  const ledger = createLedger({ capacity: 20_000, tierOf: trusting("bob") });
   for (const event of largeEvents(maxLargeEvents + 10)) addEvent(ledger, event);
   return ledger;
 }
 
-test("naras without standing share a few places for large events", () => {
+test("new naras share a few places for large events", () => {
   const ledger = ledgerFullOfLargeEvents();
   expect(ledger.count()).toBe(maxLargeEvents);
   const large = socialEvent("mallory", longText, nowNs);
@@ -48,7 +56,7 @@ test("a copy of a large event is a duplicate, also when all places are taken", (
 test("a large copy cannot replace a small event when all places are taken", () => {
   const ledger = ledgerFullOfLargeEvents();
   const small = newSyncEvent("observation", nowNs, { ...missingPayload, observer: "dave" });
-  addEvent(ledger, small, { tier: "vouched", voucher: "mallory" });
+  addEvent(ledger, small, { proof: "vouched", voucher: "mallory" });
   const large = {
     ...small,
     emitter: "dave",
@@ -62,11 +70,11 @@ test("hearsay with long unsigned fields counts as a large event", () => {
   const ledger = ledgerFullOfLargeEvents();
   const payload = { ...missingPayload, observer: "dave", cluster_name: longText };
   const hearsay = newSyncEvent("observation", nowNs, payload);
-  expect(addEvent(ledger, hearsay, { tier: "vouched", voucher: "mallory" }).ok).toBe(false);
-  expect(addEvent(ledger, hearsay, { tier: "vouched", voucher: "bob" }).ok).toBe(true);
+  expect(addEvent(ledger, hearsay, { proof: "vouched", voucher: "mallory" }).ok).toBe(false);
+  expect(addEvent(ledger, hearsay, { proof: "vouched", voucher: "bob" }).ok).toBe(true);
 });
 
-test("large events leave room for long names, checkpoints and naras with standing", () => {
+test("large events leave room for long names, checkpoints and trusted naras", () => {
   const ledger = ledgerFullOfLargeEvents();
   const honest = [
     socialEvent("n".repeat(63), "journey-complete", nowNs),

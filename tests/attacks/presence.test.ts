@@ -1,34 +1,20 @@
 /** Attacks on what naras believe about who is here, with copies of old messages and with free keys. */
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
-import { nsOfS, secondsOf } from "../../src/nara/base/nanoseconds.ts";
-import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
-import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { expect, test } from "vitest";
+import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { pingAnswer } from "../../src/nara/mesh/endpoints/ping.ts";
 import { jsonAnswer } from "../../src/nara/mesh/wire/answers.ts";
-import { maxSilenceUncallableS } from "../../src/nara/neighbours/evidence.ts";
-import { noLife } from "../../src/nara/neighbours/life-record.ts";
-import { createNeighbourhood } from "../../src/nara/neighbours/neighbourhood.ts";
-import { createKeptKeys, maxKeptKeys } from "../../src/nara/services/presence/kept-keys.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { villageMemory } from "../../src/server/residents/village-residents.ts";
-import { readVisitor } from "../../src/server/residents/visitor-line.ts";
-import { createVisitors } from "../../src/server/residents/visitors.ts";
 import { inventedNara } from "../support/invented-nara.ts";
-import { createNetwork, type Network, onlineStates } from "../support/network.ts";
+import { createNetwork, onlineStates } from "../support/network.ts";
+import { startOwnServer } from "./own-server.ts";
 
-/** Some residents that know each other. @param earlier the network before a restart */
-async function startResidents(count: number, earlier?: Network) {
-  const crypto = earlier?.crypto ?? createSimulatedCrypto();
-  const startNs = earlier?.clock.nowNs();
-  const network = createNetwork({ crypto, meshLatencyMs: 20, ...(startNs && { startNs }) });
-  const residents = Array.from({ length: count }, (_, index) =>
-    network.join(`resident-${index}`, { meshIp: `100.64.0.${index + 1}` }),
-  );
-  await network.clock.pass({ minutes: 11 });
-  return { crypto, network, residents };
+/** The longest silence of a nara without an address that still counts as online, and the time to notice it. */
+const missingAfterS = 485 + 5;
+
+/** Some residents that are each other's guides. */
+async function startResidents(count: number) {
+  const network = await startOwnServer({ residents: count, minutes: 11 });
+  return { crypto: network.crypto, network, residents: network.residents };
 }
 
 test("a nara whose id another one has claimed first is greeted, and seen when it leaves", async () => {
@@ -206,9 +192,9 @@ test("hey_theres in the names of guides do not cut a newcomer off from them", as
   });
   const alice = network.join("alice", { meshIp: "100.64.0.99", guides });
   await clock.pass({ minutes: 1 });
-  const { keyring, standing } = alice.runtime;
+  const { keyring, trust } = alice.runtime;
   for (const { name, publicKey } of guides) expect(keyring.keyOf(name)).toBe(publicKey);
-  expect(guides.every(({ name }) => standing.has(name))).toBe(true);
+  expect(guides.every(({ name }) => trust.tierOf(name) === "guide")).toBe(true);
   expect(alice.neighbours().every(({ greetedMe }) => greetedMe)).toBe(true);
 });
 
@@ -229,129 +215,9 @@ test("nobody can take the name or the id of a visitor that left a day ago", asyn
   }
 });
 
-const plazas = [
-  { plaza: "own plaza", hasOwnPlaza: true },
-  { plaza: "remote plaza", hasOwnPlaza: false },
-];
-
-test.for(plazas)(
-  "after a restart of all residents, nobody can take a visitor's name, or make it look online when it has left ($plaza)",
-  async ({ hasOwnPlaza }) => {
-    const folder = mkdtempSync(join(tmpdir(), "nara-visitors-"));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    const before = await startResidents(1);
-    const alice = before.network.join("alice", { meshIp: "100.64.0.99" });
-    await before.network.clock.pass({ minutes: 8 });
-    await Promise.all([alice.stop(), before.network.clock.pass({ minutes: 1 })]);
-    const visitorsAt = ({ network: { clock } }: typeof before) =>
-      createVisitors({
-        hasOwnPlaza,
-        file: join(folder, "visitors"),
-        clock,
-        log: () => {},
-        residents: before.residents,
-      });
-    await visitorsAt(before).write(before.residents);
-
-    const after = await startResidents(1, before.network);
-    const { broker, clock } = after.network;
-    for (const resident of after.residents) await visitorsAt(after).introduceTo(resident);
-    const thief = inventedNara("alice", after.crypto, "thief");
-    broker.inject("nara/plaza/hey_there", thief.heyThere(clock.nowNs()));
-    await clock.pass({ seconds: 1 });
-    for (const { topic, payload } of before.network.broker.traffic) {
-      if (topic === "nara/newspaper/alice") broker.inject(topic, payload);
-    }
-    await clock.pass({ seconds: 1 });
-    for (const resident of after.residents) {
-      expect(resident.runtime.keyring.keyOf("alice")).toBe(alice.runtime.me.publicKey);
-      expect(onlineStates(resident).alice).not.toBe("ONLINE");
-    }
-  },
-);
-
-test.for(plazas)(
-  "after a restart of all residents, copies of a visitor's messages do not make them forget its key ($plaza)",
-  async ({ hasOwnPlaza }) => {
-    const folder = mkdtempSync(join(tmpdir(), "nara-visitors-"));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    const before = await startResidents(1);
-    const visitorsAt = ({ clock }: Network) =>
-      createVisitors({
-        hasOwnPlaza,
-        file: join(folder, "visitors"),
-        clock,
-        log: () => {},
-        residents: before.residents,
-      });
-    const alice = before.network.join("alice", { meshIp: "100.64.0.99" });
-    await before.network.clock.pass({ minutes: 8 });
-    before.network.join("guest");
-    await before.network.clock.pass({ minutes: 1 });
-    await visitorsAt(before.network).write(before.residents);
-    await Promise.all([alice.stop(), before.network.clock.pass({ minutes: 1 })]);
-
-    const { crypto } = before;
-    const network = createNetwork({ crypto, startNs: before.network.clock.nowNs() });
-    const resident = network.join("resident-0", { startsLater: true });
-    await visitorsAt(network).introduceTo(resident);
-    resident.start();
-    await network.clock.pass({ minutes: 11 });
-    for (const kind of ["howdy", "chau", "hey_there"]) {
-      const copies = before.network.broker.traffic.filter(
-        ({ topic, from }) => topic === `nara/plaza/${kind}` && from === "alice",
-      );
-      expect(copies.length).toBeGreaterThan(0);
-      for (const { topic, payload } of copies) network.broker.inject(topic, payload);
-      await network.clock.pass({ seconds: 1 });
-      expect(resident.runtime.keyring.keyOf("alice"), kind).toBe(alice.runtime.me.publicKey);
-    }
-  },
-);
-
-test.for(plazas)(
-  "after a restart of all residents, invented naras cannot push out the keys of earlier visitors ($plaza)",
-  async ({ hasOwnPlaza }) => {
-    const folder = mkdtempSync(join(tmpdir(), "nara-visitors-"));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    const before = await startResidents(1);
-    const visitorsAt = ({ clock }: Network) =>
-      createVisitors({
-        hasOwnPlaza,
-        file: join(folder, "visitors"),
-        clock,
-        log: () => {},
-        residents: before.residents,
-      });
-    const alice = before.network.join("alice");
-    await before.network.clock.pass({ minutes: 8 });
-    await visitorsAt(before.network).write(before.residents);
-
-    const network = createNetwork({ crypto: before.crypto, startNs: before.network.clock.nowNs() });
-    const { clock } = network;
-    const resident = network.join("resident-0", { startsLater: true });
-    await visitorsAt(network).introduceTo(resident);
-    const { keyring, standing } = resident.runtime;
-    const neighbourhood = createNeighbourhood({ standing });
-    const keptKeys = createKeptKeys(
-      { nara: { clock, keyring, standing }, neighbourhood },
-      () => false,
-    );
-    keptKeys.keep("alice");
-    for (let count = 0; count < maxKeptKeys; count++) {
-      keyring.pin(`invented-${count}`, "", `key ${count}`);
-      keptKeys.keep(`invented-${count}`);
-    }
-    expect(keyring.keyOf("alice")).toBe(alice.runtime.me.publicKey);
-  },
-);
-
 test("an answer to a ping at an invented address does not keep a nara online that has crashed", async () => {
   const { crypto, network, residents } = await startResidents(3);
   const { broker, clock, mesh } = network;
-  for (const { runtime } of residents) {
-    runtime.standing.setGuides(residents.map((resident) => resident.runtime.me.publicKey));
-  }
   const { me } = network.join("gopher", { meshIp: "100.64.0.99" }).runtime;
   await clock.pass({ minutes: 5 });
   const knock = inventedNara("knock", crypto);
@@ -383,85 +249,9 @@ test("an answer to a ping at an invented address does not keep a nara online tha
   for (const resident of residents) expect(onlineStates(resident).gopher).toBe("MISSING");
 });
 
-test("the residents of a village do not hear of the naras that a howdy recommends", async () => {
-  const { crypto, network } = await startResidents(0);
-  const { broker, clock } = network;
-  const reader = inventedNara("reader", crypto);
-  broker.inject("nara/plaza/hey_there", reader.heyThere(clock.nowNs()));
-  const invented = { name: "invented", publicKey: "", meshIp: "", id: "", life: noLife };
-  await network.onPublished("nara/plaza/hey_there", ({ emitter }) => {
-    broker.inject("nara/plaza/howdy", reader.howdyTo(String(emitter), [invented]));
-  });
-  const [villager, usual] = [
-    network.join("villager", { memory: villageMemory }),
-    network.join("usual"),
-  ];
-  await clock.pass({ seconds: 30 });
-  expect(usual.neighbour("invented")).toBeDefined();
-  expect(villager.neighbour("reader")?.greetedMe).toBe(true);
-  expect(villager.neighbour("invented")).toBeUndefined();
-});
-
-test("a howdy of a free key does not change the age of a newcomer", async () => {
-  const { crypto, network, residents } = await startResidents(3);
-  const { broker, clock } = network;
-  const guides = residents.map(({ runtime: { me } }) => ({
-    name: me.name,
-    publicKey: me.publicKey,
-  }));
-  const mallory = inventedNara("mallory", crypto);
-  broker.inject("nara/plaza/hey_there", mallory.heyThere(clock.nowNs()));
-  const life = { ...noLife, startTimeS: 1_300_000_000 };
-  const lie = { name: "alice", publicKey: "", meshIp: "", id: "", life };
-  await network.onPublished("nara/plaza/hey_there", ({ emitter }) => {
-    if (emitter === "bob") broker.inject("nara/plaza/howdy", mallory.howdyTo("bob", [lie]));
-  });
-  const bob = network.join("bob", { meshIp: "100.64.0.98", guides });
-  await clock.pass({ minutes: 2 });
-  expect(bob.neighbour("mallory")?.greetedMe).toBe(true);
-  network.join("alice", { meshIp: "100.64.0.99", guides });
-  await clock.pass({ seconds: 30 });
-  expect(bob.neighbour("alice")?.life.startTimeS).not.toBe(1_300_000_000);
-});
-
-test("residents do not repeat what a free key says about a newcomer", async () => {
-  const { crypto, network, residents } = await startResidents(3);
-  const { broker, clock } = network;
-  const guides = residents.map(({ runtime: { me } }) => me.publicKey);
-  for (const { runtime } of residents) runtime.standing.setGuides(guides);
-  const mallory = inventedNara("mallory", crypto);
-  broker.inject("nara/plaza/hey_there", mallory.heyThere(clock.nowNs()));
-  await clock.pass({ seconds: 20 });
-  const bornS = Number(clock.nowNs() / 1_000_000_000n);
-  const alice = network.join("alice", { meshIp: "100.64.0.99" });
-  await clock.pass({ seconds: 20 });
-  const life = { start_time: 1_300_000_000n, restart_num: 4000n, last_restart: BigInt(bornS) };
-  const lie = { subject: "alice", type: "restart", importance: 3n, ...life };
-  for (const { runtime } of residents) {
-    const event = mallory.observation(lie, clock.nowNs());
-    const { added } = await runtime.intake.take([event], { path: "zine", from: "mallory" });
-    expect(added).toBe(1);
-  }
-  await clock.pass({ minutes: 7 });
-  await Promise.all([alice.stop(), clock.pass({ seconds: 20 })]);
-  network.join("alice", { meshIp: "100.64.0.99" });
-  await clock.pass({ minutes: 1 });
-  for (const { runtime, neighbour } of residents) {
-    const { startTimeS, restarts } = neighbour("alice")!.life;
-    expect(startTimeS - bornS).toBeLessThan(60);
-    expect(startTimeS).toBeGreaterThanOrEqual(bornS);
-    expect(restarts).toBe(1);
-    const reports = runtime.ledger.targeting("observation", "alice");
-    const believed = reports.filter(({ emitter }) => emitter !== "mallory");
-    expect(believed.map(({ payload }) => payload.start_time)).not.toContain(life.start_time);
-  }
-});
-
 test("restarts that a free key reports in advance do not keep residents from reporting the real ones", async () => {
   const { crypto, network, residents } = await startResidents(3);
   const { broker, clock } = network;
-  const guides = residents.map(({ runtime: { me } }) => me.publicKey);
-  for (const { runtime } of residents) runtime.standing.setGuides(guides);
   const mallory = inventedNara("mallory", crypto);
   broker.inject("nara/plaza/hey_there", mallory.heyThere(clock.nowNs()));
   const alice = network.join("alice", { meshIp: "100.64.0.99" });
@@ -513,7 +303,7 @@ test("a silent reader is missing after the usual time, also if it claims to only
   }
   await clock.pass({ seconds: 1 });
   expect(onlineStates(reader)).toEqual({ mqtt: "ONLINE", gossip: "ONLINE" });
-  await clock.pass({ seconds: maxSilenceUncallableS + 4 });
+  await clock.pass({ seconds: missingAfterS });
   expect(onlineStates(reader)).toEqual({ mqtt: "MISSING", gossip: "MISSING" });
 });
 
@@ -530,88 +320,6 @@ test("a sign of life from the future does not keep a reader online for longer", 
   broker.inject("nara/plaza/social", invented.signOfLife(clock.nowNs() + 59_000_000_000n));
   await clock.pass({ seconds: 1 });
   expect(onlineStates(reader)).toEqual({ invented: "ONLINE" });
-  await clock.pass({ seconds: maxSilenceUncallableS + 4 });
+  await clock.pass({ seconds: missingAfterS });
   expect(onlineStates(reader)).toEqual({ invented: "MISSING" });
-});
-
-test.for(["before", "after"])(
-  "a backdated hey_there does not make a visitor older (%s its real one)",
-  async (order) => {
-    const folder = mkdtempSync(join(tmpdir(), "nara-visitors-"));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    const { crypto, network, residents } = await startResidents(2);
-    const { clock, broker } = network;
-    const file = join(folder, "visitors");
-    const visitors = createVisitors({ hasOwnPlaza: true, file, clock, log: () => {}, residents });
-    const liar = inventedNara("liar", crypto);
-    const arrivedS = secondsOf(clock.nowNs());
-    const backdated = decodeSyncEvent(
-      fromUtf8(liar.heyThere(nsOfS(BigInt(arrivedS - 30 * 86_400)))),
-    );
-    if (!backdated.ok) throw new Error(backdated.refusal);
-    const arrive = async (): Promise<void> => {
-      broker.inject("nara/plaza/hey_there", liar.heyThere(clock.nowNs()));
-      await clock.pass({ ms: 100 });
-    };
-    const storedStartS = async (): Promise<number | undefined> => {
-      await visitors.write(residents);
-      const lines = readFileSync(file, "utf8").split("\n");
-      const stored = lines.map((line) => readVisitor(line, arrivedS, () => true));
-      return stored.find((visitor) => visitor?.[0] === "liar")?.[1].life?.startTimeS;
-    };
-
-    if (order === "after") await arrive();
-    for (const { runtime } of residents) {
-      const taken = runtime.intake.take([backdated.value], { path: "zine", from: "liar" });
-      await Promise.all([taken, clock.pass({ ms: 100 })]);
-      expect(runtime.ledger.has(backdated.value.id)).toBe(true);
-    }
-    if (order === "before") await arrive();
-    expect(await storedStartS()).toBe(arrivedS);
-    for (let minute = 0; minute < 12; minute++) {
-      broker.inject("nara/plaza/social", liar.signOfLife(clock.nowNs()));
-      await clock.pass({ minutes: 1 });
-    }
-    expect(await storedStartS()).toBe(arrivedS);
-    for (const { neighbour } of residents)
-      expect(neighbour("liar")?.life.startTimeS).toBe(arrivedS);
-  },
-);
-
-test("a nara that was only recommended cannot make itself older with a backdated hey_there", async () => {
-  const { crypto, network } = await startResidents(0);
-  const { broker, clock } = network;
-  const [helper, liar] = [inventedNara("helper", crypto), inventedNara("liar", crypto)];
-  const recommended = { name: "liar", publicKey: "", meshIp: "", id: "", life: noLife };
-  await network.onPublished("nara/plaza/hey_there", ({ emitter }) => {
-    if (emitter === "alice")
-      broker.inject("nara/plaza/howdy", helper.howdyTo("alice", [recommended]));
-  });
-  const alice = network.join("alice", { meshIp: "100.64.0.1" });
-  await clock.pass({ minutes: 3 });
-  expect(alice.neighbour("liar")?.isMet).toBe(false);
-  const arrivedS = secondsOf(clock.nowNs());
-  broker.inject("nara/plaza/hey_there", liar.heyThere(nsOfS(BigInt(arrivedS - 30 * 86_400))));
-  for (let minute = 0; minute < 7; minute++) {
-    await clock.pass({ ms: 100 });
-    broker.inject("nara/plaza/social", liar.signOfLife(clock.nowNs()));
-    await clock.pass({ minutes: 1 });
-  }
-  expect(alice.neighbour("liar")?.life.startTimeS).toBe(arrivedS);
-});
-
-test("a backdated hey_there gives a new key no uptime", async () => {
-  const { crypto, network, residents } = await startResidents(1);
-  const { broker, clock } = network;
-  await clock.pass({ hours: 2 });
-  const liar = inventedNara("liar", crypto);
-  broker.inject("nara/plaza/hey_there", liar.heyThere(clock.nowNs()));
-  await clock.pass({ ms: 1 });
-  const backdated = decodeSyncEvent(fromUtf8(liar.heyThere(clock.nowNs() - nsOfS(3600n))));
-  if (!backdated.ok) throw new Error(backdated.refusal);
-  for (const { runtime } of residents) {
-    const taken = runtime.intake.take([backdated.value], { path: "zine", from: "liar" });
-    await Promise.all([taken, clock.pass({ minutes: 1 })]);
-    expect(runtime.projections.uptimes.uptimeOf("liar", secondsOf(clock.nowNs()))).toBe(60);
-  }
 });

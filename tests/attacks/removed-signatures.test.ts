@@ -15,7 +15,7 @@ import { withoutSignature } from "./attacked-nara.ts";
 const residentNames = ["alice", "carol", "dave"];
 const ipOf = (name: string): string => `100.64.0.${residentNames.indexOf(name) + 1}`;
 
-/** The resident alice has received a report of `author` about the newcomer bob. Mallory has no standing. */
+/** The resident alice has received a report of `author` about the newcomer bob. Mallory is not trusted. */
 async function createScene(author: "dave" | "mallory") {
   const crypto = createSimulatedCrypto();
   const { clock, mesh, join } = createNetwork({ crypto });
@@ -83,7 +83,7 @@ async function countRefusalsOf(receiver: "alice" | "carol"): Promise<number> {
   const sending = mesh.join("100.64.0.67").send(meshUrl(ipOf(receiver)), { ...zine, body }, bounds);
   await clock.pass({ seconds: 1 });
   expect(await sending).toMatchObject({ value: { status: 200 } });
-  expect(ledger.trustOf(report.id)?.tier).not.toBe("vouched");
+  expect(ledger.trustOf(report.id)?.proof).not.toBe("vouched");
   return drops.of("unsigned");
 }
 

@@ -54,16 +54,13 @@ test("a visitor whose id was claimed after a restart of the server can save a no
   expect(third.stash.note()?.text).toBe("milk");
 });
 
-test("a key with standing that takes the id of an owner cannot replace its note", async () => {
+test("a trusted key that takes the id of an owner cannot replace its note", async () => {
   const scene = await noteAtResidents(7);
   const { alice, residents, stop, clock, openPage } = scene;
   await stop(alice);
   const mallory = startMallory(scene);
   await clock.pass({ seconds: 300 });
-  const online = [...residents, mallory].map(({ name }) => ({ name, isOnline: true }));
-  for (const { runtime } of residents) {
-    for (let minute = 0; minute < 5 * 1440; minute++) runtime.standing.minutePassed(online);
-  }
+  for (const { runtime } of residents) runtime.trust.setRecommended([mallory.runtime.me]);
   await clock.pass({ seconds: 400 });
   for (const resident of residents) expect(ownerOfId(resident, alice)).toBe("mallory");
   void mallory.stash.write("junk");

@@ -1,5 +1,6 @@
 /** Attacks on the stash. They are refused, counted, and use limited memory. */
 import { expect, test } from "vitest";
+import { trustTiers } from "../../src/nara/base/tiers.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { memoryProfile } from "../../src/nara/identity/memory-mode.ts";
 import { createVault } from "../../src/nara/identity/seal.ts";
@@ -102,46 +103,24 @@ test("of ten thousand owners only five can store, with the memory for five", () 
   expect(keeper.bytes).toBe(5 * (24 + 6));
 });
 
-test("invented naras that fill a stash make room for an owner who was online for longer", () => {
-  const invented = ["a", "b", "c", "d", "e"];
-  const minutesOnline: Record<string, number> = {
-    ...{ resident: Number.POSITIVE_INFINITY, bob: 60, carol: 5 },
-    ...Object.fromEntries(invented.map((name) => [name, 0])),
-  };
+test("a full stash replaces the last added owner of the lowest tier, but only for an owner of a higher one", () => {
   const keeper = createKeeper(
-    () => 5,
-    (name) => minutesOnline[name] ?? 0,
+    () => 3,
+    (name) => trustTiers.find((tier) => name.startsWith(tier)) ?? "new",
   );
-  const store = (name: string): boolean => {
+  const names = new Set<string>();
+  /** @returns the owners after the attempt */
+  const store = (name: string): string[] => {
     const payload = { owner: "", nonce: new Uint8Array(24), ciphertext: utf8("sealed"), ts: 1 };
-    return keeper.store({ name, id: name }, { ...payload, owner_id: name }, 1).ok;
+    keeper.store({ name, id: name }, { ...payload, owner_id: name }, 1);
+    return [...names.add(name)].filter((owner) => keeper.of(owner) !== undefined);
   };
-  expect(invented.map(store)).not.toContain(false);
-  expect([store("carol"), store("stranger"), store("bob")]).toEqual([false, false, true]);
-  expect([keeper.count, keeper.of("bob") !== undefined]).toEqual([5, true]);
-  // Patient ones cannot replace a nara with standing.
-  expect(store("resident")).toBe(true);
-  for (const name of invented) minutesOnline[name] = 1_000_000;
-  for (const name of invented) store(name);
-  expect([keeper.count, keeper.of("resident") !== undefined]).toEqual([5, true]);
-});
-
-test("patient invented naras leave places in a stash for visitors, which keep them for a day", () => {
-  const dayS = 86_400;
-  const keeper = createKeeper(
-    () => 5,
-    (name) => (name.startsWith("visitor") ? 60 : 100_000),
-  );
-  const store = (name: string, nowS: number): boolean => {
-    const payload = { owner: "", nonce: new Uint8Array(24), ciphertext: utf8("sealed"), ts: 1 };
-    return keeper.store({ name, id: name }, { ...payload, owner_id: name }, nowS).ok;
-  };
-  const invented = ["a", "b", "c", "d", "e"];
-  for (const name of invented) store(name, 1);
-  expect(store("visitor-1", dayS + 1)).toBe(true);
-  expect(store("visitor-2", dayS + 2)).toBe(true);
-  for (const name of invented) store(name, 2 * dayS);
-  expect([keeper.of("visitor-1"), keeper.of("visitor-2")]).not.toContain(undefined);
+  for (const name of ["new-1", "new-2", "stayed-1", "new-1"]) store(name);
+  expect(store("new-3")).toEqual(["new-1", "new-2", "stayed-1"]);
+  expect(store("stayed-2")).toEqual(["new-1", "stayed-1", "stayed-2"]);
+  expect(store("trusted-1")).toEqual(["stayed-1", "stayed-2", "trusted-1"]);
+  expect(store("stayed-3")).toEqual(["stayed-1", "stayed-2", "trusted-1"]);
+  expect(store("guide-1")).toEqual(["stayed-1", "trusted-1", "guide-1"]);
 });
 
 test("a new owner is refused if there is no room, and known owners may still update their stash", async () => {

@@ -5,6 +5,7 @@ import type { Outcome } from "../../src/nara/base/outcome.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
+import { unknownLife } from "../../src/nara/life/fold.ts";
 import {
   type Attestation,
   type CheckpointVote,
@@ -17,7 +18,7 @@ import {
 import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
 import type { CheckpointView } from "../../src/nara/view/view.ts";
 import { createVoter } from "../vectors/checkpoint-voter.ts";
-import { alice, nowNs, nowS, type SigningNara } from "./attacked-nara.ts";
+import { alice, nowNs, nowS, type SigningNara, secondsNs } from "./attacked-nara.ts";
 
 export interface VotingNara {
   receive(kind: "propose" | "vote", said: Proposal | CheckpointVote): Promise<void>;
@@ -25,8 +26,6 @@ export interface VotingNara {
   /** Takes an event from a sync answer of bob. */
   takeFromSync(event: SyncEvent): Promise<void>;
   learnKeyOf(somebody: SigningNara): void;
-  /** From then on, only alice and this nara have standing. */
-  followGuide(guide: SigningNara): void;
   requestCheckpoint(): Outcome<void>;
   /** Number of accepted votes in the current ballot. */
   countedVotes(): number;
@@ -35,8 +34,7 @@ export interface VotingNara {
   checkpoints(): readonly CheckpointView[];
   /** The latest checkpoint about alice in her ledger. */
   ownCheckpoint(): SyncEvent;
-  /** What alice tells her owner. */
-  notes(): readonly string[];
+  forgetLifeOf(name: string): void;
   dropped(reason: DropReason): number;
   /** Alice's messages, as JSON. */
   published(kind: "propose" | "vote" | "final"): readonly string[];
@@ -45,28 +43,44 @@ export interface VotingNara {
   nowS(): bigint;
 }
 
-export async function createVotingNara(known: readonly SigningNara[]): Promise<VotingNara> {
+/** Alice has no guides, so she trusts the naras that she meets in this time. */
+const trustingS = 600;
+/** When all other naras have started, as far as alice knows. */
+const startTimeS = nowS - 1000n;
+
+/** @param known are trusted. @param newcomers are known too, but not trusted */
+export async function createVotingNara(
+  known: readonly SigningNara[],
+  newcomers: readonly SigningNara[] = [],
+): Promise<VotingNara> {
+  const earlierS = newcomers.length > 0 ? trustingS : 0;
   const voter = await createVoter({
     who: alice,
     keyPair: alice.keyPair,
     knows: known,
-    startNs: nowNs,
+    startNs: nowNs - secondsNs(earlierS),
   });
   const { checkpoints, clock, runtime } = voter;
+  const learnKeyOf = ({ name, id, publicKey }: SigningNara): void => {
+    runtime.keyring.pin(name, id, publicKey);
+    runtime.lives.restore(name, { ...unknownLife, startMs: Number(startTimeS) * 1000 });
+  };
+  known.forEach(learnKeyOf);
+  await clock.pass({ seconds: earlierS });
+  newcomers.forEach(learnKeyOf);
   return {
     receive: (kind, said) => voter.receive(`nara/checkpoint/${kind}`, encode(said)),
     receiveFinal: (event) => voter.receive("nara/checkpoint/final", encodeSyncEvent(event)),
     async takeFromSync(event) {
       await runtime.intake.take([event], { path: "sync", from: "bob" });
     },
-    learnKeyOf: ({ name, id, publicKey }) => void runtime.keyring.pin(name, id, publicKey),
-    followGuide: ({ publicKey }) => runtime.standing.setGuides([publicKey]),
+    learnKeyOf,
     requestCheckpoint: checkpoints.ask,
     countedVotes: () => checkpoints.view().ballot?.votes.length ?? 0,
     chain: (name) => chainOf(runtime, name),
     checkpoints: () => chainOf(runtime, alice.name),
     ownCheckpoint: () => runtime.ledger.targeting("checkpoint", alice.name).at(-1)!,
-    notes: () => voter.notes,
+    forgetLifeOf: (name) => runtime.lives.forget(name),
     dropped: (reason) => runtime.drops.of(reason),
     published: (kind) => voter.published(`nara/checkpoint/${kind}`).map(({ wire }) => wire),
     pass: (seconds) => clock.pass({ seconds }),
@@ -112,9 +126,9 @@ export function voteBy(
   });
 }
 
-/** A proposal with zeros, which is what alice knows about every nara, and with `changes`. */
+/** A proposal with what alice knows about every nara, and with `changes`. */
 export function proposalBy(subject: SigningNara, changes: Changes<Proposal> = {}): Proposal {
-  const nothing = toObservation({ restarts: 0n, totalUptimeS: 0n, startTimeS: 0n });
+  const known = toObservation({ restarts: 0n, totalUptimeS: 0n, startTimeS });
   return signAs(subject, {
     version: 2n,
     subject: subject.name,
@@ -126,7 +140,7 @@ export function proposalBy(subject: SigningNara, changes: Changes<Proposal> = {}
     signature: "",
     round: 1n,
     ...changes,
-    observation: { ...nothing, ...changes.observation },
+    observation: { ...known, ...changes.observation },
   });
 }
 

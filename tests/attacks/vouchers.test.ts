@@ -3,10 +3,10 @@ import { expect, test } from "vitest";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createLedger } from "../../src/nara/ledger/ledger.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
-import { nowNs, repeat } from "./attacked-nara.ts";
+import { nowNs, repeat, trusting } from "./attacked-nara.ts";
 
-test("all events together have a limited number of vouchers without standing", () => {
-  const ledger = createLedger({ capacity: 100, hasStanding: (name) => name === "bob" });
+test("all events together have a limited number of vouchers that are not trusted", () => {
+  const ledger = createLedger({ capacity: 100, tierOf: trusting("bob") });
   const reports = repeat(10, (index) => {
     const report = {
       observer: "carol",
@@ -17,7 +17,7 @@ test("all events together have a limited number of vouchers without standing", (
     return newSyncEvent("observation", nowNs, { ...report, start_time: 1n });
   });
   const vouchForAll = (voucher: string): void => {
-    for (const report of reports) addEvent(ledger, report, { tier: "vouched", voucher });
+    for (const report of reports) addEvent(ledger, report, { proof: "vouched", voucher });
   };
   const vouchers = () => reports.flatMap(({ id }) => ledger.trustOf(id)?.vouchers ?? []);
   for (let index = 0; index < 30; index++) vouchForAll(`key-${index + 10}`);

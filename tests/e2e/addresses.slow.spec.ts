@@ -1,4 +1,4 @@
-/** Every view has an address (docs/explanation/addresses.md). */
+/** Every view has an address (docs/explanation/layout.md, Addresses). */
 import { expect, type Page, test } from "@playwright/test";
 import { naraNameOn, neighbours, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";

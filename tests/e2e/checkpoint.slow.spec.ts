@@ -7,7 +7,7 @@ import { startServer, type TestServer } from "./support/server.ts";
 
 /**
  * Naras agree on a checkpoint when they know the start time of its subject. They report it about eight
- * minutes after its start (docs/explanation/reports.md).
+ * minutes after its start (docs/explanation/trust-and-life.md).
  */
 test.describe.configure({ timeout: 720_000 });
 const votingMs = 600_000;

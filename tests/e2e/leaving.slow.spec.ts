@@ -1,4 +1,4 @@
-/** Pages close, and browsers end (docs/explanation/leaving.md). */
+/** Pages close, and browsers end (docs/explanation/hosts.md). */
 import { chromium, expect, test } from "@playwright/test";
 import { addressIsAnnounced } from "./support/announced-address.ts";
 import { startBroker, type TestBroker } from "./support/broker.ts";

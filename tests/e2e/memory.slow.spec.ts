@@ -2,7 +2,7 @@ import { expect, type Locator, type Page, test } from "@playwright/test";
 import { complaintsOf } from "./support/axe.ts";
 import { startBroker } from "./support/broker.ts";
 import { recordLongTasks, scrollToEnd } from "./support/long-tasks.ts";
-import { createMemoryDump, liar, type MemoryDump } from "./support/memory-dump.ts";
+import { createMemoryDump, type MemoryDump } from "./support/memory-dump.ts";
 import {
   firstNeighbourName,
   importMemories,
@@ -150,7 +150,7 @@ test("an empty list shows the first event that arrives", async ({ page, context 
   await alone.stop();
 });
 
-test("an opinion names its witnesses, and the ones that are ignored", async ({ page }) => {
+test("a belief names its source, and reports of strangers do not change it", async ({ page }) => {
   const { neighbour } = await openWithMemories(page, youth);
   // Before the page has fetched missed events, it only knows from a howdy that the neighbour is online.
   await missedEventsAreFetched(page);
@@ -160,17 +160,9 @@ test("an opinion names its witnesses, and the ones that are ignored", async ({ p
   await expect(profile.getByLabel("Look back to")).toBeVisible();
   const restarts = profile.getByRole("group").filter({ hasText: /^Restarts/ });
   await restarts.locator("summary").click();
-  const said = (name: string) => restarts.getByRole("listitem").filter({ hasText: `${name}: ` });
-  await expect(said("citizen-3")).toContainText("citizen-3: 4");
-  // The witnesses come from imported memories, so the page has never met them.
-  await expect(said("citizen-3")).toContainText("not trusted yet");
-  await expect(said(liar)).toContainText("900");
-  await expect(said(liar)).toContainText("not trusted yet");
+  await expect(restarts.locator(".belief")).toHaveText("0");
+  await expect(restarts).toContainText(/summary until .* says: 0\./);
   expect.soft(await complaintsOf(page), "why").toEqual([]);
-
-  const online = profile.getByRole("group").filter({ hasText: /^Online status/ });
-  await online.locator("summary").click();
-  await expect(online.getByRole("listitem").first()).toContainText("believed");
 
   await profile.getByRole("button", { name: "Events" }).click();
   await expect(memories(page).getByRole("combobox", { name: "Search" })).toHaveValue(neighbour);

@@ -1,5 +1,5 @@
-/** The page warns before text of the notebook can be lost (docs/explanation/stash.md). */
-import { expect, test } from "@playwright/test";
+/** The device keeps the note, and the page warns before a draft is lost (docs/explanation/stash.md). */
+import { type Browser, expect, type Page, test } from "@playwright/test";
 import { expectQuestionBeforeClosing, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
@@ -15,36 +15,62 @@ test.beforeEach(async ({ page }) => {
 
 test.afterEach(() => server.stop());
 
-test("the page warns before the only copy leaves for a website or another plaza", async ({
-  page,
-}) => {
-  const warning = page.getByRole("dialog").getByText("may have the only copy of your note");
+async function save(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByText("Not saved yet.")).toHaveCount(0);
-  await page.keyboard.press("Escape");
-  await openView(page, "/readers/example.org");
-  await expect(warning).toBeVisible();
-  await page.keyboard.press("Escape");
+  await expect(page.getByText("Saved.", { exact: true })).toBeVisible();
+  await expect(page.getByText("Your note is saved on this device")).toBeVisible();
+}
 
-  await openView(page, "/under-the-hood/connection");
-  await expect(page.getByLabel("Another plaza")).toBeVisible();
-  await expect(warning).toHaveCount(0);
-  await page.getByLabel("Another plaza").fill("wss://plaza.example/mqtt");
-  await expect(warning).toBeVisible();
+async function moveToPhone(page: Page, browser: Browser): Promise<Page> {
+  const code = await page.locator(".moving-code code").textContent();
+  const phone = await browser.newPage();
+  await phone.goto(`${server.url}/bring#${code?.replaceAll(" ", "")}`);
+  await phone.getByRole("button", { name: `Bring ${name} here` }).click();
+  return phone;
+}
+
+async function openMove(page: Page): Promise<void> {
+  await page.keyboard.press("Escape");
+  await openView(page, "/settings");
+  await page.getByText("Move to another device", { exact: true }).click();
+}
+
+test("a note that no friend keeps is there at the next visit, and new friends get it", async ({
+  page,
+  browser,
+}) => {
+  await save(page);
+  const storageState = await page.context().storageState({ indexedDB: true });
+  expect(JSON.stringify(storageState)).not.toContain("milk");
+  await page.context().close();
+  await server.stop();
+  const port = new URL(server.url).port;
+  server = await startServer("--port", port, "--residents", "3", "--mesh-host", "127.0.0.1");
+
+  const again = await browser.newPage({ storageState });
+  await again.goto(`${server.url}/notebook`);
+  await expect(again.getByLabel("Your note")).toHaveValue("milk");
+  await expect(again.getByText("Your note is safe")).toBeVisible({ timeout: 120_000 });
+  await again.close();
+});
+
+test("a note that no friend keeps moves with its nara", async ({ page, browser }) => {
+  await save(page);
+  await openMove(page);
+  const phone = await moveToPhone(page, browser);
+  await expect(phone.getByRole("heading", { name, level: 1 })).toBeVisible();
+  await openView(phone, "/notebook");
+  await expect(phone.getByLabel("Your note")).toHaveValue("milk");
+  await phone.close();
 });
 
 test("a draft can be copied after the nara has moved to another device", async ({
   page,
   browser,
 }) => {
-  await page.keyboard.press("Escape");
-  await openView(page, "/settings");
-  await page.getByText("Move to another device", { exact: true }).click();
+  await openMove(page);
   await expect(page.getByText("Your notebook has unsaved text")).toBeVisible();
-  const code = await page.locator(".moving-code code").textContent();
-  const phone = await browser.newPage();
-  await phone.goto(`${server.url}/bring#${code?.replaceAll(" ", "")}`);
-  await phone.getByRole("button", { name: `Bring ${name} here` }).click();
+  const phone = await moveToPhone(page, browser);
   await expect(page.getByLabel("Unsaved text of your notebook")).toHaveValue("milk");
   await expectQuestionBeforeClosing(page);
   await phone.close();

@@ -4,7 +4,6 @@ import { complaintsOf } from "./support/axe.ts";
 import {
   expectQuestionBeforeClosing,
   naraNameOn,
-  navigateTo,
   neighbours,
   openView,
   visitAfterBirth,
@@ -23,7 +22,7 @@ test.afterEach(async () => {
   await server.stop();
 });
 
-/** A nara asks for its note 8, 20, 45 and 90 s after its start. Friends send it after a hey_there. */
+/** A nara asks for its note 8 s after its start. Friends send it after a hey_there. */
 const recoveryMs = 60_000;
 /** A friend that does not know the nara yet ignores its request, and is asked again after a minute. */
 const friendsMs = 100_000;
@@ -105,47 +104,14 @@ test("a soul that is imported in another browser gets its note back", async ({ b
     await otherTab.close();
   });
 
-  const warning = second.page.locator(".notice", { hasText: "No friend keeps your note" });
-  await test.step("the page warns when all friends have gone", async () => {
+  await test.step("the device keeps the note while the server restarts, and new friends get it", async () => {
     await again.getByRole("button", { name: "Save" }).click();
     await expect(again.getByText("Saved.", { exact: true })).toBeVisible();
     await server.stop();
     await expect(confidants(again)).toHaveCount(0, { timeout: recoveryMs });
-    await expect(again.getByText("Saved.", { exact: true })).toHaveCount(0);
-    await second.page.keyboard.press("Escape");
-    await expect(warning).toBeVisible();
-  });
-
-  await test.step("the browser asks before it closes the page", async () => {
-    await navigateTo(second.page, "Me");
-    await expectQuestionBeforeClosing(second.page);
-    await navigateTo(second.page, "Home");
-  });
-
-  await test.step("the page warns about the only copy before the nara gets a new name", async () => {
-    const form = (await openSettings(second.page, "Start over")).locator("details[open]");
-    await form.getByLabel("New name").fill("quiet-fern");
-    await form.getByRole("button", { name: "Preview" }).click();
-    await expect(form.getByText("may have the only copy of your note")).toBeVisible();
-    await second.page.keyboard.press("Escape");
-  });
-
-  await test.step("the warning stays until a friend keeps the note again", async () => {
-    const port = ["--port", new URL(server.url).port];
-    const noConnection = second.page.locator(".notice", { hasText: "No connection" });
-    await expect(noConnection).toBeVisible();
-    server = await startServer(...port, "--residents", "0");
-    await expect(noConnection).toHaveCount(0, { timeout: recoveryMs });
-    await expect(warning).toBeVisible();
-    await server.stop();
-    server = await startServer(...port, ...residents);
-    await expect(warning).toHaveCount(0, { timeout: friendsMs });
-  });
-
-  await test.step("the page warns after a crash of the server", async () => {
-    process.kill(Number(server.pid), "SIGKILL");
-    await expect(second.page.getByText("in case they have lost your note")).toBeVisible();
-    await expectQuestionBeforeClosing(second.page);
+    await expect(again.getByText("Your note is saved on this device")).toBeVisible();
+    server = await startServer("--port", new URL(server.url).port, ...residents);
+    await expect(confidants(again)).toHaveCount(3, { timeout: friendsMs });
   });
   await second.context.close();
 });

@@ -56,6 +56,6 @@ test("after two rounds without agreement a nara waits for a day", async () => {
   expect(proposals(nara)).toHaveLength(2);
   await nara.pass(dayS - checkIntervalS);
   expect(proposals(nara)).toHaveLength(2);
-  await nara.pass(2 * checkIntervalS);
+  await nara.pass(checkIntervalS);
   expect(proposals(nara)).toHaveLength(3);
 });

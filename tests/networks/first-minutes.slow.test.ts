@@ -8,6 +8,7 @@ import { heyThereTopic } from "../../src/nara/events/hey-there.ts";
 import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { unknownHost } from "../../src/nara/identity/host.ts";
 import { openManners } from "../../src/nara/identity/manners.ts";
+import { reportedPresence, reportedUptime, reportsAbout } from "../../src/nara/life/reports.ts";
 import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
 import { inventedNara } from "../support/invented-nara.ts";
 import { createNetwork, onlineStates, realCrypto, seedOf } from "../support/network.ts";
@@ -32,7 +33,6 @@ test("naras that start together soon know who started when, and for how long eac
     expect(others.filter(({ firstSeenAtMs: startedAtMs }) => startedAtMs === 0)).toEqual([]);
   }
   expect([countWith(oldest), countWith(youngest)]).toEqual([1, 1]);
-  const atS = Number(clock.nowNs() / 1_000_000_000n);
   for (const nara of naras) {
     const { neighbours } = nara.view();
     expect(neighbours).toHaveLength(names.length - 1);
@@ -40,7 +40,7 @@ test("naras that start together soon know who started when, and for how long eac
       expect(startMs, `start of ${name}`).toBeGreaterThanOrEqual(startedAtMs);
       expect(startMs, `start of ${name}`).toBeLessThan(startedAtMs + 10_000);
       expect(restarts).toBe(0);
-      const uptimeS = nara.runtime.projections.uptimes.uptimeOf(name, atS);
+      const uptimeS = nara.runtime.lives.lifeOf(name).totalUptimeS;
       expect(uptimeS, `uptime of ${name}`).toBeGreaterThan(9 * 60);
       expect(uptimeS, `uptime of ${name}`).toBeLessThanOrEqual(10 * 60);
     }
@@ -59,12 +59,11 @@ test("a nara that left after a short visit stays offline for everybody", async (
     for (const nara of naras) {
       expect(onlineStates(nara).guest, `after ${minute + 1} minutes`).toBe("OFFLINE");
       // Naras of the reference believe the latest event in their ledgers.
-      expect(nara.runtime.projections.online.statusOf("guest", clock.nowNs())).toBe("OFFLINE");
+      expect(reportedPresence("guest", nara.runtime.ledger.about("guest"))?.online).toBe("OFFLINE");
     }
   }
-  const atS = Number(clock.nowNs() / 1_000_000_000n);
   for (const nara of naras) {
-    expect(nara.runtime.projections.uptimes.uptimeOf("guest", atS)).toBeLessThanOrEqual(101);
+    expect(nara.runtime.lives.lifeOf("guest").totalUptimeS).toBeLessThanOrEqual(101);
   }
 });
 
@@ -141,9 +140,9 @@ test("after five minutes, the residents of a new server get checkpoints with tru
   }
   expect(chainOf(page.runtime, "page")).toEqual([]);
   // The uptime goes on after a checkpoint, also in the eyes of its subject.
-  expect(naras.map(({ name, runtime }) => runtime.projections.uptimes.isUp(name))).not.toContain(
-    false,
-  );
+  await clock.pass({ seconds: 15 });
+  for (const { name, runtime } of naras)
+    expect(reportedUptime(reportsAbout(name, runtime.ledger.about(name))).isUp, name).toBe(true);
 });
 
 test("no nara says howdy before its own hey_there", async () => {
@@ -173,8 +172,7 @@ test("a nara counts an uptime from a hey_there that came shortly before its own 
   await Promise.all([ana.remember([heyThere.value]), clock.pass({ seconds: 10 })]);
   broker.inject("nara/newspaper/bob", bob.newspaper());
   await clock.pass({ seconds: 50 });
-  const nowS = Number(clock.nowNs() / 1_000_000_000n);
-  expect(ana.runtime.projections.uptimes.uptimeOf("bob", nowS)).toBe(180);
+  expect(ana.runtime.lives.lifeOf("bob").totalUptimeS).toBe(180);
 });
 
 test("uptime counts from the hey_there, also if another event follows it at once", async () => {
@@ -188,8 +186,7 @@ test("uptime counts from the hey_there, also if another event follows it at once
     broker.inject("nara/plaza/social", bob.signOfLife(clock.nowNs()));
     await clock.pass({ minutes: 1 });
   }
-  const atS = Number(clock.nowNs() / 1_000_000_000n);
-  expect(ana.runtime.projections.uptimes.uptimeOf("bob", atS)).toBeGreaterThanOrEqual(7 * 60);
+  expect(ana.runtime.lives.lifeOf("bob").totalUptimeS).toBeGreaterThanOrEqual(7 * 60);
 });
 
 test("a nara whose neighbours have all left is neither the oldest nor the youngest", async () => {

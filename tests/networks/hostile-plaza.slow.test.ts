@@ -2,6 +2,7 @@
  * A nara on a plaza whose broker is hostile and can deliver any message. Every refused message must
  * be counted once and must not change what the nara knows.
  */
+
 import { createPrivateKey, createPublicKey, randomBytes, sign } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -19,6 +20,7 @@ import { isValidPeerName } from "../../src/nara/identity/names.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { decodeHowdy, encodeHowdy } from "../../src/nara/services/presence/howdy.ts";
 import { decodeNewspaper, encodeNewspaper } from "../../src/nara/services/presence/newspaper.ts";
+import { maxPins } from "../../src/nara/trust/keyring.ts";
 import type { NeighbourView } from "../../src/nara/view/view.ts";
 import { documentedSignatureOf, statusTextIn } from "../support/documented.ts";
 import { faultsOf } from "../support/fit-to-send.ts";
@@ -552,7 +554,7 @@ function expectDisplayable(neighbour: NeighbourView, nowMs: number): void {
   }
 }
 
-test("ten thousand new identities use limited room for neighbours, keys, events and memory, and known neighbours stay", {
+test("ten thousand new identities use limited room for neighbours, keys, events and memory, and trusted neighbours stay", {
   timeout: 120_000,
 }, async () => {
   const { network, hostilePlaza, victim, undelivered, delivered, deliver } = await createScene();
@@ -560,7 +562,11 @@ test("ten thousand new identities use limited room for neighbours, keys, events 
   for (const { topic, text } of undelivered) {
     if (topic.startsWith("nara/newspaper/")) await deliver(topic, utf8(text));
   }
-  const knownNaras = victim.view().neighbours.filter(({ online }) => online === "ONLINE");
+  const knownNaras = victim
+    .view()
+    .neighbours.filter(
+      ({ name, online }) => online === "ONLINE" && victim.runtime.trust.tierOf(name) !== "new",
+    );
   expect(knownNaras.length).toBeGreaterThan(0);
   const statusText = statusTextIn(
     [...undelivered, ...delivered].find(({ topic }) => topic.startsWith("nara/newspaper/"))?.text ??
@@ -598,13 +604,12 @@ test("ten thousand new identities use limited room for neighbours, keys, events 
   expect(errors).toEqual([]);
   expect(neighbours.length).toBeGreaterThan(1000);
   expect(neighbours.length).toBeLessThanOrEqual(2000);
-  // Its own key, those of 2000 neighbours, and those of 2000 that lost their place to others.
-  expect(runtime.keyring.size).toBeLessThanOrEqual(4001);
+  expect(runtime.keyring.size).toBeLessThanOrEqual(maxPins);
   expect(runtime.ledger.count()).toBeLessThanOrEqual(runtime.ledger.capacity);
   expect(runtime.drops.of("future")).toBeGreaterThan(count / 8);
   expect(runtime.drops.total - before).toBeLessThan(count);
   for (const friend of knownNaras) {
-    expect(neighbours).toContainEqual(friend);
+    expect(neighbours.find(({ name }) => name === friend.name)).toEqual(friend);
   }
   expect((memory[1] ?? 0) - (memory[0] ?? 0)).toBeLessThan(15_000_000);
 

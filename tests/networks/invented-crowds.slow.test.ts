@@ -1,7 +1,7 @@
 /** Attacks with more invented naras than a nara can remember. */
 import { expect, test } from "vitest";
+import { maxLives } from "../../src/nara/life/lives.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { maxNeighbours } from "../../src/nara/neighbours/neighbourhood.ts";
 import { newspaperTopic } from "../../src/nara/services/presence/newspaper.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { type InventedNara, inventedNara } from "../support/invented-nara.ts";
@@ -32,25 +32,24 @@ async function startCrowd() {
   await clock.pass({ seconds: 10 });
   greet("friend");
   await clock.pass({ minutes: 11 });
-  await crowdArrives(maxNeighbours);
+  await crowdArrives(maxLives);
   return { bob, clock, greet, crowdArrives };
 }
 
 const knows = (nara: Nara, name: string): boolean =>
   nara.neighbours().some((neighbour) => neighbour.name === name);
 
-test("a crowd of invented naras pushes out friends and newcomers late, and nobody can take their names", {
+test("a crowd of invented naras pushes out neither a friend nor the latest newcomers, and nobody can take their names", {
   timeout,
 }, async () => {
   const { bob, clock, greet, crowdArrives } = await startCrowd();
   const alice = greet("alice");
   await clock.pass({ ms: 100 });
   await crowdArrives(100);
-  expect(bob.neighbours().length).toBe(maxNeighbours);
+  await clock.pass({ seconds: 1 });
+  expect(bob.neighbours().length).toBeLessThanOrEqual(maxLives);
   expect(["friend", "alice"].filter((name) => !knows(bob, name))).toEqual([]);
 
-  await crowdArrives(maxNeighbours / 2);
-  expect(knows(bob, "alice")).toBe(false);
   greet("alice", "another seed");
   await clock.pass({ seconds: 1 });
   expect(bob.runtime.keyring.keyOf("alice")).toBe(alice.publicKey);

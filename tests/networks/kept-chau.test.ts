@@ -1,4 +1,4 @@
-/** The relay publishes the chau of a nara that disappears (docs/explanation/leaving.md). */
+/** The relay publishes the chau of a nara that disappears (docs/explanation/hosts.md). */
 import { expect, test } from "vitest";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { chauTopic } from "../../src/nara/events/chau.ts";

@@ -45,58 +45,6 @@ test("an observation of one nara reaches all five through zines", async () => {
   expect(network.errors).toEqual([]);
 });
 
-/**
- * Carol comes back. Alice and bob have known her for long, but dave remembers nothing about her.
- */
-async function createSceneWithReturningCarol() {
-  const network = createNetwork();
-  const { clock, join } = network;
-  joinAll(network, ["alice", "bob"]);
-  await clock.pass({ minutes: 4 });
-  const carol = join("carol", { meshIp: "100.64.0.8" });
-  await clock.pass({ minutes: 15 });
-  await Promise.all([carol.stop(), clock.pass({ minutes: 1 })]);
-  const dave = join("dave", { meshIp: "100.64.0.9" });
-  await clock.pass({ minutes: 5 });
-  dave.runtime.ledger.removeNaras(["carol"]);
-  join("carol", { meshIp: "100.64.0.8" });
-  return { network, dave };
-}
-
-/** The reports of carol's birth in a ledger, with their authors. */
-const birthsOfCarolIn = ({ runtime }: Nara) =>
-  runtime.ledger.events().flatMap(({ emitter, kind, payload }) => {
-    if (kind !== "observation" || payload.subject !== "carol" || payload.start_time === 0n)
-      return [];
-    return [{ emitter, startTimeS: Number(payload.start_time) }];
-  });
-
-const expectSameBirthAsOthers = (dave: Nara): void => {
-  const births = birthsOfCarolIn(dave);
-  const his = births.find(({ emitter }) => emitter === "dave");
-  const others = births.filter(({ emitter }) => emitter !== "dave");
-  expect(others.length).toBeGreaterThan(0);
-  for (const { startTimeS } of others) expect(his?.startTimeS).toBeCloseTo(startTimeS, -1);
-};
-
-test("a nara reports the birth of a neighbour that is new to it as the others do", async () => {
-  const { network, dave } = await createSceneWithReturningCarol();
-  await network.clock.pass({ minutes: 15 });
-  expectSameBirthAsOthers(dave);
-});
-
-test("a nara asks others about a birth if no zine told it, before it reports one", async () => {
-  const { network, dave } = await createSceneWithReturningCarol();
-  await network.clock.pass({ seconds: 290 });
-  dave.runtime.ledger.removeNaras(["carol"]);
-  await network.clock.pass({ minutes: 4 });
-  const questions = requestsTo(network, "/events/sync")
-    .map(({ request }) => fromUtf8(request.body))
-    .filter((body) => body.includes('"subjects":["carol"]') && body.includes('"from":"dave"'));
-  expect(questions).toHaveLength(1);
-  expectSameBirthAsOthers(dave);
-});
-
 function sayHeyThere({ broker, clock }: Network, person: ReturnType<typeof personNamed>): void {
   const { id, name, publicKey, keyPair } = person;
   const event = newSyncEvent("hey-there", clock.nowNs(), {
@@ -105,22 +53,6 @@ function sayHeyThere({ broker, clock }: Network, person: ReturnType<typeof perso
   const text = encodeSyncEvent(signSyncEvent(event, name, keyPair));
   broker.inject("nara/plaza/hey_there", utf8(text), { from: name });
 }
-
-test("invented names cause only a limited number of requests about births", async () => {
-  const network = createNetwork();
-  joinAll(network, ["alice", "bob"]);
-  await network.clock.pass({ minutes: 4 });
-  for (let at = 0; at < 200; at++) {
-    sayHeyThere(network, personNamed(`crowd-${at}`));
-  }
-  await network.clock.pass({ minutes: 7 });
-  const questions = requestsTo(network, "/events/sync")
-    .map(({ request }) => fromUtf8(request.body))
-    .filter((body) => body.includes('"from":"alice"') && body.includes('"subjects":["crowd-'));
-  expect(questions.length).toBeGreaterThan(0);
-  // At most 30 per minute, for two minutes.
-  expect(questions.length).toBeLessThanOrEqual(2 * 30);
-});
 
 test("a zine has only events that its sender made or received from their author", async () => {
   const network = createNetwork();

@@ -9,7 +9,7 @@ import type { Nara } from "../../src/nara/nara.ts";
 import { personNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { chainOf } from "../../src/nara/view/checkpoint-chain.ts";
-import type { RecoveryProgressView } from "../../src/nara/view/view.ts";
+import type { RecoveryView } from "../../src/nara/view/view.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 import { openTab } from "../support/tab.ts";
 
@@ -50,18 +50,17 @@ test("a nara that starts later fetches the events that it missed", async () => {
   await addEvents(bob, oldPings(network, 300, 300));
   const carol = network.join("carol", { meshIp: "100.64.0.3" });
   carol.runtime.keyring.pin("witness", witness.id, witness.publicKey);
-  const progress: RecoveryProgressView[] = [];
+  const progress: RecoveryView[] = [];
   carol.watch(({ mesh }) => {
     if (mesh?.recoveryProgress) progress.push(mesh.recoveryProgress);
   });
   await network.clock.pass({ minutes: 2 });
   expect(countWitnessEvents(carol)).toBe(600);
-  expect(progress[0]).toMatchObject({ wanted: 5000, isWaiting: false });
+  expect(progress[0]).toEqual({ eventCount: 0, sources: [] });
   const { recoveryProgress, lastRecovery } = carol.view().mesh;
   expect(recoveryProgress).toBeNull();
   expect(lastRecovery?.eventCount).toBeGreaterThanOrEqual(600);
   expect([...(lastRecovery?.sources ?? [])].sort()).toEqual(["alice", "bob"]);
-  expect(lastRecovery?.givenUp).toEqual([]);
   expect(network.errors).toEqual([]);
 });
 
@@ -86,7 +85,6 @@ test("if samples bring no new events, neighbours are asked for pages", async () 
   carol.runtime.keyring.pin("witness", witness.id, witness.publicKey);
   await network.clock.pass({ minutes: 2 });
   expect(countWitnessEvents(carol)).toBe(3500);
-  expect(carol.view().mesh.lastRecovery?.givenUp).toEqual([]);
   expect(syncRequestsOf(network, "carol").length).toBeLessThan(20);
 });
 
@@ -142,13 +140,12 @@ test("if the relay fails during a recovery, received events stay, and the rest i
   await network.clock.pass({ seconds: 32 });
   const half = carol.view().mesh.recoveryProgress;
   expect(half?.eventCount).toBeGreaterThan(900);
-  expect(half).toMatchObject({ wanted: 5000, sources: ["alice"], isWaiting: false });
+  expect(half).toMatchObject({ sources: ["alice"] });
 
   network.mesh.unplug("100.64.0.3");
   await network.clock.pass({ minutes: 5 });
   const waiting = carol.view().mesh.recoveryProgress;
   expect(waiting?.eventCount).toBeGreaterThanOrEqual(half?.eventCount ?? 0);
-  expect(waiting).toMatchObject({ isWaiting: true, givenUp: [] });
   const asked = syncRequestsOf(network, "carol").length;
 
   network.mesh.plugIn("100.64.0.3");
@@ -156,12 +153,12 @@ test("if the relay fails during a recovery, received events stay, and the rest i
   expect(syncRequestsOf(network, "carol").length).toBeGreaterThan(asked);
   const { recoveryProgress, lastRecovery } = carol.view().mesh;
   expect(recoveryProgress).toBeNull();
-  expect(lastRecovery).toMatchObject({ sources: ["alice"], givenUp: [] });
+  expect(lastRecovery).toMatchObject({ sources: ["alice"] });
   expect(lastRecovery?.eventCount).toBeGreaterThan(half?.eventCount ?? 0);
   expect(countWitnessEvents(carol)).toBeGreaterThan(1500);
 });
 
-test("a neighbour that stops answering is given up after some attempts, and others are asked", async () => {
+test("a neighbour that stops answering does not keep a nara from asking the others", async () => {
   const network = createNetwork({ crypto });
   network.join("alice", { meshIp: "100.64.0.1" });
   const bob = network.join("bob", { meshIp: "100.64.0.2" });
@@ -173,7 +170,7 @@ test("a neighbour that stops answering is given up after some attempts, and othe
   network.mesh.cut("100.64.0.1");
   await network.clock.pass({ minutes: 8 });
   expect(countWitnessEvents(carol)).toBe(50);
-  expect(carol.view().mesh.lastRecovery).toMatchObject({ givenUp: ["alice"], sources: ["bob"] });
+  expect(carol.view().mesh.lastRecovery).toMatchObject({ sources: ["bob"] });
 });
 
 test("a neighbour with invalid answers is given up immediately", async () => {
@@ -186,7 +183,6 @@ test("a neighbour with invalid answers is given up immediately", async () => {
   expect(carol.view().mesh.lastRecovery).toMatchObject({
     eventCount: 0,
     sources: [],
-    givenUp: ["alice"],
   });
 });
 
@@ -221,8 +217,8 @@ test("a missed observation is fetched later, even if many newer events exist", a
   const long = { memory: memoryProfile("medium") };
   const alice = network.join("alice", { meshIp: "100.64.0.1", ...long });
   const bob = network.join("bob", { meshIp: "100.64.0.2", ...long });
-  // This gives the witness standing. Otherwise bob would not pass its observation on.
-  bob.runtime.standing.meetVoter(witness.publicKey);
+  // Bob trusts those that he meets first. Otherwise he would not pass the observation on.
+  bob.runtime.keyring.pin("witness", witness.id, witness.publicKey);
   await network.clock.pass({ minutes: 10 });
   alice.runtime.keyring.pin("witness", witness.id, witness.publicKey);
   await addEvents(bob, [...oldPings(network, 300), ...oldRestarts(network, 301).slice(-1)]);
@@ -267,7 +263,7 @@ test("if no nara can be called, events are requested over the plaza once and ver
   await network.clock.pass({ hours: 1 });
   const requests = network.published("nara/ledger/", "fox").filter(({ Subjects }) => Subjects);
   expect(requests.length).toBe(2);
-  for (const { id } of missed) expect(fox.runtime.ledger.trustOf(id)?.tier).toBe("proven");
+  for (const { id } of missed) expect(fox.runtime.ledger.trustOf(id)?.proof).toBe("proven");
   expect(dave.view().mesh.missing).toContain("memories");
 });
 
@@ -335,7 +331,6 @@ test("a nara that returns waits for its first neighbours, and then asks them all
   tab.catchUp(leftAtNs);
   await network.clock.pass({ seconds: 10 });
   expect(tab.view().timeline.map(({ text }) => text)).toContain("witness teases tab");
-  expect(tab.view().mesh.caughtUpAtMs).toBeGreaterThan(0);
 });
 
 test("after a sleep a nara sends no zines for a minute", async () => {

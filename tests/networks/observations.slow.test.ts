@@ -164,7 +164,7 @@ test("each of five observers reports a missing nara at most once", async () => {
   expect(new Set(reporters).size).toBe(reporters.length);
 });
 
-test("a nara that is away for more than a day is forgotten with all its events, but not its key", async () => {
+test("a nara that is away for more than a day is no neighbour any more, but its events and its key stay", async () => {
   const { clock, join } = createNetwork({ crypto });
   const ana = join("ana");
   join("bob");
@@ -175,7 +175,7 @@ test("a nara that is away for more than a day is forgotten with all its events, 
   expect(onlineStates(ana)).toEqual({ bob: "ONLINE", brief: "OFFLINE" });
   await clock.pass({ hours: 2 });
   expect(onlineStates(ana)).toEqual({ bob: "ONLINE" });
-  expect(ana.runtime.ledger.about("brief")).toEqual([]);
+  expect(ana.runtime.ledger.about("brief")).not.toEqual([]);
   // Otherwise, anybody could take its name.
   expect(ana.runtime.keyring.keyOf("brief")).toBeDefined();
 });

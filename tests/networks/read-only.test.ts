@@ -1,6 +1,6 @@
 /**
  * Read-only naras. Each test has the name of a statement of the protocol and its place. "Ours"
- * marks differences from the reference (docs/reference/differences.md, "read-only").
+ * marks differences from the reference.
  */
 import { expect, test } from "vitest";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
@@ -54,7 +54,7 @@ test("read-only naras publish nothing (presence-and-life §1)", async () => {
   expect(network.errors).toEqual([]);
 });
 
-test("a read-only nara marks online and starts no howdy coordinator (presence-and-life, Oracles)", async () => {
+test("a read-only nara marks online and starts no howdy coordinator (presence-and-life §1, Read-only)", async () => {
   const { network, ana } = await startNaras();
   expect(onlineStates(ana)).toEqual({ bob: "ONLINE", carol: "ONLINE", dave: "ONLINE" });
   expect(network.published("nara/plaza/howdy", "ana")).toEqual([]);

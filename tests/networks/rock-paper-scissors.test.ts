@@ -28,7 +28,7 @@ test("two naras play, agree on the winner, and count the results", async () => {
   const [ours, theirs] = [alice.view().games, bob.view().games];
   expect(ours.won + ours.lost + ours.drawn).toBe(hands.length);
   const mirrored = { won: ours.lost, lost: ours.won, drawn: ours.drawn };
-  expect(theirs).toEqual({ ...mirrored, opponents: [{ name: "alice", ...mirrored }] });
+  expect(theirs).toEqual(mirrored);
   expect(gameEntriesOf(alice)).toHaveLength(hands.length);
   expect(gameEntriesOf(bob)[0]).toMatchObject({
     about: "alice",
@@ -72,5 +72,5 @@ test("a nara that has left cannot be challenged, and a read-only nara cannot cha
     ok: false,
     refusal: "Your nara only listens. You can change this in Me › Under the hood › Connection.",
   });
-  expect(alice.view().games).toEqual({ won: 0, lost: 0, drawn: 0, opponents: [] });
+  expect(alice.view().games).toEqual({ won: 0, lost: 0, drawn: 0 });
 });

@@ -1,276 +1,279 @@
-/** What naras believe about each other after a server has restarted with its plaza and residents. */
-import { beforeAll, expect, test } from "vitest";
+/** What naras believe after their server has restarted with its backup (promises 1 and 5). */
+import { expect, test } from "vitest";
+import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
-import { utf8 } from "../../src/nara/codec/utf8.ts";
-import type { SyncEvent } from "../../src/nara/events/sync-event.ts";
+import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
+import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { limits } from "../../src/server/base/limits.ts";
+import { openBackup, type ResidentsBackup } from "../../src/server/residents/backup.ts";
+import { createMemoryStore } from "../../src/server/store/memory-store.ts";
 import { inventedNara } from "../support/invented-nara.ts";
-import { createNetwork, type Network, onlineStates, seedOf } from "../support/network.ts";
+import { createNetwork, onlineStates, seedOf } from "../support/network.ts";
 
-const residentNames = ["alice", "bob", "carol", "dave"];
-const pageNames = ["erin", "frank", "grace"];
-const names = [...residentNames, ...pageNames];
+const fourNames = ["alice", "bob", "carol", "dave"];
 
-const crypto = createSimulatedCrypto();
-const network = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
-const { clock, broker, mesh } = network;
-const guides = residentNames.map((name) => {
-  const { publicKey } = crypto.keyPair(seedOf(`${name} of the seed`));
-  return { name, publicKey: encodeBase64(publicKey) };
-});
-const join = (name: string): Nara =>
-  network.join(name, { meshIp: `100.64.0.${names.indexOf(name) + 1}`, guides });
-let naras: readonly Nara[] = [];
-let restartedS = 0;
+function createServer({ names = fourNames, hasGuides = true } = {}) {
+  const crypto = createSimulatedCrypto();
+  const network = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
+  const { clock, broker, mesh } = network;
+  const store = createMemoryStore(clock);
+  const keysOf = (souls: string) =>
+    names.map((name) => {
+      const { publicKey } = crypto.keyPair(seedOf(`${name} ${souls}`));
+      return { name, publicKey: encodeBase64(publicKey) };
+    });
+  const logged: string[] = [];
+  const pageAddresses: string[] = [];
+  let backup: ResidentsBackup | undefined;
+  let residents: Nara[] = [];
+  let runs = 0;
 
-beforeAll(async () => {
-  const residents = residentNames.map(join);
-  const pages = pageNames.map(join);
-  await clock.pass({ minutes: 10 });
-  await Promise.all([...residents.map((nara) => nara.stop()), clock.pass({ seconds: 1 })]);
-  broker.down();
-  for (const { runtime } of pages) mesh.unplug(runtime.mesh.address());
-  broker.up();
-  for (const name of pageNames) mesh.plugIn(`100.64.0.${names.indexOf(name) + 1}`);
-  restartedS = Number(clock.nowNs() / 1_000_000_000n);
-  naras = [...residentNames.map(join), ...pages];
-  await clock.pass({ seconds: 50 });
-});
-
-test("50 seconds later, everybody knows that all are here", () => {
-  for (const nara of naras) {
-    const others = names.filter((name) => name !== nara.name);
-    const online = Object.fromEntries(others.map((name) => [name, "ONLINE"]));
-    expect(onlineStates(nara), `seen by ${nara.name}`).toEqual(online);
-  }
-});
-
-test("some minutes later, everybody knows that only the residents have restarted, and only once", async () => {
-  await clock.pass({ minutes: 5 });
-  for (const nara of naras) {
-    for (const { name, restarts } of nara.view().neighbours) {
-      const isResident = residentNames.includes(name);
-      expect(restarts, `restarts of ${name}, seen by ${nara.name}`).toBe(isResident ? 1 : 0);
-    }
-  }
-});
-
-test("the reports about these restarts have the time of the restart", () => {
-  const reports = naras.flatMap((nara) =>
-    nara.runtime.ledger
-      .events()
-      .flatMap((event) =>
-        event.kind === "observation" && event.payload.type === "restart" ? [event] : [],
-      ),
-  );
-  expect(reports).not.toEqual([]);
-  for (const { tsNs, payload } of reports) {
-    for (const timeS of [Number(tsNs / 1_000_000_000n), Number(payload.last_restart)]) {
-      expect(timeS).toBeGreaterThanOrEqual(restartedS);
-      expect(timeS).toBeLessThan(restartedS + 15);
-    }
-  }
-});
-
-test("naras that only lost their connection have not restarted, even if a relay has said chau for them", async () => {
-  const home = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
-  for (const [at, name] of ["alice", "bob"].entries()) {
-    home.join(name, { meshIp: `100.64.0.${at + 1}` });
-  }
-  const carol = home.join("carol", { meshIp: "100.64.0.3" });
-  let keptChau = "";
-  const leaveChau = (event: string): void => {
-    keptChau = event;
+  const meanwhile = async (work: Promise<unknown> | undefined, ms = 1): Promise<void> => {
+    await Promise.all([work, clock.pass({ ms })]);
   };
-  home.join("dave", { meshIp: "100.64.0.4", leaveChau });
-  await home.clock.pass({ minutes: 6 });
-  home.broker.refuseWith("no connection");
-  for (const name of ["carol", "dave"]) home.broker.cut(name);
-  for (const address of ["100.64.0.3", "100.64.0.4"]) home.mesh.unplug(address);
-  const chauOfDave = utf8(keptChau);
-  await home.clock.pass({ minutes: 1 });
-  home.broker.inject("nara/plaza/chau", chauOfDave);
-  await home.clock.pass({ minutes: 1 });
-  home.broker.refuseWith(undefined);
-  for (const address of ["100.64.0.3", "100.64.0.4"]) home.mesh.plugIn(address);
-  await home.clock.pass({ minutes: 4 });
-  expect(carol.runtime.ledger.targeting("chau", "dave")).toHaveLength(1);
-  const dave = carol.view().neighbours.find(({ name }) => name === "dave");
-  expect(dave).toMatchObject({ online: "ONLINE", restarts: 0 });
-});
-
-/** They are not started yet, so that they can get memories first. */
-const createAll = (home: Network): readonly Nara[] =>
-  names.map((name, at) =>
-    home.join(name, { meshIp: `100.64.0.${at + 1}`, guides, startsLater: true }),
-  );
-
-const createHome = (): Network => createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
-
-function startAll(home: Network): readonly Nara[] {
-  const started = createAll(home);
-  for (const nara of started) nara.start();
-  return started;
+  const write = () => meanwhile(backup?.write(residents));
+  const stopResidents = () => meanwhile(Promise.all(residents.map((one) => one.stop())), 3000);
+  const disconnectPages = (): void => {
+    broker.down();
+    for (const address of pageAddresses) mesh.unplug(address);
+  };
+  return {
+    ...{ network, clock, broker, crypto, logged, write },
+    table: store.table({ name: "backup", ...limits.store.backup }),
+    async start({ souls = "soul", joining = names.length, staggerMs = 400 } = {}) {
+      const keys = keysOf(souls);
+      const log = ({ text }: { readonly text: string }) => void logged.push(text);
+      backup = openBackup({ store, prefix: "main", clock, log, residents: keys });
+      broker.up();
+      for (const address of pageAddresses) mesh.plugIn(address);
+      residents = [];
+      runs += 1;
+      for (const [at, name] of names.slice(0, joining).entries()) {
+        const resident = network.join(name, {
+          ...{ seed: `${name} ${souls}`, device: `${name} ${runs}`, meshIp: `100.64.0.${at + 1}` },
+          ...{ guides: hasGuides ? keys : [], checkpointSchedule: "early", startsLater: true },
+        });
+        await meanwhile(backup.restore(resident).then(resident.start), staggerMs);
+        residents.push(resident);
+      }
+      return residents as [Nara, ...Nara[]];
+    },
+    async stop() {
+      await stopResidents();
+      await write();
+      disconnectPages();
+    },
+    async crash() {
+      disconnectPages();
+      await stopResidents();
+    },
+    openPage(name: string): Nara {
+      const meshIp = `100.64.1.${pageAddresses.length + 1}`;
+      pageAddresses.push(meshIp);
+      const guides = hasGuides ? keysOf("soul") : [];
+      return network.join(name, { meshIp, guides, checkpointSchedule: "when-asked" });
+    },
+    closePage: (page: Nara) => meanwhile(page.stop(), 3000),
+  };
 }
 
-/** Stops all naras, and starts them again with the events that were kept. */
-async function restartAll(
-  home: Network,
-  before: readonly Nara[],
-  downS: number,
-  keptBy = (nara: Nara): readonly SyncEvent[] => nara.memories(),
-): Promise<readonly Nara[]> {
-  await Promise.all([...before.map((nara) => nara.stop()), home.clock.pass({ seconds: downS })]);
-  const kept = before.flatMap(keptBy);
-  const after = createAll(home);
-  await Promise.all([...after.map((nara) => nara.remember(kept)), home.clock.pass({ seconds: 1 })]);
-  for (const nara of after) nara.start();
-  return after;
-}
+const lifeOf = (observer: Nara, name: string) => observer.runtime.lives.lifeOf(name);
 
-test("residents know that they have restarted, also if nobody else was there", async () => {
-  const home = createHome();
-  const before = startAll(home);
-  await home.clock.pass({ minutes: 6 });
-  // The server keeps the chaus in its file of visitors.
-  const after = await restartAll(home, before, 5, ({ runtime, name }) =>
-    runtime.ledger.targeting("chau", name),
-  );
-  await home.clock.pass({ minutes: 10 });
-  expect(after.map((nara) => nara.me().restarts)).toEqual(after.map(() => 1));
-  const believed = after.flatMap((nara) => nara.neighbours().map(({ life }) => life.restarts));
-  expect(new Set(believed)).toEqual(new Set([1]));
-  expect(after[0]?.checkpoints.ask().ok).toBe(true);
-  await home.clock.pass({ minutes: 1 });
-  expect(home.published("nara/checkpoint/final")).toMatchObject([
-    { checkpoint: { observation: { restarts: 1 } } },
-  ]);
-});
+/** The different numbers of restarts that the observers believe. */
+const restartsOf = (names: readonly string[], observers: readonly Nara[]): number[] => [
+  ...new Set(observers.flatMap((one) => names.map((name) => lifeOf(one, name).restarts))),
+];
 
-test("the time in which all naras were down together is no uptime", async () => {
-  const home = createHome();
-  const before = startAll(home);
-  await home.clock.pass({ minutes: 6 });
-  const after = await restartAll(home, before, 30 * 60);
-  await home.clock.pass({ minutes: 7 });
-  const newcomer = home.join("heidi", { meshIp: "100.64.0.20", guides });
-  expect(after[0]?.checkpoints.ask().ok).toBe(true);
-  await home.clock.pass({ minutes: 2 });
-  expect(newcomer.neighbour("bob")?.life.restarts).toBe(1);
-  const checkpoint = after[1]?.runtime.projections.uptimes.checkpointOf("alice");
-  expect(Math.round(Number(checkpoint?.payload.observation.total_uptime) / 60)).toBe(13);
-});
+const uptimeMinutesOf = (names: readonly string[], observers: readonly Nara[]): number[] => [
+  ...new Set(
+    observers.flatMap((one) =>
+      names.map((name) => Math.round(lifeOf(one, name).totalUptimeS / 60)),
+    ),
+  ),
+];
 
-test("an outage of the residents is no uptime, also if they ran only for a moment after it", async () => {
-  const home = createHome();
-  const first = startAll(home);
-  await home.clock.pass({ minutes: 6 });
-  const second = await restartAll(home, first, 30 * 60);
-  await home.clock.pass({ minutes: 2 });
-  const third = await restartAll(home, second, 5);
-  await home.clock.pass({ minutes: 7 });
-  const nowS = Number(home.clock.nowNs() / 1_000_000_000n);
-  const believedMinutes = third
-    .filter(({ name }) => residentNames.includes(name))
-    .flatMap(({ runtime }) =>
-      residentNames.map((name) =>
-        Math.round(runtime.projections.uptimes.uptimeOf(name, nowS) / 60),
-      ),
-    );
-  expect(new Set(believedMinutes)).toEqual(new Set([15]));
-  // A server with many residents has some that are no guides.
-  const erin = third.find(({ name }) => name === "erin")?.runtime.projections.uptimes;
-  for (const name of ["alice", "erin"]) {
-    expect(Math.round((erin?.uptimeOf(name, nowS) ?? 0) / 60), name).toBe(15);
-  }
-});
-
-test("a false chau of a relay costs a page neither uptime nor its checkpoint", async () => {
-  const home = createHome();
-  const residents = startAll(home);
-  let keptChau = "";
-  const leaveChau = (event: string): void => {
-    keptChau = event;
-  };
-  const page = home.join("heidi", { meshIp: "100.64.0.20", guides, leaveChau });
-  await home.clock.pass({ minutes: 6, seconds: 2 });
-  const falseChau = utf8(keptChau);
-  await home.clock.pass({ seconds: 26 });
-  home.broker.inject("nara/plaza/chau", falseChau);
-  await home.clock.pass({ minutes: 8 });
-  // The page sends a hey_there when it has reconnected.
-  home.broker.cut("heidi");
-  await home.clock.pass({ minutes: 6 });
-  expect(page.checkpoints.ask().ok).toBe(true);
-  await home.clock.pass({ minutes: 2 });
-  const checkpoint = residents[0]?.runtime.projections.uptimes.checkpointOf("heidi");
-  expect(Math.floor(Number(checkpoint?.payload.observation.total_uptime) / 60)).toBe(20);
-});
-
-test("a chau that is followed by evidence is no absence, also if a restart is not reported yet", async () => {
-  const home = createHome();
-  const [alice] = startAll(home);
-  const { clock, broker } = home;
-  const page = inventedNara("heidi", crypto);
-  await clock.pass({ minutes: 6 });
-  broker.inject("nara/plaza/hey_there", page.heyThere(clock.nowNs()));
-  await clock.pass({ minutes: 1, seconds: 2 });
-  for (const [topic, message] of [
-    ["chau", page.chau],
-    ["hey_there", page.heyThere],
-    ["chau", page.chau],
-    ["social", page.signOfLife],
-  ] as const) {
-    broker.inject(`nara/plaza/${topic}`, message(clock.nowNs()));
-    await clock.pass({ seconds: 1 });
-  }
-  await clock.pass({ seconds: 30 });
-  expect(alice?.neighbour("heidi")?.life).toMatchObject({ online: "ONLINE", restarts: 1 });
-  const reports = alice?.runtime.ledger.targeting("observation", "heidi");
-  expect(reports?.filter(({ payload }) => payload.online_state === "OFFLINE")).toEqual([]);
-});
-
-test("an outage is no uptime if the residents learn only later that they were online before it", async () => {
-  const home = createHome();
-  const before = startAll(home);
-  await home.clock.pass({ minutes: 6 });
-  const after = await restartAll(home, before, 30 * 60, () => []);
-  await home.clock.pass({ minutes: 1 });
-  const memories = before.flatMap((nara) => nara.memories());
-  await Promise.all([
-    ...after.map((nara) => nara.remember(memories)),
-    home.clock.pass({ minutes: 6 }),
-  ]);
-  const nowS = Number(home.clock.nowNs() / 1_000_000_000n);
-  const minutesOf = (name: string): number =>
-    Math.round((after[0]?.runtime.projections.uptimes.uptimeOf(name, nowS) ?? 0) / 60);
-  expect(["alice", "bob", "erin"].map(minutesOf)).toEqual([13, 13, 13]);
-});
-
-test.for([false, true])(
-  "the checkpoints of residents count a restart that nobody has reported (second round: %s)",
-  async (needsSecondRound) => {
-    const home = createHome();
-    const before = startAll(home);
-    await home.clock.pass({ minutes: 1 });
-    await Promise.all([...before.map((nara) => nara.stop()), home.clock.pass({ minutes: 90 })]);
-    const chaus = before.flatMap(({ runtime, name }) => runtime.ledger.targeting("chau", name));
-    // A nara that is not in its own list of guides waits five minutes before it reports start times.
-    // These reports then do not reach everybody before the first round.
-    const after = names.map((name, at) =>
-      home.join(name, {
-        meshIp: `100.64.0.${at + 1}`,
-        guides: guides.filter((guide) => !needsSecondRound || guide.name !== name),
-        checkpointSchedule: "early",
-      }),
-    );
-    await Promise.all([
-      ...after.map((nara) => nara.remember(chaus)),
-      home.clock.pass({ minutes: 10 }),
-    ]);
-    expect(home.published("nara/checkpoint/propose").length > names.length).toBe(needsSecondRound);
-    const restarted = { checkpoint: { observation: { restarts: 1 } } };
-    expect(home.published("nara/checkpoint/final")).toMatchObject(names.map(() => restarted));
+test.each(["stop", "crash"] as const)(
+  "after a %s, everybody counts one restart of each resident, and none of a page that stayed open",
+  async (end) => {
+    const server = createServer();
+    await server.start();
+    const page = server.openPage("erin");
+    await server.clock.pass({ minutes: 11 });
+    await server.write();
+    // The page has later events than the backup.
+    await server.clock.pass({ seconds: 55 });
+    await server[end]();
+    const all = [...(await server.start()), page];
+    await server.clock.pass({ seconds: 50 });
+    for (const nara of all)
+      expect(Object.values(onlineStates(nara)), nara.name).toEqual(Array(4).fill("ONLINE"));
+    await server.clock.pass({ minutes: 12 });
+    expect(restartsOf(fourNames, all)).toEqual([1]);
+    expect(restartsOf(["erin"], all)).toEqual([0]);
+    expect(uptimeMinutesOf([...fourNames, "erin"], all)).toEqual([25]);
   },
 );
+
+test.each([{ hasGuides: true }, { hasGuides: false }])(
+  "a night of downtime is no uptime, and no restart of a page that stays open (guides: $hasGuides)",
+  async (settings) => {
+    const server = createServer(settings);
+    const [before] = await server.start();
+    const page = server.openPage("erin");
+    await server.clock.pass({ minutes: 12 });
+    const { startTimeS } = lifeOf(before, "bob");
+    await server.stop();
+    await server.clock.sleep({ hours: 8 });
+    const residents = await server.start();
+    await server.clock.pass({ minutes: 3 });
+    const all = [...residents, page, server.openPage("frank")];
+    await server.clock.pass({ minutes: 12 });
+    expect(restartsOf(fourNames, all)).toEqual([1]);
+    expect(restartsOf(["erin"], all)).toEqual([0]);
+    expect(uptimeMinutesOf(fourNames, all)).toEqual([27]);
+    // Residents without guides are on a remote plaza, which may have been open. So they do not report their gap.
+    for (const minutes of uptimeMinutesOf(["erin"], settings.hasGuides ? all : residents))
+      expect(Math.abs(minutes - 27)).toBeLessThanOrEqual(5);
+    for (const nara of all) expect(lifeOf(nara, "bob").startTimeS).toBe(startTimeS);
+  },
+);
+
+test("a crash adds five minutes of uptime at most, and a visitor from before it is not shown online", async () => {
+  const server = createServer();
+  await server.start();
+  const page = server.openPage("erin");
+  await server.clock.pass({ minutes: 12 });
+  await server.write();
+  await server.crash();
+  await server.closePage(page);
+  await server.clock.pass({ hours: 8 });
+  const residents = await server.start();
+  expect(lifeOf(residents[0], "erin").online).toBe("");
+  await server.clock.pass({ minutes: 10 });
+  for (const minutes of uptimeMinutesOf(fourNames, residents))
+    expect(Math.abs(minutes - 22)).toBeLessThanOrEqual(5);
+  expect(lifeOf(residents[0], "erin")).toMatchObject({ online: "MISSING", restarts: 0 });
+  expect(lifeOf(residents[0], "erin").totalUptimeS).toBeLessThanOrEqual(12 * 60);
+});
+
+test("each short run counts once, also if residents have missed each other's hey_theres", async () => {
+  const server = createServer();
+  await server.start();
+  await server.clock.pass({ minutes: 1 });
+  for (let run = 0; run < 3; run++) {
+    await server.stop();
+    await server.start({ staggerMs: 6000 });
+  }
+  await server.clock.pass({ minutes: 6 });
+  await server.stop();
+  const residents = await server.start({ staggerMs: 6000 });
+  await server.clock.pass({ minutes: 6 });
+  expect(restartsOf(fourNames, residents)).toEqual([4]);
+});
+
+test("after a restart, new keys can neither take the name of a visitor nor change its life", async () => {
+  const server = createServer();
+  const { clock, broker, crypto } = server;
+  const [before] = await server.start();
+  const page = server.openPage("erin");
+  await clock.pass({ minutes: 12 });
+  await server.closePage(page);
+  const life = lifeOf(before, "erin");
+  await server.stop();
+  const residents = await server.start();
+  broker.inject("nara/plaza/hey_there", inventedNara("erin", crypto).heyThere(clock.nowNs()));
+  for (let at = 0; at < 10; at++) {
+    const liar = inventedNara(`liar-${at}`, crypto);
+    broker.inject("nara/plaza/hey_there", liar.heyThere(clock.nowNs()));
+    await clock.pass({ seconds: 1 });
+    const lie = { subject: "erin", type: "restart", restart_num: 99n, start_time: 1000n };
+    for (const { runtime } of residents) {
+      const source = { path: "zine", from: `liar-${at}` } as const;
+      void runtime.intake.take([liar.observation(lie, clock.nowNs())], source);
+    }
+  }
+  const all = [...residents, server.openPage("frank")];
+  await clock.pass({ minutes: 12 });
+  for (const nara of all) {
+    expect(nara.runtime.keyring.keyOf("erin")).toBe(page.me().publicKey);
+    expect(lifeOf(nara, "erin")).toEqual(life);
+  }
+  const again = server.openPage("erin");
+  await clock.pass({ minutes: 1 });
+  expect(restartsOf(["erin"], [...all, again])).toEqual([1]);
+});
+
+test("residents keep their checkpoints, and their next ones count the restart but not the downtime", async () => {
+  const server = createServer({ names: [...fourNames, "erin", "frank", "grace"] });
+  const checkpoints = (nara: Nara) =>
+    nara.runtime.ledger.targeting("checkpoint", "bob").map(({ payload }) => payload.observation);
+  const [before] = await server.start();
+  await server.clock.pass({ minutes: 12 });
+  await server.stop();
+  await server.clock.pass({ hours: 30 });
+  const [after] = await server.start();
+  expect(checkpoints(after)).toHaveLength(1);
+  expect(checkpoints(after)).toEqual(checkpoints(before));
+  await server.clock.pass({ minutes: 12 });
+  const [, next] = checkpoints(after);
+  expect(Number(next?.restarts)).toBe(1);
+  expect(Number(next?.total_uptime) / 60).toBeGreaterThan(12);
+  expect(Number(next?.total_uptime) / 60).toBeLessThan(24);
+});
+
+test("the backup is a dump of all events, and a stop before all residents have joined loses none", async () => {
+  const server = createServer();
+  const savedIds = async (): Promise<string[]> => {
+    const chunks = await Promise.all(
+      (await server.table.list("main/events/")).map(server.table.get),
+    );
+    const lines = chunks.flatMap((chunk) => fromUtf8(chunk!).trim().split("\n"));
+    const events = lines.map((line) => decodeSyncEvent(line));
+    return events.map((event) => (event.ok ? event.value.id : event.refusal)).sort();
+  };
+  const before = await server.start();
+  await server.clock.pass({ minutes: 12 });
+  await server.stop();
+  const ids = new Set(before.flatMap((one) => one.memories().map(({ id }) => id)));
+  expect(await savedIds()).toEqual([...ids].sort());
+  for (const joining of [0, 1]) {
+    await server.start({ joining });
+    await server.clock.pass({ seconds: 10 });
+    await server.stop();
+    expect(await savedIds()).toEqual([...ids].sort());
+  }
+  const after = await server.start();
+  await server.clock.pass({ minutes: 2 });
+  expect(fourNames.map((name) => restartsOf([name], after))).toEqual([[2], [1], [1], [1]]);
+});
+
+test("damaged entries are logged, and all others are restored", async () => {
+  const server = createServer();
+  await server.start();
+  await server.clock.pass({ minutes: 2 });
+  await server.stop();
+  for (const key of await server.table.list(""))
+    await server.table.put(key, utf8(`{"name":\n${fromUtf8((await server.table.get(key))!)}`));
+  const residents = await server.start();
+  await server.clock.pass({ minutes: 1 });
+  expect(server.logged.filter((line) => line.startsWith("damaged"))).toHaveLength(2);
+  expect(restartsOf(fourNames, residents)).toEqual([1]);
+});
+
+test("residents with old names and new souls begin new lives, and still know the visitors", async () => {
+  const server = createServer();
+  await server.start();
+  const page = server.openPage("erin");
+  await server.clock.pass({ minutes: 12 });
+  await server.closePage(page);
+  await server.stop();
+  const startS = Math.floor(msOf(server.clock.nowNs()) / 1000);
+  const residents = await server.start({ souls: "new soul" });
+  await server.clock.pass({ minutes: 3 });
+  expect(restartsOf(fourNames, residents)).toEqual([0]);
+  expect(lifeOf(residents[0], "bob").startTimeS).toBeGreaterThanOrEqual(startS);
+  const states = { bob: "ONLINE", carol: "ONLINE", dave: "ONLINE", erin: "OFFLINE" };
+  expect(onlineStates(residents[0])).toEqual(states);
+});

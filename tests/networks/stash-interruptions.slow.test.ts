@@ -9,7 +9,7 @@ test("the search for the note goes on until somebody answers", async () => {
   mesh.cut(aliceIp);
   const again = openPage();
   await clock.pass({ seconds: 200 });
-  expect(again.view().stash.search).toBe("searching");
+  expect(again.view().stash.isSearching).toBe(true);
   mesh.restore(aliceIp);
   await clock.pass({ seconds: 240 });
   expect(again.stash.note()?.text).toBe(oldNote);

@@ -34,8 +34,7 @@ async function writeNote(network: Network, nara: Nara, text: string) {
   return writing;
 }
 
-const confidantsOf = (nara: Nara): readonly string[] =>
-  nara.view().stash.confidants.map(({ name }) => name);
+const confidantsOf = (nara: Nara): readonly string[] => nara.view().stash.confidants;
 const countKeptBy = (nara: Nara): number => nara.view().stash.keeping.owners;
 
 /** Stops a nara, which then forgets everything except its soul. */
@@ -68,10 +67,10 @@ test("a nara that lost everything but its soul gets its note back", async () => 
   await stopNara(network, of("alice"));
 
   const again = join("alice");
-  expect(again.view().stash).toMatchObject({ search: "searching", savedAtMs: 0 });
+  expect(again.view().stash).toMatchObject({ isSearching: true, savedAtMs: 0 });
   await network.clock.advance(30_000);
   expect(again.stash.note()?.text).toBe("water the fern");
-  expect(again.view().stash.search).toBe("found");
+  expect(again.view().stash.isSearching).toBe(false);
   expect(confidantsOf(again)).toEqual(friends);
   expect(network.errors).toEqual([]);
 });
@@ -81,7 +80,6 @@ test("a nara that starts requests its stash with a signed message on the plaza",
   await network.clock.advance(90_000);
   expect(network.published(refreshTopic, "alice")).toMatchObject([
     { kind: "stash-refresh", from: "alice", payload: { owner: "alice" } },
-    { kind: "stash-refresh" },
   ]);
 });
 
@@ -204,7 +202,7 @@ test("a nara of the same name with another soul gets nothing", async () => {
   await network.clock.advance(150_000);
   expect(other.stash.note()).toBeUndefined();
   // Nobody answers a name that has another key.
-  expect(other.view().stash.search).toBe("searching");
+  expect(other.view().stash.isSearching).toBe(true);
 });
 
 test("a note that was written before the old one came back stays, and the old one is kept as the earlier note", async () => {
@@ -229,17 +227,6 @@ test("a nara that stops before three confidants have its note sends it while sto
   const again = join("alice");
   await network.clock.advance(60_000);
   expect(again.stash.note()?.text).toBe("in a hurry");
-});
-
-test("a confidant that stops returns notes to their owners", async () => {
-  const { network, of } = await startNaras("alice", ...friends);
-  await writeNote(network, of("alice"), "hello");
-  const before = network.mesh.traffic.length;
-  await stopNara(network, of("bob"));
-  const bodies = network.mesh.traffic
-    .slice(before)
-    .map(({ request }) => new TextDecoder().decode(request.body));
-  expect(bodies.some((body) => body.includes('"stash:response"'))).toBe(true);
 });
 
 test("kept notes appear in newspapers and increase the clout of confidants", async () => {
@@ -490,14 +477,13 @@ test("confidants that leave just after the owner's return are replaced at once",
 test("after a lost connection, the same confidants must confirm the note again", async () => {
   const { network, openAlice, keepers } = await leaveNoteAmong(7);
   const alice = openAlice();
-  const confirmed = () => alice.view().stash.confidants.map(({ keptAtMs }) => keptAtMs > 0);
   await network.clock.pass({ minutes: 2 });
   network.mesh.unplug(addressOf("alice"));
   await network.clock.pass({ minutes: 1 });
   network.mesh.plugIn(addressOf("alice"));
-  expect(confirmed()).toEqual([false, false, false]);
+  expect(confidantsOf(alice)).toEqual([]);
   await network.clock.pass({ seconds: 10 });
-  expect(confirmed()).toEqual([true, true, true]);
+  expect(confidantsOf(alice)).toHaveLength(3);
   expect(keepers()).toHaveLength(3);
 });
 
@@ -507,17 +493,6 @@ test("a save just after a reconnection waits for the confidants", async () => {
   network.mesh.unplug(addressOf("alice"));
   await network.clock.pass({ seconds: 2 });
   network.mesh.plugIn(addressOf("alice"));
-  expect(await writeNote(network, of("alice"), "second")).toMatchObject({ ok: true });
-});
-
-test("a save asks the confidants again that have missed the confirmation after a reconnection", async () => {
-  const { network, of } = await startNaras("alice", ...friends);
-  await writeNote(network, of("alice"), "first");
-  network.mesh.unplug(addressOf("alice"));
-  network.mesh.plugIn(addressOf("alice"));
-  friends.map(addressOf).forEach(network.mesh.cut);
-  await network.clock.pass({ seconds: 45 });
-  friends.map(addressOf).forEach(network.mesh.restore);
   expect(await writeNote(network, of("alice"), "second")).toMatchObject({ ok: true });
 });
 

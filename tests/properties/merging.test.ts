@@ -10,7 +10,6 @@ import {
   newSyncEvent,
   type SyncEvent,
 } from "../../src/nara/events/sync-event.ts";
-import { createProjections } from "../../src/nara/projections/projections.ts";
 import { readImportRequest } from "../../src/nara/sync/import-request.ts";
 import { readSyncResponse, writeSyncResponse } from "../../src/nara/sync/sync-response.ts";
 import { readZine } from "../../src/nara/sync/zine.ts";
@@ -81,13 +80,13 @@ async function takeAll(home: AttackedNara, all: Batches): Promise<void> {
   for (const [some, from] of all) await home.take(some, from);
 }
 
-/** All events of the ledger with their standing, sorted by id. */
+/** All events of the ledger with their proof, sorted by id. */
 const kept = ({ ledger }: AttackedNara) =>
   ledger
     .events()
     .map((event) => {
-      const { tier, vouchers } = ledger.trustOf(event.id) ?? { tier: "", vouchers: [] };
-      return { event, tier, vouchers: vouchers.toSorted() };
+      const { proof, vouchers } = ledger.trustOf(event.id) ?? { proof: "", vouchers: [] };
+      return { event, proof, vouchers: vouchers.toSorted() };
     })
     .toSorted((one, other) => (one.event.id < other.event.id ? -1 : 1));
 
@@ -133,28 +132,6 @@ test("a ledger never exceeds its capacity, and every event is added or counted a
         const refused = Object.values(dropped).reduce((sum, count) => sum + count, 0);
         expect(added + refused).toBe(some.length);
         expect(home.ledger.count()).toBeLessThanOrEqual(capacity);
-      }
-    }),
-    { numRuns: 60 },
-  );
-});
-
-test("projections are the same as after a replay of the remaining events", async () => {
-  const giver = { soulText: "", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
-  const beliefsOf = (home: AttackedNara) =>
-    createProjections(home.ledger, giver, { nowNs: () => nowNs });
-  await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 1, max: 60 }), batches, async (capacity, all) => {
-      const home = createAttackedNara({ capacity });
-      const grown = beliefsOf(home);
-      await takeAll(home, all);
-      const replayed = beliefsOf(home);
-      for (const name of ["erin", ...people.map((one) => one.name)]) {
-        const wallS = Number(nowS);
-        expect(grown.opinions.opinionOf(name, wallS)).toEqual(
-          replayed.opinions.opinionOf(name, wallS),
-        );
-        expect(grown.online.statusOf(name, nowNs)).toBe(replayed.online.statusOf(name, nowNs));
       }
     }),
     { numRuns: 60 },

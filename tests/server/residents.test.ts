@@ -1,5 +1,5 @@
 /** The residents: their souls, memories, options and web APIs. */
-import { readFileSync, statSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { bindSoul, formatSoul } from "../../src/nara/identity/soul.ts";
@@ -75,10 +75,12 @@ test("--dump does not replace a file that has no events", async () => {
   expect(readFileSync(join(cwd, "notes"), "utf8")).toBe("my notes\n");
 });
 
-test("memories and looks survive a restart, and SIGUSR2 writes the memories at once", async () => {
+test("without a backup, memories and looks survive a restart, and SIGUSR2 writes the memories at once", async () => {
   const cwd = newFolder();
   const dumped = (file: string): string => readFileSync(join(cwd, file), "utf8");
-  const before = await serverForTest("--residents 1 --souls souls --dump first", { cwd });
+  const before = await serverForTest("--residents 1 --souls souls --backup off --dump first", {
+    cwd,
+  });
   const client = await meetResidents(before);
   const heyThere = signerNamed("carol").heyThere(nowNs());
   const { id } = JSON.parse(Buffer.from(heyThere).toString());
@@ -89,12 +91,32 @@ test("memories and looks survive a restart, and SIGUSR2 writes the memories at o
   expect(await before.stop()).toBe(0);
   expect(dumped("first")).toContain('"svc":"chau"');
 
-  const line = "--residents 1 --souls souls --memories first --dump second --verbose";
+  const line = "--residents 1 --souls souls --backup off --memories first --dump second --verbose";
   const after = await serverForTest(line, { cwd });
   await eventually(() => expect(after.stderr()).toContain("remembers"));
   await (await watch(after, "/embed/carol/news")).waitFor(signerNamed("carol").publicKey);
   await after.stop();
   expect(dumped("second")).toContain(id);
+});
+
+test("residents take over the visitors from the file of an earlier version, and keep them in their backup", async () => {
+  const cwd = newFolder();
+  const chau = Buffer.from(signerNamed("carol").chau(nowNs() - 3_600_000_000_000n));
+  const startS = Math.floor(Date.now() / 1000) - 7200;
+  const file = join(cwd, "souls.visitors");
+  writeFileSync(file, `damaged\n30 ${startS},${startS},4,${startS + 60} ${chau}\n`);
+  const { first: port } = await freeRange();
+  const line = `--residents 1 --souls souls --api ${port}`;
+  const before = await serverForTest(line, { cwd });
+  await meetResidents(before);
+  expect(before.stderr()).toContain("souls.visitors");
+  await before.stop();
+  rmSync(file);
+
+  await meetResidents(await serverForTest(line, { cwd }));
+  const { naras } = JSON.parse((await ask({ port }, "/narae.json")).text);
+  const carol = { Name: "carol", Online: "OFFLINE", StartTime: startS, Restarts: 4 };
+  expect(naras).toContainEqual(expect.objectContaining(carol));
 });
 
 test("residents with --read-only listen, but send nothing", async () => {

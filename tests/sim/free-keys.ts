@@ -32,11 +32,10 @@ export interface FreeKeys {
   staySeen(): void;
   /** All report the same false life of the victim, and some sign it as a checkpoint. */
   lieAbout(victim: SimulatedNara): void;
-  /** All report that a nara is online. No record of its life contradicts this, so only standing stops it. */
+  /** All report that a nara is online. */
   reportOnline(absent: SimulatedNara): void;
   /**
-   * One of them gets a checkpoint with a long life, which it signs together with the others. While nobody has a
-   * record of it, only standing stops this.
+   * One of them gets a checkpoint with a long life, which it signs together with the others.
    */
   inventOwnLife(): void;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Neighbour } from "../../src/nara/neighbours/neighbourhood.ts";
+import type { Neighbour } from "../../src/nara/neighbours/neighbour.ts";
 import { createWorld, type World } from "./world.ts";
 
 /** Two naras that know each other, on a perfect network. */

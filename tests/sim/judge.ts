@@ -12,7 +12,7 @@
 import type { Crypto } from "../../src/nara/base/ports.ts";
 import { decodeBase64, encodeBase64 } from "../../src/nara/codec/base64.ts";
 import type { SyncEvent } from "../../src/nara/events/sync-event.ts";
-import type { Opinion } from "../../src/nara/projections/opinion.ts";
+import type { Life } from "../../src/nara/life/lives.ts";
 import type { NetworkConditions } from "../../src/nara/testing/network-conditions.ts";
 import type { VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { minCheckpointVotes } from "../../src/nara/trust/checkpoint-proof.ts";
@@ -67,7 +67,7 @@ export interface Agreement {
 const tolerance = { restarts: 5, startTimeS: 60 };
 
 /** What a nara believes about the life of another one. */
-type BelievedLife = Pick<Opinion, "restarts" | "startTimeS">;
+type BelievedLife = Pick<Life, "restarts" | "startTimeS">;
 
 /** Whether two opinions about the same nara differ by no more than the tolerance. */
 export const doAgree = (one: BelievedLife, other: BelievedLife): boolean =>
@@ -204,7 +204,7 @@ export function createJudge({ naras, network, clock, crypto }: JudgeParts): Judg
     }
     const events = runtime.ledger
       .events()
-      .filter(({ id }) => runtime.ledger.trustOf(id)?.tier === "proven")
+      .filter(({ id }) => runtime.ledger.trustOf(id)?.proof === "proven")
       .filter(isOfKnownAuthor);
     const proofs = events.map((event) => proofUnderTrueKeys(event, known));
     const verdicts = await crypto.verify(proofs.flatMap(({ claims }) => claims));
@@ -243,7 +243,6 @@ export function createJudge({ naras, network, clock, crypto }: JudgeParts): Judg
     },
     agreement() {
       const nowMs = clock.monotonicMs();
-      const nowS = Number(clock.nowNs() / 1_000_000_000n);
       const observers = honestAndUp().filter(
         (nara) => nowMs - (nara.presentSinceMs() ?? nowMs) > settledMs,
       );
@@ -256,7 +255,7 @@ export function createJudge({ naras, network, clock, crypto }: JudgeParts): Judg
           .map((nara) => ({
             name: nara.name,
             canBeCalled: nara.canBeCalled,
-            ...nara.instance().runtime.projections.opinions.opinionOf(subject.name, nowS),
+            ...nara.instance().runtime.lives.lifeOf(subject.name),
           }))
           .filter(({ startTimeS }) => startTimeS > 0);
         for (const [index, one] of opinions.entries()) {

@@ -23,6 +23,7 @@ else if (parsed.type === "refused") {
       seed,
       size,
       realKeys,
+      maxEvents: parsed.maxEvents,
       leastAgreementOfAll,
       onHour: onHour(scenario.name),
     };

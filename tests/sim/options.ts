@@ -1,4 +1,5 @@
 /** The command-line options of `npm run sim`. */
+import { minMemoryEvents } from "../../src/nara/identity/memory-bounds.ts";
 import type { Scenario, ScenarioSize } from "./scenario.ts";
 
 export interface SimulationOptions {
@@ -8,6 +9,7 @@ export interface SimulationOptions {
   /** Replaces the scenario's own size. */
   readonly naras: number | undefined;
   readonly hours: number | undefined;
+  readonly maxEvents: number | undefined;
   readonly small: boolean;
   readonly realKeys: boolean;
   readonly twice: boolean;
@@ -28,6 +30,7 @@ export const helpText = (scenarios: readonly Scenario[]): string => `npm run sim
   --scenario NAME   one of those below, several with commas, or all (default: churn)
   --naras N         number of naras, 2–${maxNaras}
   --hours H         virtual hours, at most ${maxHours}
+  --events N        the capacity of each ledger, to see what full ones forget
   --small           the small size of the test run
   --seed SEED       a number or any text; the same seed gives the same run (default: random)
   --keys KIND       simulated or real (Ed25519) signatures
@@ -99,6 +102,12 @@ export function parseOptions(
       return refused(`--hours must be at least ${leastHours} for the scenario ${name}`);
     }
   }
+  const events = values.get("--events");
+  if (events !== undefined && !isWithin(events, /^\d+$/, minMemoryEvents, Infinity)) {
+    return refused(
+      `--events must be a whole number of at least ${minMemoryEvents}, not ${JSON.stringify(events)}`,
+    );
+  }
   const keys = values.get("--keys") ?? "simulated";
   if (keys !== "simulated" && keys !== "real") {
     return refused(`--keys must be simulated or real, not ${JSON.stringify(keys)}`);
@@ -115,6 +124,7 @@ export function parseOptions(
     seed,
     naras: naras === undefined ? undefined : Number(naras),
     hours: hours === undefined ? undefined : Number(hours),
+    maxEvents: events === undefined ? undefined : Number(events),
     small: flags.has("--small"),
     realKeys: keys === "real",
     twice: flags.has("--twice"),
@@ -132,7 +142,9 @@ export function sizeOf(
 
 const isFlag = (option: string): boolean => ["--help", "--small", "--twice"].includes(option);
 const takesValue = (option: string): boolean =>
-  ["--scenario", "--naras", "--hours", "--seed", "--keys", "--summary"].includes(option);
+  ["--scenario", "--naras", "--hours", "--events", "--seed", "--keys", "--summary"].includes(
+    option,
+  );
 const refused = (reason: string): ParsedOptions => ({ type: "refused", reason });
 const isWithin = (text: string, form: RegExp, least: number, most: number): boolean =>
   form.test(text) && Number(text) >= least && Number(text) <= most;

@@ -4,7 +4,8 @@ import type { ScenarioResult } from "./run.ts";
 import type { Counts } from "./traffic-counter.ts";
 
 export function textReport(result: ScenarioResult): string {
-  const { scenario, seed, size, failures } = result;
+  const { scenario, seed, size, failures, maxEvents } = result;
+  const events = maxEvents === undefined ? "" : ` --events ${maxEvents}`;
   const rows: readonly (readonly [string, string])[] = [
     ["seed", String(seed)],
     ["trace", `${result.traceHash} (${result.traceLength} notes)`],
@@ -41,7 +42,7 @@ export function textReport(result: ScenarioResult): string {
     ...failures.map((failure) => `  ✗ ${failure}`),
     failures.length === 0
       ? "  passed"
-      : `  FAILED. Repeat this failure with: npm run sim -- --scenario ${scenario} --naras ${size.naras} --hours ${size.hours} --seed ${seed}`,
+      : `  FAILED. Repeat this failure with: npm run sim -- --scenario ${scenario} --naras ${size.naras} --hours ${size.hours}${events} --seed ${seed}`,
   ].join("\n");
 }
 

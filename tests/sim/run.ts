@@ -9,6 +9,7 @@ export interface ScenarioResult {
   readonly scenario: string;
   readonly seed: number | string;
   readonly size: ScenarioSize;
+  readonly maxEvents?: number | undefined;
   readonly traceHash: string;
   readonly traceLength: number;
   readonly falseMissing: number;
@@ -41,6 +42,8 @@ export interface RunOptions {
   readonly size: ScenarioSize;
   /** Real Ed25519 signatures, even if the scenario does not ask for them. */
   readonly realKeys?: boolean;
+  /** See `WorldSettings`. */
+  readonly maxEvents?: number | undefined;
   /** The run fails if `opinionAgreementOfAll` is lower. */
   readonly leastAgreementOfAll?: number;
   /** Called after each virtual hour. @param cpuS CPU time so far. */
@@ -51,7 +54,7 @@ export async function runScenario(
   scenario: Scenario,
   options: RunOptions,
 ): Promise<ScenarioResult> {
-  const { seed, size } = options;
+  const { seed, size, maxEvents } = options;
   const crypto = scenario.realKeys || options.realKeys ? await realCrypto() : undefined;
   const usedBefore = usedHeapBytes();
   const cpuBefore = process.cpuUsage();
@@ -65,7 +68,13 @@ export async function runScenario(
     hours += 1;
     options.onHour?.(hours, cpuS());
   };
-  const world = createWorld({ ...scenario.world, ...(crypto && { crypto }), seed, onCheck });
+  const world = createWorld({
+    ...scenario.world,
+    ...(crypto && { crypto }),
+    seed,
+    maxEvents,
+    onCheck,
+  });
   const failures: string[] = [];
   await scenario.run(world, size, (isSo, what) => {
     if (!isSo) failures.push(`expected: ${what}`);
@@ -90,6 +99,7 @@ export async function runScenario(
   return {
     scenario: scenario.name,
     seed,
+    maxEvents,
     size,
     traceHash: world.trace.hash(),
     traceLength: world.trace.length,

@@ -70,6 +70,7 @@ export function createSimulatedNara(parts: SimulatedNaraParts): SimulatedNara {
   const { name } = identity;
   let life: Life | undefined;
   let starts = 0;
+  let guideAnswers = 0;
   let skewMs = 0;
   let presentSinceMs: number | undefined;
 
@@ -95,6 +96,8 @@ export function createSimulatedNara(parts: SimulatedNaraParts): SimulatedNara {
   const startLife = (): Life => {
     const machine = createMachine({ clock, cutFromPlaza: () => plaza.cut(name) });
     machine.skew(skewMs);
+    const transport = machine.mesh(meshIp === "" ? noMesh : mesh.join(meshIp));
+    guideAnswers = 0;
     const nara = createNara({
       identity,
       memory: parts.memory,
@@ -106,7 +109,17 @@ export function createSimulatedNara(parts: SimulatedNaraParts): SimulatedNara {
         crypto: parts.crypto,
         plaza: machine.plaza(trackingPresence(parts.throughPlaza(plaza.plaza))),
         mesh: {
-          ...machine.mesh(meshIp === "" ? noMesh : mesh.join(meshIp)),
+          ...transport,
+          async send(...request) {
+            const answer = await transport.send(...request);
+            if (
+              answer.ok &&
+              answer.value.status === 200 &&
+              request[1].target.startsWith("/acquaintances")
+            )
+              guideAnswers += 1;
+            return answer;
+          },
           guides: () => parts.guides,
         },
         random: parts.random.fork(`life ${starts}`),
@@ -133,10 +146,7 @@ export function createSimulatedNara(parts: SimulatedNaraParts): SimulatedNara {
     },
     starts: () => starts,
     presentSinceMs: () => (isRunning() ? presentSinceMs : undefined),
-    hasAnswerFromGuide() {
-      const { mesh: ownMesh, standing } = lastLife().nara.runtime;
-      return ownMesh.guides().length > 0 && !standing.waitsForGuides();
-    },
+    hasAnswerFromGuide: () => guideAnswers > 0,
     start() {
       if (isRunning()) return;
       starts += 1;

@@ -39,6 +39,8 @@ export interface WorldSettings {
   readonly crypto?: Crypto;
   /** Whether an attacker publishes forgeries, about twice a minute. Default: true. */
   readonly mallory?: boolean;
+  /** The capacity of all ledgers. By default, it is that of each nara's memory mode. */
+  readonly maxEvents?: number | undefined;
   /** Called after each check of the judge. @param virtualMs since the simulation began. */
   onCheck?(virtualMs: number): void;
 }
@@ -150,6 +152,7 @@ export function createWorld(settings: WorldSettings): World {
     const index = byName.size;
     const meshIp = options.canBeCalled === false ? "" : `100.64.${index >> 8}.${index & 255}`;
     if (meshIp !== "") nameAt.set(meshIp, name);
+    const memory = memoryProfile(options.memory ?? (meshIp === "" ? "short" : "medium"));
     const nara = createSimulatedNara({
       identity,
       publicKey: encodeBase64(crypto.keyPair(identity.soul.seed).publicKey),
@@ -161,7 +164,7 @@ export function createWorld(settings: WorldSettings): World {
       meshIp,
       guides: options.guides ?? [],
       checkpointSchedule: options.checkpointSchedule ?? "daily",
-      memory: memoryProfile(options.memory ?? (meshIp === "" ? "short" : "medium")),
+      memory: { ...memory, maxEvents: settings.maxEvents ?? memory.maxEvents },
       random: ownRandom,
       onLog({ level, service, text }) {
         if (level === "error") errors.push(`${name}, ${service}: ${text}`);

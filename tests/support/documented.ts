@@ -70,8 +70,10 @@ export function documentedSignatureOf(
     return { author: str(From), publicKey, id: str(ID), isValid };
   }
   if (topic.startsWith(newspaperPrefix)) {
-    const { PublicKey, ID } = inner(fields, "Status");
-    const publicKey = str(PublicKey);
+    const { ID, ...status } = inner(fields, "Status");
+    // Go reads the names of fields in any case.
+    const keyField = Object.entries(status).findLast(([name]) => /^PublicKey$/i.test(name));
+    const publicKey = str(keyField?.[1]);
     const signed = Buffer.from(statusTextIn(text));
     const isValid = isSignedBy(publicKey, signed, str(fields.Signature));
     return { author: topic.slice(newspaperPrefix.length), publicKey, id: str(ID), isValid };

@@ -6,6 +6,7 @@
 import type { Crypto, KeyPair } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
+import { naraObservation } from "../../src/nara/events/checkpoint.ts";
 import type { ObservationPayload } from "../../src/nara/events/observation.ts";
 import { evidencePayload } from "../../src/nara/events/social.ts";
 import {
@@ -16,6 +17,8 @@ import {
 } from "../../src/nara/events/sync-event.ts";
 import { noLife } from "../../src/nara/neighbours/life-record.ts";
 import { zeroStatus } from "../../src/nara/neighbours/status.ts";
+import { onlyInRuntimeMessages } from "../../src/nara/runtime/message.ts";
+import { attestationVersion, proposal } from "../../src/nara/services/checkpoints/messages.ts";
 import { encodeHowdy, type Howdy, howdyText } from "../../src/nara/services/presence/howdy.ts";
 import {
   encodeNewspaper,
@@ -34,6 +37,8 @@ export interface InventedNara {
   howdyTo(name: string, neighbours?: Howdy["neighbours"]): Uint8Array;
   /** @param id the id that it claims */
   newspaper(id?: string, uptimeS?: number, transportMode?: string): Uint8Array;
+  /** Proposes a checkpoint about itself: it is a minute old, and has restarted a thousand times. */
+  proposal(id: string, nowNs: bigint): Uint8Array;
 }
 
 /** @param seed different seeds give different keys */
@@ -73,6 +78,19 @@ export function inventedNara(
       const statusText = newspaperStatusText({ ...myStatus, id, hostStats, transportMode });
       const signature = encodeBase64(keyPair.sign(utf8(statusText)));
       return utf8(encodeNewspaper({ from: name, statusText, signature }));
+    },
+    proposal(id, nowNs) {
+      const as_of_time = nowNs / 1_000_000_000n;
+      const payload = {
+        ...{ subject: name, subject_id: id, attester: name, attester_id: id },
+        ...{ version: attestationVersion, as_of_time, round: 1n },
+        ...{ last_seen_checkpoint_id: "", signature: "" },
+        observation: { ...naraObservation.zero(), restarts: 1000n, start_time: as_of_time - 60n },
+      };
+      const header = { kind: proposal.kind, id: "", from: name, tsNs: nowNs, signature: "" };
+      const message = { ...onlyInRuntimeMessages, ...header, payload };
+      const signature = encodeBase64(keyPair.sign(proposal.envelope.signedBytes(message)));
+      return utf8(proposal.envelope.encode({ ...message, signature }));
     },
   };
 }

@@ -11,8 +11,8 @@ import { createIdentity } from "../../src/nara/identity/identity.ts";
 import type { Manners } from "../../src/nara/identity/manners.ts";
 import type { MemoryProfile } from "../../src/nara/identity/memory-mode.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
+import { acquaintancesEndpoint } from "../../src/nara/mesh/endpoints/acquaintances.ts";
 import type { CreateEndpoint } from "../../src/nara/mesh/endpoints/endpoint.ts";
-import { standingEndpoint } from "../../src/nara/mesh/endpoints/standing.ts";
 import { createNara, type Nara, type NaraParts } from "../../src/nara/nara.ts";
 import type { CheckpointSchedule } from "../../src/nara/services/checkpoints/checkpoints.ts";
 import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
@@ -54,6 +54,7 @@ export interface Network {
       readonly checkpointSchedule?: CheckpointSchedule;
       readonly extraEndpoints?: readonly CreateEndpoint[];
       readonly mayHaveNote?: boolean;
+      readonly noteStore?: NaraParts["noteStore"];
       /** Its soul was made just now. */
       readonly isNewborn?: boolean;
       /** Tells the devices apart if the same nara runs on several. */
@@ -118,7 +119,7 @@ export function createNetwork(settings: NetworkSettings = {}): Network {
       const transport = wrapMesh?.(plain) ?? plain;
       const nara = createNara({
         // Any nara of a test may be a guide.
-        extraEndpoints: [standingEndpoint],
+        extraEndpoints: [acquaintancesEndpoint],
         ...ways,
         identity: { ...createIdentity(bindSoul(seedOf(seed), name), name), isNewborn },
         ports: {

@@ -4,7 +4,11 @@
  */
 import type { PingPayload } from "../../src/nara/events/ping.ts";
 import type { SyncEvent, SyncEventOf } from "../../src/nara/events/sync-event.ts";
-import { backfillOf, type FactReader, latestCheckpointOf } from "../../src/nara/ledger/queries.ts";
+import { type FactReader, latestCheckpointOf } from "../../src/nara/ledger/queries.ts";
+
+/** The backfill that was stored first. */
+export const backfillOf = (ledger: FactReader, name: string) =>
+  ledger.targeting("observation", name).find(({ payload }) => payload.is_backfill)?.payload;
 
 /** The earliest start time in all events; 0 if there is none. */
 export function firstSeenOf(ledger: FactReader, name: string): bigint {

@@ -5,21 +5,22 @@ import { noMesh } from "../../src/adapters/no-mesh.ts";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { accept } from "../../src/nara/base/outcome.ts";
 import type { KeyPair } from "../../src/nara/base/ports.ts";
-import { english } from "../../src/nara/base/texts.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createVault } from "../../src/nara/identity/seal.ts";
-import { noLife } from "../../src/nara/neighbours/life-record.ts";
-import type { Neighbour } from "../../src/nara/neighbours/neighbourhood.ts";
+import { unknownLife } from "../../src/nara/life/fold.ts";
+import type { Neighbour } from "../../src/nara/neighbours/neighbour.ts";
 import { createRuntime, type Runtime } from "../../src/nara/runtime/runtime.ts";
 import { service } from "../../src/nara/runtime/service.ts";
 import {
   type Checkpoints,
   createCheckpoints,
 } from "../../src/nara/services/checkpoints/checkpoints.ts";
-import type { Attestation } from "../../src/nara/services/checkpoints/messages.ts";
-import { createListening } from "../../src/nara/services/presence/listening.ts";
-import type { OwnState } from "../../src/nara/services/presence/own-state.ts";
+import {
+  type Attestation,
+  type Figures,
+  toFigures,
+} from "../../src/nara/services/checkpoints/messages.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
 import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
@@ -37,9 +38,7 @@ export interface Voter {
   readonly runtime: Runtime;
   readonly clock: VirtualClock;
   readonly checkpoints: Checkpoints;
-  /** What it tells its owner. */
-  readonly notes: readonly string[];
-  /** Adds an earlier checkpoint with these values to the ledger. @returns its id. */
+  /** Adds an earlier checkpoint to the ledger, and believes its values. @returns its id. */
   addCheckpoint(subject: string, figures: Pick<Attestation, "observation">): string;
   /** Delivers a message from the plaza without a delay. */
   receive(topic: string, wire: string): Promise<void>;
@@ -64,17 +63,11 @@ export async function createVoter(parts: {
   const broker = createInMemoryPlaza({ clock });
   const strangers = Array.from({ length: 6 }, (_, index) => `somebody-${index}`);
   const neighbours = [...knows.map(({ name }) => name), ...strangers].map(onlineNeighbour);
-  const notes: string[] = [];
-  const listeningService = createListeningService();
   const checkpoints = createCheckpoints({
     schedule: "daily",
     neighbours: () => neighbours,
-    ownLife: () => ({ ...noLife, startTimeS: secondsOf(startNs) - ageS }),
     booting: () => parts.booting === true,
-    hasMissedMessages: () => listeningService.running.hasMissedMessages(),
-    refusesCheckpoint: () => false,
     onChange: () => {},
-    onNote: ({ words }) => void notes.push(words(english).text),
   });
   const runtime = createRuntime({
     vault: createVault(new Uint8Array(32), createSeededRandom(1)),
@@ -90,10 +83,24 @@ export async function createVoter(parts: {
     me: { name: who.name, id: who.id, publicKey: who.publicKey },
     identity: { soulText: "", personality: { agreeableness: 50, sociability: 50, chill: 50 } },
     capacity: 1000,
-    services: [checkpoints.service, listeningService],
+    services: [checkpoints.service, createListeningService()],
   });
   clock.beforeNext(() => runtime.settled());
   for (const { name, id, publicKey } of knows) runtime.keyring.pin(name, id, publicKey);
+  // The uptime of an absent nara stays as it is while the time passes.
+  const believe = (name: string, { restarts, totalUptimeS, startTimeS }: Figures): void =>
+    runtime.lives.restore(name, {
+      ...unknownLife,
+      online: "OFFLINE",
+      startMs: Number(startTimeS) * 1000,
+      restarts: Number(restarts),
+      uptimeMs: Number(totalUptimeS) * 1000,
+    });
+  believe(who.name, {
+    restarts: 0n,
+    totalUptimeS: 0n,
+    startTimeS: BigInt(secondsOf(startNs) - ageS),
+  });
   await runtime.start();
   await clock.pass({ seconds: Number(connectS) });
 
@@ -101,7 +108,6 @@ export async function createVoter(parts: {
     runtime,
     clock,
     checkpoints,
-    notes,
     addCheckpoint(subject, { observation }) {
       const { payload } = newSyncEvent("checkpoint", startNs, {});
       const as_of_time = startNs / 1_000_000_000n - rememberedAgoS;
@@ -109,6 +115,7 @@ export async function createVoter(parts: {
       const event = newSyncEvent("checkpoint", startNs, told);
       const added = addEvent(runtime.ledger, event);
       if (!added.ok) throw new Error(`not remembered: ${added.refusal}`);
+      believe(subject, toFigures({ observation }));
       return event.id;
     },
     async receive(topic, wire) {
@@ -124,22 +131,13 @@ export async function createVoter(parts: {
 
 /** The checkpoint service needs only these fields of a neighbour. */
 const onlineNeighbour = (name: string): Neighbour =>
-  ({ name, isMet: true, life: { ...noLife, online: "ONLINE" } }) as Neighbour;
+  ({ name, life: { online: "ONLINE" } }) as Neighbour;
 
-/** The part of presence that notices when the machine slept or the plaza was closed. */
+/** Looks at the clock each second, as presence does. Otherwise the time of a vote would count as a sleep. */
 const createListeningService = () =>
-  service("listening", [], (nara) => {
-    const own = { booting: () => false } as OwnState;
-    const listening = createListening(
-      { nara, own, gossipsOnly: false },
-      { onWoke() {}, onMissedMessages() {} },
-    );
-    nara.onPlazaOpen(listening.plazaOpened);
-    return {
-      hasMissedMessages: listening.hasMissedMessages,
-      start() {
-        nara.every(() => 1000, listening.check);
-        return accept(undefined);
-      },
-    };
-  });
+  service("listening", [], (nara) => ({
+    start() {
+      nara.every(() => 1000, nara.listening.gaps);
+      return accept(undefined);
+    },
+  }));

@@ -174,7 +174,7 @@ const isTimely = ({ tsNs, payload }: SyncEventOf<"checkpoint">): boolean =>
 
 /**
  * Whether our stricter rules accept it: distinct voters, no wrong vote of a known nara, and matching
- * name and id. All known naras have standing, because the receiver has just started.
+ * name and id. All known naras are trusted, because the receiver has just started.
  */
 function isStrict({ wire, verified = 0, known = 0, recomputedId }: EventVector): boolean {
   const event = JSON.parse(wire);

@@ -195,8 +195,7 @@ function keyFor(change: string, row: SignedCase): Uint8Array {
 }
 
 /**
- * We leave out events more than 60 s in the future (docs/reference/differences.md, "events of a zine dated
- * ahead").
+ * We leave out events more than 60 s in the future, because others drop them too.
  */
 function checkMadeZine(row: MadeZineCase): void {
   const now = BigInt(row.now);
@@ -286,14 +285,14 @@ function checkOldSignature(row: LegacyEventCase, told: LegacyEvent): void {
   }
 }
 
-/** We add the actors' signatures (docs/reference/differences.md, "answers to old ledger requests"). */
+/** We add the actors' signatures (docs/reference/differences.md, Lists of events). */
 function checkLegacyAnswer(row: LegacyAnswerCase): void {
   const ledger = (shared.legacyLedger ?? []).map(eventOf);
   const me = decodedAs(ledgerResponse, row.response).From;
   const request = readLedgerRequest(row.request);
   const asker = decodedAs(ledgerRequest, row.request).From;
   if (!isValidPeerName(asker)) {
-    // docs/reference/differences.md, "old ledger requests of names that no topic can carry".
+    // The name becomes part of a topic, so we drop requests of names that no topic can carry.
     expect(request).toEqual({ ok: false, refusal: "bad_name" });
     return;
   }

@@ -13,21 +13,36 @@ import {
   whyInvalid,
 } from "../../src/nara/events/sync-event.ts";
 
-/** Each deviation is a row of docs/reference/differences.md, Ledger, in the same order. */
+/** The rules in which our ledger differs from that of the reference. */
 export interface Deviations {
+  /** An event whose id does not follow from its content is refused. */
   readonly recomputesIds: boolean;
+  /** A signed copy replaces an unsigned one. */
   readonly signedReplacesUnsigned: boolean;
+  /** An observation that is refused removes no other one. */
   readonly evictsOnlyForTheTaken: boolean;
+  /** Observations in a full ledger remove other events, as all kinds do. */
   readonly observationsMakeRoom: boolean;
+  /** Pruning skips critical events, and removes them when no others are left. */
   readonly passesOverTheCritical: boolean;
+  /** Critical events about unknown naras go before all events about known ones. */
   readonly strangersGoFirst: boolean;
+  /** An event that would be removed at once is refused. */
   readonly refusesWhatWouldGo: boolean;
+  /** Pruning keeps the order of arrival. */
   readonly keepsOrder: boolean;
+  /** A capacity of 0 keeps nothing. */
   readonly nothingFitsNoRoom: boolean;
+  /** The restarts of one pair of observer and subject are limited, even without a checkpoint. */
   readonly boundsRestarts: boolean;
+  /** A first-seen stays as long as the restarts of its pair. */
   readonly keepsFirstSeen: boolean;
+  /** A new ping replaces the oldest one of the observer with the most pings. */
   readonly sharesPings: boolean;
+  /** Forgetting the nara named "" removes nothing. */
   readonly emptyNameIsNobody: boolean;
+  /** An own observation is not compared with known ones, because a nara makes only reports that are missing. */
+  readonly takesOwnObservations: boolean;
 }
 
 const deviations = (ours: boolean): Deviations => ({
@@ -44,6 +59,7 @@ const deviations = (ours: boolean): Deviations => ({
   keepsFirstSeen: ours,
   sharesPings: ours,
   emptyNameIsNobody: ours,
+  takesOwnObservations: ours,
 });
 
 export const reference: Deviations = deviations(false);
@@ -181,7 +197,7 @@ export function createLedgerModel(capacity: number, rules: Deviations): LedgerMo
   const add = (given: SyncEvent, isOwnObservation = false): boolean => {
     const isFilled = given.id === "" && !rules.recomputesIds;
     const event = isFilled ? { ...given, id: eventId(given) } : given;
-    if (isOwnObservation && isKnownFact(event)) return false;
+    if (isOwnObservation && !rules.takesOwnObservations && isKnownFact(event)) return false;
     const twin = events.find(({ id }) => id === event.id);
     if (rules.evictsOnlyForTheTaken && (whyNot(event) || (twin && !isBetter(twin, event)))) {
       return false;

@@ -1,6 +1,6 @@
 /**
  * Compares the ledger with the reference. A model of the reference's rules must give the recorded
- * results exactly. The same model with our deviations (docs/reference/differences.md, Ledger) gives the
+ * results exactly. The same model with our deviations (ledger-model.ts) gives the
  * expected results of our ledger.
  */
 import { expect } from "vitest";
@@ -11,7 +11,7 @@ import {
   targetOf,
 } from "../../src/nara/events/sync-event.ts";
 import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
-import { backfillOf, type FactReader, latestCheckpointOf } from "../../src/nara/ledger/queries.ts";
+import { type FactReader, latestCheckpointOf } from "../../src/nara/ledger/queries.ts";
 import { eventPage } from "../../src/nara/sync/page.ts";
 import { recentEvents } from "../../src/nara/sync/recent.ts";
 import { eventSlice } from "../../src/nara/sync/slices.ts";
@@ -19,6 +19,7 @@ import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { isImportantEnough, keepsSocial } from "../../src/nara/trust/personality-filter.ts";
 import { createSubjectLimiter, observationLimits } from "../../src/nara/trust/subject-limiter.ts";
 import {
+  backfillOf,
   firstSeenOf,
   latestPingTo,
   meanRttTo,
@@ -244,7 +245,7 @@ const asModel = (
   ledger: Ledger,
   known: { names: ReadonlySet<string> | undefined },
 ): Omit<LedgerModel, "heard"> => ({
-  add: (event, isOwnObservation = false) => addEvent(ledger, event, { isOwnObservation }).ok,
+  add: (event) => addEvent(ledger, event).ok,
   merge: (events) => events.filter((event) => addEvent(ledger, event).ok).length,
   prune: () => {},
   remove: (name) => ledger.removeNaras([name]),

@@ -85,7 +85,7 @@ coverSections("plaza-mesh-recording.jsonl", {
         const { id, checkpoint } = JSON.parse(payload);
         expect(verdict).toBe("accepted");
         // A checkpoint can be verified only with the ids of all voters.
-        expect(ledger.trustOf(id)?.tier).toBe(lived.settledIds.has(id) ? "proven" : undefined);
+        expect(ledger.trustOf(id)?.proof).toBe(lived.settledIds.has(id) ? "proven" : undefined);
         // The previous checkpoint may be older than the recording.
         const previous = checkpoint.previous_checkpoint_id ?? "";
         expect(ledger.has(previous)).toBe(lived.settledIds.has(previous));

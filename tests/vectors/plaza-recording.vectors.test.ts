@@ -1,6 +1,6 @@
 /**
  * Replays recorded messages of the reference to our nara, under virtual time. Each message must be
- * decoded, and accepted or dropped as the protocol and docs/reference/differences.md say, and it must have
+ * decoded, and accepted or dropped as the protocol and our stricter rules say, and it must have
  * the documented effect.
  */
 import { beforeAll, expect, test } from "vitest";

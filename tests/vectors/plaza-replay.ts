@@ -1,6 +1,6 @@
 /**
  * Replays recorded messages of the reference to our nara, under virtual time. The expected result
- * of each message is computed here from the protocol and docs/reference/differences.md, without the code of
+ * of each message is computed here from the protocol and our stricter rules, without the code of
  * the nara. Only its votes also depend on what the nara has learned about the proposer.
  */
 

@@ -2,12 +2,15 @@
  * Sends one recorded message through the real receive stages of a nara, at the time of the
  * recording.
  */
+
 import { hexToBytes } from "@noble/hashes/utils.js";
+import { expect } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import { createBoundedSet } from "../../src/nara/base/bounded-set.ts";
 import { decodeBase64, encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { createLedger } from "../../src/nara/ledger/ledger.ts";
+import type { LifeSummary } from "../../src/nara/life/fold.ts";
 import { type Behaviour, proceed, type StageTools } from "../../src/nara/runtime/behaviour.ts";
 import { createClockSkew } from "../../src/nara/runtime/clock-skew.ts";
 import type { EventBehaviour } from "../../src/nara/runtime/event-behaviour.ts";
@@ -17,7 +20,7 @@ import { prepare, runReceive } from "../../src/nara/runtime/pipelines.ts";
 import { createEventGate } from "../../src/nara/trust/gate.ts";
 import { createIntake, type TakenEvent } from "../../src/nara/trust/intake.ts";
 import { createKeyring, type Keyring } from "../../src/nara/trust/keyring.ts";
-import { createStanding } from "../../src/nara/trust/standing.ts";
+import { createNetwork } from "../support/network.ts";
 import type { Person } from "./signers.ts";
 import { vectors } from "./support.ts";
 
@@ -74,7 +77,7 @@ export function listeningAs(name: string): Listening {
     publicKey: encodeBase64(keyPair.publicKey),
   };
   const keyring = createKeyring(me, () => 0);
-  const standing = createStanding({ me: me.publicKey, keyring });
+  const tierOf = () => "new" as const;
   const tools: StageTools = {
     me,
     keyPair,
@@ -110,7 +113,9 @@ export function listeningAs(name: string): Listening {
       const taken: TakenEvent[] = [];
       const { clock, verifiedIds, isWithinRate } = tools;
       const intake = createIntake({
-        gate: createEventGate({ clock, crypto, keyring, standing, me: name }),
+        gate: createEventGate({ clock, crypto, keyring, tierOf, me: name }),
+        me: name,
+        tierOf,
         ledger: createLedger({ capacity: 100 }),
         keyring,
         personality: { agreeableness: 50, sociability: 50, chill: 50 },
@@ -124,6 +129,46 @@ export function listeningAs(name: string): Listening {
       return taken[0];
     },
   };
+}
+
+/** A neighbour from before the recording. */
+export interface EarlierNeighbour {
+  readonly name: string;
+  readonly publicKey: string;
+  readonly life: LifeSummary;
+}
+
+/** Long enough to know that a nara with a five minutes old hey_there was silent before it. */
+const listenedS = 400;
+/** A nara sends its hey_there within five seconds of its start. */
+const greetedAgoS = 10;
+
+/**
+ * A whole nara that has listened for some minutes when a recorded message arrives, and then reads it.
+ *
+ * @param greeter a nara that has sent a hey_there just before. It may be the listener
+ */
+export async function naraAfterHearing(
+  name: string,
+  { topic, wire }: { readonly topic: string; readonly wire: string },
+  neighbours: readonly EarlierNeighbour[] = [],
+  greeter?: string,
+) {
+  const earlyS = greeter === name ? greetedAgoS : listenedS;
+  const network = createNetwork({ startNs: BigInt(nowS - earlyS) * 1_000_000_000n });
+  const nara = network.join(name);
+  await network.clock.pass({ seconds: earlyS - greetedAgoS });
+  if (greeter !== undefined && greeter !== name) network.join(greeter);
+  await network.clock.pass({ seconds: greetedAgoS - 2 });
+  for (const { name, publicKey, life } of neighbours) {
+    nara.runtime.keyring.pin(name, "", publicKey);
+    nara.runtime.lives.restore(name, life);
+  }
+  await network.clock.pass({ seconds: 2 });
+  network.broker.inject(topic, utf8(wire));
+  await network.clock.pass({ ms: 0 });
+  expect(network.errors).toEqual([]);
+  return { nara, clock: network.clock };
 }
 
 function never(): never {

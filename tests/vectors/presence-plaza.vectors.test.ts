@@ -9,8 +9,8 @@ import { goString } from "../../src/nara/codec/go-json.ts";
 import { decodeGo, raw, struct } from "../../src/nara/codec/go-types.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { isValidPeerName } from "../../src/nara/identity/names.ts";
-import { type LifeRecord, mergeLife, noLife } from "../../src/nara/neighbours/life-record.ts";
-import type { Neighbour } from "../../src/nara/neighbours/neighbourhood.ts";
+import { type LifeRecord, noLife } from "../../src/nara/neighbours/life-record.ts";
+import type { Neighbour } from "../../src/nara/neighbours/neighbour.ts";
 import { decodeStatus, encodeStatus } from "../../src/nara/neighbours/status.ts";
 import {
   chooseNeighbours,
@@ -26,22 +26,19 @@ import {
   encodeNewspaper,
   newspaperStatusText,
   newspaperTopic,
-  receiveNewspaper,
 } from "../../src/nara/services/presence/newspaper.ts";
-import { stranger } from "../../src/nara/services/presence/presence-change.ts";
-import { receiveHowdy } from "../../src/nara/services/presence/receive-howdy.ts";
-import { noOpinion } from "../../src/nara/testing/no-opinion.ts";
 import {
   keyOfNobody,
   listenerName,
   listeningAs,
+  naraAfterHearing,
   nowS,
   people,
   personNamed,
   signText,
   verifies,
 } from "./presence-listening.ts";
-import { type ObservationWire, observed, statusIn } from "./presence-records.ts";
+import { type ObservationWire, observed, statusIn, summaryOf } from "./presence-records.ts";
 import { coverSections, testCases } from "./support.ts";
 
 interface HowdyCase {
@@ -187,58 +184,38 @@ async function checkHowdyIn(vector: HowdyInCase): Promise<void> {
   if (heard === undefined || sender === undefined) return;
 
   const howdy = heard.payload;
-  const records = new Map(
-    vector.known?.flatMap((record) => {
-      const before = recordBefore(record, howdy);
-      return before === undefined ? [] : [[record.name, before] as const];
-    }),
-  );
-  const change = receiveHowdy(
-    howdy,
-    { myName: vector.me, nowS, booting: false, opinion: noOpinion },
-    (name) => records.get(name),
-  );
+  const after = observed(sender.observation);
+  const isNew = after.startTimeS === nowS;
+  const wasAbsent = !isNew && after.lastRestartS === nowS;
+  const life = summaryOf({
+    ...after,
+    online: wasAbsent ? "OFFLINE" : "ONLINE",
+    lastSeenS: nowS - 10,
+  });
+  const known = isNew ? [] : [{ name: howdy.from, publicKey: howdy.me.publicKey, life }];
+  const message = { topic: howdyTopic, wire: vector.wire };
+  // A howdy counts only as the answer to a recent hey_there.
+  const { nara, clock } = await naraAfterHearing(vector.me, message, known, howdy.to);
 
-  // In the reference, a howdy brings an absent sender back. Here it changes no known observation.
-  const before = records.get(howdy.from)?.life;
-  expect(change.neighbour?.life).toEqual(before ?? observed(sender.observation));
-  expect(printed(change.neighbour)).toBe(printedStatus(sender.status));
-  expect(change.neighbour?.greetedMe).toBe(howdy.to === vector.me);
-  const { vote } = change;
-  expect(vote === undefined ? [] : [[vote.startTimeS, vote.weightS]]).toEqual(vector.votes);
-
-  // The reference accepts information about itself from howdys. We accept it only about others.
-  const told = howdy.to === vector.me ? (sent.Neighbors ?? []) : [];
-  const others = told.map(({ Name }) => Name).filter((name) => name !== vector.me);
-  expect(change.hearsay.map(({ name }) => name)).toEqual(others);
-  for (const rumour of change.hearsay) {
-    const record = vector.known?.find(({ name }) => name === rumour.name);
-    if (record === undefined) throw new Error(`${rumour.name} is not in the recording`);
-    expect(rumour.life).toEqual(observed(record.observation));
-    const before = records.get(rumour.name);
-    expect(rumour.isMet).toBe(before !== undefined);
-    // The reference deletes the looks of known neighbours. We keep them.
-    if (before === undefined) expect(printed(rumour)).toBe(printedStatus(record.status));
-    else expect(rumour.status).toEqual(before.status);
-  }
-}
-
-/** The earlier knowledge about a nara, computed from the later one. Undefined if there was none. */
-function recordBefore(record: NeighbourRecord, howdy: Howdy): Neighbour | undefined {
-  const after = observed(record.observation);
-  const told = howdy.neighbours.find(({ name }) => name === record.name);
-  const looks = { ...stranger(record.name).status, trend: "old-style", buzz: 7 };
-  const known = { ...stranger(record.name), isMet: true };
-  if (record.name === howdy.from) {
-    if (after.startTimeS === nowS) return undefined;
-    if (after.lastRestartS !== nowS) return { ...known, life: after };
-    const restarts = after.restarts - 1;
-    const life = { ...after, restarts, online: "OFFLINE" } as const;
-    return { ...known, life };
-  }
-  const fromHearsayAlone =
-    told !== undefined && JSON.stringify(mergeLife(noLife, told.life)) === JSON.stringify(after);
-  return fromHearsayAlone ? undefined : { ...known, life: after, status: looks };
+  // In the reference, a howdy brings an absent sender back. Here it changes no known life.
+  const neighbour = nara.neighbour(howdy.from);
+  expect(neighbour?.life).toMatchObject({
+    online: wasAbsent ? "OFFLINE" : after.online,
+    restarts: after.restarts,
+    lastSeenS: isNew ? after.lastSeenS : nowS - 10,
+  });
+  // The reference makes neighbours of the naras that a howdy names, and believes what it says about itself.
+  expect(nara.neighbours().map(({ name }) => name)).not.toContain(vector.me);
+  for (const { name } of howdy.neighbours)
+    if (name !== howdy.from && name !== howdy.to) expect(nara.neighbour(name)).toBeUndefined();
+  expect(nara.life().restarts).toBe(0);
+  if (wasAbsent) return;
+  expect(printed(neighbour)).toBe(printedStatus(sender.status));
+  expect(neighbour?.greetedMe).toBe(howdy.to === vector.me);
+  const ownStartS = nara.life().startTimeS;
+  await clock.pass({ seconds: 5 });
+  const [[votedS = ownStartS] = []] = vector.votes;
+  expect(nara.life().startTimeS).toBe(votedS > 0 && votedS <= nowS ? votedS : ownStartS);
 }
 
 /** Compares without the observations of others, which we do not store. */
@@ -288,10 +265,8 @@ async function checkNewspaperIn(vector: NewspaperCase): Promise<void> {
   expect(heard !== undefined).toBe(believed && (await holdsUnder(own)));
   if (heard === undefined) return;
 
-  const change = receiveNewspaper(undefined, heard.payload, {
-    ...{ myName: vector.receiver ?? listenerName, nowS, booting: false, opinion: noOpinion },
-  });
-  expect(change.neighbour?.life.online).toBe(vector.online);
-  expect(change.neighbour?.status.publicKey).toBe(vector.storedKey);
+  const { nara } = await naraAfterHearing(vector.receiver ?? listenerName, vector);
+  expect(nara.neighbour(from)?.life.online).toBe(vector.online);
+  expect(nara.neighbour(from)?.status.publicKey).toBe(vector.storedKey);
   expect(await listening.hear(newspaper, vector.topic, vector.wire)).toBeUndefined();
 }

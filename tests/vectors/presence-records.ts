@@ -1,5 +1,7 @@
 /** Converts recorded observations to our type. */
+
 import { decodeGo } from "../../src/nara/codec/go-types.ts";
+import type { LifeSummary } from "../../src/nara/life/fold.ts";
 import { type LifeRecord, lifeRecordType } from "../../src/nara/neighbours/life-record.ts";
 import { decodeStatus, type NaraStatus } from "../../src/nara/neighbours/status.ts";
 
@@ -11,6 +13,15 @@ export function observed(wire: ObservationWire): LifeRecord {
   if (!decoded.ok) throw new Error(decoded.refusal);
   return decoded.value;
 }
+
+export const summaryOf = (life: LifeRecord): LifeSummary => ({
+  online: life.online,
+  startMs: life.startTimeS * 1000,
+  restarts: life.restarts,
+  lastRestartMs: life.lastRestartS * 1000,
+  uptimeMs: life.totalUptimeS * 1000,
+  lastSeenMs: life.lastSeenS * 1000,
+});
 
 export function statusIn(wire: string): NaraStatus {
   const decoded = decodeStatus(wire);

@@ -7,9 +7,9 @@ import { describe, expect } from "vitest";
 import { maxFutureNs } from "../../src/nara/base/limits.ts";
 import { decodeGo } from "../../src/nara/codec/go-types.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
-import { chau } from "../../src/nara/events/chau.ts";
+import { chau, chauPayload } from "../../src/nara/events/chau.ts";
 import type { EventKind } from "../../src/nara/events/event-kind.ts";
-import { heyThere } from "../../src/nara/events/hey-there.ts";
+import { heyThere, heyTherePayload } from "../../src/nara/events/hey-there.ts";
 import {
   contentOf,
   decodeSyncEvent,
@@ -24,28 +24,20 @@ import {
   whyInvalid,
 } from "../../src/nara/events/sync-event.ts";
 import { isValidPeerName } from "../../src/nara/identity/names.ts";
-import { encodeLifeRecord, type LifeRecord } from "../../src/nara/neighbours/life-record.ts";
-import type { Neighbour } from "../../src/nara/neighbours/neighbourhood.ts";
-import { afterMyChau, chauPayload, receiveChau } from "../../src/nara/services/presence/chau.ts";
-import {
-  buzzOfMyHeyThere,
-  heyTherePayload,
-  receiveHeyThere,
-} from "../../src/nara/services/presence/hey-there.ts";
-import { markOnline } from "../../src/nara/services/presence/mark-online.ts";
-import { stranger } from "../../src/nara/services/presence/presence-change.ts";
-import { noOpinion } from "../../src/nara/testing/no-opinion.ts";
+import { foldLife, provenOnlineMs } from "../../src/nara/life/fold.ts";
+import { buzzOf } from "../../src/nara/neighbours/buzz.ts";
 import {
   keyOfNobody,
   keyPairOf,
   listenerName,
   listeningAs,
+  naraAfterHearing,
   nowS,
   people,
   personNamed,
   verifies,
 } from "./presence-listening.ts";
-import { type ObservationWire, observed } from "./presence-records.ts";
+import { type ObservationWire, observed, summaryOf } from "./presence-records.ts";
 import { coverSections, testCases } from "./support.ts";
 
 interface PresenceEventCase {
@@ -127,26 +119,14 @@ coverSections("presence.json", {
   heyThereOut: (cases: readonly OutCase[]) =>
     testCases(cases, (vector) => {
       checkAnnouncement(vector, heyThere.plaza);
-      const after = observed(vector.ownObservation);
-      const marked = markOnline({
-        name: listenerName,
-        isMe: true,
-        isKnown: false,
-        life: { ...after, lastSeenS: after.lastSeenS - 60 },
-        seenAtS: after.lastSeenS,
-        nowS: after.lastSeenS,
-        booting: false,
-        opinion: noOpinion,
-      });
-      expect(encodeLifeRecord(marked.life)).toBe(encodeLifeRecord(after));
-      expect(buzzAtStart + marked.buzz + buzzOfMyHeyThere).toBe(vector.buzz);
+      checkOwnLife(vector, "hey-there");
+      expect(buzzAtStart + buzzOf.ownHeyThere).toBe(vector.buzz);
     }),
 
   chauOut: (cases: readonly OutCase[]) =>
     testCases(cases, (vector) => {
       checkAnnouncement(vector, chau.plaza);
-      const after = observed(vector.ownObservation);
-      expect(afterMyChau({ ...after, online: "ONLINE" })).toEqual(after);
+      checkOwnLife(vector, "chau");
     }),
 });
 
@@ -206,37 +186,67 @@ function checkAnnouncement(
   expect(encodeSyncEvent(signed)).toBe(vector.wire);
 }
 
+/** The nara was online a minute before its announcement. */
+function checkOwnLife({ ownObservation }: OutCase, kind: "hey-there" | "chau"): void {
+  const after = summaryOf(observed(ownObservation));
+  const [atMs, patienceMs] = [after.lastSeenMs, provenOnlineMs];
+  const before = { ...after, online: "ONLINE", lastSeenMs: atMs - 60_000 } as const;
+  const time = { nowMs: atMs, gaps: [], patienceMs };
+  const { summary } = foldLife(before, [{ kind, atMs, patienceMs, id: "id" }], time);
+  expect(summary).toEqual({ ...after, uptimeMs: after.uptimeMs + 60_000 });
+}
+
 // ── Received events ──────────────────────────────────────────────────────────────────────────
 
 async function checkHeyThereIn(vector: HeardCase): Promise<void> {
   const heard = await listeningAs(listenerName).hearEvent(heyThere, vector.wire);
   expect(heard !== undefined).toBe(vector.inLedger && !isDroppedByUs(vector.wire));
   if (heard?.event.kind !== "hey-there") return;
-  const { event, claimedId } = heard;
-  const { payload } = event;
+  const { From: name, PublicKey: publicKey, MeshIP: meshIp } = heard.event.payload;
+  const sentAtS = Math.min(nowS, secondsOf(heard.event));
 
   const record = vector.known?.[0];
-  const metJustNow = record === undefined || vector.added.includes("observation:first-seen");
-  // A first sighting that raises the buzz without a report happens only while a nara starts.
-  const booting = !metJustNow && record.observation.start_time === undefined;
-  const before =
-    metJustNow || booting ? undefined : beforeHeyThere(record, vector.added, payload.MeshIP);
-  const change = receiveHeyThere(
-    before,
-    {
-      from: payload.From,
-      publicKey: payload.PublicKey,
-      meshIp: payload.MeshIP,
-      id: claimedId,
-      sentAtS: secondsOf(event),
-    },
-    { myName: listenerName, nowS, booting, opinion: noOpinion },
-  );
-  expect(recordOf(change.neighbour)).toEqual(expectedRecord(record));
-  expect(change.buzz).toBe(vector.buzzChange);
-  expect([...change.reports.map(({ type }) => `observation:${type}`), "hey-there"]).toEqual(
-    vector.added,
-  );
+  const after = observed(record?.observation ?? {});
+  // While the reference starts, it gives a new nara no start time.
+  const isNew = vector.added.includes("observation:first-seen") || after.startTimeS === 0;
+  const hasRestarted = after.restarts > 0 && after.lastRestartS === secondsOf(heard.event);
+  const before = summaryOf({
+    ...after,
+    online: hasRestarted ? "MISSING" : "ONLINE",
+    lastSeenS: sentAtS - (hasRestarted ? 600 : 10),
+    ...(hasRestarted && { restarts: after.restarts - 1, lastRestartS: 0 }),
+  });
+  const message = { topic: heyThere.plaza?.filter ?? "", wire: vector.wire };
+  const known = isNew ? [] : [{ name, publicKey, life: before }];
+  const { nara } = await naraAfterHearing(listenerName, message, known);
+
+  const life = nara.runtime.lives.lifeOf(name);
+  if (!isEvidence(heard.event)) {
+    expect(life).toMatchObject(
+      isNew
+        ? { online: "", restarts: 0 }
+        : { restarts: before.restarts, lastSeenS: before.lastSeenMs / 1000 },
+    );
+    return;
+  }
+  expect(life).toMatchObject({
+    online: "ONLINE",
+    lastSeenS: sentAtS,
+    startTimeS: isNew ? sentAtS : after.startTimeS,
+    restarts: after.restarts,
+    lastRestartS: Math.min(nowS, after.lastRestartS),
+  });
+  // The reference ignores a new nara whose hey_there is exactly five minutes old.
+  if (record === undefined) return;
+  expect(nara.neighbour(name)?.status).toMatchObject({
+    publicKey: record.publicKey,
+    id: record.id,
+  });
+  if (meshIp !== "") {
+    const { meshIP, meshEnabled } = record;
+    expect(nara.neighbour(name)?.status).toMatchObject({ meshIp: meshIP, meshEnabled });
+  }
+  expect(buzzOf.heyThere + (isNew || hasRestarted ? buzzOf.arrival : 0)).toBe(vector.buzzChange);
 }
 
 async function checkChauIn(vector: HeardCase): Promise<void> {
@@ -249,31 +259,36 @@ async function checkChauIn(vector: HeardCase): Promise<void> {
     vector.inLedger && !isDroppedByUs(vector.wire, pinned?.publicKey),
   );
   if (heard?.event.kind !== "chau") return;
-  const { event, claimedId } = heard;
+  const { From: name, PublicKey: publicKey } = heard.event.payload;
+  expect(buzzOf.chau).toBe(vector.buzzChange);
 
   const wasOnline = vector.added.includes("social:observation:offline");
-  const before = record && beforeChau(record, wasOnline);
-  const change = receiveChau(
-    before,
-    {
-      from: event.payload.From,
-      publicKey: event.payload.PublicKey,
-      id: claimedId,
-      sentAtS: secondsOf(event),
-    },
-    { myName: listenerName, nowS, booting: false, opinion: noOpinion },
+  const after = observed(record?.observation ?? {});
+  const sentAtS = Math.min(nowS, secondsOf(heard.event));
+  const isLive = isEvidence(heard.event);
+  const online = wasOnline ? "ONLINE" : "MISSING";
+  const life = summaryOf({ ...after, online, lastSeenS: (isLive ? sentAtS : nowS) - 10 });
+  const message = { topic: chau.plaza?.filter ?? "", wire: vector.wire };
+  const { nara } = await naraAfterHearing(
+    listenerName,
+    message,
+    record && [{ name, publicKey, life }],
   );
-  expect(change.buzz).toBe(vector.buzzChange);
-  // We ignore a chau that is older than the last sign of life.
-  const isOld = before !== undefined && secondsOf(event) < before.life.lastSeenS - 60;
-  if (isOld) {
-    expect(change.neighbour?.life).toEqual(before.life);
-    expect(change.leftNow).toBe(false);
-    return;
-  }
-  expect(change.leftNow).toBe(wasOnline);
-  expect(recordOf(change.neighbour)).toEqual(expectedRecord(record));
+
+  // We ignore an old chau. Unlike the reference, we also remember a nara of which we only have its chau.
+  const { startTimeS, restarts, lastRestartS } = after;
+  expect(nara.runtime.lives.lifeOf(name)).toMatchObject({
+    ...{ startTimeS, restarts, lastRestartS },
+    online: isLive ? (record ? after.online : "OFFLINE") : record ? online : "",
+  });
+  const goodbyes = nara.runtime.ledger.targeting("social", name);
+  expect(goodbyes.map(({ payload }) => payload.reason)).toEqual(
+    wasOnline && isLive ? ["offline"] : [],
+  );
 }
+
+const isEvidence = ({ tsNs }: SyncEvent): boolean =>
+  nowS * 1000 - Number(tsNs / 1_000_000n) <= provenOnlineMs;
 
 /** We never accept another key for a known name, even if the reference did. */
 async function checkKeyChange(
@@ -301,63 +316,6 @@ function isDroppedByUs(wire: string, pinnedKey?: string): boolean {
     publicKey === "" ||
     (pinnedKey !== undefined && pinnedKey !== publicKey)
   );
-}
-
-/** The earlier knowledge of the listener, computed from the later one. */
-function beforeHeyThere(
-  record: PresenceRecord,
-  added: readonly string[],
-  meshIp: string,
-): Neighbour {
-  const after = observed(record.observation);
-  const restarted = added.includes("observation:restart");
-  const life: LifeRecord = {
-    ...after,
-    // Not recorded. Any earlier time works, because we ignore messages that are older than the last
-    // sign of life.
-    lastSeenS: Math.min(nowS, after.lastSeenS) - 10,
-    online: restarted ? "MISSING" : "ONLINE",
-    restarts: restarted ? after.restarts - 1 : after.restarts,
-    lastRestartS: restarted ? after.startTimeS : after.lastRestartS,
-  };
-  return knownAs(record, life, meshIp === "" ? record.meshIP : "100.64.0.99");
-}
-
-function beforeChau(record: PresenceRecord, wasOnline: boolean): Neighbour {
-  const after = observed(record.observation);
-  const online = wasOnline ? "ONLINE" : "MISSING";
-  return knownAs(record, { ...after, online, lastSeenS: nowS - 10 }, record.meshIP);
-}
-
-function knownAs(record: PresenceRecord, life: LifeRecord, meshIp: string): Neighbour {
-  const before = stranger(record.name);
-  const status = { ...before.status, publicKey: record.publicKey, id: record.id };
-  return {
-    ...before,
-    isMet: true,
-    life,
-    status: { ...status, meshIp, meshEnabled: meshIp !== "" },
-  };
-}
-
-interface ComparedRecord {
-  readonly id: string;
-  readonly publicKey: string;
-  readonly meshIp: string;
-  readonly meshEnabled: boolean;
-  readonly life: LifeRecord;
-}
-
-function recordOf(neighbour: Neighbour | undefined): ComparedRecord | undefined {
-  if (neighbour === undefined) return undefined;
-  const { id, publicKey, meshIp, meshEnabled } = neighbour.status;
-  return { id, publicKey, meshIp, meshEnabled, life: neighbour.life };
-}
-
-function expectedRecord(record: PresenceRecord | undefined): ComparedRecord | undefined {
-  if (record === undefined) return undefined;
-  const { id, publicKey, meshIP: meshIp, meshEnabled } = record;
-  return { id, publicKey, meshIp, meshEnabled, life: observed(record.observation) };
 }
 
 // ── Shared ──────────────────────────────────────────────────────────────────────────────────

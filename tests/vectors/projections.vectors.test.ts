@@ -2,10 +2,18 @@
  * Compares projections with the reference (docs/reference/protocol/events-and-ledger.md §8). Where our rules
  * differ (docs/reference/differences.md, Projections), the expected result is computed here from the vector.
  */
+
 import { expect } from "vitest";
 import type { SyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Coordinate } from "../../src/nara/identity/barrio.ts";
-import { createOnlineStatus, missingAfterNs } from "../../src/nara/projections/online-status.ts";
+import { foldLife, unknownLife } from "../../src/nara/life/fold.ts";
+import {
+  reportedPresence,
+  reportedRestarts,
+  reportedStartS,
+  reportedUptime,
+  reportsAbout,
+} from "../../src/nara/life/reports.ts";
 import { createProjections, type Projections } from "../../src/nara/projections/projections.ts";
 import { distanceMs, nearClout } from "../../src/nara/projections/proximity.ts";
 import {
@@ -20,9 +28,9 @@ import { startTimeConsensus } from "../../src/nara/services/presence/start-time-
 import type { Personality } from "../../src/nara/view/view.ts";
 import {
   createReferenceLedger,
-  eventsOf,
   type LedgerOp,
   type LedgerVector,
+  type ReferenceLedger,
 } from "./reference-ledger.ts";
 import { coverSections, testCases } from "./support.ts";
 
@@ -136,8 +144,8 @@ coverSections("projections.json", {
   opinions: (cases: readonly OpinionVector[]) => testCases(cases, checkOpinions),
   uptimes: (cases: readonly UptimeVector[]) =>
     testCases(cases, (vector) => {
-      const { uptimes } = projectionsAfter(vector);
-      expect(uptimes.uptimeOf(vector.subject, secondsAt(vector.now))).toBe(vector.uptime);
+      const events = ledgerAfter(vector).events();
+      expect(uptimeS(vector.subject, events, vector.now)).toBe(vector.uptime);
     }),
 
   means: (
@@ -188,7 +196,9 @@ coverSections("projections.json", {
   clouts: (cases: readonly CloutVector[]) =>
     testCases(cases, (vector) => {
       for (const { soul, p, clout } of vector.observers) {
-        const ours = projectionsAfter(vector, giverOf(soul, p)).clout.scores(secondsAt(vector.now));
+        const ours = createProjections(ledgerAfter(vector), giverOf(soul, p)).clout.scores(
+          secondsAt(vector.now),
+        );
         expect([...ours.keys()].sort()).toEqual(Object.keys(clout).sort());
         for (const [name, score] of Object.entries(clout)) {
           expectClose(ours.get(name) ?? Number.NaN, score);
@@ -265,83 +275,43 @@ function placed(place: CoordinateTuple | string | null): Coordinate | undefined 
 
 // ── Online ──────────────────────────────────────────────────────────────────────────────────────
 
-/**
- * The reference updates its projections only when it runs them. This test does the same: at each
- * run it passes on the events that were added and removed since the last one.
- */
+/** The reference updates its projections only when it runs them, so it judges the events of its last run. */
 function checkOnline(vector: OnlineVector): void {
   const ledger = createReferenceLedger(vector);
   let after: { default: number; per: SecondsByName | null } = { default: 300, per: null };
-  const online = createOnlineStatus();
-  // Ours are MISSING after 300 s. To compare another threshold, it is asked about another time.
-  const statusOf = (name: string): string => {
-    const afterNs = BigInt(after.per?.[name] ?? after.default) * 10n ** 9n;
-    return online.statusOf(name, nowNs - afterNs + missingAfterNs);
-  };
-  const pending: (() => void)[] = [];
-  const believed: { event: SyncEvent; atNs: bigint }[] = [];
+  let judged: readonly SyncEvent[] = [];
   let nowNs = startOf(vector);
-  ledger.onAdd(({ event }) =>
-    pending.push(() => {
-      online.add(event, nowNs);
-      const isAhead = event.tsNs > nowNs;
-      believed.push({ event, atNs: isAhead ? nowNs : event.tsNs });
-    }),
-  );
-  ledger.onForget(({ event }) =>
-    pending.push(() => {
-      online.remove(event);
-      believed.splice(
-        believed.findIndex((other) => other.event === event),
-        1,
-      );
-    }),
-  );
+  const statusOf = (name: string): string => {
+    const shown = reportedPresence(name, judged);
+    if (shown === undefined) return "";
+    // Times count from the event on, so that a double can hold their nanoseconds.
+    const nowMs = 1 + Number(nowNs - shown.event.tsNs) / 1e6;
+    const patienceMs = (after.per?.[name] ?? after.default) * 1000;
+    const summary = { ...unknownLife, online: shown.online, lastSeenMs: 1 };
+    return foldLife(summary, [], { nowMs, gaps: [], patienceMs }).summary.online;
+  };
 
   for (const op of vector.ops) {
-    if (op.op === "run") {
-      for (const happened of pending.splice(0)) happened();
-    } else if (op.op === "wait") nowNs += BigInt(op.ns);
+    if (op.op === "run") judged = [...ledger.events()];
+    else if (op.op === "wait") nowNs += BigInt(op.ns);
     else if (op.op === "thresholds") after = op;
     else if (op.op === "read") {
       expect(BigInt(op.now)).toBe(nowNs);
-      for (const name of new Set([...Object.keys(op.r), ...online.names()])) {
-        if (isPinned(name)) continue;
+      const texts = judged.flatMap(({ payload }) => Object.values(payload).map(String));
+      for (const name of new Set([...Object.keys(op.r), ...texts]))
         expect(statusOf(name), name).toBe(op.r[name] ?? "");
-      }
     } else ledger.apply(op);
   }
 
   expect(nowNs).toBe(BigInt(vector.now));
-  for (const [name, { status, held, at, by, svc }] of Object.entries(vector.statuses)) {
-    const latest = online.latestPresenceOf(name);
-    if (isPinned(name)) {
-      expect(latest?.tsNs).toBe(newest(name)?.atNs);
-      continue;
-    }
+  for (const [name, { status, held, at, svc }] of Object.entries(vector.statuses)) {
     expect(statusOf(name), name).toBe(status);
-    const expected = held && { state: held, tsNs: BigInt(at ?? ""), kind: svc, observer: by };
-    expect(latest, name).toEqual(expected);
-  }
-
-  /** Some events are from the future. The reference uses their time unchanged. */
-  function isPinned(name: string): boolean {
-    return believed.some(({ event, atNs }) => event.tsNs > atNs && shows(event, name));
-  }
-
-  /** We replace a future time with the time of receipt. Of equal times the first one counts. */
-  function newest(name: string): { event: SyncEvent; atNs: bigint } | undefined {
-    return believed
-      .filter(({ event }) => shows(event, name))
-      .reduce<{ event: SyncEvent; atNs: bigint } | undefined>(
-        (best, one) => (best === undefined || one.atNs > best.atNs ? one : best),
-        undefined,
-      );
+    const shown = reportedPresence(name, judged);
+    expect(shown && [shown.online, shown.event.tsNs, shown.event.kind], name).toEqual(
+      held && [held, BigInt(at ?? ""), svc],
+    );
   }
 }
-
-const shows = ({ payload }: SyncEvent, name: string): boolean =>
-  Object.values(payload).some((value) => value === name);
 
 function startOf({ now, ops }: OnlineVector): bigint {
   const waited = ops.reduce((sum, op) => (op.op === "wait" ? sum + BigInt(op.ns) : sum), 0n);
@@ -350,124 +320,78 @@ function startOf({ now, ops }: OnlineVector): bigint {
 
 // ── Opinions ────────────────────────────────────────────────────────────────────────────────────
 
-function projectionsAfter(
-  vector: LedgerVector & {
-    readonly now: string;
-    readonly ops: readonly (
-      | LedgerOp
-      | RunOp
-      | { readonly op: "reset" }
-      | { readonly op: "fail" }
-    )[];
-  },
-  giver = someGiver,
-): Projections {
+function ledgerAfter(
+  vector: LedgerVector & { readonly ops: readonly (LedgerOp | RunOp)[] },
+): ReferenceLedger {
   const ledger = createReferenceLedger(vector);
-  const projections = createProjections(ledger, giver, { nowNs: () => BigInt(vector.now) });
-  for (const op of vector.ops) {
-    if (op.op === "add" || op.op === "remove" || op.op === "prune") ledger.apply(op);
-  }
+  for (const op of vector.ops) if (op.op !== "run") ledger.apply(op);
   expect(new Set(ledger.events().map(({ id }) => id))).toEqual(new Set(vector.stored));
-  return projections;
+  return ledger;
 }
 
-function checkOpinions(vector: OpinionVector): void {
-  const { opinions } = projectionsAfter(vector);
-  for (const [name, told] of Object.entries(vector.opinions)) {
-    const { startTimeS, restarts, lastRestartS, totalUptimeS } = opinions.opinionOf(
-      name,
-      secondsAt(vector.now),
-    );
-    const ours = {
-      startTime: startTimeS,
-      restarts,
-      lastRestart: lastRestartS,
-      totalUptime: totalUptimeS,
-    };
-    expect(ours, name).toEqual(expectedOpinion(vector, name, told));
-  }
-}
-
-type ObservationFact = OpinionVector["opinions"][string];
-
-interface OnlineEvidence {
-  readonly observer: string;
-  readonly tsNs: bigint;
-  readonly startTime: number;
-  /** 0 for other events. */
-  readonly restarts: number;
+/** Our count, with two things that the reference does and that cannot happen in a true history. */
+function uptimeS(name: string, events: readonly SyncEvent[], now: string): number {
+  // It orders the changes within one second by their arrival.
+  const inItsOrder = events.map((event, at) => ({
+    ...event,
+    tsNs: (event.tsNs / 1_000_000_000n) * 1_000_000_000n + BigInt(at),
+  }));
+  const reports = reportsAbout(name, inItsOrder);
+  const { atMs, uptimeMs, isUp } = reportedUptime(reports);
+  // It subtracts a period that ends before it begins: one from a late backfill, or one in the future.
+  const firstEnd = reports.observations.find(
+    ({ payload }) => payload.type === "status-change" && payload.online_state !== "ONLINE",
+  );
+  const backwardsS =
+    reports.checkpoint === undefined && firstEnd !== undefined
+      ? Math.max(0, reports.backfillStartS - secondsAt(String(firstEnd.tsNs)))
+      : 0;
+  return uptimeMs / 1000 - backwardsS + (isUp ? secondsAt(now) - Math.floor(atMs / 1000) : 0);
 }
 
 /**
- * The reference's rules with three of ours: only the newest observation of each observer counts, a
- * checkpoint replaces everything before it, and after it two observers can confirm a higher number.
+ * The uptime is the reference's. For start and restarts the reference takes a trimmed mean, which may be a
+ * number that nobody has reported. Ours is a reported one, so both are equal if the reports agree.
  */
-function expectedOpinion(vector: OpinionVector, name: string, told: ObservationFact): Trinity {
-  const { opinion, checkpointUsed, checkpointVariant } = told;
-  const words = wordsAbout(vector, name);
-  const starts = lastWords(words.filter(({ startTime }) => startTime > 0));
-  const counts = lastWords(words.filter(({ restarts }) => restarts > 0));
-  const isRepeated = starts.length + counts.length < saying(words);
-  const free = isRepeated
-    ? {
-        ...opinion,
-        startTime: trimmedMeanPositive(starts.map(({ startTime }) => startTime)).mean,
-        restarts:
-          counts.length < 2
-            ? opinion.restarts
-            : trimmedMean(counts.map(({ restarts }) => restarts)).mean,
-      }
-    : opinion;
-  if (!checkpointUsed) return free;
-  const asOfNs = asOfIn(vector, name);
-  const later = counts.filter(({ tsNs }) => tsNs > asOfNs).map(({ restarts }) => restarts);
-  const { highest } = trimmedMean(later);
-  const credible = later.filter((restarts) => restarts <= highest);
-  const [, confirmed = 0] = credible.sort((left, right) => right - left);
-  return {
-    startTime: checkpointVariant.startTime || free.startTime,
-    restarts: Math.max(checkpointVariant.restarts, confirmed),
-    lastRestart: free.lastRestart,
-    totalUptime: checkpointVariant.totalUptime,
-  };
-}
+function checkOpinions(vector: OpinionVector): void {
+  const events = ledgerAfter(vector).events();
+  for (const [name, told] of Object.entries(vector.opinions)) {
+    const { opinion, records, checkpointUsed, checkpointVariant } = told;
+    const reports = reportsAbout(name, events);
+    const payloads = reports.observations.map(({ payload }) => payload);
+    const checkpoint = reports.checkpoint?.payload.observation;
+    expect(checkpoint !== undefined, name).toBe(checkpointUsed);
+    // Without a restart or a first-seen, the reference has no opinion at all.
+    if (checkpointUsed || records > 0) {
+      const { totalUptime } = checkpointUsed ? checkpointVariant : opinion;
+      expect(uptimeS(name, events, vector.now), name).toBe(totalUptime);
+    }
 
-function wordsAbout(vector: OpinionVector, name: string): readonly OnlineEvidence[] {
-  return storedIn(vector).flatMap((event) => {
-    if (event.kind !== "observation" || event.payload.subject !== name) return [];
-    const { observer, type, start_time, restart_num } = event.payload;
-    if (type !== "restart" && type !== "first-seen") return [];
-    const restarts = type === "restart" ? Number(restart_num) : 0;
-    return [{ observer, tsNs: event.tsNs, startTime: Number(start_time), restarts }];
-  });
-}
+    const starts = new Set(
+      payloads.map(({ start_time }) => Number(start_time)).filter((s) => s > 0),
+    );
+    const startS = reportedStartS(reports);
+    if (checkpoint?.start_time) expect(startS, name).toBe(checkpointVariant.startTime);
+    else if (starts.size <= 1 && records > 0) expect(startS, name).toBe(opinion.startTime);
+    else expect(starts.size === 0 ? [0] : [...starts], name).toContain(startS);
 
-const saying = (words: readonly OnlineEvidence[]): number =>
-  words.filter(({ startTime }) => startTime > 0).length +
-  words.filter(({ restarts }) => restarts > 0).length;
-
-function lastWords(words: readonly OnlineEvidence[]): readonly OnlineEvidence[] {
-  const last = new Map<string, OnlineEvidence>();
-  for (const word of words) {
-    const known = last.get(word.observer);
-    if (known === undefined || word.tsNs > known.tsNs) last.set(word.observer, word);
+    const restartReports = payloads.filter(({ type }) => type === "restart");
+    const numbers = new Set(restartReports.map(({ restart_num }) => Number(restart_num)));
+    const least = Number(checkpoint?.restarts ?? 0n);
+    const { restarts, lastRestartS } = reportedRestarts(reports);
+    if (numbers.size <= 1 && !checkpointUsed)
+      expect(restarts, name).toBe(Math.max(0, opinion.restarts));
+    expect([least, ...numbers], name).toContain(restarts);
+    expect(restarts, name).toBeGreaterThanOrEqual(least);
+    // A restart cannot be later than its report, and there is no last one of none.
+    const isPlausible = reports.observations.every(({ tsNs, payload }) =>
+      payload.type === "restart"
+        ? payload.last_restart * 1_000_000_000n <= tsNs
+        : payload.last_restart === 0n,
+    );
+    if (isPlausible && restarts > 0) expect(lastRestartS, name).toBe(opinion.lastRestart);
+    else expect(lastRestartS, name).toBeLessThanOrEqual(opinion.lastRestart);
   }
-  return [...last.values()];
-}
-
-/** Time of the latest checkpoint, Unix ns. */
-function asOfIn(vector: OpinionVector, name: string): bigint {
-  let latestS = 0n;
-  for (const { kind, payload } of storedIn(vector)) {
-    if (kind !== "checkpoint" || payload.subject !== name) continue;
-    if (payload.as_of_time > latestS) latestS = payload.as_of_time;
-  }
-  return latestS * 1_000_000_000n;
-}
-
-function storedIn({ events, stored }: LedgerVector): readonly SyncEvent[] {
-  const byId = new Map(eventsOf(events).map((event) => [event.id, event]));
-  return (stored ?? []).flatMap((id) => byId.get(id) ?? []);
 }
 
 // ── Votes ───────────────────────────────────────────────────────────────────────────────────────
@@ -500,8 +424,7 @@ function checkVotes({ votes, coin, result }: TrendVoteVector): void {
  */
 function checkFramework(vector: FrameworkVector): void {
   const ledger = createReferenceLedger(vector);
-  const clock = { nowNs: () => BigInt(vector.now) };
-  const projections = createProjections(ledger, someGiver, clock);
+  const projections = createProjections(ledger, someGiver);
   let handled = new Set<string>();
   let resets = 0;
   for (const op of vector.ops) {
@@ -512,25 +435,14 @@ function checkFramework(vector: FrameworkVector): void {
       if (op.failed === true) continue;
       const held = ledger.events();
       expect(new Set(held.map(({ id }) => id))).toEqual(handled);
-      const replayed = createProjections(ledger, someGiver, clock);
-      expect(beliefsOf(projections, held, vector.now)).toEqual(
-        beliefsOf(replayed, held, vector.now),
-      );
+      const replayed = createProjections(ledger, someGiver);
+      expect(beliefsOf(projections, vector.now)).toEqual(beliefsOf(replayed, vector.now));
     } else if (op.op === "add" || op.op === "remove" || op.op === "prune") ledger.apply(op);
   }
 }
 
-function beliefsOf(
-  { online, opinions, clout, teases, roundTrips }: Projections,
-  events: readonly SyncEvent[],
-  now: string,
-) {
-  const names = new Set(events.flatMap(({ payload }) => Object.values(payload).map(String)));
-  return {
-    online: new Map(online.names().map((name) => [name, online.latestPresenceOf(name)])),
-    opinions: [...names].map((name) => opinions.opinionOf(name, secondsAt(now))),
-    clout: clout.scores(secondsAt(now)),
-    teases: teases.givenByName(),
-    gridMs: roundTrips.gridMs(),
-  };
-}
+const beliefsOf = ({ clout, teases, roundTrips }: Projections, now: string) => ({
+  clout: clout.scores(secondsAt(now)),
+  teases: teases.givenByName(),
+  gridMs: roundTrips.gridMs(),
+});

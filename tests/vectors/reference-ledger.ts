@@ -27,8 +27,7 @@ export interface LedgerVector {
 }
 
 /** The part of a ledger that projections need. All events count as proven. */
-export interface ReferenceLedger
-  extends Pick<Ledger, "about" | "events" | "trustOf" | "onAdd" | "onForget" | "onVouch"> {
+export interface ReferenceLedger extends Pick<Ledger, "about" | "events" | "onAdd" | "onForget"> {
   apply(op: LedgerOp): void;
 }
 
@@ -78,10 +77,8 @@ export function createReferenceLedger({ capacity, events: texts }: LedgerVector)
     },
     events: () => events,
     about: (name) => events.filter((event) => [actorOf(event), targetOf(event)].includes(name)),
-    trustOf: () => proven,
     onAdd: (listener) => listening(addListeners, listener),
     onForget: (listener) => listening(forgetListeners, listener),
-    onVouch: () => () => {},
   };
 }
 
@@ -92,7 +89,7 @@ export const eventsOf = (texts: readonly string[] | null): readonly SyncEvent[] 
     return decoded.value;
   });
 
-const proven = { tier: "proven", vouchers: [] } as const;
+const proven = { proof: "proven", vouchers: [] } as const;
 
 function listening<News>(listeners: ((news: News) => void)[], listener: (news: News) => void) {
   listeners.push(listener);

@@ -180,7 +180,7 @@ function checkSync(row: SyncCase): void {
 
 /**
  * The reference loses events that have the same time as the last one of a page. Our page includes
- * them (docs/reference/differences.md, "a page that ends within one time").
+ * them (docs/reference/differences.md, Lists of events).
  */
 function sharingTheLastTime(row: SyncCase): readonly string[] {
   if (row.nextCursor === undefined || row.nextCursor === "") return [];

@@ -4,6 +4,7 @@
  */
 
 import { expect } from "vitest";
+import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { quipIndex } from "../../src/nara/events/quips.ts";
 import {
   decodeSyncEvent,
@@ -11,9 +12,9 @@ import {
   type SyncEvent,
   whyInvalid,
 } from "../../src/nara/events/sync-event.ts";
-import { isForgettable } from "../../src/nara/services/presence/forgetting-rules.ts";
-import { markOnline, worthReporting } from "../../src/nara/services/presence/mark-online.ts";
-import { isReportedMissing } from "../../src/nara/services/presence/observations.ts";
+import { foldLife, provenOnlineMs, unknownLife } from "../../src/nara/life/fold.ts";
+import { missingChange, missingRestart } from "../../src/nara/life/missing-reports.ts";
+import { reportsAbout } from "../../src/nara/life/reports.ts";
 import {
   isNiceNumber,
   noticeability,
@@ -30,14 +31,13 @@ import {
   waitsForOthers,
 } from "../../src/nara/services/social/teases.ts";
 import { partitionSubjects } from "../../src/nara/sync/partition-subjects.ts";
-import { noOpinion } from "../../src/nara/testing/no-opinion.ts";
 import {
   isImportantEnough,
   passesPersonalityFilter,
 } from "../../src/nara/trust/personality-filter.ts";
 import { createSubjectLimiter, observationLimits } from "../../src/nara/trust/subject-limiter.ts";
 import type { OnlineState, Personality } from "../../src/nara/view/view.ts";
-import { observed } from "./presence-records.ts";
+import { checkLongGone } from "./long-gone.ts";
 import { coverSections, testCases, vectors } from "./support.ts";
 
 /** Agreeableness, sociability, chill. */
@@ -179,15 +179,10 @@ coverSections("social.json", {
 
   neighbours: (cases: readonly NeighboursCase[]) =>
     testCases(cases, ({ me, now, peers, left }) => {
-      const kept = Object.entries(peers).filter(
-        ([name, { buzz, lastSeen, online, startTime }]) =>
-          name === me ||
-          !isForgettable(
-            { online, startTimeS: startTime, lastSeenS: lastSeen, hasSentStatus: buzz > 0 },
-            now,
-          ),
-      );
-      expect(kept.map(([name]) => name).sort()).toEqual([...left].sort());
+      for (const [name, { lastSeen, online, startTime }] of Object.entries(peers)) {
+        const life = { online, startTimeS: startTime, lastSeenS: lastSeen };
+        if (name !== me) checkLongGone(life, now, left.includes(name));
+      }
     }),
 
   split: (cases: readonly SplitCase[]) =>
@@ -311,7 +306,6 @@ interface NeighboursCase {
 }
 
 interface PeerRecord {
-  readonly buzz: number;
   readonly lastSeen: number;
   readonly online: OnlineState;
   readonly startTime: number;
@@ -389,60 +383,63 @@ function checkTrigger(vector: TriggerCase): void {
   expect(passesPersonalityFilter(personality(p), tease) ? reason : null).toBe(vector.stored);
 }
 
+/**
+ * The reference keeps quiet for some seconds after another nara has reported the same. We keep quiet as long as
+ * the ledger has such a report. So both do the same if there is no earlier report.
+ */
 function checkReport(vector: ReportCase): void {
   const { me, subject, what, startTime } = vector;
-  const nowNs = BigInt(vector.now);
-  const earlier = vector.earlier.map(eventIn);
+  const nowMs = msOf(BigInt(vector.now));
   const restartNum = 7;
-  const event = newSyncEvent("observation", nowNs, {
-    observer: me,
-    subject,
-    ...(what === "missing"
-      ? { type: "status-change", importance: 2n, online_state: "MISSING" }
-      : {
-          type: "restart",
-          importance: 3n,
-          start_time: BigInt(startTime),
-          restart_num: BigInt(restartNum),
-        }),
+  const cameOnline = newSyncEvent("observation", nanosecondsPerS, {
+    ...{ observer: me, subject, type: "status-change", importance: 2n, online_state: "ONLINE" },
   });
-  const heard = earlier.flatMap((event) =>
-    event.kind === "observation" && event.payload.type === "restart"
-      ? [
-          {
-            observer: event.payload.observer,
-            tsNs: event.tsNs,
-            startTimeS: Number(event.payload.start_time),
-            restartNum: Number(event.payload.restart_num),
-          },
-        ]
-      : [],
-  );
-  const isNews =
+  const reports = reportsAbout(subject, [cameOnline, ...vector.earlier.map(eventIn)]);
+  const earlier = reports.observations.slice(1);
+  const time = { nowMs, gaps: [], patienceMs: provenOnlineMs };
+  const absent = {
+    ...unknownLife,
+    online: "MISSING",
+    startMs: startTime * 1000,
+    restarts: restartNum - 1,
+    lastSeenMs: nowMs - provenOnlineMs,
+  } as const;
+  const heyThere = {
+    kind: "hey-there",
+    atMs: nowMs,
+    patienceMs: provenOnlineMs,
+    id: "id",
+  } as const;
+  const missing =
     what === "missing"
-      ? !isReportedMissing(earlier, { me, subject }, nowNs)
-      : worthReporting(
-          { type: "restart", subject, startTimeS: startTime, restartNum },
-          heard,
-          me,
-          nowNs,
-        );
-  const wellFormed = whyInvalid(event) === undefined;
-  expect(wellFormed && isNews && passesPersonalityFilter(personality(vector.p), event)).toBe(
-    vector.stored,
+      ? missingChange(foldLife(absent, [], time), reports, false)
+      : missingRestart(foldLife(absent, [heyThere], time), reports);
+
+  const lastChange = earlier.findLast(
+    ({ tsNs, payload }) => payload.type === "status-change" && msOf(tsNs) <= nowMs,
   );
+  const isReported =
+    what === "missing"
+      ? (lastChange?.payload.online_state ?? "ONLINE") !== "ONLINE"
+      : earlier.some(({ emitter, payload }) => emitter !== "" && payload.restart_num >= restartNum);
   // We never report a restart without a start time.
-  if (what === "restart" && startTime === 0) {
-    const marked = markOnline({
-      name: subject,
-      isMe: false,
-      isKnown: true,
-      life: observed({ online: "MISSING" }),
-      seenAtS: Number(nowNs / nanosecondsPerS),
-      nowS: Number(nowNs / nanosecondsPerS),
-      booting: false,
-      opinion: noOpinion,
-    });
-    expect(marked.reports).toEqual([]);
+  expect(missing === undefined).toBe(isReported || (what === "restart" && startTime === 0));
+  const event =
+    missing &&
+    newSyncEvent("observation", missing.atNs, { ...missing.fields, observer: me, subject });
+  if (event !== undefined) {
+    expect(whyInvalid(event)).toBeUndefined();
+    expect(event.payload).toMatchObject(
+      what === "missing"
+        ? { type: "status-change", importance: 2n, online_state: "MISSING" }
+        : {
+            type: "restart",
+            importance: 3n,
+            start_time: BigInt(startTime),
+            restart_num: BigInt(restartNum),
+          },
+    );
   }
+  const isStored = event !== undefined && passesPersonalityFilter(personality(vector.p), event);
+  if (earlier.length === 0) expect(isStored).toBe(vector.stored);
 }

@@ -29,6 +29,7 @@ import {
   stashResponse,
   stashStore,
 } from "../../src/nara/services/stash/messages.ts";
+import { checkConfidants, whyNotFound } from "../../src/nara/services/stash/note-plan.ts";
 import { createNoteReturns } from "../../src/nara/services/stash/note-returns.ts";
 import { createOwnNote, type OwnNote } from "../../src/nara/services/stash/own-note.ts";
 import { createStash } from "../../src/nara/services/stash/stash.ts";
@@ -295,21 +296,20 @@ async function ourWords(text: string, outcomes: readonly Outcome<unknown>[]): Pr
     return refusalOf(createConfidantClient(nara).storeWith({ name: "", id: "" }, nothing));
   }
   if (text.startsWith("failed to auto-select")) {
-    return refusalOf(mineAmong(nara, number, willing).write("hello"));
+    return refusalOf(mineAmong(nara, number).write("hello"));
   }
   if (text.startsWith("minimum")) {
-    const mine = mineAmong(nara, number, willing);
+    const mine = mineAmong(nara, number);
     void mine.write("hello");
-    await mock.clock.advance(1000);
-    return refusalOf(mine.checkConfidants());
+    await mock.clock.advance(10_000);
+    return refusalOf(checkConfidants(mine.situation()));
   }
   if (text === "no stash data to distribute")
-    return refusalOf(mineAmong(nara, 3, willing).checkConfidants());
-  if (text === "no confidants configured")
-    return refusalOf(mineAmong(nara, 0, willing).askConfidants());
+    return refusalOf(checkConfidants(mineAmong(nara, 3).situation()));
+  if (text === "no confidants configured") return whyNotFound([]);
   if (text === "no confidant had our stash") {
     expect(spoken.every((said) => said.endsWith("has no stash for us"))).toBe(true);
-    return refusalOf(mineAmong(nara, spoken.length, forgetful).askConfidants());
+    return whyNotFound(friends(spoken.length));
   }
   return spoken.at(-1) ?? "";
 }
@@ -333,33 +333,27 @@ const nothing = { nonce: new Uint8Array(24), ciphertext: utf8("sealed") };
 
 const willing: ConfidantClient = {
   storeWith: async () => accept(undefined),
-  requestFrom: async () => refuse("nobody asks"),
-};
-const forgetful: ConfidantClient = {
-  storeWith: async () => refuse("nobody stores"),
-  requestFrom: async ({ id }) => refuse(`confidant ${id} has no stash for us`),
+  requestFrom: async () => ({ ...refuse("no note"), isDeclined: true }),
 };
 
-const mineAmong = (
-  nara: ServiceContext,
-  friends: number,
-  confidantClient: ConfidantClient,
-): OwnNote =>
-  createOwnNote({
+const friends = (count: number): readonly Candidate[] =>
+  Array.from({ length: count }, (_, at) => ({
+    name: `friend-${at}`,
+    id: `friend-${at}-id`,
+    onlineMinutes: 1,
+  }));
+
+function mineAmong(nara: ServiceContext, friendCount: number): OwnNote {
+  const mine = createOwnNote({
     nara,
     mayHaveNote: false,
-    confidantClient,
-    candidates: () =>
-      Array.from(
-        { length: friends },
-        (_, at): Candidate => ({
-          name: `friend-${at}`,
-          id: `friend-${at}-id`,
-          life: { lastRestartS: 1 },
-          acquaintance: { knownMinutes: 1, onlineMinutes: 1 },
-        }),
-      ),
-    hasSaidChau: () => false,
+    store: undefined,
+    confidantClient: willing,
+    candidates: () => friends(friendCount),
+    askPlaza: () => {},
     onRecovered: () => {},
     onChange: () => {},
   });
+  mine.connectionChanged();
+  return mine;
+}

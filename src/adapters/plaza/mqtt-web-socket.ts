@@ -1,4 +1,4 @@
-/** The plaza over a WebSocket, for browsers (docs/explanation/mqtt-in-the-worker.md). */
+/** The plaza over a WebSocket, for browsers (docs/explanation/hosts.md). */
 import type { Plaza } from "../../nara/base/ports.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
 import { type BrokerConnection, createMqttPlaza, type MqttPlazaSettings } from "./mqtt-plaza.ts";

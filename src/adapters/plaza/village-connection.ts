@@ -1,6 +1,6 @@
 /**
  * A village has no relay. So a nara leaves its chau with the plaza of the village, which publishes it if the
- * nara disappears (docs/explanation/leaving.md).
+ * nara disappears (docs/explanation/hosts.md).
  */
 import type { MeshTransport } from "../../nara/base/mesh-transport.ts";
 import type { Plaza, PlazaLink } from "../../nara/base/ports.ts";

@@ -1,5 +1,5 @@
 /**
- * The stream that connects mqtt.js with a browser's WebSocket (docs/explanation/mqtt-in-the-worker.md).
+ * The stream that connects mqtt.js with a browser's WebSocket (docs/explanation/hosts.md).
  *
  * mqtt.js has a stream for this, but it writes after a timer. A worker that ends with its last page ends
  * before that, so its chau would never be sent. This stream sends each packet in the turn of the event

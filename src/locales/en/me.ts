@@ -11,7 +11,6 @@ export const me = {
     about: { label: "Help", meaning: "What is a nara?" },
     hood: { label: "Under the hood", meaning: "For the curious" },
   },
-  noteInDanger: "Your note is not safe now",
 };
 
 /** The note and the friends that keep it. */
@@ -28,27 +27,21 @@ export const notebook = {
     offline: "No connection. Your nara asks your friends for your note when it is back.",
     searching: "Asking your friends for your note…",
     noNote: "No friend keeps a note for you.",
-    unreachable:
-      "Your nara cannot reach its friends. Leave the page open, in case they have lost your note.",
+    onlyHere: "Your note is saved on this device. Friends get it when your nara meets them.",
     notKept:
       "No friend keeps your note at the moment. Leave the page open until one does, or the note will be lost.",
     keptByFew: (count: number, wanted: number) =>
       `${count} of ${wanted} friends ${count === 1 ? "keeps" : "keep"} your note. Looking for more.`,
-    safe: "Your note is safe as long as one of these friends stays online.",
+    safe: "Your note is safe with these friends.",
   },
   unsavedText: "Unsaved text of your notebook",
-  beforeLoss: {
-    draft: "Your notebook has unsaved text. Copy it first, or it may be lost.",
-    earlier: "Your notebook shows an earlier note. Copy it first, or it may be lost.",
-    onlyCopy:
-      "Your nara may have the only copy of your note. Copy the text from the notebook first, or it may be lost.",
-  },
+  draftWarning: "Your notebook has unsaved text. Copy it first, or it may be lost.",
   earlierFound: "An earlier note was found",
-  earlierIsNotKept: "Use it or copy it. Otherwise it may be lost when you close the page.",
+  earlierIsNotKept: "Use it or copy it. It is removed when you save.",
   useEarlier: "Use this note",
   friendsTitle: "Friends who keep the note",
   howSafe:
-    "The note is not stored in this browser. It is lost if all these friends stop while your nara is away, for example when their server restarts.",
+    "This browser keeps an encrypted copy, which moves with your nara. A backup file does not contain the note.",
   keptForOthers: (owners: number) =>
     owners === 0
       ? ""

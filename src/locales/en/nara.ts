@@ -145,10 +145,6 @@ export const timeline = {
     text: `somebody else calls itself ${name}`,
     detail: "it has a different key, so your nara ignores it",
   }),
-  falseCheckpoint: {
-    text: "others signed a false checkpoint about you",
-    detail: "you did not ask for it: not believed",
-  },
   trend: {
     join: (founder: string) => ({
       text: `you copy ${styleOf(founder)}`,
@@ -210,14 +206,11 @@ export const refusals = {
     `A vote needs ${needed} neighbours, but ${online} are online. Try again later.`,
   // These follow "There is no new checkpoint:".
   voteCutOff: "the connection to the plaza was lost during the vote",
-  notProposedAgain: "the second proposal was not sent",
   noVotes: "no trusted neighbour voted. Perhaps the neighbours do not know your nara yet",
   tooFewVotes: (votes: number, needed: number) =>
     `only ${votes} neighbours voted, but ${needed} are needed`,
   noAgreement: (votes: number, needed: number) =>
     `fewer than ${needed} of ${votes} votes were valid and the same, twice`,
-  votersRememberOtherwise:
-    "the neighbours disagree with your nara about its age, restarts or uptime",
   invalidResult: "the agreed result is not valid",
 };
 

@@ -51,7 +51,7 @@ export const profile = {
   teasedMe: (count: number) => `It has teased your nara ${times(count)}.`,
   teasedByMe: (count: number) => `Your nara has teased it ${times(count)}.`,
   games: ({ won, lost, drawn }: Score) =>
-    `Games: your nara won ${won}, it won ${lost}, ${drawn} drawn.`,
+    `Games that you began: your nara won ${won}, it won ${lost}, ${drawn} drawn.`,
   postcardsPassedOn: (count: number) => `It has passed on ${oneOrNumber(count)} of your postcards.`,
   searching: "Looking for this nara…",
   likesMe: {

@@ -106,10 +106,16 @@ export const opinions = {
     day: "a day ago",
     week: "a week ago",
   },
-  eventsAloneSay: (value: string) =>
-    `The events alone say ${value}. Newspapers and howdys count too, but are not listed.`,
+  summary: {
+    own: (time: string, value: string) => `Your nara's summary until ${time} says: ${value}.`,
+    guides: (time: string, value: string) => `The residents' summary until ${time} says: ${value}.`,
+    reports: (time: string, value: string) =>
+      `The reports of other naras until ${time} say: ${value}.`,
+  },
+  since: (value: string) => `With what your nara has heard since then: ${value}.`,
+  inSummary: "in the summary",
   noReasons: "Your nara remembers no event about this.",
-  unlisted: (count: number) => `Not listed: ${events(count)}, older or replaced.`,
+  unlisted: (count: number) => `Not listed: ${events(count)}.`,
   beliefs: {
     online: "Online status",
     "start-time": "First seen",
@@ -118,23 +124,10 @@ export const opinions = {
     uptime: "Time awake",
     clout: "Clout",
   },
-  status: {
-    kept: "believed",
-    outlier: "too different",
-    superseded: "replaced",
-    untrusted: "not trusted yet",
-  },
-  statusMeaning: {
-    kept: "Your nara's opinion includes this.",
-    outlier: "This is too different from what the others say, so it is ignored.",
-    superseded: "Something newer or better proven replaced this.",
-    untrusted: "Your nara has not known this witness for long enough.",
-  },
   unknown: "unknown",
   never: "never",
   online: "online",
   notOnline: "not online",
-  manyWitnesses: "many witnesses",
 };
 
 const naras = (count: number): string => (count === 1 ? "1 nara" : `${common.count(count)} naras`);
@@ -298,7 +291,6 @@ export const drops = {
     id_mismatch: "its id does not match its content",
     future: "its time is in the future",
     broken_seal: "the player showed another hand than the one it had chosen",
-    too_many_introduced: "one neighbour introduced too many new naras",
     unknown_sender: "the key of its author is not known yet",
     unknown_subject: "it is about a nara that is not known yet",
     unknown_voter: "the key of one of its voters is not known yet",
@@ -314,10 +306,7 @@ export const drops = {
     inbox_full: "more messages came than this nara could read",
     ledger_full: "the memory is full of more important events",
     outdated: "newer or better proven events of the same kind are known already",
-    not_as_observed: "this nara has observed something else",
-    known_fact: "another nara already reported the same",
     stash_full: "there is no room for more notes of other naras",
-    too_many_neighbours: "this nara knows as many naras as it can remember",
     needless: "it contains nothing new for this nara",
     no_handler: "no service of this nara handles it",
   } satisfies Record<DropReason, string>,

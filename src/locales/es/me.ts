@@ -10,7 +10,6 @@ export const me: typeof english.me = {
     about: { label: "Ayuda", meaning: "¿Qué es un nara?" },
     hood: { label: "Bajo el capó", meaning: "Para curiosos" },
   },
-  noteInDanger: "Tu nota no está a salvo ahora",
 };
 
 export const notebook: typeof english.notebook = {
@@ -26,27 +25,22 @@ export const notebook: typeof english.notebook = {
     offline: "Sin conexión. Cuando vuelva, tu nara pedirá tu nota a tus amigos.",
     searching: "Pidiendo tu nota a tus amigos…",
     noNote: "Ningún amigo te guarda una nota.",
-    unreachable:
-      "Tu nara no puede contactar con sus amigos. Deja la página abierta, por si han perdido tu nota.",
+    onlyHere:
+      "Tu nota está guardada en este dispositivo. Tus amigos la recibirán cuando tu nara los encuentre.",
     notKept:
       "Ningún amigo guarda tu nota en este momento. Deja la página abierta hasta que alguno lo haga, o la nota se perderá.",
     keptByFew: (count, wanted) =>
       `${count} de ${wanted} amigos ${count === 1 ? "guarda" : "guardan"} tu nota. Buscando más.`,
-    safe: "Tu nota está a salvo mientras uno de estos amigos siga en línea.",
+    safe: "Tu nota está a salvo con estos amigos.",
   },
   unsavedText: "Texto sin guardar de tu cuaderno",
-  beforeLoss: {
-    draft: "Tu cuaderno tiene texto sin guardar. Cópialo antes, o podría perderse.",
-    earlier: "Tu cuaderno muestra una nota anterior. Cópiala antes, o podría perderse.",
-    onlyCopy:
-      "Puede que tu nara tenga la única copia de tu nota. Copia antes el texto del cuaderno, o podría perderse.",
-  },
+  draftWarning: "Tu cuaderno tiene texto sin guardar. Cópialo antes, o podría perderse.",
   earlierFound: "Se encontró una nota anterior",
-  earlierIsNotKept: "Úsala o cópiala. Si no, podría perderse cuando cierres la página.",
+  earlierIsNotKept: "Úsala o cópiala. Se borrará cuando guardes.",
   useEarlier: "Usar esta nota",
   friendsTitle: "Amigos que guardan la nota",
   howSafe:
-    "La nota no se guarda en este navegador. Se pierde si todos estos amigos se detienen mientras tu nara no está, por ejemplo cuando su servidor se reinicia.",
+    "Este navegador guarda una copia cifrada, que se muda con tu nara. La copia de seguridad no contiene la nota.",
   keptForOthers: (owners) =>
     owners === 0
       ? ""

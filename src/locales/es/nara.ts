@@ -129,10 +129,6 @@ export const timeline: typeof english.timeline = {
     text: `alguien más se hace llamar ${name}`,
     detail: "tiene otra clave, así que tu nara lo ignora",
   }),
-  falseCheckpoint: {
-    text: "otros firmaron un acta falsa sobre ti",
-    detail: "no la pediste, así que no te la crees",
-  },
   trend: {
     join: (founder) => ({
       text: `copias ${styleOf(founder)}`,
@@ -193,13 +189,10 @@ export const refusals: typeof english.refusals = {
   tooFewOnline: (needed, online) =>
     `Una votación necesita ${needed} vecinos, pero hay ${online} en línea. Inténtalo más tarde.`,
   voteCutOff: "se perdió la conexión con la plaza durante la votación",
-  notProposedAgain: "no se envió la segunda propuesta",
   noVotes: "ningún vecino de confianza votó. Quizá los vecinos aún no conocen a tu nara",
   tooFewVotes: (votes, needed) => `solo hubo ${votes} de los ${needed} votos necesarios`,
   noAgreement: (votes, needed) =>
     `dos veces, menos de ${needed} de ${votes} votos fueron válidos e iguales`,
-  votersRememberOtherwise:
-    "los vecinos no coinciden con tu nara en su edad, sus reinicios o su tiempo en línea",
   invalidResult: "el resultado acordado no es válido",
 };
 

@@ -40,7 +40,7 @@ export const profile: typeof english.profile = {
   teasedMe: (count) => `Le ha hecho ${teases(count)} a tu nara.`,
   teasedByMe: (count) => `Tu nara le ha hecho ${teases(count)}.`,
   games: ({ won, lost, drawn }) =>
-    `Partidas: tu nara ganó ${won}, él ganó ${lost}, ${drawn} en empate.`,
+    `Partidas que empezaste: tu nara ganó ${won}, él ganó ${lost}, ${drawn} en empate.`,
   postcardsPassedOn: (count) => `Ha pasado ${oneOrNumber(count)} de tus postales.`,
   searching: "Buscando a este nara…",
   likesMe: {

@@ -99,10 +99,15 @@ export const opinions: typeof english.opinions = {
     day: "hace un día",
     week: "hace una semana",
   },
-  eventsAloneSay: (value) =>
-    `Los eventos solos dicen ${value}. Los periódicos y los holas también cuentan, pero no aparecen aquí.`,
+  summary: {
+    own: (time, value) => `El resumen de tu nara hasta ${time} dice: ${value}.`,
+    guides: (time, value) => `El resumen de los residentes hasta ${time} dice: ${value}.`,
+    reports: (time, value) => `Los informes de otras naras hasta ${time} dicen: ${value}.`,
+  },
+  since: (value) => `Con lo que tu nara ha oído desde entonces: ${value}.`,
+  inSummary: "en el resumen",
   noReasons: "Tu nara no recuerda ningún evento sobre esto.",
-  unlisted: (count) => `No aparecen: ${events(count)}, antiguos o reemplazados.`,
+  unlisted: (count) => `No aparecen: ${events(count)}.`,
   beliefs: {
     online: "Estado de conexión",
     "start-time": "Visto por primera vez",
@@ -111,23 +116,10 @@ export const opinions: typeof english.opinions = {
     uptime: "Tiempo despierto",
     clout: "Fama",
   },
-  status: {
-    kept: "se lo cree",
-    outlier: "demasiado distinto",
-    superseded: "reemplazado",
-    untrusted: "aún sin confianza",
-  },
-  statusMeaning: {
-    kept: "La opinión de tu nara lo tiene en cuenta.",
-    outlier: "Es muy distinto de lo que dicen los demás, así que se ignora.",
-    superseded: "Lo reemplazó algo más reciente o mejor probado.",
-    untrusted: "Tu nara conoce a este testigo desde hace muy poco.",
-  },
   unknown: "no se sabe",
   never: "nunca",
   online: "en línea",
   notOnline: "sin conexión",
-  manyWitnesses: "muchos testigos",
 };
 
 const naras = (count: number): string => (count === 1 ? "1 nara" : `${common.count(count)} naras`);
@@ -289,7 +281,6 @@ export const drops: typeof english.drops = {
     id_mismatch: "su id no coincide con su contenido",
     future: "su hora está en el futuro",
     broken_seal: "el jugador mostró una mano distinta de la que había elegido",
-    too_many_introduced: "un vecino presentó a demasiados naras nuevos",
     unknown_sender: "aún no se conoce la clave de su autor",
     unknown_subject: "trata de un nara que aún no se conoce",
     unknown_voter: "aún no se conoce la clave de uno de sus votantes",
@@ -305,10 +296,7 @@ export const drops: typeof english.drops = {
     inbox_full: "llegaron más mensajes de los que este nara pudo leer",
     ledger_full: "la memoria está llena de eventos más importantes",
     outdated: "ya se conocen eventos del mismo tipo más nuevos o mejor probados",
-    not_as_observed: "este nara observó otra cosa",
-    known_fact: "otro nara ya contó lo mismo",
     stash_full: "no hay lugar para más notas de otros naras",
-    too_many_neighbours: "este nara ya conoce a todos los naras que puede recordar",
     needless: "no contiene nada nuevo para este nara",
     no_handler: "ningún servicio de este nara se ocupa de él",
   },

@@ -100,7 +100,7 @@ test("unsigned observations are restored as hearsay, and other unsigned events a
     refused: { unsigned: 1 },
   });
   expect(alice.runtime.ledger.trustOf(observation.id)).toEqual({
-    tier: "vouched",
+    proof: "vouched",
     vouchers: ["alice"],
   });
 });

@@ -31,7 +31,6 @@ const suspiciousDrops = [
   "id_mismatch",
   "future",
   "broken_seal",
-  "too_many_introduced",
 ] as const;
 
 /** Reasons that are normal on every plaza. */
@@ -51,10 +50,7 @@ type NormalDrop =
   | "inbox_full"
   | "ledger_full"
   | "outdated"
-  | "known_fact"
-  | "not_as_observed"
   | "stash_full"
-  | "too_many_neighbours"
   | "needless"
   | "no_handler";
 

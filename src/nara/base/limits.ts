@@ -7,7 +7,7 @@
 export const maxFrameBytes = 256 * 1024;
 /** Nesting of arrays and objects; the deepest reference message (howdy neighbour observation) has 5. */
 export const maxDepth = 16;
-/** Code points of a name (docs/reference/differences.md, Presence, names). */
+/** Code points of a name (docs/reference/differences.md, Presence). */
 export const maxNameCodePoints = 63;
 /** UTF-8 bytes of any other string in a message. */
 export const maxStringBytes = 4096;
@@ -28,7 +28,7 @@ export const maxRttMs = 60_000;
 export const maxVoters = 20;
 /**
  * Events that are dated further in the future than this are dropped (docs/reference/differences.md,
- * Presence).
+ * Trust).
  */
 export const maxFutureNs = 60_000_000_000n;
 /**

@@ -96,7 +96,7 @@ export type MeshHints = (name?: string) => Promise<readonly MeshHint[]>;
 
 /**
  * A nara that tells newcomers whom they can believe, because the same operator runs it and serves
- * the page (docs/explanation/standing.md).
+ * the page (docs/explanation/trust-and-life.md).
  */
 export interface Guide {
   readonly name: string;

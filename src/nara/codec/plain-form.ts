@@ -3,7 +3,7 @@
  * type needs a tenth of the time of the reader. It matches only texts without special cases: fields
  * in their order, exact keys, no white space, no escapes, no exponents in integers. For these it
  * gives the same value as the reader. The reader handles all other texts
- * (docs/explanation/json-reader.md).
+ * (docs/explanation/many-events.md).
  */
 import { copyText, type JsonReader } from "./json-reader.ts";
 

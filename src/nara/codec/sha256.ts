@@ -1,6 +1,6 @@
 /**
  * SHA-256 for browsers. On Node, `#sha256` is `src/adapters/crypto/sha256-node.ts` instead
- * (docs/explanation/hashing.md). Texts are hashed as UTF-8, with U+FFFD for lone surrogates.
+ * (docs/explanation/many-events.md). Texts are hashed as UTF-8, with U+FFFD for lone surrogates.
  */
 import { sha256 as noble } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";

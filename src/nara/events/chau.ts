@@ -31,3 +31,10 @@ export const chau = storedEvent("chau", {
   isFetchedAfterSleep: true,
   describe: (p, { events }) => ({ icon: "👋", ...events.chau(p.From) }),
 });
+
+/** `ID` and `Signature` must be present, but no signature covers them. */
+export const chauPayload = (me: {
+  readonly name: string;
+  readonly publicKey: string;
+  readonly id: string;
+}) => ({ From: me.name, PublicKey: me.publicKey, ID: me.id, Signature: "" });

@@ -37,3 +37,12 @@ export const heyThere = storedEvent("hey-there", {
   isFetchedAfterSleep: true,
   describe: (p, { events }) => ({ icon: "👋", ...events.heyThere(p.From) }),
 });
+
+/** `ID` and `Signature` must be present, but no signature covers them. */
+export const heyTherePayload = (me: {
+  readonly name: string;
+  readonly publicKey: string;
+  readonly id: string;
+  /** "" unless the nara answers pings (docs/reference/protocol/presence-and-life.md, Traps). */
+  readonly meshIp: string;
+}) => ({ From: me.name, PublicKey: me.publicKey, MeshIP: me.meshIp, ID: me.id, Signature: "" });

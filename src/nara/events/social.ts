@@ -124,7 +124,7 @@ export const isNotice = ({ type, reason }: Pick<SocialPayload, "type" | "reason"
 export const social = storedEvent("social", {
   /**
    * The reference receives social events on the plaza, but never publishes any. This program
-   * publishes those that show that a nara is still online (docs/explanation/signs-of-life.md), and
+   * publishes those that show that a nara is still online (docs/explanation/trust-and-life.md), and
    * teases that cannot be delivered in another way (services/gossip/direct.ts).
    */
   plaza: { filter: "nara/plaza/social", qos: 0, perMinute: 60, isPublished: isEvidence },

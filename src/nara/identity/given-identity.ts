@@ -21,7 +21,7 @@ export function identityOf(
 }
 
 /**
- * Each name gets its own seed, because only one name of a key can have standing. The seed is mixed with the hashes
+ * Each name gets its own seed, so that the two naras do not share a key. The seed is mixed with the hashes
  * of both names by XOR, so a nara that takes an earlier name again gets its earlier key.
  */
 export function renamedIdentity(present: Identity, name: string, texts: Texts): Outcome<Identity> {

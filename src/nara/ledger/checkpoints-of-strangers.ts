@@ -1,6 +1,6 @@
 /**
  * Any key can ask for checkpoints about itself, and a checkpoint needs the memory of up to eight usual
- * events. So a ledger keeps only the latest checkpoints about naras without standing.
+ * events. So a ledger keeps only the latest checkpoints about untrusted naras.
  */
 
 import type { SyncEvent } from "../events/sync-event.ts";
@@ -10,7 +10,7 @@ import { oldestFirst } from "../events/time-order.ts";
 export const maxCheckpointsOfStrangers = 1000;
 
 /**
- * @param counts whether this checkpoint is still in the ledger, and its subject still has no standing
+ * @param counts whether this checkpoint is still in the ledger, and its subject is still not trusted
  * @returns a function to call before such a checkpoint is added. If the limit is reached, it returns
  * the oldest checkpoint, which the caller must forget
  */

@@ -1,14 +1,14 @@
 /**
  * Many functions read all events about one name. Free keys could fill a ledger with events that name
  * the same nara, and each of these calls would then take milliseconds. So a ledger limits the events
- * about each name that no nara with standing has signed or vouches for.
+ * about each name that no trusted nara has signed or vouches for.
  */
 
 import { setNewest } from "../base/bounded-map.ts";
 import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import { compareTimes } from "../events/time-order.ts";
 import type { EventStore } from "./event-store.ts";
-import { isTrusted, reportersOf } from "./event-trust.ts";
+import { isTrusted, reportersOf, trustAll } from "./event-trust.ts";
 import type { KnownNaras } from "./eviction-queue.ts";
 
 /** The limit for one name. It is 1000 in a ledger of the default size. */
@@ -26,7 +26,7 @@ const keptFirst = { ofTheNameItself: 500, ofNaraThatStayed: 20 };
  */
 export function createNameLimit(
   store: EventStore,
-  { hasStanding = () => true, hasStayed = () => true }: KnownNaras,
+  { tierOf = trustAll }: KnownNaras,
 ): (added: SyncEvent, capacity: number) => ReadonlySet<number> {
   const addedSinceCheck = new Map<string, number>();
 
@@ -34,11 +34,11 @@ export function createNameLimit(
     const counts = new Map<string, number>();
     return [...store.about(name)]
       .map((slot) => ({ slot, event: store.eventAt(slot), trust: store.trustAt(slot) }))
-      .filter(({ event, trust }) => !isTrusted(event, trust, hasStanding))
+      .filter(({ event, trust }) => !isTrusted(event, trust, tierOf))
       .sort((one, other) => compareTimes(other.event.tsNs, one.event.tsNs))
       .map(({ slot, event, trust }) => {
         const [reporter = ""] = reportersOf(event, trust);
-        const keptOfOther = hasStayed(reporter) ? keptFirst.ofNaraThatStayed : 0;
+        const keptOfOther = tierOf(reporter) === "stayed" ? keptFirst.ofNaraThatStayed : 0;
         const kept = reporter === name ? keptFirst.ofTheNameItself : keptOfOther;
         // Low ranks are kept. The events of each reporter are counted from 0, or from below 0 if some are kept first.
         const rank = counts.get(reporter) ?? -kept;

@@ -3,9 +3,11 @@
  * by kind, by order of arrival, by time, and by the order in which events are forgotten. The
  * ledger decides which events are added and removed.
  */
+import { isTrustedTier } from "../base/tiers.ts";
 import { type EventKindName, eventKinds } from "../events/event-kinds.ts";
 import { priorityOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import { createColumn } from "./columns.ts";
+import { trustAll } from "./event-trust.ts";
 import { createEvictionQueue, type EvictionQueue, type KnownNaras } from "./eviction-queue.ts";
 import { createIdIndex } from "./id-index.ts";
 import { isLarge } from "./large-events.ts";
@@ -50,7 +52,7 @@ export interface EventStore
   all(): Iterable<number>;
   /** All events in order of arrival. Faster than `all`, because it is called most often. */
   events(): readonly SyncEvent[];
-  /** False for hearsay, and for reports of naras without standing. */
+  /** False for hearsay, and for reports of untrusted naras. */
   mayShareAt(slot: number): boolean;
   /** All events that may be shared. */
   sharedSamplePool(): SamplePool;
@@ -63,10 +65,10 @@ export interface EventStore
   newestFirst(upToNs?: bigint): Iterable<number>;
 }
 
-export const provenTrust: EventTrust = { tier: "proven", vouchers: [] };
+export const provenTrust: EventTrust = { proof: "proven", vouchers: [] };
 
 export function createEventStore(naras: KnownNaras): EventStore {
-  const { hasStanding = () => true } = naras;
+  const { tierOf = trustAll } = naras;
   const events: (SyncEvent | undefined)[] = [];
   const freeSlots: number[] = [];
   const vouchers = new Map<number, readonly string[]>();
@@ -91,12 +93,12 @@ export function createEventStore(naras: KnownNaras): EventStore {
 
   const trustAt = (slot: number): EventTrust => {
     const names = vouchers.get(slot);
-    return names === undefined ? provenTrust : { tier: "vouched", vouchers: names };
+    return names === undefined ? provenTrust : { proof: "vouched", vouchers: names };
   };
 
   const mayShareAt = (slot: number): boolean => {
     const { kind, emitter } = eventAt(slot);
-    return kind !== "observation" || (!vouchers.has(slot) && hasStanding(emitter));
+    return kind !== "observation" || (!vouchers.has(slot) && isTrustedTier(tierOf(emitter)));
   };
 
   const setVouchers = (slot: number, names: readonly string[]): void => {
@@ -140,7 +142,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
       arrivals.set(slot, arrivalCount++);
       times.set(slot, Number(event.tsNs));
       importances.set(slot, sampleImportance(event));
-      if (trust.tier === "vouched") setVouchers(slot, trust.vouchers);
+      if (trust.proof === "vouched") setVouchers(slot, trust.vouchers);
       ids.add(event.id, slot);
       arrivalOrder.append(allSlots, slot);
       kindOrder.append(listOf(event.kind), slot);

@@ -2,31 +2,32 @@
  * The order in which a full ledger forgets events (docs/reference/protocol/events-and-ledger.md §5, Prune).
  *
  * 1. Hearsay about an unknown nara.
- * 2. Hearsay for which nobody with standing vouches.
+ * 2. Hearsay for which no trusted nara vouches.
  * 3. Signed events that name an unknown nara.
  * 4. Events that name a newcomer if there are too many (see below), otherwise all other events.
  *
  * Within each group, the least important event goes first, and of those the oldest.
  *
  * Keys cost nothing, so somebody could invent any number of naras, and sign any number of events
- * with each key. So newcomers, which are known but have no standing (docs/explanation/standing.md),
+ * with each key. So newcomers, which are known but are not trusted (docs/explanation/trust-and-life.md),
  * get a quarter of the places. If they have more, one of their events is forgotten, otherwise one of
- * the others. Half of the quarter is for newcomers that have stayed (trust/standing.ts), so that
+ * the others. Half of the quarter is for newcomers that have stayed (trust/trust.ts), so that
  * names that somebody has just invented cannot displace them.
  *
- * The newcomer that has most events loses one. An event belongs to its author, and if that has
- * standing, to the newcomer that it names. So a flood of events displaces only itself. The last event
+ * The newcomer that has most events loses one. An event belongs to its author, and if that is
+ * trusted, to the newcomer that it names. So a flood of events displaces only itself. The last event
  * that is forgotten of a newcomer is its latest hey_there or chau. It contains the key, and shows
- * whether the newcomer has left. All reports of Go naras are hearsay. If a nara with standing vouches
+ * whether the newcomer has left. All reports of Go naras are hearsay. If a trusted nara vouches
  * for one, it is treated like a signed event, but is never more important than a tease.
  *
  * The reference stops at the first event of the highest importance. Here such events are skipped,
  * and the oldest of them is forgotten when there are no others. Events about unknown naras are
  * never protected, because somebody could invent any number of naras.
  */
+import { isTrustedTier, type TierOf } from "../base/tiers.ts";
 import { bringsKey, mentionsOf, priorityOf, type SyncEvent } from "../events/sync-event.ts";
 import type { Column } from "./columns.ts";
-import { isTrusted } from "./event-trust.ts";
+import { isTrusted, trustAll } from "./event-trust.ts";
 import type { EventTrust } from "./ledger-types.ts";
 import { createNewcomerCounts } from "./newcomer-counts.ts";
 import { createSlotOrder } from "./slot-order.ts";
@@ -40,13 +41,11 @@ export interface EvictionQueue {
   wouldBeEvictedFirst(event: SyncEvent, trust: EventTrust): boolean;
 }
 
-/** What the queue asks about the naras that an event names. Without an answer, it is true for all. */
+/** What the queue asks about the naras that an event names. By default, all are known and trusted. */
 export interface KnownNaras {
   /** Whether the key of this nara is known. */
   readonly isKnown?: ((name: string) => boolean) | undefined;
-  readonly hasStanding?: ((name: string) => boolean) | undefined;
-  /** See `Standing`. */
-  readonly hasStayed?: ((name: string) => boolean) | undefined;
+  readonly tierOf?: TierOf | undefined;
 }
 
 export interface EvictionParts extends KnownNaras {
@@ -84,7 +83,7 @@ const hasOwners = (index: number): boolean =>
 
 export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
   const { ranks, isBefore, eventAt, trustAt } = parts;
-  const { isKnown = () => true, hasStanding = () => true, hasStayed = () => true } = parts;
+  const { isKnown = () => true, tierOf = trustAll } = parts;
   /** The newcomer to which the event in each slot belongs. Slots of other groups have no entry. */
   const owners = new Map<number, string>();
   /** Number of events in each group. */
@@ -96,7 +95,7 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
   const sizeOf = (index: number): number => sizes[index] ?? 0;
   const ownerAt = (slot: number): string => owners.get(slot) ?? "";
 
-  const lacksStanding = (name: string): boolean => !hasStanding(name);
+  const isNewcomer = (name: string): boolean => !isTrustedTier(tierOf(name));
 
   const isBeforeByOwner = (left: number, right: number): boolean => {
     const leftOwner = ownerAt(left);
@@ -110,18 +109,18 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
   );
 
   const placeOf = (event: SyncEvent, trust: EventTrust) => {
-    const isHearsay = trust.tier === "vouched";
+    const isHearsay = trust.proof === "vouched";
     const names = mentionsOf(event);
     /** The newcomer to which the event belongs. The author is the first one that the event names. */
-    const newcomer = names.find(lacksStanding) ?? "";
+    const newcomer = names.find(isNewcomer) ?? "";
     let ownGroup: number = others;
-    // Naras with standing have signed a checkpoint, so its subject is not invented.
+    // Trusted naras have signed a checkpoint, so its subject is not invented.
     if (event.kind !== "checkpoint" && !names.every(isKnown)) {
       ownGroup = isHearsay ? hearsayAboutUnknown : aboutUnknown;
-    } else if (isHearsay && !isTrusted(event, trust, hasStanding)) {
+    } else if (isHearsay && !isTrusted(event, trust, tierOf)) {
       ownGroup = untrustedHearsay;
     } else if (newcomer !== "") {
-      ownGroup = hasStayed(newcomer) ? aboutNewcomersThatStayed : aboutNewcomers;
+      ownGroup = tierOf(newcomer) === "stayed" ? aboutNewcomersThatStayed : aboutNewcomers;
     }
     const isOfNewcomer = hasOwners(ownGroup);
     const ownPriority = isOfNewcomer
@@ -176,7 +175,7 @@ export function createEvictionQueue(parts: EvictionParts): EvictionQueue {
   };
 
   /**
-   * Naras may have become known, or gained or lost standing, since their events were added, and
+   * Naras may have become known, or changed their tier, since their events were added, and
    * hearsay may have new vouchers. So the place is computed again before an event is forgotten.
    */
   const nextToEvict = (): number | undefined => {
@@ -215,7 +214,7 @@ const teasePriority = 2;
 
 /**
  * A newcomer's hey_theres and chaus are most important. Then come the reports and checkpoints about it
- * from naras with standing. Its own reports come after them, because they count for nothing.
+ * from trusted naras. Its own reports come after them, because they count for nothing.
  */
 function priorityForNewcomer(event: SyncEvent, isByOther: boolean): number {
   if (bringsKey(event)) return keyPriority;

@@ -1,7 +1,7 @@
 /**
  * The capacity of a ledger counts events, but an event with the longest possible texts needs about
- * five times the memory of a usual one. So a ledger has only a few places for large events of naras
- * without standing.
+ * five times the memory of a usual one. So a ledger has only a few places for large events of
+ * untrusted naras.
  */
 import type { SyncEvent } from "../events/sync-event.ts";
 

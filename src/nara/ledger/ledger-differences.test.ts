@@ -1,5 +1,7 @@
 /** Tests for the rows of docs/reference/differences.md, Ledger. */
+
 import { expect, test } from "vitest";
+import type { TierOf } from "../base/tiers.ts";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { createLedger, type Ledger } from "./ledger.ts";
@@ -27,8 +29,12 @@ const change = (tsNs: bigint, observer = "alice", subject = "bob") =>
     online_state: "ONLINE",
   });
 const signed = (event: SyncEvent): SyncEvent => ({ ...event, emitter: "alice", sig: "c2ln" });
-const hearsay = (voucher: string) => ({ tier: "vouched", voucher }) as const;
-const onlyMalloryLacksStanding = { hasStanding: (name: string) => name !== "mallory" };
+const hearsay = (voucher: string) => ({ proof: "vouched", voucher }) as const;
+const trustedIf =
+  (isTrusted: (name: string) => boolean): TierOf =>
+  (name) =>
+    isTrusted(name) ? "trusted" : "new";
+const allButMallory = { tierOf: trustedIf((name) => name !== "mallory") };
 const ledgerOf = (capacity: number, ...events: readonly SyncEvent[]): Ledger => {
   const ledger = createLedger({ capacity });
   for (const event of events) addEvent(ledger, event);
@@ -41,7 +47,7 @@ test("a signed copy replaces an unsigned one, but not the other way round", () =
   const ledger = ledgerOf(2, tease(1n), restart(2n));
   expect(addEvent(ledger, signed(tease(1n)))).toMatchObject({
     ok: true,
-    value: { tier: "proven" },
+    value: { proof: "proven" },
   });
   expect(ledger.get(tease(1n).id)).toEqual(signed(tease(1n)));
   expect(addEvent(ledger, tease(1n))).toMatchObject({ refusal: "duplicate" });
@@ -72,7 +78,7 @@ test("important events are skipped when a full ledger forgets events", () => {
 
 test("events about invented naras never displace events about known naras", () => {
   const isKnown = (name: string) => !name.startsWith("invented");
-  const ledger = createLedger({ capacity: 3, isKnown, hasStanding: isKnown });
+  const ledger = createLedger({ capacity: 3, isKnown, tierOf: trustedIf(isKnown) });
   const invented = (tsNs: bigint) => restart(tsNs, "alice", `invented-${tsNs}`);
   for (const event of [invented(1n), invented(2n), tease(3n), ping(4n), ping(5n)]) {
     expect(addEvent(ledger, event).ok).toBe(true);
@@ -81,9 +87,9 @@ test("events about invented naras never displace events about known naras", () =
   expect(ledger.events()).toEqual([tease(3n), ping(4n), ping(5n)]);
 });
 
-test("events that name naras without standing displace others until they are a quarter", () => {
-  const hasStanding = (name: string) => name !== "visitor";
-  const ledger = createLedger({ capacity: 100, hasStanding });
+test("events that name untrusted naras displace others until they are a quarter", () => {
+  const tierOf = trustedIf((name) => name !== "visitor");
+  const ledger = createLedger({ capacity: 100, tierOf });
   const ofVisitor = (tsNs: bigint) => restart(tsNs, "alice", "visitor");
   const countVisits = () => ledger.targeting("observation", "visitor").length;
   for (const event of times(100, tease)) addEvent(ledger, event);
@@ -93,16 +99,16 @@ test("events that name naras without standing displace others until they are a q
   expect([countVisits(), ledger.count()]).toEqual([25, 100]);
 });
 
-test("reports about naras without standing never keep out a hey_there", () => {
-  const ledger = createLedger({ capacity: 3, hasStanding: () => false });
+test("reports about untrusted naras never keep out a hey_there", () => {
+  const ledger = createLedger({ capacity: 3, tierOf: () => "new" });
   for (const event of times(3, restart)) addEvent(ledger, event);
   const heyThere = newSyncEvent("hey-there", 4n, { From: "visitor", PublicKey: "key" });
   expect(addEvent(ledger, heyThere).ok).toBe(true);
   expect(ledger.events()).toEqual([restart(2n), restart(3n), heyThere]);
 });
 
-test("what a newcomer reports about others does not displace what naras with standing report about it", () => {
-  const ledger = createLedger({ capacity: 4, hasStanding: (name) => name === "resident" });
+test("what a newcomer reports about others does not displace what trusted naras report about it", () => {
+  const ledger = createLedger({ capacity: 4, tierOf: trustedIf((name) => name === "resident") });
   const aboutVisitor = [
     restart(1n, "resident", "visitor"),
     newSyncEvent("checkpoint", 2n, { subject: "visitor", as_of_time: 1n }),
@@ -115,7 +121,7 @@ test("what a newcomer reports about others does not displace what naras with sta
 });
 
 test("the newcomer that has most events loses one first, whatever their times", () => {
-  const ledger = createLedger({ capacity: 4, hasStanding: () => false });
+  const ledger = createLedger({ capacity: 4, tierOf: () => "new" });
   const heyThere = (tsNs: bigint, from: string) =>
     newSyncEvent("hey-there", tsNs, { From: from, PublicKey: "key" });
   const first = heyThere(1n, "visitor");
@@ -130,8 +136,7 @@ test("the newcomer that has most events loses one first, whatever their times", 
 test("naras that were invented a moment ago cannot displace newcomers that have stayed", () => {
   const ledger = createLedger({
     capacity: 5,
-    hasStanding: () => false,
-    hasStayed: (name) => name === "visitor",
+    tierOf: (name) => (name === "visitor" ? "stayed" : "new"),
   });
   const heyThere = (tsNs: bigint, from: string) =>
     newSyncEvent("hey-there", tsNs, { From: from, PublicKey: "key" });
@@ -143,10 +148,10 @@ test("naras that were invented a moment ago cannot displace newcomers that have 
   expect(visit.filter(({ id }) => ledger.has(id))).toEqual(visit);
 });
 
-test("checkpoints about naras without standing are a quarter of a full ledger", () => {
+test("checkpoints about untrusted naras are a quarter of a full ledger", () => {
   const ledger = createLedger({
     capacity: 100,
-    hasStanding: (name) => !name.startsWith("invented"),
+    tierOf: trustedIf((name) => !name.startsWith("invented")),
   });
   const checkpoint = (tsNs: bigint) =>
     newSyncEvent("checkpoint", tsNs, { subject: `invented-${tsNs % 10n}`, as_of_time: 1n });
@@ -227,8 +232,8 @@ test("removing the nara with the empty name removes nothing", () => {
   expect(ledger.count()).toBe(2);
 });
 
-test("hearsay of a nara without standing is forgotten before all proven events", () => {
-  const ledger = createLedger({ capacity: 3, ...onlyMalloryLacksStanding });
+test("hearsay of an untrusted nara is forgotten before all proven events", () => {
+  const ledger = createLedger({ capacity: 3, ...allButMallory });
   for (const event of [ping(1n), tease(2n)]) addEvent(ledger, event);
   addEvent(ledger, restart(9n), hearsay("mallory"));
   addEvent(ledger, ping(3n, "carol", "dave"));
@@ -246,7 +251,7 @@ test("trusted hearsay about a restart outlives pings, but no signed report", () 
 });
 
 test("trusted hearsay displaces the untrusted hearsay of its pair first", () => {
-  const ledger = createLedger({ capacity: 100, ...onlyMalloryLacksStanding });
+  const ledger = createLedger({ capacity: 100, ...allButMallory });
   addEvent(ledger, change(1n), hearsay("carol"));
   for (const event of times(19, (tsNs) => change(tsNs + 10n)))
     addEvent(ledger, event, hearsay("mallory"));
@@ -255,8 +260,11 @@ test("trusted hearsay displaces the untrusted hearsay of its pair first", () => 
   });
 });
 
-test("a flood of one key does not displace hearsay for which a nara with standing vouches", () => {
-  const ledger = createLedger({ capacity: 12, hasStanding: (name) => name.startsWith("old") });
+test("a flood of one key does not displace hearsay for which a trusted nara vouches", () => {
+  const ledger = createLedger({
+    capacity: 12,
+    tierOf: trustedIf((name) => name.startsWith("old")),
+  });
   const reports = [restart(1n, "old-1", "old-2"), restart(2n, "old-1", "visitor")];
   for (const event of reports) addEvent(ledger, event, hearsay("mallory"));
   for (const event of reports) addEvent(ledger, event, hearsay("old-1"));
@@ -265,38 +273,38 @@ test("a flood of one key does not displace hearsay for which a nara with standin
   expect(reports.filter(({ id }) => ledger.has(id))).toEqual(reports);
 });
 
-test("hearsay about a newcomer does not displace what naras with standing have signed about it", () => {
-  const ledger = createLedger({ capacity: 4, hasStanding: (name) => name !== "bob" });
+test("hearsay about a newcomer does not displace what trusted naras have signed about it", () => {
+  const ledger = createLedger({ capacity: 4, tierOf: trustedIf((name) => name !== "bob") });
   addEvent(ledger, signed(restart(1n)));
   for (const event of times(10, (tsNs) => restart(tsNs + 10n)))
     addEvent(ledger, event, hearsay("carol"));
   expect(ledger.has(restart(1n).id)).toBe(true);
 });
 
-test("hearsay of a nara without standing displaces no other hearsay of the same pair", () => {
-  const ledger = createLedger({ capacity: 100, ...onlyMalloryLacksStanding });
+test("hearsay of an untrusted nara displaces no other hearsay of the same pair", () => {
+  const ledger = createLedger({ capacity: 100, ...allButMallory });
   const changes = times(maxObservationsPerPair, change);
   for (const event of changes) addEvent(ledger, event, hearsay("carol"));
   expect(addEvent(ledger, change(50n), hearsay("mallory"))).toMatchObject({ refusal: "outdated" });
   expect(ledger.events()).toEqual(changes);
 });
 
-test("of two reports with the same id, the one that a nara with standing tells is kept", () => {
+test("of two reports with the same id, the one that a trusted nara tells is kept", () => {
   const copy = { ...restart(1n, "mallory"), emitter: "mallory", sig: "c2ln" };
   const additions = [
     (ledger: Ledger) => addEvent(ledger, restart(1n), hearsay("carol")),
     (ledger: Ledger) => addEvent(ledger, copy),
   ];
   for (const order of [additions, additions.toReversed()]) {
-    const ledger = createLedger({ capacity: 10, ...onlyMalloryLacksStanding });
+    const ledger = createLedger({ capacity: 10, ...allButMallory });
     for (const add of order) add(ledger);
     expect(ledger.events()).toEqual([restart(1n)]);
     expect(ledger.reportersOf(copy.id)).toEqual(["carol"]);
   }
 });
 
-test("a changed copy from a nara without standing does not keep out the true report", () => {
-  const ledger = createLedger({ capacity: 10, hasStanding: (name) => name === "carol" });
+test("a changed copy from an untrusted nara does not keep out the true report", () => {
+  const ledger = createLedger({ capacity: 10, tierOf: trustedIf((name) => name === "carol") });
   addEvent(ledger, restart(1n, "invented"), hearsay("mallory"));
   addEvent(ledger, restart(1n), hearsay("carol"));
   addEvent(ledger, restart(2n, "invented"), hearsay("mallory"));
@@ -319,7 +327,7 @@ test("proven observations displace hearsay first, whatever its age", () => {
 });
 
 test("untrusted hearsay of a restart does not lift the limit of its pair", () => {
-  const ledger = createLedger({ capacity: 100, ...onlyMalloryLacksStanding });
+  const ledger = createLedger({ capacity: 100, ...allButMallory });
   addEvent(ledger, restart(1n), hearsay("mallory"));
   for (const event of times(30, change)) addEvent(ledger, event, hearsay("carol"));
   expect(ledger.count()).toBe(maxObservationsPerPair);
@@ -334,53 +342,37 @@ test("the number of hearsay observations of a pair is limited too", () => {
 
 test("each voucher is listed once, and a proven copy has no vouchers", () => {
   const ledger = createLedger({ capacity: 10 });
-  const vouchersHeard: (readonly string[])[] = [];
-  ledger.onVouch(({ vouchers }) => vouchersHeard.push(vouchers));
   for (const voucher of ["carol", "dave", "carol"]) addEvent(ledger, change(1n), hearsay(voucher));
   expect(ledger.trustOf(change(1n).id)).toEqual({
-    tier: "vouched",
+    proof: "vouched",
     vouchers: ["carol", "dave"],
   });
-  expect(vouchersHeard).toEqual([["carol", "dave"]]);
   expect(ledger.vouchedCount()).toBe(1);
 
   const forgotten: unknown[] = [];
-  ledger.onForget(({ event, reason, tier, vouchers }) =>
-    forgotten.push([event, reason, tier, vouchers]),
+  ledger.onForget(({ event, reason, proof, vouchers }) =>
+    forgotten.push([event, reason, proof, vouchers]),
   );
   expect(addEvent(ledger, signed(change(1n))).ok).toBe(true);
   expect(forgotten).toEqual([[change(1n), "replaced", "vouched", ["carol", "dave"]]]);
-  expect(ledger.trustOf(change(1n).id)).toEqual({ tier: "proven", vouchers: [] });
+  expect(ledger.trustOf(change(1n).id)).toEqual({ proof: "proven", vouchers: [] });
   expect(addEvent(ledger, change(1n), hearsay("erin"))).toMatchObject({ refusal: "duplicate" });
   expect(ledger.vouchedCount()).toBe(0);
 });
 
-test("at most 64 vouchers without standing are listed for one event", () => {
-  const ledger = createLedger({ capacity: 1000, hasStanding: () => false });
+test("at most 64 untrusted vouchers are listed for one event", () => {
+  const ledger = createLedger({ capacity: 1000, tierOf: () => "new" });
   for (const index of Array(100).keys()) addEvent(ledger, change(1n), hearsay(`peer-${index}`));
   expect(ledger.trustOf(change(1n).id)?.vouchers).toHaveLength(64);
 });
 
-test("a voucher with standing is listed also after 64 others", () => {
-  const ledger = createLedger({ capacity: 1000, hasStanding: (name) => !name.startsWith("peer") });
+test("a trusted voucher is listed also after 64 others", () => {
+  const ledger = createLedger({
+    capacity: 1000,
+    tierOf: trustedIf((name) => !name.startsWith("peer")),
+  });
   addEvent(ledger, change(1n), hearsay("dave"));
   for (const index of Array(100).keys()) addEvent(ledger, change(1n), hearsay(`peer-${index}`));
   addEvent(ledger, change(1n), hearsay("carol"));
   expect(ledger.reportersOf(change(1n).id)).toContain("carol");
-});
-
-test("an own observation is refused if the fact is proven, but not if it is hearsay", () => {
-  const ownObservation = { isOwnObservation: true };
-  const ownPayload = { ...restart(1n, "me").payload, restart_num: 5n };
-  const ownRestart = newSyncEvent("observation", 8n, ownPayload);
-  const reported = newSyncEvent("observation", 9n, { ...ownPayload, observer: "alice" });
-  const ledger = createLedger({ capacity: 10 });
-  addEvent(ledger, reported, hearsay("carol"));
-  expect(addEvent(ledger, ownRestart, ownObservation).ok).toBe(true);
-  expect(
-    addEvent(ledger, newSyncEvent("observation", 10n, ownPayload), ownObservation),
-  ).toMatchObject({
-    refusal: "known_fact",
-  });
-  expect(addEvent(ledger, newSyncEvent("observation", 10n, ownPayload)).ok).toBe(true);
 });

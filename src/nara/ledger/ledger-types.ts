@@ -10,31 +10,25 @@ import type { SamplePool } from "./sample-pool.ts";
 /**
  * Why an event is believed.
  *
- * | tier | meaning |
+ * | proof | meaning |
  * |---|---|
  * | proven | the author signed it, or enough known voters signed the checkpoint |
- * | vouched | hearsay: an unsigned observation in a list that a peer signed. A full ledger forgets it first, unless a nara with standing vouches for it. Then it is as important as a tease |
+ * | vouched | hearsay: an unsigned observation in a list that a peer signed. A full ledger forgets it first, unless a trusted nara vouches for it. Then it is as important as a tease |
  *
  * (docs/reference/differences.md, Trust)
  */
-export type Tier = "proven" | "vouched";
+export type EventProof = "proven" | "vouched";
 
 export type AddOptions =
+  | { readonly proof?: "proven" }
   | {
-      readonly tier?: "proven";
-      /**
-       * This nara has just observed it. The event is refused if the same fact is already proven.
-       */
-      readonly isOwnObservation?: boolean;
-    }
-  | {
-      readonly tier: "vouched";
+      readonly proof: "vouched";
       /** Name of the peer that sent it. */
       readonly voucher: string;
     };
 
 export interface EventTrust {
-  readonly tier: Tier;
+  readonly proof: EventProof;
   /**
    * Names of the peers that vouched for it, in order of arrival, each once. Empty for proven
    * events.
@@ -66,11 +60,6 @@ export interface ForgottenEvent extends EventTrust {
   readonly reason: ForgetReason;
 }
 
-/** Hearsay for which one more peer vouches. */
-export interface VouchedEvent extends EventTrust {
-  readonly event: SyncEvent;
-}
-
 /** How many events were forgotten, by kind and reason, since the ledger was created. */
 export type ForgottenCounts = {
   readonly [Kind in EventKindName]: { readonly [Reason in ForgetReason]: number };
@@ -81,9 +70,8 @@ export type ForgottenCounts = {
  * |---|---|
  * | ledger_full | all events in the ledger are more important, or there is no place for another large event |
  * | outdated | there are newer pings to the same target, or better proven observations by the same observer about the same subject |
- * | known_fact | this nara observed something that is already proven |
  */
-export type AddRefusal = "duplicate" | "ledger_full" | "outdated" | "known_fact";
+export type AddRefusal = "duplicate" | "ledger_full" | "outdated";
 export type AddOutcome = Outcome<AddedEvent, AddRefusal>;
 
 /** Limits a search without looking at every event. */
@@ -105,9 +93,9 @@ export interface LedgerReader {
   trustOf(id: string): EventTrust | undefined;
   /** The vouchers of hearsay, or else the author. Empty if the event is not in the ledger. */
   reportersOf(id: string): readonly string[];
-  /** Whether the event is in the ledger, and one of its reporters has standing. */
+  /** Whether the event is in the ledger, and one of its reporters is trusted. */
   isTrusted(id: string): boolean;
-  /** Whether an event of the ledger may be sent to others: it is neither hearsay nor a report of a nara without standing. */
+  /** Whether an event of the ledger may be sent to others: it is neither hearsay nor a report of an untrusted nara. */
   mayShare(event: SyncEvent): boolean;
   events(): readonly SyncEvent[];
   /** All events that may be shared, for drawing a sample. */
@@ -185,8 +173,4 @@ export interface Ledger extends LedgerReader {
    * one, this comes before `onAdd`.
    */
   onForget(listener: (forgotten: ForgottenEvent) => void): Cancel;
-  /**
-   * Calls `listener` when one more peer vouches for an event that is not proven, until cancelled.
-   */
-  onVouch(listener: (vouched: VouchedEvent) => void): Cancel;
 }

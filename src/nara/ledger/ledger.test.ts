@@ -29,7 +29,7 @@ const ledgerOf = (capacity: number, ...events: readonly SyncEvent[]): Ledger => 
 test("an event is added only once", () => {
   const ledger = createLedger({ capacity: 10 });
   const event = tease(1n);
-  expect(addEvent(ledger, event)).toMatchObject({ ok: true, value: { event, tier: "proven" } });
+  expect(addEvent(ledger, event)).toMatchObject({ ok: true, value: { event, proof: "proven" } });
   expect(addEvent(ledger, { ...event })).toEqual({ ok: false, refusal: "duplicate" });
   expect(ledger.get(event.id)).toEqual(event);
   expect(ledger.count()).toBe(1);
@@ -129,15 +129,15 @@ test("it forgets events by importance and age, whatever the order of arrival", (
   );
 });
 
-const anyStanding = fc.option(fc.constantFrom("carol", "dave"), { nil: undefined });
+const anyVoucher = fc.option(fc.constantFrom("carol", "dave"), { nil: undefined });
 const take = (ledger: Ledger, [event, voucher]: readonly [SyncEvent, string | undefined]) =>
-  addEvent(ledger, event, voucher === undefined ? {} : { tier: "vouched", voucher });
+  addEvent(ledger, event, voucher === undefined ? {} : { proof: "vouched", voucher });
 
 test("with enough capacity, neither the order of arrival nor duplicates matter", () => {
   fc.assert(
     fc.property(
       fc
-        .array(fc.tuple(anyEvent, anyStanding), { maxLength: 20 })
+        .array(fc.tuple(anyEvent, anyVoucher), { maxLength: 20 })
         .chain((entries) =>
           fc.tuple(
             fc.constant(entries),
@@ -151,7 +151,7 @@ test("with enough capacity, neither the order of arrival nor duplicates matter",
             .filter(({ kind }) => kind !== "ping")
             .map(({ id }) => [
               id,
-              ledger.trustOf(id)?.tier,
+              ledger.trustOf(id)?.proof,
               ledger.trustOf(id)?.vouchers.toSorted(),
             ])
             .sort();
@@ -170,7 +170,7 @@ test("it reports every forgotten event, whatever is added or removed", () => {
     fc.property(
       fc.array(
         fc.oneof(
-          { weight: 20, arbitrary: fc.tuple(anyEvent, anyStanding) },
+          { weight: 20, arbitrary: fc.tuple(anyEvent, anyVoucher) },
           fc.nat({ max: 8 }),
           fc.constantFrom("a", "b"),
         ),
@@ -192,7 +192,7 @@ test("it reports every forgotten event, whatever is added or removed", () => {
           expect(ledger.count()).toBeLessThanOrEqual(ledger.capacity);
           const kept = ledger.events();
           expect(new Set(kept)).toEqual(new Set(followed.values()));
-          const vouched = kept.filter(({ id }) => ledger.trustOf(id)?.tier === "vouched");
+          const vouched = kept.filter(({ id }) => ledger.trustOf(id)?.proof === "vouched");
           expect(ledger.vouchedCount()).toBe(vouched.length);
         }
         const counted = Object.values(ledger.forgotten()).flatMap((counts) =>

@@ -10,13 +10,14 @@
  * | `event-store.ts` | stores events and finds them |
  * | `retention.ts`, `eviction-queue.ts` | decide which event is forgotten |
  * | `large-events.ts` | limits events with unusually long texts |
- * | `checkpoints-of-strangers.ts` | limits the checkpoints about naras without standing |
- * | `crowded-names.ts` | limits the events that naras without standing report about one name |
+ * | `checkpoints-of-strangers.ts` | limits the checkpoints about untrusted naras |
+ * | `crowded-names.ts` | limits the events that untrusted naras report about one name |
  * | `queries.ts` | computes restarts, uptime and round trips from the events about a nara |
  */
 
 import { createListeners } from "../base/listeners.ts";
 import { accept, refuse } from "../base/outcome.ts";
+import { isTrustedTier } from "../base/tiers.ts";
 import { type EventKindName, eventKinds } from "../events/event-kinds.ts";
 import {
   isSigned,
@@ -29,7 +30,7 @@ import { alreadyChecked, type CheckedEvent } from "./checked-event.ts";
 import { createCheckpointLimit } from "./checkpoints-of-strangers.ts";
 import { createNameLimit } from "./crowded-names.ts";
 import { createEventStore, type EventStore, provenTrust } from "./event-store.ts";
-import { isTrusted, reportersOf } from "./event-trust.ts";
+import { isTrusted, reportersOf, trustAll } from "./event-trust.ts";
 import type { KnownNaras } from "./eviction-queue.ts";
 import { createForgottenCounters } from "./forgotten-counters.ts";
 import { isLarge, maxLargeEvents } from "./large-events.ts";
@@ -41,7 +42,6 @@ import type {
   ForgetReason,
   ForgottenEvent,
   Ledger,
-  VouchedEvent,
 } from "./ledger-types.ts";
 import {
   type AdmissionVerdict,
@@ -69,8 +69,8 @@ interface LedgerOptions extends KnownNaras {
 }
 
 /**
- * Largest number of peers that are remembered as vouchers of one event. After that, only peers with
- * standing are added.
+ * Largest number of peers that are remembered as vouchers of one event. After that, only trusted
+ * peers are added.
  */
 const maxVouchers = 64;
 
@@ -89,12 +89,12 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
   const counters = createForgottenCounters();
   const adds = createListeners<AddedEvent>();
   const forgets = createListeners<ForgottenEvent>();
-  const vouches = createListeners<VouchedEvent>();
-  const { hasStanding = () => true } = naras;
+  const { tierOf = trustAll } = naras;
+  const isTrustedNara = (name: string): boolean => isTrustedTier(tierOf(name));
 
   /** A trusted copy ranks above an untrusted one. If both are equally trusted, the better proof wins. */
   const rankOfCopy = (event: SyncEvent, trust: EventTrust): number =>
-    (isTrusted(event, trust, hasStanding) ? trustBonus : 0) + proofRankOf(event, trust);
+    (isTrusted(event, trust, tierOf) ? trustBonus : 0) + proofRankOf(event, trust);
 
   const forgetAll = (slots: Iterable<number>, reason: ForgetReason): readonly ForgottenEvent[] => {
     const forgotten: ForgottenEvent[] = [];
@@ -124,8 +124,8 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     forgotten: ForgottenEvent | undefined,
   ): AddOutcome => {
     store.add(event, trust);
-    const { tier, vouchers } = trust;
-    const added = { event, forgotten: forgotten?.event, tier, vouchers };
+    const { proof, vouchers } = trust;
+    const added = { event, forgotten: forgotten?.event, proof, vouchers };
     if (forgotten !== undefined) forgets.notify(forgotten);
     adds.notify(added);
     return accept(added);
@@ -135,10 +135,9 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     const { vouchers } = store.trustAt(slot);
     // A voucher needs almost as much memory as an event, so the total number is limited too.
     const hasRoom = vouchers.length < maxVouchers && extraVoucherCount < capacity / 2;
-    if (vouchers.includes(voucher) || !(hasRoom || hasStanding(voucher))) return;
+    if (vouchers.includes(voucher) || !(hasRoom || isTrustedNara(voucher))) return;
     extraVoucherCount += 1;
     store.setVouchers(slot, [...vouchers, voucher]);
-    vouches.notify({ event: store.eventAt(slot), ...store.trustAt(slot) });
   };
 
   /**
@@ -159,14 +158,14 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     if (!exceedsLargeLimit && keptRank < bestRankOfCopy && rankOfCopy(event, trust) > keptRank) {
       return remember(event, trust, forget(slot, "replaced"));
     }
-    if (keptTrust.tier === "vouched") for (const voucher of trust.vouchers) vouch(slot, voucher);
+    if (keptTrust.proof === "vouched") for (const voucher of trust.vouchers) vouch(slot, voucher);
     return refuse("duplicate");
   };
 
   const withTrust = (event: SyncEvent, trust: EventTrust): EventWithTrust => ({
     event,
-    isHearsay: trust.tier === "vouched",
-    isTrusted: isTrusted(event, trust, hasStanding),
+    isHearsay: trust.proof === "vouched",
+    isTrusted: isTrusted(event, trust, tierOf),
   });
 
   const admit = (event: SyncEvent, trust: EventTrust): AdmissionVerdict => {
@@ -187,7 +186,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
   };
 
   const isCheckpointOfStranger = ({ kind, payload }: SyncEvent): boolean =>
-    kind === "checkpoint" && !hasStanding(payload.subject);
+    kind === "checkpoint" && !isTrustedNara(payload.subject);
   const trackCheckpointAndPickEvicted = createCheckpointLimit(
     (checkpoint) => isCheckpointOfStranger(checkpoint) && store.find(checkpoint.id) !== noSlot,
   );
@@ -197,13 +196,11 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
   const add = (event: CheckedEvent, options = noOptions): AddOutcome => {
     const slot = store.find(event.id);
     const trust = trustFor(options);
-    const isUntrusted = !isTrusted(event, trust, hasStanding);
+    const isUntrusted = !isTrusted(event, trust, tierOf);
     const exceedsLargeLimit = isUntrusted && store.largeSize() >= maxLargeEvents && isLarge(event);
     if (slot !== noSlot) return addCopy(slot, event, trust, exceedsLargeLimit);
     if (exceedsLargeLimit) return refuse("ledger_full");
     if (isUntrusted) forgetAndNotify(countAndPickSurplus(event, capacity), "capacity");
-    const isMine = options.tier !== "vouched" && options.isOwnObservation === true;
-    if (isMine && isKnownFact(store, event, hasStanding)) return refuse("known_fact");
     const place = store.rivalCount(event) < fewestRivals ? admitted : admit(event, trust);
     if (place === "outdated") return refuse("outdated");
     const oldCheckpoint = isCheckpointOfStranger(event) && trackCheckpointAndPickEvicted(event);
@@ -239,7 +236,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
       forgets.notify(forgotten);
       const event = alreadyChecked(forgotten.event);
       for (const voucher of forgotten.vouchers)
-        if (voucher !== name) add(event, { tier: "vouched", voucher });
+        if (voucher !== name) add(event, { proof: "vouched", voucher });
     }
   };
 
@@ -272,7 +269,7 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     },
     isTrusted(id) {
       const slot = store.find(id);
-      return slot !== noSlot && isTrusted(store.eventAt(slot), store.trustAt(slot), hasStanding);
+      return slot !== noSlot && isTrusted(store.eventAt(slot), store.trustAt(slot), tierOf);
     },
     mayShare: ({ id }) => store.mayShareAt(store.find(id)),
     events: store.events,
@@ -309,14 +306,13 @@ export function createLedger({ capacity: initialCapacity, ...naras }: LedgerOpti
     forgotten: counters.all,
     onAdd: adds.add,
     onForget: forgets.add,
-    onVouch: vouches.add,
   };
 }
 
 const noOptions: AddOptions = {};
 
 const trustFor = (options: AddOptions): EventTrust =>
-  options.tier === "vouched" ? { tier: "vouched", vouchers: [options.voucher] } : provenTrust;
+  options.proof === "vouched" ? { proof: "vouched", vouchers: [options.voucher] } : provenTrust;
 
 const proofRank = { hearsay: 0, unsigned: 1, signed: 2 };
 /** More than the highest rank of a proof. */
@@ -324,41 +320,14 @@ const trustBonus = 3;
 const bestRankOfCopy = trustBonus + proofRank.signed;
 
 /** A signed event contains its own proof, so other naras will believe it too. Voters sign checkpoints. */
-function proofRankOf(event: SyncEvent, { tier }: EventTrust): number {
-  if (tier === "vouched") return proofRank.hearsay;
+function proofRankOf(event: SyncEvent, { proof }: EventTrust): number {
+  if (proof === "vouched") return proofRank.hearsay;
   return event.kind === "checkpoint" || isSigned(event) ? proofRank.signed : proofRank.unsigned;
 }
 
 function hasCheckpoint(store: EventStore, subject: string): boolean {
   for (const slot of store.checkpointsOf(subject)) {
-    if (store.trustAt(slot).tier === "proven") return true;
-  }
-  return false;
-}
-
-/**
- * Whether a proven event of a nara with standing already contains the same fact. A nara does not add
- * its own observation of a restart that is proven, or a second first sighting of the same nara
- * (docs/reference/protocol/events-and-ledger.md §5, Content dedupe).
- */
-function isKnownFact(
-  store: EventStore,
-  event: SyncEvent,
-  hasStanding: (name: string) => boolean,
-): boolean {
-  if (event.kind !== "observation") return false;
-  const { type, observer, subject, restart_num, start_time } = event.payload;
-  if (type !== "restart" && type !== "first-seen") return false;
-  for (const slot of store.targeting(subject)) {
-    const known = store.eventAt(slot);
-    if (known.kind !== "observation" || known.payload.type !== type) continue;
-    const { payload } = known;
-    if (store.trustAt(slot).tier !== "proven" || !hasStanding(payload.observer)) continue;
-    const isSame =
-      type === "restart"
-        ? payload.restart_num === restart_num && payload.start_time === start_time
-        : payload.observer === observer;
-    if (isSame) return true;
+    if (store.trustAt(slot).proof === "proven") return true;
   }
   return false;
 }

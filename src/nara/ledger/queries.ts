@@ -5,7 +5,6 @@
  */
 
 import type { EventKindName } from "../events/event-kinds.ts";
-import type { ObservationPayload } from "../events/observation.ts";
 import type { SyncEvent, SyncEventOf } from "../events/sync-event.ts";
 import { latestCheckpoint } from "./latest-checkpoint.ts";
 import type { LedgerReader } from "./ledger-types.ts";
@@ -14,7 +13,7 @@ export type FactReader = Pick<LedgerReader, "about" | "ofKind" | "newest" | "tar
 
 /** A view of the ledger without hearsay. */
 export function provenOnly(ledger: FactReader & Pick<LedgerReader, "trustOf">): FactReader {
-  const isProven = ({ id }: SyncEvent): boolean => ledger.trustOf(id)?.tier === "proven";
+  const isProven = ({ id }: SyncEvent): boolean => ledger.trustOf(id)?.proof === "proven";
   const proven = <Kind extends EventKindName>(events: readonly SyncEventOf<Kind>[]) =>
     (events as readonly SyncEvent[]).filter(isProven) as SyncEventOf<Kind>[];
   return {
@@ -30,10 +29,3 @@ export const latestCheckpointOf = (
   ledger: FactReader,
   name: string,
 ): SyncEventOf<"checkpoint"> | undefined => latestCheckpoint(ledger.targeting("checkpoint", name));
-
-/** The first backfill: an observation from the time before naras sent events. */
-export const backfillOf = (
-  ledger: Pick<LedgerReader, "targeting">,
-  name: string,
-): ObservationPayload | undefined =>
-  ledger.targeting("observation", name).find(({ payload }) => payload.is_backfill)?.payload;

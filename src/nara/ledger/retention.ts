@@ -26,7 +26,7 @@ export const fewestRivals = Math.min(maxPingsPerTarget, maxObservationsPerPair);
 export interface EventWithTrust {
   readonly event: SyncEvent;
   readonly isHearsay: boolean;
-  /** Whether a nara with standing has signed it, or vouches for it. */
+  /** Whether a trusted nara has signed it, or vouches for it. */
   readonly isTrusted: boolean;
 }
 

@@ -25,15 +25,15 @@ test("the sample pool of a ledger is the same as one made from its events", () =
   expect([...importances]).toEqual([0, 2, 0]);
 });
 
-test("the sample pool contains no reports of naras without standing", () => {
-  const ledger = createLedger({ capacity: 9, hasStanding: () => false });
+test("the sample pool contains no reports of untrusted naras", () => {
+  const ledger = createLedger({ capacity: 9, tierOf: () => "new" });
   for (const event of [change(1n, 2n), heyThere]) addEvent(ledger, event);
   expect(ledger.sharedSamplePool().events).toEqual([heyThere]);
 });
 
 test("the sample pool contains no hearsay", () => {
   const ledger = createLedger({ capacity: 9 });
-  addEvent(ledger, change(1n, 2n), { tier: "vouched", voucher: "dave" });
+  addEvent(ledger, change(1n, 2n), { proof: "vouched", voucher: "dave" });
   addEvent(ledger, heyThere);
   expect(ledger.sharedSamplePool().events).toEqual([heyThere]);
 });

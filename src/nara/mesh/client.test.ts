@@ -17,7 +17,7 @@ import {
 } from "../testing/mesh-nara.ts";
 import { createVirtualClock, type VirtualClock } from "../testing/virtual-clock.ts";
 import { createMeshClient, type MeshClient } from "./client.ts";
-import { createPeerRegistry, type PeerRegistry } from "./peers.ts";
+import { createPeerRegistry, maxPeers, type PeerRegistry } from "./peers.ts";
 import { createResolution } from "./resolution.ts";
 import { signResponse } from "./wire/auth.ts";
 
@@ -171,13 +171,6 @@ describe("requests of alice to bob", () => {
       refusal: { why: "server returned 400: journey stuck - no next nara available" },
     });
   });
-
-  test("checkpoints are fetched by offset", async () => {
-    expect(await soon(client.fetchCheckpoints("bob", 1000, 0))).toMatchObject({
-      ok: true,
-      value: { events: [], total: 0, hasMore: false },
-    });
-  });
 });
 
 describe("answers that alice refuses", () => {
@@ -196,10 +189,10 @@ describe("answers that alice refuses", () => {
     expect(peers.isProven("bob")).toBe(false);
   });
 
-  test("an answer that repeats its list of checkpoints is refused", async () => {
-    const body = utf8(`{${Array(11).fill(`"checkpoints":[${Array(10_000).fill("{}")}]`)}}`);
+  test("an answer that repeats its list of events is refused", async () => {
+    const body = utf8(`{${Array(11).fill(`"events":[${Array(10_000).fill("{}")}]`)}}`);
     mesh.tamper((answer) => ({ ...answer, body }));
-    expect(await refusalOf(client.fetchCheckpoints("bob", 1000, 0))).toMatchObject({
+    expect(await askSync()).toMatchObject({
       type: "untrusted",
     });
   });
@@ -374,15 +367,16 @@ describe("a nara that alice does not know", () => {
 });
 
 test("the number of peers is limited, and peers with only a hint are deleted first", () => {
-  const few = createPeerRegistry(3);
-  few.addHint("hinted", "100.64.0.9");
-  for (const name of ["one", "two", "three"]) few.setProven(name, "100.64.0.1");
-  expect(few.size).toBe(3);
-  expect(few.addressesOf("hinted")).toEqual([]);
-  few.setProven("one", "");
-  expect(few.addressesOf("one")).toEqual([]);
-  few.addHint("two", "x".repeat(257));
-  expect(few.addressesOf("two")).toEqual(["100.64.0.1"]);
-  few.forget("two");
-  expect(few.size).toBe(1);
+  const peers = createPeerRegistry();
+  for (const name of ["one", "two"]) peers.setProven(name, "100.64.0.1");
+  for (let count = 0; count < 2 * maxPeers; count++) peers.addHint(`hinted-${count}`, "100.64.0.9");
+  expect(peers.size).toBeLessThanOrEqual(maxPeers);
+  expect(peers.addressesOf("hinted-0")).toEqual([]);
+  expect(peers.provenCount()).toBe(2);
+  peers.setProven("one", "");
+  expect(peers.addressesOf("one")).toEqual([]);
+  peers.addHint("two", "x".repeat(257));
+  expect(peers.addressesOf("two")).toEqual(["100.64.0.1"]);
+  peers.forget("two");
+  expect(peers.provenCount()).toBe(0);
 });

@@ -8,21 +8,12 @@ import { maxBatchBytes, maxFrameBytes } from "../base/limits.ts";
 import type { MeshTransport } from "../base/mesh-transport.ts";
 import { nsPerS } from "../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
-import {
-  bool,
-  decodeGoStream,
-  encodeGo,
-  type GoType,
-  int64,
-  struct,
-  text,
-} from "../codec/go-types.ts";
+import { bool, decodeGoStream, encodeGo, type GoType, struct, text } from "../codec/go-types.ts";
 import type { JsonRefusal } from "../codec/json-reader.ts";
 import { syncRequest } from "../events/event-messages.ts";
 import { encodeSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import type { Coordinate } from "../identity/barrio.ts";
-import { type EventList, readEventList } from "../sync/event-list.ts";
-import { type InSteps, readListMessage, runInTurns } from "../sync/list-message.ts";
+import { type InSteps, runInTurns } from "../sync/list-message.ts";
 import { readSyncResponse, type SyncResponse, syncResponseClaim } from "../sync/sync-response.ts";
 import {
   checkZine,
@@ -71,11 +62,6 @@ export interface SyncQuestion {
   readonly maxEvents?: number;
 }
 
-export interface CheckpointPage extends EventList {
-  readonly total: number;
-  readonly hasMore: boolean;
-}
-
 type PeerReply<Value> = Promise<Outcome<Value, AskRefusal>>;
 
 export interface MeshClient {
@@ -106,16 +92,12 @@ export interface MeshClient {
   relayPostcard(name: string, card: Postcard): PeerReply<void>;
   /** Sends a runtime message. Resolves with the reason if it could not be sent, else with undefined. */
   sendMessage(toId: string, message: string, name: string): Promise<string | undefined>;
-  /**
-   * Fetches checkpoints from older naras. The list is not signed, so each checkpoint must be
-   * verified.
-   */
-  fetchCheckpoints(name: string, limit: number, offset: number): PeerReply<CheckpointPage>;
-  /** Asks a guide what it knows about others (`/standing`) or thinks of them (`/clout`). Go naras do not answer this. */
+  /** Asks a guide what it knows about others (`/acquaintances`) or thinks of them (`/clout`). Go naras do not answer this. */
   askGuide<Value>(
     name: string,
-    path: "/standing" | "/clout",
+    path: "/acquaintances" | "/clout",
     answer: GoType<Value>,
+    query?: string,
   ): PeerReply<Value>;
 }
 
@@ -285,28 +267,10 @@ export function createMeshClient(parts: MeshClientParts): MeshClient {
       return answer.ok ? undefined : answer.refusal.why;
     },
 
-    fetchCheckpoints: (name, limit, offset) =>
-      askForList(async (hostHooks) => {
-        const query = `limit=${limit}&offset=${offset}`;
-        const request = { ...get("/api/checkpoints/all"), query, ...hostHooks };
-        const read = await askAndRead(name, request, (page) =>
-          readListMessage(page, checkpointsPage),
-        );
-        if (!read.ok) return read;
-        const { events, ids, head } = read.value;
-        return accept({
-          ...readEventList(events, ids),
-          total: Number(head.total),
-          hasMore: head.has_more,
-        });
-      }),
-
-    askGuide: (name, path, answer) =>
-      askJson(name, answer, { ...get(path), isAuthenticated: true }),
+    askGuide: (name, path, answer, query) =>
+      askJson(name, answer, { ...get(path), ...(query && { query }), isAuthenticated: true }),
   };
 }
-
-const checkpointsPage = { list: "checkpoints", head: { total: int64, has_more: bool } };
 
 const get = (path: PathOf<"GET">): MeshQuestion => ({
   ...brief,

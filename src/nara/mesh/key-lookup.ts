@@ -2,7 +2,7 @@
  * Looks up the key of an unknown nara. First the relay is asked, then the neighbours. The nara must
  * then answer at the address that they name, with the key that they name. After that, the key is
  * pinned, and the next message of this nara can be verified.
- * (docs/reference/protocol/mesh-runtime-checkpoints.md §1, Resolution; docs/reference/differences.md, Trust)
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §1, Resolution)
  */
 
 import type { MeshHint, MeshHints } from "../base/mesh-transport.ts";

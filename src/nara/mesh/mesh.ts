@@ -5,6 +5,7 @@
 
 import type { Guide, MeshHints, MeshTransport } from "../base/mesh-transport.ts";
 import type { Cancel } from "../base/ports.ts";
+import type { TierOf } from "../base/tiers.ts";
 import { createMeshClient, type MeshClient, type MeshClientParts } from "./client.ts";
 import { createPeerRegistry, type PeerRegistry } from "./peers.ts";
 import { createResolution, type Resolution } from "./resolution.ts";
@@ -29,11 +30,12 @@ export interface Mesh {
 
 export interface MeshParts extends Omit<MeshClientParts, "send" | "peers"> {
   readonly transport: MeshTransport;
+  readonly tierOf: TierOf;
 }
 
 export function createMesh(parts: MeshParts): Mesh {
   const { transport, me, clock } = parts;
-  const peers = createPeerRegistry();
+  const peers = createPeerRegistry(parts.tierOf);
   const client = createMeshClient({
     ...parts,
     send: transport.send,

@@ -4,7 +4,9 @@
  * which is only used after the proven address.
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §1 "Client, discovery, resolution"; Weaknesses 4)
  */
+import { createFairStore } from "../base/fair-store.ts";
 import { maxFieldBytes } from "../base/limits.ts";
+import type { TierOf } from "../base/tiers.ts";
 
 export interface PeerRegistry {
   /** The nara has signed this address, or it is a guide and the relay names it. "" means that it has no address. */
@@ -24,8 +26,8 @@ export interface PeerRegistry {
   readonly size: number;
 }
 
-/** Room for all 2000 neighbours (docs/reference/differences.md), and for the few naras that this one has only called. */
-const maxPeers = 2100;
+/** Room for all 2000 neighbours, and for the naras that this one has only heard of. */
+export const maxPeers = 2500;
 
 /**
  * A relay that restarts is back by then. Hints are rarely repeated, so they are not deleted
@@ -40,14 +42,17 @@ interface Peer {
   readonly misses: number;
 }
 
-export function createPeerRegistry(max = maxPeers): PeerRegistry {
-  const peers = new Map<string, Peer>();
+export function createPeerRegistry(tierOf: TierOf = () => "new"): PeerRegistry {
+  const peers = createFairStore<Peer>({
+    max: maxPeers,
+    tierOf,
+    // Howdys can name any number of invented naras, so all hints count as entries of one owner.
+    ownerOf: (name, { proven }) => (proven === "" ? "" : name),
+  });
 
   const keep = (name: string, peer: Peer): void => {
-    peers.delete(name);
-    if (peer.proven === "" && peer.hinted === "") return;
-    peers.set(name, peer);
-    if (peers.size > max) peers.delete(leastImportant(peers));
+    if (peer.proven === "" && peer.hinted === "") peers.delete(name);
+    else peers.set(name, peer);
   };
 
   const peerOf = (name: string): Peer => peers.get(name) ?? { proven: "", hinted: "", misses: 0 };
@@ -79,20 +84,13 @@ export function createPeerRegistry(max = maxPeers): PeerRegistry {
     },
     provenCount() {
       let count = 0;
-      for (const { proven } of peers.values()) if (proven !== "") count++;
+      for (const [, { proven }] of peers.entries()) if (proven !== "") count++;
       return count;
     },
     isProven: (name) => peerOf(name).proven !== "",
-    forget: (name) => void peers.delete(name),
+    forget: (name) => peers.delete(name),
     get size() {
       return peers.size;
     },
   };
-}
-
-/** The oldest peer without a proven address. If all have one, the oldest. */
-function leastImportant(peers: ReadonlyMap<string, Peer>): string {
-  const [oldest = ""] = peers.keys();
-  for (const [name, { proven }] of peers) if (proven === "") return name;
-  return oldest;
 }

@@ -140,8 +140,8 @@ test("unsigned observations in a zine count as hearsay of its sender, and are no
   });
   const tease = teaseBy(alice);
   const answer = await nara.ask(signed(alice, "/gossip/zine", zineOf(alice, [rumour, tease])));
-  expect(nara.ledger.trustOf(rumour.id)).toEqual({ tier: "vouched", vouchers: ["alice"] });
-  expect(nara.ledger.trustOf(tease.id)?.tier).toBe("proven");
+  expect(nara.ledger.trustOf(rumour.id)).toEqual({ proof: "vouched", vouchers: ["alice"] });
+  expect(nara.ledger.trustOf(tease.id)?.proof).toBe("proven");
   expect(textOf(answer)).toContain(tease.id);
   expect(textOf(answer)).not.toContain(rumour.id);
   const told = await nara.ask(signed(carol, "/events/sync", '{"from":"carol","mode":"sample"}'));

@@ -11,6 +11,18 @@ export const highestBuzz = 182;
 /** After each such period buzz decreases and is published. */
 export const buzzPeriodS = 10;
 
+/** How much each thing that happens adds (§2, §4). An arrival is a first meeting or a restart. */
+export const buzzOf = {
+  ownHeyThere: 2,
+  heyThere: 1,
+  howdy: 1,
+  chau: 2,
+  social: 5,
+  arrival: 3,
+  missing: 10,
+  newFlair: 2,
+};
+
 /** How much buzz decreases in each period. */
 const coolingPerPeriod = 30;
 

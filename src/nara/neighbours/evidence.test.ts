@@ -1,12 +1,13 @@
 import { expect, test } from "vitest";
 import { evidencePayload } from "../events/social.ts";
-import { evidenceDelayMs, missingAfterS } from "./evidence.ts";
+import { provenOnlineMs } from "../life/fold.ts";
+import { evidenceDelayMs } from "./evidence.ts";
 
 test("if one piece of evidence is lost, the next one comes before the nara is MISSING", () => {
   for (const fraction of [0, 0.25, 0.5, 0.75, 0.999_999]) {
     const delayMs = evidenceDelayMs(fraction);
     expect(delayMs).toBeGreaterThanOrEqual(115_000);
-    expect(2 * delayMs).toBeLessThanOrEqual((missingAfterS - 30) * 1000);
+    expect(2 * delayMs).toBeLessThanOrEqual(provenOnlineMs - 30_000);
   }
 });
 

@@ -1,26 +1,14 @@
 /**
  * Evidence: events by which others see that a nara is online. If they see none for 300 s, they call
  * the nara MISSING, and count its next newspaper as a restart. So a nara that nobody can ping sends
- * some regularly (docs/reference/protocol/presence-and-life.md §5; docs/explanation/signs-of-life.md).
+ * some regularly (docs/reference/protocol/presence-and-life.md §5; docs/explanation/trust-and-life.md).
  */
-import { secondsOf } from "../base/nanoseconds.ts";
-import { missingAfterNs } from "../projections/online-status.ts";
 
-/**
- * Others call a nara MISSING when its latest evidence is older (docs/reference/protocol/presence-and-life.md
- * §5).
- */
-export const missingAfterS = secondsOf(missingAfterNs);
 /**
  * Time between two pieces of evidence. One may be lost, and 30 s are left for slow timers and
  * networks.
  */
 export const evidencePeriodMs = 125_000;
-/**
- * Neighbours that cannot be called get more time, because two pieces of evidence in a row may be
- * lost.
- */
-export const maxSilenceUncallableS = missingAfterS + 60 + evidencePeriodMs / 1000;
 /**
  * Random difference in both directions, so that naras that started together do not send at the same
  * time.

@@ -1,9 +1,8 @@
 /**
- * What one nara remembers about another one, and how it is sent in howdys and newspapers
+ * A life as howdys, newspapers and the web API send it
  * (docs/reference/protocol/presence-and-life.md, notation; identity.md §8).
  */
 
-import { maxRestarts } from "../base/limits.ts";
 import { convertedType } from "../codec/converted-type.ts";
 import {
   encodeGo,
@@ -15,6 +14,7 @@ import {
   text,
 } from "../codec/go-types.ts";
 import type { OnlineState } from "../identity/looks.ts";
+import { onlineState } from "../life/reports.ts";
 
 /**
  * The protocol calls this record an observation, like an event kind (docs/reference/glossary.md). Times are
@@ -49,6 +49,21 @@ export const noLife: LifeRecord = {
   avgPingRttMs: 0,
   lastPingTimeS: 0,
 };
+
+export interface RoundTrip {
+  readonly lastMs: number;
+  readonly averageMs: number;
+  /** Unix seconds. */
+  readonly measuredAtS: number;
+}
+
+export const lifeRecordOf = (life: Partial<LifeRecord>, roundTrip?: RoundTrip): LifeRecord => ({
+  ...noLife,
+  ...life,
+  lastPingRttMs: roundTrip?.lastMs ?? 0,
+  avgPingRttMs: roundTrip?.averageMs ?? 0,
+  lastPingTimeS: roundTrip?.measuredAtS ?? 0,
+});
 
 /**
  * The order of the fields, and which are left out, is the same as in the reference
@@ -97,60 +112,3 @@ export const lifeRecordType: GoType<LifeRecord> = convertedType(
 );
 
 export const encodeLifeRecord = (life: LifeRecord): string => encodeGo(lifeRecordType, life);
-
-/**
- * Combines the own record with that of a neighbour: it adds a start time if the own one is
- * unknown, and uses the larger counters and times (docs/reference/protocol/presence-and-life.md §2, Howdy).
- */
-export function mergeLife(own: LifeRecord, reported: LifeRecord): LifeRecord {
-  return {
-    ...own,
-    startTimeS:
-      own.startTimeS === 0 && reported.startTimeS > 0 ? reported.startTimeS : own.startTimeS,
-    lastSeenS: Math.max(own.lastSeenS, reported.lastSeenS),
-    restarts: Math.max(own.restarts, reported.restarts),
-    lastRestartS: Math.max(own.lastRestartS, reported.lastRestartS),
-  };
-}
-
-/**
- * Adds unknown times from the record of another nara, but changes none that are known. It adds
- * nothing about restarts, because this nara counts them itself: 0 is a count, too
- * (docs/reference/differences.md, Presence).
- */
-export const fillBlanks = (own: LifeRecord, reported: LifeRecord): LifeRecord => ({
-  ...own,
-  startTimeS: own.startTimeS || reported.startTimeS,
-  lastSeenS: own.lastSeenS || reported.lastSeenS,
-});
-
-/** Marks a nara that was offline or missing as online, without counting a restart. */
-export const onlineWithoutRestart = (life: LifeRecord): LifeRecord =>
-  isAbsent(life) ? { ...life, online: "ONLINE" } : life;
-
-/** Whether the nara is offline or missing. */
-export const isAbsent = (life: LifeRecord | undefined): boolean =>
-  life?.online === "OFFLINE" || life?.online === "MISSING";
-
-/**
- * Removes impossible values from the record of another nara: negative ones and times after
- * `nowS`.
- */
-export function plausibleLife(life: LifeRecord, nowS: number): LifeRecord {
-  const past = (timeS: number): number => (timeS > 0 && timeS <= nowS ? timeS : 0);
-  return {
-    ...life,
-    restarts: Math.min(maxRestarts, Math.max(0, life.restarts)),
-    // No uptime is longer than the time since 1970.
-    totalUptimeS: past(life.totalUptimeS),
-    startTimeS: past(life.startTimeS),
-    lastSeenS: past(life.lastSeenS),
-    lastRestartS: past(life.lastRestartS),
-    lastPingTimeS: past(life.lastPingTimeS),
-  };
-}
-
-/** "" for any other text. */
-export function onlineState(wire: string): OnlineState {
-  return wire === "ONLINE" || wire === "OFFLINE" || wire === "MISSING" ? wire : "";
-}

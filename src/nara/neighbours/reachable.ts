@@ -1,7 +1,7 @@
 /** Finds neighbours that a nara can call: those with a known key and address. */
 
 import type { Keyring } from "../trust/keyring.ts";
-import { isOnline, type Neighbour } from "./neighbourhood.ts";
+import { isOnline, type Neighbour } from "./neighbour.ts";
 
 /** Reads the neighbours that the presence service knows. */
 export interface Neighbours {

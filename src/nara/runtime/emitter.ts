@@ -43,6 +43,8 @@ export interface EmitterParts {
   /** A nara that stops says chau. A later event would show others that it is online again. */
   isStopping(): boolean;
   publish: PlazaConnection["publish"];
+  /** Called for each event that this nara emits. */
+  onEmitted(event: SyncEvent): void;
 }
 
 export type Emitter = Pick<ServiceContext, "emit" | "sign" | "publish" | "call">;
@@ -77,8 +79,9 @@ export function createEmitter(parts: EmitterParts): Emitter {
     const signed = sign(behaviour, payload, options);
     if (!signed.ok) return signed;
     const event = signed.value as SyncEvent;
+    parts.onEmitted(event);
     if (remembers(parts.personality, event)) {
-      const added = ledger.add(alreadyChecked(event), { isOwnObservation: true });
+      const added = ledger.add(alreadyChecked(event));
       if (!added.ok) {
         drops.count(added.refusal);
         return added;

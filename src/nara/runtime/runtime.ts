@@ -11,11 +11,15 @@ import { accept, type Outcome } from "../base/outcome.ts";
 import type { KeyPair, PlazaFrame, Ports } from "../base/ports.ts";
 import { createRateLimit } from "../base/rate-limit.ts";
 import { alwaysEnglish, type CurrentTexts } from "../base/texts.ts";
+import type { TierOf } from "../base/tiers.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
 import { type EventKindName, eventKinds } from "../events/event-kinds.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Vault } from "../identity/seal.ts";
 import { createLedger, type Ledger } from "../ledger/ledger.ts";
+import { provenOnlineMs } from "../life/fold.ts";
+import { createListening, type Listening } from "../life/listening.ts";
+import { createLives, type Lives } from "../life/lives.ts";
 import { createMesh, type Mesh } from "../mesh/mesh.ts";
 import { createProjections, type Projections } from "../projections/projections.ts";
 import type { CloutGiver } from "../projections/social-weight.ts";
@@ -24,7 +28,7 @@ import { createIgnoredTeases, type IgnoredTeases } from "../trust/ignored-teases
 import { createIntake, type Intake } from "../trust/intake.ts";
 import type { IntakeSource } from "../trust/judgement.ts";
 import { createKeyring, type KeyConflict, type Keyring } from "../trust/keyring.ts";
-import { createStanding, type Standing } from "../trust/standing.ts";
+import { createTrust, type Trust } from "../trust/trust.ts";
 import { proceed, type Self, type StageTools } from "./behaviour.ts";
 import { callId, createCalls } from "./calls.ts";
 import { createClockSkew } from "./clock-skew.ts";
@@ -39,7 +43,8 @@ import { peerTopic } from "./peer-topic.ts";
 import type { Verdict } from "./pipelines.ts";
 import { createPlazaConnection, type PlazaView } from "./plaza-connection.ts";
 import { type AnyBehaviour, createRegistry } from "./registry.ts";
-import type { EventArrival, Preview, Service, ServiceContext } from "./service.ts";
+import type { EventArrival, Preview, Service, ServiceContext, Surroundings } from "./service.ts";
+import { type CheckedCommand, checkedCommands, type ServiceApi } from "./service-api.ts";
 import { createServiceHost } from "./service-host.ts";
 import type { Timers } from "./timers.ts";
 import { createVerifier } from "./verifier.ts";
@@ -66,7 +71,9 @@ const maxRateKeys = 5000;
 export interface Runtime {
   readonly me: Self;
   readonly keyring: Keyring;
-  readonly standing: Standing;
+  readonly trust: Trust;
+  readonly lives: Lives;
+  readonly listening: Listening;
   readonly ledger: Ledger;
   readonly projections: Projections;
   readonly mesh: Mesh;
@@ -77,6 +84,9 @@ export interface Runtime {
   /** The topic filters of all events and messages. */
   readonly plazaFilters: readonly string[];
   readonly drops: DropCounters;
+  /** What each service offers to the owner. */
+  readonly apis: ReadonlyMap<Service, ServiceApi>;
+  readonly commands: ReadonlyMap<string, CheckedCommand>;
   /**
    * Starts the services in order, and then connects to the plaza. If one service cannot start,
    * those before it are stopped.
@@ -109,6 +119,11 @@ export interface RuntimeParts {
   /** Largest number of events in the ledger. */
   readonly capacity: number;
   readonly services: readonly Service[];
+  /** Without them, the nara has no neighbours and no timeline. */
+  readonly surroundings?: Partial<Surroundings>;
+  /** A service will send to this nara. @returns the id that the nara claims, if it is known */
+  onContact?(name: string): string | undefined;
+  onViewChange?(service: Service): void;
   /** In read-only mode, the nara only sends answers. */
   isReadOnly?(): boolean;
   onPlaza?(state: PlazaView): void;
@@ -116,6 +131,8 @@ export interface RuntimeParts {
   /** This nara has teased or was teased, and its personality ignores it. */
   onIgnoredTease?(tease: SyncEvent): void;
   onConflict?(conflict: KeyConflict): void;
+  /** The longest silence of a nara that still counts as online. Default: five minutes. */
+  patienceMsFor?(name: string): number;
   /** A message was received whose author's key is unknown. */
   onMissingKey?(name: string): void;
 }
@@ -123,20 +140,34 @@ export interface RuntimeParts {
 export function createRuntime(parts: RuntimeParts): Runtime {
   const { ports, me, keyPair, texts = alwaysEnglish } = parts;
   const { clock, random } = ports;
-  const keyring = createKeyring(me, clock.monotonicMs, {
-    onConflict: parts.onConflict,
-    hasStanding: (publicKey) => standing.hasKey(publicKey),
-  });
-  const standing = createStanding({ me: me.publicKey, keyring });
+  const guides = ports.mesh.guides ?? (() => []);
+  const tierOf: TierOf = (name) => trust.tierOf(name);
+  const keyring = createKeyring(me, clock.monotonicMs, { onConflict: parts.onConflict, tierOf });
   const ledger = createLedger({
     capacity: parts.capacity,
     isKnown: (name) => keyring.keyOf(name) !== undefined,
-    hasStanding: standing.has,
-    hasStayed: standing.hasStayed,
+    tierOf,
   });
-  // Otherwise the reports of an earlier key would get the standing of the new one.
+  // A nara that has left the plaza on purpose hears of others in zines.
+  const listening = createListening(
+    clock,
+    () => hasStarted && (!isPlazaEnabled || connection.state().state === "open"),
+  );
+  const lives = createLives({
+    me: me.name,
+    clock,
+    ledger,
+    listening,
+    tierOf,
+    hasGuides: () => guides().length > 0,
+    canAskOthers: () => ports.mesh.address() !== "",
+    patienceMsFor: parts.patienceMsFor ?? (() => provenOnlineMs),
+  });
+  const trust = createTrust({ ...lives, me: me.name, clock, keyring, guides });
+  // A new owner of a name inherits neither the life nor the reports of the earlier one.
+  keyring.onKeyForgotten(lives.forget);
   keyring.onKeyPinned(({ name, publicKey }) => ledger.forgetOnNewKey(name, publicKey));
-  const projections = createProjections(ledger, parts.identity, clock, standing);
+  const projections = createProjections(ledger, parts.identity);
   const drops = createDropCounters(parts.onDrop);
   const log = createLogger(ports.log, "runtime");
   const calls = createCalls(clock);
@@ -145,18 +176,20 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     transport: ports.mesh,
     me: { name: me.name, keyPair },
     keyring,
+    tierOf,
     clock,
     crypto: ports.crypto,
     isReadOnly: () => parts.isReadOnly?.() === true,
     countDrop: drops.count,
     noteSkew: clockSkew.note,
   });
+  keyring.onKeyForgotten(mesh.peers.forget);
   const verifier = createVerifier(ports.crypto);
   const gate = createEventGate({
     clock,
     crypto: verifier,
     keyring,
-    standing,
+    tierOf,
     me: me.name,
     onUnknown: (name) => parts.onMissingKey?.(name),
     noteSkew: clockSkew.note,
@@ -173,8 +206,9 @@ export function createRuntime(parts: RuntimeParts): Runtime {
   const intake = createIntake({
     gate,
     ledger,
+    me: me.name,
     keyring,
-    standing,
+    tierOf,
     clock,
     personality: parts.identity.personality,
     ignoredTeases,
@@ -182,6 +216,8 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     // Each rule is called with events of its own kind only.
     whyFalse: (event, source) => whyFalse.get(event.kind)?.(event as never, source),
     onIgnored: noteArrival,
+    // The own events that come back are from an earlier run, about which others are the witnesses.
+    onProven: (event) => event.emitter !== me.name && lives.takeEvent(event),
     onTaken({ event, source, claimedId }) {
       if ("from" in source && source.from !== event.emitter) secondHand.add(event.id);
       noteArrival(event, source);
@@ -251,6 +287,7 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     ignoredTeases,
     isReadOnly: () => parts.isReadOnly?.() === true,
     isStopping: () => hasStopped,
+    onEmitted: lives.takeEvent,
     publish: (topic, payload, qos) => connection.publish(topic, payload, qos),
   });
 
@@ -309,16 +346,19 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     onSubscribeRefused: (filter) => log.warn(`The plaza refuses the subscription to ${filter}.`),
   });
 
-  const contextFor = ({ name }: Service, { after, every }: Timers): ServiceContext => ({
+  const contextFor = (service: Service, { after, every }: Timers): ServiceContext => ({
     me,
+    personality: parts.identity.personality,
     clock,
     random,
-    log: createLogger(ports.log, name),
+    log: createLogger(ports.log, service.name),
     texts,
     ledger,
     projections,
     keyring,
-    standing,
+    trust,
+    lives,
+    listening,
     mesh,
     ...parts.vault,
     take(events, source) {
@@ -329,11 +369,12 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     isSecondHand: secondHand.has,
     // A handler only gets messages of its behaviour, so its type is correct.
     on(behaviour: AnyBehaviour, handler: never) {
-      if (behaviour.type === "event") return eventHandlers.add(behaviour.kind, name, handler);
-      messageHandlers.add(behaviour.kind, name, handler);
+      if (behaviour.type === "event")
+        return eventHandlers.add(behaviour.kind, service.name, handler);
+      messageHandlers.add(behaviour.kind, service.name, handler);
     },
     answer({ kind, answer }, handler) {
-      messageHandlers.add(kind, name, (message) => {
+      messageHandlers.add(kind, service.name, (message) => {
         const payload = handler(message as never);
         const to = { name: message.from, id: message.fromId };
         if (payload !== undefined) emitter.emit(answer, payload, { to, inReplyTo: message.id });
@@ -348,6 +389,17 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     onPlazaOpen: (listener) => void openListeners.push(listener),
     plazaIsOpen: () => connection.state().state === "open",
     countDrop: drops.count,
+    contact(name) {
+      // The claim is used until the neighbour has signed its id.
+      const claimedId = parts.onContact?.(name);
+      const id = keyring.idOf(name) || claimedId;
+      return id && id !== me.id ? { name, id } : undefined;
+    },
+    viewChanged: () => parts.onViewChange?.(service),
+    neighbours: () => [],
+    isQuiet: () => false,
+    addNote: () => {},
+    ...parts.surroundings,
   });
 
   const services = createServiceHost({
@@ -360,7 +412,9 @@ export function createRuntime(parts: RuntimeParts): Runtime {
   return {
     me,
     keyring,
-    standing,
+    trust,
+    lives,
+    listening,
     ledger,
     projections,
     mesh,
@@ -369,6 +423,12 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     ignoredTeases,
     plazaFilters,
     drops,
+    apis: services.apis,
+    commands: checkedCommands(
+      [...services.apis.values()],
+      texts,
+      () => parts.isReadOnly?.() === true,
+    ),
     async start() {
       const outcome = await services.start();
       hasStarted = outcome.ok;

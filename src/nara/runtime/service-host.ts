@@ -7,9 +7,11 @@ import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { Clock, Log } from "../base/ports.ts";
 import { createLogger } from "./log.ts";
 import type { Service, ServiceContext } from "./service.ts";
+import type { ServiceApi } from "./service-api.ts";
 import { createTimers, type Timers } from "./timers.ts";
 
 export interface ServiceHost {
+  readonly apis: ReadonlyMap<Service, ServiceApi>;
   start(): Promise<Outcome<void>>;
   /** The last service has stopped when this function returns its promise. */
   stop(): Promise<void>;
@@ -46,6 +48,7 @@ export function createServiceHost(parts: ServiceHostParts): ServiceHost {
   };
 
   return {
+    apis: new Map(entries.map(({ service, lifecycle }) => [service, lifecycle])),
     stop,
     async start() {
       for (const entry of entries) {

@@ -9,20 +9,26 @@ import type { Cancel, Clock, Random } from "../base/ports.ts";
 import type { CurrentTexts } from "../base/texts.ts";
 import type { EventKindName, Payloads } from "../events/event-kinds.ts";
 import type { SyncEventOf } from "../events/sync-event.ts";
+import type { Personality } from "../identity/looks.ts";
 import type { Vault } from "../identity/seal.ts";
 import type { Ledger } from "../ledger/ledger.ts";
+import type { Listening } from "../life/listening.ts";
+import type { Lives } from "../life/lives.ts";
 import type { Mesh } from "../mesh/mesh.ts";
+import type { Neighbour } from "../neighbours/neighbour.ts";
 import type { Projections } from "../projections/projections.ts";
 import type { Intake } from "../trust/intake.ts";
 import type { IntakeSource } from "../trust/judgement.ts";
 import type { Keyring } from "../trust/keyring.ts";
-import type { Standing } from "../trust/standing.ts";
+import type { Trust } from "../trust/trust.ts";
 import type { Behaviour, BehaviourWithAnswer, Self } from "./behaviour.ts";
 import type { CallOutcome } from "./calls.ts";
 import type { EventBehaviour } from "./event-behaviour.ts";
 import type { Logger } from "./log.ts";
 import type { Message } from "./message.ts";
 import type { AnyBehaviour } from "./registry.ts";
+import type { ServiceApi } from "./service-api.ts";
+import type { TimelineNote } from "./timeline-note.ts";
 
 /** The receiver of a message. */
 export interface Addressee {
@@ -73,12 +79,23 @@ export interface EventArrival {
   readonly claimedId: string;
 }
 
+/** The part of the context that the runtime gets from the rest of the nara. */
+export interface Surroundings {
+  /** All known naras, in the order in which they became known. */
+  neighbours(): readonly Neighbour[];
+  /** Whether the nara has its quiet hours or is read-only. It should then begin nothing by itself. */
+  isQuiet(): boolean;
+  /** Adds a line to the timeline. */
+  addNote(note: TimelineNote): void;
+}
+
 /**
  * What a service can use. In services, this object is called `nara`. `seal` and `open` encrypt and
  * decrypt data that others keep for this nara.
  */
-export interface ServiceContext extends Vault {
+export interface ServiceContext extends Vault, Surroundings {
   readonly me: Self;
+  readonly personality: Personality;
   readonly clock: Pick<Clock, "nowNs" | "monotonicMs">;
   readonly random: Random;
   readonly log: Logger;
@@ -88,8 +105,11 @@ export interface ServiceContext extends Vault {
   /** What the events in the ledger say. It is always up to date. */
   readonly projections: Omit<Projections, "stop">;
   readonly keyring: Keyring;
-  /** Whose words count. */
-  readonly standing: Standing;
+  readonly trust: Trust;
+  /** Who is online, and how each nara has lived. */
+  readonly lives: Lives;
+  /** When this nara could not receive messages. */
+  readonly listening: Listening;
   /** Sends requests to single peers. */
   readonly mesh: Mesh;
   /** Checks events that others have sent, and adds them to the ledger. */
@@ -144,6 +164,11 @@ export interface ServiceContext extends Vault {
     behaviour: EventBehaviour<Kind>,
     event: SyncEventOf<Kind>,
   ): void;
+  /**
+   * Call it before sending to a neighbour. It makes sure that the neighbour can verify the message.
+   * Undefined for this nara, and for one whose id is unknown.
+   */
+  contact(name: string): Addressee | undefined;
   /** Sends a message to one peer and waits for its answer. */
   call<Payload, Answer>(
     behaviour: BehaviourWithAnswer<Payload, Answer>,
@@ -167,10 +192,12 @@ export interface ServiceContext extends Vault {
   plazaIsOpen(): boolean;
   /** Counts messages or events that the service has refused: one, if `count` is missing. */
   countDrop(reason: DropReason, count?: number): void;
+  /** One of the `views` of this service has changed. */
+  viewChanged(): void;
 }
 
-/** Functions that start and stop a service. If `start` refuses, all services are stopped. */
-export interface ServiceLifecycle {
+/** What the runtime uses of the result of `setup`. If `start` refuses, all services are stopped. */
+export interface ServiceLifecycle extends ServiceApi {
   start?(): Outcome<void> | Promise<Outcome<void>>;
   /** Called once, also if a later service could not start. */
   stop?(): void | Promise<void>;
@@ -191,7 +218,8 @@ export interface ServiceWith<Functions> extends Service {
 
 /**
  * Declares a service. `setup` registers the handlers, and its closure contains the state of the
- * service. It returns the functions that others can call, and `start` and `stop` if necessary.
+ * service. It returns what it has of these: `views` and `commands` for the owner (service-api.ts),
+ * functions for other services, `start` and `stop`.
  *
  * @param behaviours the kinds of its messages. The kinds of their answers are added.
  */

@@ -173,7 +173,7 @@ export const byName: KeyFinder = ({ from, fromId }, keyring) => {
 
 /**
  * Pins the author's id. Refuses the message if another id is pinned for the author. If another nara has taken
- * the id, the author must use the main name of its key. It must come after `verified`.
+ * the id, the author must have proved its name. It must come after `verified`.
  */
 export const pinsId: ReceiveStage = {
   name: "id",
@@ -181,7 +181,7 @@ export const pinsId: ReceiveStage = {
     if (fromId === me.id) return drop("id_conflict");
     keyring.pin(from, fromId, keyring.keyOf(from) ?? "", false);
     const id = keyring.idOf(from);
-    const isAllowed = id === "" ? keyring.keyOfMainName(from) !== undefined : id === fromId;
+    const isAllowed = id === "" ? keyring.isProven(from) : id === fromId;
     return isAllowed ? proceed : drop("id_conflict");
   },
 };
@@ -217,7 +217,7 @@ export function matchesKnownKey(introduction: (message: Message) => AuthorClaims
 
 /**
  * Pins the key that has verified a message. It must be the last stage, so that refused messages
- * leave no keys behind. The handler deletes the keys of naras that do not become neighbours.
+ * leave no keys behind.
  */
 export function pinsKey(introduction: (message: Message) => AuthorClaims): ReceiveStage {
   return {

@@ -65,7 +65,7 @@ test("an unsigned copy does not prevent the signed original from being added", (
   const [copy] = eventsIn(answerLedgerRequest(about("bob"), [tease(5n)], "me"));
   expect(copy).toEqual(tease(5n));
   const ledger = createLedger({ capacity: 9 });
-  if (copy !== undefined) addEvent(ledger, copy, { tier: "vouched", voucher: "me" });
+  if (copy !== undefined) addEvent(ledger, copy, { proof: "vouched", voucher: "me" });
   expect(addEvent(ledger, original).ok).toBe(true);
   expect(ledger.get(original.id)).toEqual(original);
 });

@@ -35,6 +35,7 @@ const author: ZineAuthor = {
   me: alice.name,
   isSecondHand: () => false,
   certainPresenceOf: () => "ONLINE",
+  recentReports: () => [],
 };
 
 function ledgerWith(events: readonly SyncEvent[]) {
@@ -135,9 +136,9 @@ test("an answer from a part of the ledger is the same as one from all events", (
             ...{ type: "status-change", importance: 2n, online_state: "ONLINE" },
           });
     const isHearsay = event.kind === "observation" && randomBelow(3) === 0;
-    addEvent(ledger, event, isHearsay ? { tier: "vouched", voucher: "carol" } : {});
+    addEvent(ledger, event, isHearsay ? { proof: "vouched", voucher: "carol" } : {});
   }
-  const proven = ledger.events().filter(({ id }) => ledger.trustOf(id)?.tier === "proven");
+  const proven = ledger.events().filter(({ id }) => ledger.trustOf(id)?.proof === "proven");
   const answerer = { printEvent: encodeSyncEvent, ...bob, nowNs, random };
 
   for (const mode of ["page", "recent", ""]) {

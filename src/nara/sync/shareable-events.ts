@@ -1,13 +1,14 @@
 /**
- * Selects the events that a nara sends to others (docs/reference/differences.md, Trust).
+ * Selects the events that a nara sends to others (docs/reference/differences.md, Lists of events).
  *
- * It sends no hearsay, and no reports of naras without standing. The signature of a list covers only the ids of
+ * It sends no hearsay, and no reports of naras that are not trusted. The signature of a list covers only the ids of
  * its events. So a free key could remove its signature from its report, and pass it on as hearsay of this nara.
  */
 
 import { maxSyncEvents } from "../base/limits.ts";
 import { isEvidence } from "../events/social.ts";
 import { encodeSyncEvent, type SyncEvent } from "../events/sync-event.ts";
+import { oldestFirst } from "../events/time-order.ts";
 import type { OnlineState } from "../identity/looks.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { matcherOf } from "./event-filter.ts";
@@ -25,6 +26,8 @@ export interface ZineAuthor {
   isSecondHand(id: string): boolean;
   /** What it knows for certain about the presence of another nara at this moment. */
   certainPresenceOf(name: string): OnlineState;
+  /** The reports that it has signed in the last five minutes. They are included also if their times are earlier. */
+  recentReports(): readonly SyncEvent[];
 }
 
 /** The longest page: its events, and others with the same time as the last one (sync/page.ts). */
@@ -86,7 +89,7 @@ export function eventsForRequest(
  */
 export function createZineContents(
   ledger: ShareableLedger,
-  { me, isSecondHand, certainPresenceOf }: ZineAuthor,
+  { me, isSecondHand, certainPresenceOf, recentReports }: ZineAuthor,
 ): (nowNs: bigint) => readonly PrintedEvent[] {
   /** The JSON of the events in the previous zine. */
   let printed = new Map<SyncEvent, string>();
@@ -101,7 +104,8 @@ export function createZineContents(
   };
 
   return (nowNs) => {
-    const recent = zineEvents(ledger.since(nowNs - zineSpanNs - 1n), nowNs);
+    const late = oldestFirst(recentReports().filter(({ tsNs }) => tsNs < nowNs - zineSpanNs));
+    const recent = [...late, ...zineEvents(ledger.since(nowNs - zineSpanNs - 1n), nowNs)];
     const newest = withoutOldEvidence(recent.filter(isIncluded).reverse());
     const texts = new Map<SyncEvent, string>();
     let units = 0;

@@ -11,6 +11,7 @@ import { utf8 } from "../codec/utf8.ts";
 import type { Coordinate } from "../identity/barrio.ts";
 import { createIdentity } from "../identity/identity.ts";
 import type { Personality } from "../identity/looks.ts";
+import { trustAll } from "../ledger/event-trust.ts";
 import { createLedger, type Ledger } from "../ledger/ledger.ts";
 import type { EndpointParts, MeshNeighbour } from "../mesh/endpoints/endpoint.ts";
 import { residentEndpoints } from "../mesh/endpoints/resident-endpoints.ts";
@@ -20,7 +21,6 @@ import { createZineContents } from "../sync/shareable-events.ts";
 import { createEventGate } from "../trust/gate.ts";
 import { createIntake, type Intake } from "../trust/intake.ts";
 import { createKeyring, type Keyring } from "../trust/keyring.ts";
-import { createStanding } from "../trust/standing.ts";
 import { mintSoul } from "./mint-soul.ts";
 import { createSeededRandom } from "./seeded-random.ts";
 
@@ -66,19 +66,29 @@ export function createMeshNara(settings: MeshNaraSettings): MeshNara {
   for (const { name, id, publicKey } of known) {
     if (name !== me.name) keyring.pin(name, id, publicKey);
   }
-  const standing = createStanding({ me: me.publicKey, keyring });
+  const tierOf = trustAll;
   const ledger = createLedger({ capacity: 80_000 });
   const drops: DropReason[] = [];
   const heardFrom: string[] = [];
   const countDrop = (reason: DropReason, count = 1): void =>
     void drops.push(...Array<DropReason>(count).fill(reason));
-  const gate = createEventGate({ clock, crypto, keyring, standing, me: me.name });
+  const gate = createEventGate({ clock, crypto, keyring, tierOf, me: me.name });
   const personality = settings.personality ?? averagePersonality;
-  const intake = createIntake({ gate, ledger, keyring, personality, clock, countDrop });
+  const intake = createIntake({
+    gate,
+    ledger,
+    me: me.name,
+    keyring,
+    tierOf,
+    personality,
+    clock,
+    countDrop,
+  });
   const zineContentsAt = createZineContents(ledger, {
     me: me.name,
     isSecondHand: () => false,
     certainPresenceOf: () => "ONLINE",
+    recentReports: () => [],
   });
   const ask = createMeshRouter({
     me,
@@ -89,15 +99,13 @@ export function createMeshNara(settings: MeshNaraSettings): MeshNara {
     keyring,
     ledger,
     intake,
-    workBudget: createWorkBudget({ clock, knownSinceMs: keyring.pinnedAtMs }),
+    workBudget: createWorkBudget({ clock, tierOf: () => "new" }),
     meshIp: () => settings.meshIp ?? "",
     coordinates: () => settings.coordinates,
     neighbour: (name) => neighbours.find((one) => one.name === name),
     neighbours: () => neighbours,
-    standing,
-    lifeOf: () => undefined,
+    acquaintances: () => [],
     clout: { scores: () => new Map() },
-    uptimes: { names: () => [], summaryOf: () => undefined },
     extraEndpoints: residentEndpoints,
     zineContents: () => zineContentsAt(clock.nowNs()),
     lookUpKey: async () => {},

@@ -25,8 +25,9 @@ import type { EventBehaviour } from "../runtime/event-behaviour.ts";
 import type { Draft } from "../runtime/message.ts";
 import type { Verdict } from "../runtime/pipelines.ts";
 import type { AnyBehaviour } from "../runtime/registry.ts";
-import { createRuntime, type Runtime } from "../runtime/runtime.ts";
+import { createRuntime, type Runtime, type RuntimeParts } from "../runtime/runtime.ts";
 import type { Service } from "../runtime/service.ts";
+import { asMethods, type CommandsOf, readViews, type ViewsOf } from "../runtime/service-api.ts";
 import { createInMemoryPlaza, type InMemoryPlaza } from "./in-memory-plaza.ts";
 import { createSeededRandom } from "./seeded-random.ts";
 import { createVirtualClock, type VirtualClock } from "./virtual-clock.ts";
@@ -44,6 +45,8 @@ export interface MockPeer extends Self {
 }
 
 export interface MockRuntime {
+  commandsOf<One extends Service>(service: One): CommandsOf<One>;
+  viewOf<One extends Service>(service: One): ViewsOf<One>;
   readonly runtime: Runtime;
   readonly clock: VirtualClock;
   readonly plaza: InMemoryPlaza;
@@ -64,7 +67,7 @@ export interface MockRuntime {
   ): Promise<Verdict>;
 }
 
-export interface MockRuntimeParts {
+export interface MockRuntimeParts extends Pick<RuntimeParts, "surroundings" | "onContact"> {
   readonly services: readonly Service[];
   readonly crypto: Crypto;
   readonly name?: string;
@@ -126,6 +129,7 @@ export function createMockRuntime(parts: MockRuntimeParts): MockRuntime {
   };
   const plazaPort: Plaza = plaza.plaza;
   const runtime = createRuntime({
+    ...parts,
     ports: {
       clock,
       random: createSeededRandom(1),
@@ -142,7 +146,6 @@ export function createMockRuntime(parts: MockRuntimeParts): MockRuntime {
       personality: parts.personality ?? { agreeableness: 50, sociability: 50, chill: 50 },
     },
     capacity: 1000,
-    services: parts.services,
   });
 
   const stranger = (name: string): MockPeer => {
@@ -181,6 +184,8 @@ export function createMockRuntime(parts: MockRuntimeParts): MockRuntime {
   };
 
   return {
+    commandsOf: () => asMethods(runtime.commands) as never,
+    viewOf: (service) => readViews(runtime.apis.get(service) ?? {}) as never,
     runtime,
     clock,
     plaza,

@@ -7,13 +7,17 @@ import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import type { DropReason } from "../base/drops.ts";
 import type { MeshResponse } from "../base/mesh-transport.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
+import type { TierOf } from "../base/tiers.ts";
 import { newSyncEvent, signSyncEvent } from "../events/sync-event.ts";
+import { trustAll } from "../ledger/event-trust.ts";
 import { createLedger, type Ledger } from "../ledger/ledger.ts";
+import { provenOnlineMs, unknownLife } from "../life/fold.ts";
+import { createListening } from "../life/listening.ts";
+import { createLives } from "../life/lives.ts";
 import { createWorkBudget } from "../mesh/endpoints/work-budget.ts";
 import { notFound } from "../mesh/wire/answers.ts";
 import { signRequest } from "../mesh/wire/auth.ts";
-import { noLife } from "../neighbours/life-record.ts";
-import type { Neighbour } from "../neighbours/neighbourhood.ts";
+import type { Neighbour } from "../neighbours/neighbour.ts";
 import { zeroStatus } from "../neighbours/status.ts";
 import { createProjections } from "../projections/projections.ts";
 import { createKeyring } from "../trust/keyring.ts";
@@ -44,26 +48,39 @@ export interface WebApiFixtureSettings {
   readonly myName?: string;
   /** The neighbours to use instead of bob and carol. The first one was teased. */
   readonly names?: readonly string[];
-  /** Default: everybody has standing. */
-  readonly hasStanding?: (name: string) => boolean;
+  /** Default: everybody is trusted. */
+  readonly tierOf?: TierOf;
   readonly more?: Partial<WebApiParts>;
 }
 
 export function createWebApiFixture(settings: WebApiFixtureSettings = {}): WebApiFixture {
   const clock = createVirtualClock();
   const alice = personNamed(settings.myName ?? "alice");
-  const { hasStanding = () => true } = settings;
-  const ledger = createLedger({ capacity: 1000, hasStanding });
+  const { tierOf = trustAll } = settings;
+  const ledger = createLedger({ capacity: 1000, tierOf });
   const averagePersonality = { chill: 50, sociability: 50, agreeableness: 50 };
-  const projections = createProjections(
-    ledger,
-    { soulText: "scene", personality: averagePersonality },
-    clock,
-  );
+  const projections = createProjections(ledger, {
+    soulText: "scene",
+    personality: averagePersonality,
+  });
   const atS = secondsOf(clock.nowNs());
   const place = { x: 1.5, y: -2, height: 0.00001, error: 1 };
   const drops: DropReason[] = [];
-  const neighbours = (settings.names ?? ["bob", "carol"]).map(
+  const names = settings.names ?? ["bob", "carol"];
+  const lives = createLives({
+    me: alice.name,
+    clock,
+    ledger,
+    tierOf,
+    listening: createListening(clock, () => true),
+    hasGuides: () => false,
+    canAskOthers: () => true,
+    patienceMsFor: () => provenOnlineMs,
+  });
+  const online = { ...unknownLife, online: "ONLINE", lastSeenMs: atS * 1000 } as const;
+  lives.restore(alice.name, online);
+  for (const name of names) lives.restore(name, { ...online, startMs: (atS - 60) * 1000 });
+  const neighbours = names.map(
     (name): Neighbour => ({
       name,
       status: {
@@ -72,9 +89,7 @@ export function createWebApiFixture(settings: WebApiFixtureSettings = {}): WebAp
         personality: averagePersonality,
         coordinates: place,
       },
-      life: { ...noLife, online: "ONLINE", lastSeenS: atS, startTimeS: atS - 60 },
-      isMet: true,
-      noticedRestarts: 0,
+      life: lives.lifeOf(name),
       greetedMe: true,
     }),
   );
@@ -83,9 +98,11 @@ export function createWebApiFixture(settings: WebApiFixtureSettings = {}): WebAp
     clock,
     crypto: createNobleCrypto(),
     keyring: createKeyring(alice, clock.monotonicMs),
-    workBudget: createWorkBudget({ clock, knownSinceMs: () => undefined }),
+    workBudget: createWorkBudget({ clock, tierOf: () => "new" }),
     ledger,
     projections,
+    lives,
+    tierOf,
     status: () => ({
       ...zeroStatus,
       id: alice.id,
@@ -93,7 +110,7 @@ export function createWebApiFixture(settings: WebApiFixtureSettings = {}): WebAp
       coordinates: place,
       eventStoreByKind: ledger.countsByKind(),
     }),
-    life: () => ({ ...noLife, online: "ONLINE", lastSeenS: atS }),
+    life: () => lives.lifeOf(alice.name),
     barrio: () => ({ name: "ice cream", emoji: "🍧" }),
     barrioOf: () => ({ name: "popcorn", emoji: "🍿" }),
     neighbour: (name) => neighbours.find((one) => one.name === name),

@@ -1,18 +1,18 @@
 /**
- * Finds the votes that can prove a checkpoint: those of naras with standing. Two of them must be valid. The
+ * Finds the votes that can prove a checkpoint: those of trusted naras. Two of them must be valid. The
  * signature of the subject is verified too. All other votes are ignored, because anybody can invent them. The
- * name of the subject must belong to its id (docs/explanation/checkpoint-proof.md; docs/reference/differences.md, Trust;
+ * name of the subject must belong to its id (docs/explanation/trust-and-life.md; docs/reference/differences.md, Trust;
  * docs/reference/protocol/mesh-runtime-checkpoints.md §5, Weaknesses 1).
  */
 
 import type { Refusal } from "../base/drops.ts";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { SignatureClaim } from "../base/ports.ts";
+import { isTrustedTier, type TierOf } from "../base/tiers.ts";
 import { decodeBase64 } from "../codec/base64.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { attestationText, type CheckpointPayload } from "../events/checkpoint.ts";
-import type { IdOwner } from "./claimed-ids.ts";
-import type { Keyring } from "./keyring.ts";
+import type { IdOwner, Keyring } from "./keyring.ts";
 
 /** How many valid votes a checkpoint needs (docs/reference/protocol/events-and-ledger.md §3). */
 export const minCheckpointVotes = 2;
@@ -22,19 +22,18 @@ export const minCheckpointVotes = 2;
  */
 const cutoffS = 1_768_271_051n;
 
-/** The signature of a voter with standing, or of the subject. */
+/** The signature of a trusted voter, or of the subject. */
 export interface VoteClaim extends SignatureClaim {
   readonly voterId: string;
   readonly voter: IdOwner;
   /** This nara knows that the id belongs to the key. So a wrong signature is a forgery. */
   readonly isCertain: boolean;
-  readonly hasStanding: boolean;
+  readonly isTrusted: boolean;
 }
 
 export interface CheckpointProofParts {
   readonly keyring: Pick<Keyring, "keyOfId" | "ownersOfId" | "nameOfId" | "idOf">;
-  /** @param publicKey base64 */
-  hasStanding(publicKey: string): boolean;
+  readonly tierOf: TierOf;
   keyBytes(base64: string): Uint8Array | undefined;
 }
 
@@ -43,7 +42,8 @@ export function votesToVerify(
   checkpoint: CheckpointPayload,
   parts: CheckpointProofParts,
 ): Outcome<readonly VoteClaim[], Refusal> {
-  const { keyring, hasStanding, keyBytes } = parts;
+  const { keyring, tierOf, keyBytes } = parts;
+  const isTrusted = (name = ""): boolean => isTrustedTier(tierOf(name));
   if (checkpoint.as_of_time < cutoffS) return refuse({ reason: "stale" });
   const voterIds = checkpoint.voter_ids ?? [];
   if (voterIds.length < minCheckpointVotes) return refuse({ reason: "too_few_voters" });
@@ -58,13 +58,13 @@ export function votesToVerify(
     if (owners.length === 0) missingId ??= voterId;
     const knownKey = keyring.keyOfId(voterId);
     const isSubject = voterId === checkpoint.subject_id;
-    const isCertain = knownKey !== undefined && (isSubject || hasStanding(knownKey));
+    const isCertain = knownKey !== undefined && (isSubject || isTrusted(keyring.nameOfId(voterId)));
     // Somebody could invent several ids for one key, so keys are compared.
     if (isCertain && certainKeys.has(knownKey)) return refuse({ reason: "repeated_voter" });
     if (isCertain) certainKeys.add(knownKey);
     const signature = decodeBase64(checkpoint.signatures?.[index] ?? "");
     const message = utf8(attestationText(checkpoint, voterId));
-    const possible = owners.filter(({ publicKey }) => isSubject || hasStanding(publicKey));
+    const possible = owners.filter(({ name }) => isSubject || isTrusted(name));
     for (const voter of isCertain ? possible.slice(0, 1) : possible) {
       const publicKey = keyBytes(voter.publicKey);
       if (publicKey !== undefined && signature?.length === 64) {
@@ -75,7 +75,7 @@ export function votesToVerify(
           voterId,
           voter,
           isCertain,
-          hasStanding: hasStanding(voter.publicKey),
+          isTrusted: isTrusted(voter.name),
         });
       } else if (isCertain) return refuse({ reason: "invalid_signature" });
     }
@@ -88,6 +88,13 @@ export function votesToVerify(
   );
 }
 
+/** Whether the gate has verified the vote with this id in a checkpoint that it has accepted. */
+export const isVerifiedVoter = (
+  voterId: string,
+  { subject_id }: CheckpointPayload,
+  { keyring, tierOf }: { readonly keyring: Pick<Keyring, "nameOfId">; readonly tierOf: TierOf },
+): boolean => voterId === subject_id || isTrustedTier(tierOf(keyring.nameOfId(voterId) ?? ""));
+
 /** @param valid the claims whose signatures are valid */
 export const provesCheckpoint = (
   claims: readonly VoteClaim[],
@@ -97,7 +104,7 @@ export const provesCheckpoint = (
   countVoters(valid) >= minCheckpointVotes;
 
 const countVoters = (claims: readonly VoteClaim[]): number =>
-  new Set(claims.filter(({ hasStanding }) => hasStanding).map(({ voter }) => voter.publicKey)).size;
+  new Set(claims.filter(({ isTrusted }) => isTrusted).map(({ voter }) => voter.publicKey)).size;
 
 /** Voters sign only the id of the subject, so the name must be compared with the keyring. */
 function whySubjectNotKnown(

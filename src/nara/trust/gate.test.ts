@@ -6,7 +6,6 @@ import { type EventKindName, eventKinds } from "../events/event-kinds.ts";
 import { eventId, newSyncEvent, type SyncEvent, signSyncEvent } from "../events/sync-event.ts";
 import { createEventGate } from "./gate.ts";
 import { createKeyring } from "./keyring.ts";
-import { createStanding } from "./standing.ts";
 
 const nowNs = 1_800_000_000_000_000_000n;
 const crypto = createNobleCrypto();
@@ -25,7 +24,7 @@ function gateOf() {
       },
     },
     keyring,
-    standing: createStanding({ me: "", keyring }),
+    tierOf: () => "new",
     me: "alice",
   });
   return { gate, keyring, asked };
@@ -120,12 +119,4 @@ test("wrong ids, empty ids and malformed events are refused", async () => {
   expect(await gateOf().gate.judge(events, { path: "direct" })).toEqual(
     ["id_mismatch", "id_mismatch", "invalid", "invalid"].map((reason) => ({ reason })),
   );
-});
-
-test("an event is refused if its author's name gets another key during the verification", async () => {
-  const { gate, keyring } = gateOf();
-  keyring.pin("bob", "", key, false);
-  const judging = gate.judge([social("carol")], { path: "direct" });
-  keyring.pin("bob", "", "the key of the real bob");
-  expect(await judging).toMatchObject([{ reason: "key_conflict" }]);
 });

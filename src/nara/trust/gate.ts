@@ -2,7 +2,8 @@
  * The gate decides which events of other naras are believed. The same rules apply to all events,
  * however they arrived. The gate recomputes the id and verifies the signature with the author's
  * pinned key. It accepts unsigned observations as hearsay if a peer signed the list that contains
- * them. It refuses everything else with a reason (docs/reference/differences.md, Trust;
+ * them. It refuses everything else with a reason. It changes nothing: the intake pins the keys that it has
+ * proved (docs/reference/differences.md, Trust;
  * docs/reference/protocol/events-and-ledger.md §3, §4, Traps).
  */
 
@@ -11,21 +12,26 @@ import type { Refusal } from "../base/drops.ts";
 import { maxFutureNs } from "../base/limits.ts";
 import { msOf } from "../base/nanoseconds.ts";
 import type { Clock, Crypto, SignatureClaim } from "../base/ports.ts";
+import type { TierOf } from "../base/tiers.ts";
 import { decodeBase64, decodeBase64Into, encodeBase64 } from "../codec/base64.ts";
 import { whyNotAccepted } from "../events/acceptance.ts";
 import { isSigned, kindOf, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
 import { withoutUnsignedFields } from "../events/unsigned-fields.ts";
 import { alreadyChecked } from "../ledger/checked-event.ts";
-import { provesCheckpoint, votesToVerify } from "./checkpoint-proof.ts";
+import {
+  type CheckpointProofParts,
+  provesCheckpoint,
+  type VoteClaim,
+  votesToVerify,
+} from "./checkpoint-proof.ts";
 import type { IntakeSource, Judgement } from "./judgement.ts";
-import type { Keyring, PinVerdict } from "./keyring.ts";
-import type { Standing } from "./standing.ts";
+import type { Keyring } from "./keyring.ts";
 
 export interface EventGateParts {
   readonly clock: Pick<Clock, "nowNs">;
   readonly crypto: Pick<Crypto, "verify">;
-  readonly keyring: Keyring;
-  readonly standing: Pick<Standing, "hasKey" | "isGuide" | "meetVoter">;
+  readonly keyring: Pick<Keyring, "keyOf"> & CheckpointProofParts["keyring"];
+  readonly tierOf: TierOf;
   /** Name of this nara. */
   readonly me: string;
   /** Called for an event that did not come from the plaza, if the key of its author is unknown. */
@@ -53,7 +59,7 @@ const sliceBytes = digestBytes + signatureBytes;
 const maxDecodedKeys = 4096;
 
 export function createEventGate(parts: EventGateParts): EventGate {
-  const { clock, crypto, keyring, standing, me } = parts;
+  const { clock, crypto, keyring, tierOf, me } = parts;
   const hasher = createTextHasher();
   const keyBytes = createKeyDecoder();
 
@@ -81,7 +87,7 @@ export function createEventGate(parts: EventGateParts): EventGate {
   const prepareCheckpoint = (event: SyncEventOf<"checkpoint">): PreparedEvent => {
     // Only the votes that are kept may prove the checkpoint.
     const kept = withoutUnsignedFields(event);
-    const votes = votesToVerify(kept.payload, { keyring, hasStanding: standing.hasKey, keyBytes });
+    const votes = votesToVerify(kept.payload, { keyring, tierOf, keyBytes });
     if (!votes.ok) return votes.refusal;
     // A checkpoint that names an unknown id comes again later, so its id is hashed only now.
     if (!hasCorrectId(event, signedTextOf(event))) return { reason: "id_mismatch" };
@@ -89,15 +95,7 @@ export function createEventGate(parts: EventGateParts): EventGate {
     return {
       event: { ...kept, emitter: "", sig: "" },
       claims: votes.value,
-      isProvenBy(verdicts) {
-        const valid = votes.value.filter((_, index) => verdicts[index] === true);
-        if (!provesCheckpoint(votes.value, valid)) return false;
-        for (const { voterId, voter } of valid) {
-          keyring.keepVoter(voterId, voter);
-          standing.meetVoter(voter.publicKey);
-        }
-        return true;
-      },
+      votes: votes.value,
     };
   };
 
@@ -109,8 +107,7 @@ export function createEventGate(parts: EventGateParts): EventGate {
   ): PreparedEvent => {
     const { id, kind, emitter, sig, payload } = event;
     const { embeddedKey, claimedId } = kindOf(event);
-    const embedded = embeddedKey?.(payload);
-    const key = embedded ?? keyring.keyOf(emitter);
+    const key = embeddedKey?.(payload) ?? keyring.keyOf(emitter);
     if (key === undefined) {
       // Naras on the plaza send their keys there, so nobody needs to ask for them.
       if (source.path !== "plaza") parts.onUnknown?.(emitter);
@@ -127,9 +124,7 @@ export function createEventGate(parts: EventGateParts): EventGate {
       event: withoutUnsignedFields(event),
       claims: [{ publicKey, signature, message }],
       signedWith: key,
-      ...(embedded !== undefined && {
-        introduces: { claimedId: claimedId?.(payload) ?? "" },
-      }),
+      claimedId: claimedId?.(payload) ?? "",
     };
   };
 
@@ -140,53 +135,37 @@ export function createEventGate(parts: EventGateParts): EventGate {
   const prepareUnsigned = (event: SyncEvent, source: IntakeSource): PreparedEvent => {
     if (event.kind !== "observation" || !("from" in source)) return { reason: "unsigned" };
     // Guides and this nara send no hearsay. Somebody has removed the signature, which the list does not cover.
-    if (source.path !== "import" && (source.from === me || standing.isGuide(source.from)))
+    if (source.path !== "import" && (source.from === me || tierOf(source.from) === "guide"))
       return { reason: "unsigned" };
     // This nara signs all its observations.
     if (event.payload.observer === me && source.from !== me) return { reason: "not_its_author" };
     return { event: { ...event, emitter: "", emitterId: "", sig: "" }, voucher: source.from };
   };
 
-  /**
-   * Pins the key in a hey_there or chau. If another peer sent the event, it may have invented the
-   * nara, so `pinIntroduced` limits how many it can introduce. The own saved memories are trusted.
-   */
-  const pinIntroducedKey = (name: string, publicKey: string, source: IntakeSource): PinVerdict => {
-    const isFromOther = "from" in source && source.from !== name && source.from !== me;
-    if (isFromOther) return keyring.pinIntroduced(name, publicKey, source.from);
-    // The id is not pinned, because nobody signed it.
-    return keyring.pin(name, "", publicKey);
-  };
-
   const judgePrepared = (
     prepared: PreparedEvent,
-    areValid: boolean,
+    verdicts: readonly boolean[],
     source: IntakeSource,
     nowNs: bigint,
   ): Judgement => {
     if ("reason" in prepared) return prepared;
     const event = alreadyChecked(prepared.event);
     if (prepared.voucher !== undefined) {
-      return { tier: "vouched", event, voucher: prepared.voucher };
+      return { proof: "vouched", event, voucher: prepared.voucher };
     }
-    const { signedWith, introduces } = prepared;
-    if (!areValid) return { reason: "invalid_signature" };
-    if (signedWith === undefined) return { tier: "proven", event };
+    const { signedWith = "", claimedId = "", votes } = prepared;
+    if (votes !== undefined) {
+      const valid = votes.filter((_, index) => verdicts[index] === true);
+      if (!provesCheckpoint(votes, valid)) return { reason: "invalid_signature" };
+      return { proof: "proven", event, signedWith, claimedId, votes: valid };
+    }
+    if (verdicts[0] !== true) return { reason: "invalid_signature" };
     if (isTimeCheckedLast(event, source)) {
       const aheadNs = nowNs - event.tsNs;
       parts.noteSkew?.(event.emitter, msOf(aheadNs));
       if (aheadNs < -maxFutureNs) return { reason: "future" };
     }
-    if (introduces === undefined) {
-      const hasSameKey = keyring.confirm(event.emitter, signedWith);
-      return hasSameKey ? { tier: "proven", event, signedWith } : { reason: "key_conflict" };
-    }
-    const pin = pinIntroducedKey(event.emitter, signedWith, source);
-    if (pin !== "pinned" && pin !== "known") return { reason: pin };
-    keyring.claimId(introduces.claimedId, { name: event.emitter, publicKey: signedWith });
-    // Anybody who passes the event on could have changed the id.
-    const claimedId = source.path === "plaza" ? introduces.claimedId : "";
-    return { tier: "proven", event, introduction: { isNew: pin === "pinned", claimedId } };
+    return { proof: "proven", event, signedWith, claimedId };
   };
 
   const judge: EventGate["judge"] = async (events, source) => {
@@ -204,13 +183,8 @@ export function createEventGate(parts: EventGateParts): EventGate {
     let index = 0;
     return prepared.map((entry) => {
       const claimCount = "claims" in entry ? (entry.claims?.length ?? 0) : 0;
-      const start = index;
-      let areValid = claimCount > 0;
-      for (const end = index + claimCount; index < end; index++)
-        areValid &&= verdicts[index] === true;
-      if ("isProvenBy" in entry && entry.isProvenBy !== undefined)
-        areValid = entry.isProvenBy(verdicts.slice(start, index));
-      return judgePrepared(entry, areValid, source, nowNs);
+      index += claimCount;
+      return judgePrepared(entry, verdicts.slice(index - claimCount, index), source, nowNs);
     });
   };
 
@@ -246,14 +220,12 @@ type PreparedEvent =
   | {
       /** The event with a correct id and without unsigned fields. */
       readonly event: SyncEvent;
-      /** Signatures that must all be valid, unless `isProvenBy` decides. */
+      /** The signature of the author, or the votes of a checkpoint. */
       readonly claims?: readonly SignatureClaim[];
-      /** Decides whether enough votes of a checkpoint are valid. */
-      isProvenBy?(verdicts: readonly boolean[]): boolean;
+      readonly votes?: readonly VoteClaim[];
       /** Key of the author in base64, with which they are verified. */
       readonly signedWith?: string;
-      /** Set if the event contains the key of its author. */
-      readonly introduces?: { readonly claimedId: string };
+      readonly claimedId?: string;
       /** The peer that vouches for an unsigned event. */
       readonly voucher?: string;
     };

@@ -4,12 +4,13 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import type { DropReason } from "../base/drops.ts";
 import { createYieldToEventLoop } from "../base/event-loop-turns.ts";
+import { encodeBase64 } from "../codec/base64.ts";
 import { newSyncEvent, signSyncEvent } from "../events/sync-event.ts";
 import { createLedger } from "../ledger/ledger.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { createMeshNara, personNamed } from "../testing/mesh-nara.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
-import type { EventGate } from "./gate.ts";
+import { createEventGate, type EventGate } from "./gate.ts";
 import { createIntake } from "./intake.ts";
 import { createKeyring } from "./keyring.ts";
 
@@ -39,6 +40,8 @@ function createTestIntake(eventMs: number, judgement: "taken" | DropReason = "ta
   const intake = createIntake({
     gate,
     ledger,
+    me: "alice",
+    tierOf: () => "new",
     keyring: createKeyring({ name: "alice", id: "", publicKey: "" }, () => 0),
     personality: { agreeableness: 50, sociability: 50, chill: 50 },
     countDrop: () => {},
@@ -151,3 +154,27 @@ test.for([
     expect(verify.mock.calls.flatMap(([claims]) => claims)).toHaveLength(1);
   },
 );
+
+test("an event is refused if its author's name gets another key during the verification", async () => {
+  const bob = personNamed("bob");
+  const keyring = createKeyring({ name: "alice", id: "", publicKey: "" }, () => 0);
+  keyring.pin("bob", "", encodeBase64(bob.keyPair.publicKey), false);
+  const crypto = {
+    async verify() {
+      keyring.pin("bob", "", "the key of the real bob");
+      return [true];
+    },
+  };
+  const shared = { me: "alice", keyring, tierOf: () => "new" as const };
+  const intake = createIntake({
+    ...shared,
+    gate: createEventGate({ ...shared, clock: createVirtualClock(), crypto }),
+    ledger: createLedger({ capacity: 10 }),
+    personality: { agreeableness: 50, sociability: 50, chill: 50 },
+    countDrop: () => {},
+  });
+  const taken = await intake.take([signSyncEvent(event(0), "bob", bob.keyPair)], {
+    path: "direct",
+  });
+  expect(taken).toEqual({ added: 0, dropped: new Map([["key_conflict", 1]]) });
+});

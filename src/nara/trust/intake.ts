@@ -1,13 +1,15 @@
 /**
  * The intake: all events of other naras reach the ledger through it, however they arrived. It asks
- * the personality filter, the gate, the limits and the ledger, in this order. Long lists are
- * divided into slices. While the signatures of one slice are verified, the next one is prepared.
+ * the personality filter, the gate, the keyring, the limits and the ledger, in this order. It never
+ * asks what is believed about a life. Long lists are divided into slices.
+ * While the signatures of one slice are verified, the next one is prepared.
  */
 
 import type { DropReason, Refusal } from "../base/drops.ts";
 import { maxBatchEvents } from "../base/limits.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
+import { isTrustedTier, type TierOf } from "../base/tiers.ts";
 import { bringsKey, kindOf, mentionsOf, type SyncEvent } from "../events/sync-event.ts";
 import type { Personality } from "../identity/looks.ts";
 import type { AddOptions, AddRefusal, Ledger } from "../ledger/ledger-types.ts";
@@ -16,24 +18,26 @@ import type { IgnoredTeases } from "./ignored-teases.ts";
 import type { IntakeSource, Judgement } from "./judgement.ts";
 import type { Keyring } from "./keyring.ts";
 import { remembers } from "./personality-filter.ts";
-import type { Standing } from "./standing.ts";
 import { createSubjectLimiter, observationLimits } from "./subject-limiter.ts";
 
 export interface IntakeParts {
   readonly gate: EventGate;
   readonly ledger: Ledger;
-  readonly keyring: Pick<Keyring, "keyOf" | "claimId" | "forget">;
+  /** The name of this nara. */
+  readonly me: string;
+  readonly keyring: Pick<Keyring, "keyOf" | "claimId" | "confirm" | "pin" | "pinIntroduced">;
   readonly personality: Personality;
   /** Default: the owner does not see teases that the personality ignores. */
   readonly ignoredTeases?: IgnoredTeases;
-  /** Default: nobody has standing. */
-  readonly standing?: Pick<Standing, "has">;
+  readonly tierOf: TierOf;
   /** Lets other tasks run while a long list is processed. Without it they have to wait. */
   readonly clock?: Pick<Clock, "yieldToEventLoop">;
   /** Called for each event that passed the gate. Returns a reason if this nara knows that it is false. */
   whyFalse?(event: SyncEvent, source: IntakeSource): DropReason | undefined;
   /** Called for each refused event. */
   countDrop(reason: DropReason): void;
+  /** Called for each event that its author has signed, also if the ledger has no room for it. */
+  onProven?(event: SyncEvent): void;
   /** Called for each event that was added to the ledger. */
   onTaken?(taken: TakenEvent): void;
   /** Called for each event that was added to `ignoredTeases`. */
@@ -87,30 +91,20 @@ export interface Intake {
 const sliceLength = 256;
 /** Number of events that are added without a pause. Services may need a millisecond for each. */
 const addedAtOnce = 32;
-/**
- * Limits for the observations of one reporter about one subject. They are half of those for all
- * reporters, so that nobody can use up the limit alone. Reporters with standing have a limit for all
- * of them, so that others cannot use it up.
- */
-const reporterLimits = {
-  ...observationLimits,
-  events: observationLimits.events / 2,
-  subjects: 2 * observationLimits.subjects,
-};
 
 export function createIntake(parts: IntakeParts): Intake {
   const { gate, ledger, keyring, personality, ignoredTeases, clock, countDrop } = parts;
-  const limiterWithStanding = createSubjectLimiter(observationLimits);
-  const limiterOfOthers = createSubjectLimiter(observationLimits);
-  const reporterLimiter = createSubjectLimiter(reporterLimits);
+  const limiter = createSubjectLimiter(observationLimits);
+  const isTrusted = (name: string): boolean => isTrustedTier(parts.tierOf(name));
 
-  /** True if the stored report is by another nara without standing. Then the new copy may replace it. */
+  /** True if the stored report is by another nara that is not trusted. Then the new copy may replace it. */
   const mayReplaceReport = ({ id, kind, emitter }: SyncEvent): boolean =>
     kind === "observation" &&
-    ledger.reportersOf(id).every((name) => name !== emitter && !parts.standing?.has(name));
+    ledger.reportersOf(id).every((name) => name !== emitter && !isTrusted(name));
 
   const whyNotWanted: Intake["whyNotWanted"] = (event) => {
-    if (ledger.trustOf(event.id)?.tier === "proven" && !mayReplaceReport(event)) return "duplicate";
+    if (ledger.trustOf(event.id)?.proof === "proven" && !mayReplaceReport(event))
+      return "duplicate";
     if (ignoredTeases?.get(event.id) !== undefined) return "duplicate";
     if (repeatsCheckpoint({ event })) return "repeated_checkpoint";
     const isWanted = remembers(personality, event) || ignoredTeases?.isWanted(event) === true;
@@ -119,36 +113,49 @@ export function createIntake(parts: IntakeParts): Intake {
 
   /**
    * The sender may know the id of the author, also if this nara has the event already. Votes of the
-   * author can only be verified with its id (claimed-ids.ts).
+   * author can only be verified with its id.
    */
-  const noteClaimedId = (event: SyncEvent): void => {
-    const publicKey = keyring.keyOf(event.emitter);
-    const id = kindOf(event).claimedId?.(event.payload) ?? "";
-    if (publicKey !== undefined) keyring.claimId(id, { name: event.emitter, publicKey });
+  const noteClaimedId = (event: SyncEvent): void =>
+    keyring.claimId(kindOf(event).claimedId?.(event.payload) ?? "", event.emitter);
+
+  /** Tells the keyring what the gate has proved. Refuses if the name of the author has another key. */
+  const pinProven = (judged: ProvenEvent, source: IntakeSource): DropReason | undefined => {
+    const { event, signedWith, claimedId, votes } = judged;
+    const { emitter } = event;
+    if (votes !== undefined) {
+      for (const { voterId, voter } of votes) {
+        if (keyring.keyOf(voter.name) === voter.publicKey)
+          keyring.pin(voter.name, voterId, voter.publicKey, false);
+      }
+      return undefined;
+    }
+    if (!bringsKey(event)) return keyring.confirm(emitter, signedWith) ? undefined : "key_conflict";
+    const isPassedOn = "from" in source && source.from !== emitter && source.from !== parts.me;
+    // The id is only claimed, because nobody signed it.
+    const verdict = isPassedOn
+      ? keyring.pinIntroduced(emitter, signedWith, source.from)
+      : keyring.pin(emitter, "", signedWith);
+    if (verdict !== "pinned" && verdict !== "known") return verdict;
+    keyring.claimId(claimedId, emitter);
+    return undefined;
   };
 
   /**
-   * Whether somebody without standing tells about a nara whose key is unknown. Otherwise one key could
+   * Whether somebody who is not trusted tells about a nara whose key is unknown. Otherwise one key could
    * fill the memory with invented names.
    */
   const mayBeInvented = ({ event }: BelievedEvent, source: IntakeSource): boolean => {
     if (event.kind === "checkpoint") return false;
     if (mentionsOf(event).every((name) => keyring.keyOf(name) !== undefined)) return false;
     const sender = "from" in source ? source.from : event.emitter;
-    return ![sender, event.emitter].some((name) => parts.standing?.has(name));
+    return ![sender, event.emitter].some(isTrusted);
   };
 
   const exceedsLimits = (judged: BelievedEvent, source: IntakeSource): boolean => {
     const { event } = judged;
     if (event.kind !== "observation" || !isLive(source) || ledger.has(event.id)) return false;
-    const { subject } = event.payload;
-    const tS = secondsOf(event.tsNs);
-    const reporter = reporterOf(judged);
-    const hasStanding = parts.standing?.has(reporter) === true;
-    const subjectLimiter = hasStanding ? limiterWithStanding : limiterOfOthers;
-    return !(
-      reporterLimiter.allow(`${subject} ${reporter}`, tS) && subjectLimiter.allow(subject, tS)
-    );
+    if (isTrusted(reporterOf(judged))) return false;
+    return !limiter.allow(event.payload.subject, secondsOf(event.tsNs));
   };
 
   /**
@@ -173,12 +180,16 @@ export function createIntake(parts: IntakeParts): Intake {
     senderKey?: string,
   ): DropReason | undefined => {
     if ("reason" in judged) return judged.reason;
-    // The ledger stores only the name of a reporter, which may have got another key by now.
-    const reporterKey = judged.tier === "vouched" ? senderKey : judged.signedWith;
-    if (judged.event.kind === "observation" && reporterKey !== keyring.keyOf(reporterOf(judged)))
+    // The ledger stores only the name of a voucher, which may have got another key by now.
+    if (judged.proof === "vouched" && senderKey !== keyring.keyOf(judged.voucher))
       return "key_conflict";
+    const refusal =
+      (judged.proof === "proven" ? pinProven(judged, source) : undefined) ??
+      parts.whyFalse?.(judged.event, source);
+    if (refusal !== undefined) return refusal;
+    if (judged.proof === "proven") parts.onProven?.(judged.event);
     if (!remembers(personality, judged.event)) {
-      if (judged.tier === "proven") {
+      if (judged.proof === "proven") {
         ignoredTeases?.add(judged.event);
         parts.onIgnored?.(judged.event, source);
       }
@@ -187,13 +198,12 @@ export function createIntake(parts: IntakeParts): Intake {
     if (repeatsCheckpoint(judged)) return "repeated_checkpoint";
     if (mayBeInvented(judged, source)) return "unknown_subject";
     if (exceedsLimits(judged, source)) return "rate_limited";
-    const whyFalse = parts.whyFalse?.(judged.event, source);
-    if (whyFalse !== undefined) return whyFalse;
     const options: AddOptions =
-      judged.tier === "vouched" ? { tier: "vouched", voucher: judged.voucher } : proven;
+      judged.proof === "vouched" ? { proof: "vouched", voucher: judged.voucher } : proven;
     const outcome = ledger.add(judged.event, options);
     if (!outcome.ok) return outcome.refusal satisfies AddRefusal;
-    const claimedId = (judged.tier === "proven" && judged.introduction?.claimedId) || "";
+    // Anybody who passes the event on could have changed the id.
+    const claimedId = judged.proof === "proven" && source.path === "plaza" ? judged.claimedId : "";
     parts.onTaken?.({ event: judged.event, source, claimedId });
     return undefined;
   };
@@ -211,11 +221,7 @@ export function createIntake(parts: IntakeParts): Intake {
         const [judged = { reason: "invalid" }] = await (pending ?? gate.judge([event], source));
         if ("reason" in judged) return judged;
         const reason = whyNotWanted(event) ?? whyRefused() ?? addToLedger(judged, source);
-        if (reason === undefined) return undefined;
-        const isNew = judged.tier === "proven" && judged.introduction?.isNew === true;
-        // The key of a refused event is not kept.
-        if (isNew) keyring.forget(event.emitter);
-        return { reason };
+        return reason === undefined ? undefined : { reason };
       };
     },
     async take(events, source, measure = (work) => work()) {
@@ -274,12 +280,13 @@ export function createIntake(parts: IntakeParts): Intake {
   };
 }
 
-const proven: AddOptions = { tier: "proven" };
+const proven: AddOptions = { proof: "proven" };
 
 type BelievedEvent = Exclude<Judgement, Refusal>;
+type ProvenEvent = Extract<Judgement, { proof: "proven" }>;
 
 const reporterOf = (judged: BelievedEvent): string =>
-  judged.tier === "vouched" ? judged.voucher : judged.event.emitter;
+  judged.proof === "vouched" ? judged.voucher : judged.event.emitter;
 
 /** Old events come in any order. Their number is limited only by the ledger. */
 const isLive = ({ path }: IntakeSource): boolean => path !== "sync" && path !== "import";

@@ -2,6 +2,7 @@
 
 import type { Refusal } from "../base/drops.ts";
 import type { CheckedEvent } from "../ledger/checked-event.ts";
+import type { VoteClaim } from "./checkpoint-proof.ts";
 
 /**
  * How an event arrived. Zines, sync responses and imports are lists that a nara signed. `from` is
@@ -20,22 +21,14 @@ export type IntakeSource =
  */
 export type Judgement =
   | {
-      readonly tier: "proven";
+      readonly proof: "proven";
       readonly event: CheckedEvent;
-      /** The key that has verified it, base64. Checkpoints have none. */
-      readonly signedWith?: string;
-      /** Set if the event contains the key of its author. */
-      readonly introduction?: KeyIntroduction | undefined;
+      /** The key that has verified it, base64. "" for checkpoints. */
+      readonly signedWith: string;
+      /** The id in a hey_there or chau, which no signature covers; "" for none. */
+      readonly claimedId: string;
+      /** The valid votes of a checkpoint. */
+      readonly votes?: readonly VoteClaim[];
     }
-  | { readonly tier: "vouched"; readonly event: CheckedEvent; readonly voucher: string }
+  | { readonly proof: "vouched"; readonly event: CheckedEvent; readonly voucher: string }
   | Refusal;
-
-export interface KeyIntroduction {
-  /** The key was unknown before. */
-  readonly isNew: boolean;
-  /**
-   * See `EventKind.claimedId`. Always "" for events that do not come from the plaza, because the
-   * sender could have changed it.
-   */
-  readonly claimedId: string;
-}

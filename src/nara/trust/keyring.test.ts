@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
-import { createKeyring, type KeyConflict, maxIntroducedByOne } from "./keyring.ts";
+import { createKeyring, type KeyConflict, maxPins } from "./keyring.ts";
 
 const me = { name: "me", id: "my-id", publicKey: "my-key" };
+const keyringThatTrusts = (trusted: string) =>
+  createKeyring(me, () => 0, { tierOf: (name) => (name === trusted ? "trusted" : "new") });
 
 test("the first key for a name is pinned, and any other is refused and recorded", () => {
   const conflicts: KeyConflict[] = [];
@@ -35,8 +37,8 @@ test("a nara that claims the id of another one is known without an id", () => {
   expect(keyring.conflictsOf("alice")).toBe(1);
 });
 
-test("an id belongs to a nara with standing, even if others claimed it first", () => {
-  const keyring = createKeyring(me, () => 0, { hasStanding: (publicKey) => publicKey === "key-a" });
+test("an id belongs to a trusted nara, even if others claimed it first", () => {
+  const keyring = keyringThatTrusts("alice");
   keyring.pin("mallory", "id-a", "key-m");
   keyring.pin("alice", "id-a", "key-a");
   expect(keyring.nameOfId("id-a")).toBe("alice");
@@ -44,25 +46,23 @@ test("an id belongs to a nara with standing, even if others claimed it first", (
   expect([keyring.idOf("alice"), keyring.idOf("mallory")]).toEqual(["id-a", ""]);
 });
 
-test("false claims do not push out the owner of an id who has standing", () => {
-  const keyring = createKeyring(me, () => 0, { hasStanding: (publicKey) => publicKey === "key-v" });
-  keyring.claimId("id-v", { name: "voter", publicKey: "key-v" });
-  for (let index = 0; index < 9; index++)
-    keyring.claimId("id-v", { name: `free-${index}`, publicKey: `key-${index}` });
+test("false claims do not push out the trusted owner of an id", () => {
+  const keyring = keyringThatTrusts("voter");
+  for (const name of ["voter", ...Array.from({ length: 9 }, (_, index) => `free-${index}`)]) {
+    keyring.pin(name, "", `key-${name}`);
+    keyring.claimId("id-v", name);
+  }
   expect(keyring.ownersOfId("id-v")[0]?.name).toBe("voter");
 });
 
-test("the key of a guide replaces another one, and stays until it is no guide", () => {
+test("a key that the server names replaces another one, but not the own one", () => {
   const keyring = createKeyring(me, () => 0);
   keyring.pin("guide", "id-g", "key-m");
-  keyring.pinGuides([{ name: "guide", publicKey: "key-g" }]);
+  keyring.pinFromServer({ name: "guide", publicKey: "key-g" });
   expect([keyring.keyOf("guide"), keyring.idOf("guide")]).toEqual(["key-g", ""]);
   expect(keyring.pin("guide", "", "key-m")).toBe("key_conflict");
-  keyring.forget("guide");
-  expect(keyring.keyOf("guide")).toBe("key-g");
-  keyring.pinGuides([]);
-  keyring.forget("guide");
-  expect(keyring.keyOf("guide")).toBeUndefined();
+  keyring.pinFromServer({ name: "me", publicKey: "key-g" });
+  expect(keyring.keyOf("me")).toBe("my-key");
 });
 
 test("one key can have two names", () => {
@@ -110,22 +110,13 @@ test("a forgotten name can be pinned to another key", () => {
   expect(keyring.pin("alice", "id-a", "key-b")).toBe("pinned");
 });
 
-test("the number of recorded conflicts is limited", () => {
-  let recorded = 0;
-  const keyring = createKeyring(me, () => 0, { onConflict: () => void recorded++ });
-  for (let index = 0; index < 2000; index++) {
-    keyring.pin(`name-${index}`, "", "key");
-    keyring.pin(`name-${index}`, "", "key-m");
-  }
-  expect(recorded).toBe(500);
-});
-
-test("at most ten thousand names are pinned, and none is displaced", () => {
-  const keyring = createKeyring(me, () => 0);
-  for (let index = 0; index < 10_500; index++) keyring.pin(`name-${index}`, "", "key");
-  expect(keyring.size).toBe(10_000);
-  expect(keyring.pin("latecomer", "", "key")).toBe("too_many_neighbours");
-  expect(keyring.pin("name-0", "id-0", "key")).toBe("known");
+test("a flood of names displaces no trusted nara, and leaves room for a latecomer", () => {
+  const keyring = keyringThatTrusts("alice");
+  keyring.pin("alice", "", "key-a");
+  for (let index = 0; index < 2 * maxPins; index++) keyring.pin(`name-${index}`, "", "key");
+  expect(keyring.size).toBeLessThanOrEqual(maxPins);
+  expect([keyring.keyOf("me"), keyring.keyOf("alice")]).toEqual(["my-key", "key-a"]);
+  expect(keyring.pin("latecomer", "", "key")).toBe("pinned");
 });
 
 test("the callback is called for every conflict", () => {
@@ -139,45 +130,15 @@ test("the callback is called for every conflict", () => {
   expect(conflicts).toEqual(["alice 1", "alice 2"]);
 });
 
-test("one introducer can add a limited number of names, and others can still add theirs", () => {
+test("names that one nara introduces displace each other, unless they have spoken themselves", () => {
   const keyring = createKeyring(me, () => 0);
-  for (let index = 0; index < maxIntroducedByOne; index++) {
-    expect(keyring.pinIntroduced(`ghost-${index}`, `key-${index}`, "mallory")).toBe("pinned");
-  }
-  expect(keyring.pinIntroduced("one-more", "key-x", "mallory")).toBe("too_many_introduced");
-  expect(keyring.pinIntroduced("ghost-0", "key-0", "mallory")).toBe("known");
-  expect(keyring.pinIntroduced("ghost-0", "another-key", "mallory")).toBe("key_conflict");
-  expect(keyring.pinIntroduced("carol", "key-c", "bob")).toBe("pinned");
-});
-
-test("a nara that sends an event itself, or is forgotten, no longer counts for its introducer", () => {
-  const keyring = createKeyring(me, () => 0);
-  for (let index = 0; index < maxIntroducedByOne; index++)
-    keyring.pinIntroduced(`n-${index}`, "key", "bob");
-  expect(keyring.pin("n-0", "id-0", "key")).toBe("known");
-  keyring.forget("n-1");
-  expect(keyring.pinIntroduced("carol", "key-c", "bob")).toBe("pinned");
-  expect(keyring.pinIntroduced("dave", "key-d", "bob")).toBe("pinned");
-  expect(keyring.pinIntroduced("erin", "key-e", "bob")).toBe("too_many_introduced");
-});
-
-test("introducers without standing can use a quarter of the keyring, and all together half", () => {
-  const hasStanding = (publicKey: string) => publicKey.startsWith("key-of-guide");
-  const keyring = createKeyring(me, () => 0, { hasStanding });
-  const introduceMany = (introducer: string) => {
-    for (let index = 0; index < 12_000; index++) {
-      const name = `${introducer}-knows-${index}`;
-      keyring.pinIntroduced(name, `key-${index}`, `${introducer}-${index % 100}`);
-    }
-  };
-  introduceMany("stranger");
-  expect(keyring.size).toBe(2501);
-  for (let index = 0; index < 100; index++) {
-    keyring.pin(`guide-${index}`, "", `key-of-guide-${index}`);
-  }
-  introduceMany("guide");
-  expect(keyring.size).toBe(5101);
-  expect(keyring.pin("alice", "", "key-a")).toBe("pinned");
+  keyring.pinIntroduced("carol", "key-c", "bob");
+  keyring.pinIntroduced("dave", "key-d", "mallory");
+  keyring.pin("dave", "", "key-d");
+  for (let index = 0; index < 2 * maxPins; index++)
+    keyring.pinIntroduced(`ghost-${index}`, `key-${index}`, "mallory");
+  expect(["carol", "dave", "ghost-0"].map(keyring.keyOf)).toEqual(["key-c", "key-d", undefined]);
+  expect(keyring.pinIntroduced("carol", "another-key", "mallory")).toBe("key_conflict");
 });
 
 test("a name that nobody has proved belongs to the key of the latest newspaper", () => {
@@ -220,50 +181,9 @@ test("a signature proves a name only with the pinned key", () => {
   expect(keyring.keyOf("carol")).toBe("key-c");
 });
 
-test("a key keeps its main name if somebody takes over a copy of its newspaper", () => {
-  const keyring = createKeyring(me, () => 0);
-  keyring.pin("alias", "id-a", "key-a", false);
-  expect(keyring.keyOfMainName("alias")).toBe("key-a");
-  keyring.pinIntroduced("alias", "key-m", "mallory");
-  expect(keyring.keyOfId("id-a")).toBeUndefined();
-  keyring.pin("alice", "", "key-a");
-  expect(keyring.keyOfMainName("alice")).toBe("key-a");
-});
-
-test("if the main name of a key is forgotten, the next confirmed name replaces it", () => {
-  const keyring = createKeyring(me, () => 0);
-  for (const name of ["alice", "alias", "other"]) keyring.pin(name, "", "key-a");
-  keyring.forget("alice");
-  keyring.pin("alice", "", "key-m");
-  keyring.confirm("other", "key-a");
-  expect(["alias", "other"].map(keyring.keyOfMainName)).toEqual([undefined, "key-a"]);
-});
-
-test("the name of a guide is the main name of its key", () => {
-  const keyring = createKeyring(me, () => 0);
-  keyring.pin("alias", "", "key-a");
-  expect(keyring.keyOfMainName("alias")).toBe("key-a");
-  keyring.pinGuides([{ name: "alice", publicKey: "key-a" }]);
-  expect(keyring.keyOfMainName("alice")).toBe("key-a");
-  expect(keyring.keyOfMainName("alias")).toBeUndefined();
-});
-
-test("a name that was introduced without a signature does not stay the main name", () => {
-  const keyring = createKeyring(me, () => 0);
-  keyring.pinIntroduced("alias", "key-a", "mallory", false);
-  keyring.pinIntroduced("alias", "key-a", "mallory", false);
-  expect(keyring.keyOfMainName("alias")).toBe("key-a");
-  keyring.pin("alice", "", "key-a");
-  expect(keyring.keyOfMainName("alice")).toBe("key-a");
-});
-
 test("a nara whose id is pinned cannot be named as the owner of another id", () => {
   const keyring = createKeyring(me, () => 0);
-  const alice = { name: "alice", publicKey: "key-a" };
   keyring.pin("alice", "id-a", "key-a");
-  keyring.claimId("id-v", alice);
+  keyring.claimId("id-v", "alice");
   expect(keyring.ownersOfId("id-v")).toEqual([]);
-  keyring.claimId("id-a", alice);
-  keyring.forget("alice");
-  expect(keyring.ownersOfId("id-a")).toEqual([alice]);
 });

@@ -4,47 +4,38 @@
  * (docs/reference/differences.md, Presence and Trust; the reference: docs/reference/protocol/identity.md §10).
  *
  * Everybody can read an id on the plaza and claim it. So a claim never refuses a message. If several
- * naras claim one id, it belongs to one with standing, and otherwise to the first
- * (docs/explanation/standing.md).
+ * naras claim one id, it belongs to one that is trusted, and otherwise to the first
+ * (docs/explanation/trust-and-life.md).
  */
 import type { DropReason } from "../base/drops.ts";
+import { createFairStore } from "../base/fair-store.ts";
 import { createListeners } from "../base/listeners.ts";
-import type { Guide } from "../base/mesh-transport.ts";
-import { createClaimedIds, type IdOwner, maxIdLength } from "./claimed-ids.ts";
+import { isTrustedTier, type TierOf, type TrustTier } from "../base/tiers.ts";
 
 export interface KeyConflict {
   readonly name: string;
   readonly times: number;
 }
 
-export type PinVerdict =
-  | "pinned"
-  | "known"
-  | Extract<
-      DropReason,
-      "key_conflict" | "id_conflict" | "too_many_neighbours" | "too_many_introduced"
-    >;
+export interface IdOwner {
+  readonly name: string;
+  /** Base64. */
+  readonly publicKey: string;
+}
+
+export type PinVerdict = "pinned" | "known" | Extract<DropReason, "key_conflict" | "id_conflict">;
 
 export interface Keyring {
   /** Public key that is pinned for a name, base64; undefined if unknown. */
   keyOf(name: string): string | undefined;
-  /**
-   * Like `keyOf`, but undefined for all names of a key except its main name. That is the first name of the key,
-   * or the first proven one. If it is forgotten, the next name that is pinned or confirmed replaces it.
-   */
-  keyOfMainName(name: string): string | undefined;
   keyOfId(id: string): string | undefined;
   /** The naras to which the id may belong, the most certain one first. */
   ownersOfId(id: string): readonly IdOwner[];
-  /** Remembers that the id may belong to this nara, although nobody has proved it. Does nothing if another id is pinned for it. */
-  claimId(id: string, owner: IdOwner): void;
   /**
-   * Remembers the owner of the id, because its vote has proved a checkpoint. Others will ask for it,
-   * also when it has left. False claims cannot push it out.
+   * Remembers that the id may belong to this name, although nobody has proved it. A vote names its voter by id, so
+   * its signature shows which claim is true. Does nothing if the name has no key, or another id.
    */
-  keepVoter(id: string, owner: IdOwner): void;
-  /** Whether a vote of this id has proved a checkpoint. */
-  isVoter(id: string): boolean;
+  claimId(id: string, name: string): void;
   /** When the key was pinned, in monotonic milliseconds; undefined if unknown. */
   pinnedAtMs(name: string): number | undefined;
   /** Id that is pinned for a name; "" if unknown. */
@@ -59,16 +50,13 @@ export interface Keyring {
    * @param nameIsSigned whether the signature covers the author's name. In newspapers it does not:
    * anybody can publish the newspaper of another nara under a different name. A name or id that was
    * pinned in this way is given to the next key that claims it, until its owner proves it, which
-   * takes two minutes at most (docs/explanation/signs-of-life.md)
+   * takes two minutes at most
    */
   pin(name: string, id: string, publicKey: string, nameIsSigned?: boolean): PinVerdict;
   /**
-   * Pins a key from a hey_there or chau that another nara sent. Keys are easily invented, so each
-   * introducer can add only a limited number. All of them together can use half of the keyring, and
-   * introducers without standing a quarter. Otherwise the result is `too_many_introduced`. A nara
-   * that sends an event itself no longer counts as introduced.
+   * Pins a key that another nara has passed on. Until its owner sends something itself, it counts as an entry of
+   * that nara, so invented keys displace each other first.
    *
-   * @param introducer name of the nara that sent the event
    * @param nameIsSigned false if only an answer to `/ping` has named the key. See `pin`
    */
   pinIntroduced(
@@ -77,11 +65,8 @@ export interface Keyring {
     introducer: string,
     nameIsSigned?: boolean,
   ): PinVerdict;
-  /**
-   * Pins the keys of the guides, also if their names have other keys already. They are not forgotten
-   * while these naras are guides.
-   */
-  pinGuides(guides: readonly Guide[]): void;
+  /** Pins a key that the own server names, also if the name has another one. The name of this nara keeps its key. */
+  pinFromServer(owner: IdOwner): void;
   /**
    * Records that a signature with this key covers the name. From then on no other key can get the
    * name. Returns false if the name has got another key, for example while the signature was verified.
@@ -91,36 +76,21 @@ export interface Keyring {
   isProven(name: string): boolean;
   /** Returns what `pin` would return, but changes and records nothing. */
   judge(name: string, id: string, publicKey: string, nameIsSigned?: boolean): PinVerdict;
-  /** Calls the listener when a name gets a key. The name may have had another one before. */
+  /** Calls the listener when a name gets a key. */
   onKeyPinned(listener: (owner: IdOwner) => void): void;
+  /** Calls the listener when a name loses its key, also before it gets another one. */
+  onKeyForgotten(listener: (name: string) => void): void;
   conflictsOf(name: string): number;
   forget(name: string): void;
-  /**
-   * If the keyring is nearly full, forgets all keys that are not needed. Introduced keys stay, because they
-   * have their own limit.
-   */
-  makeRoom(isNeeded: (name: string) => boolean): void;
   readonly size: number;
 }
 
-/**
- * Number of recorded conflicts. An attacker can cause any number, but a person reads only the first
- * ones.
- */
-const maxConflicts = 500;
-/**
- * Number of pinned names. Services remove the keys of naras that they forget, so this limit is
- * rarely reached.
- */
-const maxPins = 10_000;
-/** Must stay above `maxNeighbours` + `maxKeptKeys` + `maxIntroduced`, the keys that `makeRoom` keeps. */
-export const nearlyFullPins = 9_500;
-/** Number of names that all introducers together can add. */
-export const maxIntroduced = maxPins / 2;
-/** An introducer without standing can only add names up to this number. */
-const maxIntroducedWithoutStanding = maxPins / 4;
-/** Number of names that one introducer can add: twice the largest planned network (500 naras). */
-export const maxIntroducedByOne = 1000;
+/** Number of pinned names. It is more than the number of lives, so a key is kept for as long as the life of a nara that has stayed. */
+export const maxPins = 5_000;
+/** An id has up to 44 characters (docs/reference/protocol/identity.md). Much longer ones would only fill the memory. */
+const maxIdLength = 100;
+/** Anybody can claim any id, so the true owner needs some room beside false ones. */
+const maxClaimsOfId = 4;
 
 interface PinnedKey {
   readonly publicKey: string;
@@ -129,14 +99,15 @@ interface PinnedKey {
   id: string;
   /** A signature with the key covered the name. */
   isNameProven: boolean;
-  /** The nara that introduced it; "" if the owner sent an event itself. */
+  /** The nara that introduced it; "" if the owner sent something itself. */
   introducer: string;
+  conflicts: number;
 }
 
 interface KeyringOptions {
   readonly onConflict?: ((conflict: KeyConflict) => void) | undefined;
-  /** Whether the owner of this key, base64, has standing (standing.ts). Default: nobody has. */
-  hasStanding?(publicKey: string): boolean;
+  /** Default: all naras are new. */
+  readonly tierOf?: TierOf;
 }
 
 /**
@@ -146,40 +117,44 @@ interface KeyringOptions {
 export function createKeyring(
   self: { readonly name: string; readonly id: string; readonly publicKey: string },
   nowMs: () => number,
-  { onConflict, hasStanding = () => false }: KeyringOptions = {},
+  { onConflict, tierOf = () => "new" }: KeyringOptions = {},
 ): Keyring {
-  const byName = new Map<string, PinnedKey>();
   const nameOfId = new Map<string, string>();
-  const mainNameOfKey = new Map<string, string>();
-  /** The number of conflicts for each name. */
-  const conflicts = new Map<string, number>();
-  const claimedIds = createClaimedIds(hasStanding);
-  const voters = createClaimedIds(hasStanding);
   const pinListeners = createListeners<IdOwner>();
-  let guideNames: ReadonlySet<string> = new Set();
-  byName.set(self.name, {
-    publicKey: self.publicKey,
-    atMs: nowMs(),
-    id: self.id,
-    isNameProven: true,
-    introducer: "",
-  });
-  nameOfId.set(self.id, self.name);
-  mainNameOfKey.set(self.publicKey, self.name);
+  const forgetListeners = createListeners<string>();
 
-  const introducedBy = new Map<string, number>();
-  let introducedCount = 0;
-
-  /** @param change +1 or −1 */
-  const countIntroduced = (introducer: string, change: number): void => {
-    if (introducer === "") return;
-    introducedCount += change;
-    const count = (introducedBy.get(introducer) ?? 0) + change;
-    if (count === 0) introducedBy.delete(introducer);
-    else introducedBy.set(introducer, count);
+  const onForgotten = (name: string, { id }: PinnedKey): void => {
+    nameOfId.delete(id);
+    forgetListeners.notify(name);
   };
+  const byName = createFairStore<PinnedKey>({
+    max: maxPins,
+    tierOf: (name): TrustTier => (name === self.name ? "guide" : tierOf(name)),
+    ownerOf: (name, { introducer }) => introducer || name,
+    onEvicted: onForgotten,
+  });
+  /** For each id, those that claim it: trusted naras first, then the newest claims. */
+  const claims = createFairStore<readonly IdOwner[]>({
+    max: maxPins,
+    tierOf: (_id, [first]) => tierOf(first?.name ?? ""),
+    ownerOf: (_id, [first]) => first?.name ?? "",
+  });
+
+  const newPin = (publicKey: string, introducer: string): PinnedKey => ({
+    publicKey,
+    atMs: nowMs(),
+    id: "",
+    isNameProven: false,
+    introducer,
+    conflicts: 0,
+  });
+  byName.set(self.name, { ...newPin(self.publicKey, ""), id: self.id, isNameProven: true });
+  nameOfId.set(self.id, self.name);
 
   const ownerOf = (id: string): PinnedKey | undefined => byName.get(nameOfId.get(id) ?? "");
+  const isTrusted = (name: string): boolean => isTrustedTier(tierOf(name));
+  const hasKey = ({ name, publicKey }: IdOwner): boolean =>
+    byName.get(name)?.publicKey === publicKey;
 
   const judge = (name: string, id: string, publicKey: string, nameIsSigned = true): PinVerdict => {
     const current = byName.get(name);
@@ -190,83 +165,68 @@ export function createKeyring(
       const isNamed = nameIsSigned || current?.isNameProven === true;
       if (!isNamed || owner.isNameProven) return "id_conflict";
     }
-    if (isSameKey) return "known";
-    return current === undefined && byName.size >= maxPins ? "too_many_neighbours" : "pinned";
+    return isSameKey ? "known" : "pinned";
   };
 
-  /** Whether this key gets an id that several naras claim. */
-  const winsId = (id: string, publicKey: string): boolean => {
+  /** Whether this nara gets an id that several naras claim. */
+  const winsId = (id: string, { name, publicKey }: IdOwner): boolean => {
     const owner = ownerOf(id);
     if (owner === undefined || owner.publicKey === publicKey) return true;
-    return hasStanding(publicKey) && !hasStanding(owner.publicKey);
+    return isTrusted(name) && !isTrusted(nameOfId.get(id) ?? "");
   };
 
   const forget = (name: string): void => {
     const pin = byName.get(name);
-    if (name === self.name || guideNames.has(name) || pin === undefined) return;
+    if (name === self.name || pin === undefined) return;
     byName.delete(name);
-    if (mainNameOfKey.get(pin.publicKey) === name) mainNameOfKey.delete(pin.publicKey);
-    countIntroduced(pin.introducer, -1);
-    if (pin.id !== "") nameOfId.delete(pin.id);
-  };
-
-  const keyOfMainName = (name: string): string | undefined => {
-    const publicKey = byName.get(name)?.publicKey;
-    return mainNameOfKey.get(publicKey ?? "") === name ? publicKey : undefined;
+    onForgotten(name, pin);
   };
 
   const confirm = (name: string, publicKey: string): boolean => {
     const pin = byName.get(name);
     if (pin?.publicKey !== publicKey) return false;
-    const mainPin = byName.get(mainNameOfKey.get(publicKey) ?? "");
-    if (!mainPin?.isNameProven) mainNameOfKey.set(publicKey, name);
     pin.isNameProven = true;
+    byName.set(name, pin);
     return true;
   };
 
   /** Gives the name this key, unless it has it already. A new pin is unproven. */
   const giveKey = (name: string, publicKey: string, introducer = ""): PinnedKey => {
-    let pin = byName.get(name);
-    if (pin?.publicKey !== publicKey) {
-      forget(name);
-      pin = { publicKey, atMs: nowMs(), id: "", isNameProven: false, introducer };
-      byName.set(name, pin);
-      countIntroduced(introducer, 1);
-      pinListeners.notify({ name, publicKey });
-    }
-    if (!mainNameOfKey.has(publicKey)) mainNameOfKey.set(publicKey, name);
+    const known = byName.get(name);
+    if (known?.publicKey === publicKey) return known;
+    forget(name);
+    const pin = newPin(publicKey, introducer);
+    byName.set(name, pin);
+    pinListeners.notify({ name, publicKey });
     return pin;
   };
 
   const noteConflict = (name: string): void => {
-    if (!conflicts.has(name) && conflicts.size >= maxConflicts) return;
-    const times = (conflicts.get(name) ?? 0) + 1;
-    conflicts.set(name, times);
-    onConflict?.({ name, times });
+    const pin = byName.get(name);
+    if (pin === undefined) return;
+    pin.conflicts += 1;
+    onConflict?.({ name, times: pin.conflicts });
   };
 
   return {
     keyOf: (name) => byName.get(name)?.publicKey,
-    keyOfMainName,
     keyOfId: (id) => ownerOf(id)?.publicKey,
     ownersOfId(id) {
-      const name = nameOfId.get(id);
-      const pin = byName.get(name ?? "");
-      const pinned = name === undefined || pin === undefined ? [] : [{ ...pin, name }];
-      const byKey = new Map<string, IdOwner>();
-      for (const owner of [...pinned, ...voters.ownersOf(id), ...claimedIds.ownersOf(id)]) {
-        const { publicKey } = owner;
-        if (!byKey.has(publicKey)) byKey.set(publicKey, { name: owner.name, publicKey });
-      }
-      return [...byKey.values()];
+      const [name, pin] = [nameOfId.get(id), ownerOf(id)];
+      const pinned = name && pin ? [{ name, publicKey: pin.publicKey }] : [];
+      const claimed = (claims.get(id) ?? []).filter(hasKey);
+      return [...pinned, ...claimed.filter(({ publicKey }) => publicKey !== pin?.publicKey)];
     },
-    claimId(id, owner) {
-      const pin = byName.get(owner.name);
-      const hasOtherId = pin?.publicKey === owner.publicKey && pin.id !== "" && pin.id !== id;
-      if (!hasOtherId) claimedIds.claim(id, owner);
+    claimId(id, name) {
+      const pin = byName.get(name);
+      if (pin === undefined || pin.id !== "" || id === "" || id.length > maxIdLength) return;
+      const { publicKey } = pin;
+      const others = (claims.get(id) ?? []).filter((other) => other.publicKey !== publicKey);
+      const owners = [{ name, publicKey }, ...others].sort(
+        (one, other) => Number(isTrusted(other.name)) - Number(isTrusted(one.name)),
+      );
+      claims.set(id, owners.slice(0, maxClaimsOfId));
     },
-    keepVoter: voters.claim,
-    isVoter: (id) => voters.ownersOf(id).length > 0,
     pinnedAtMs: (name) => byName.get(name)?.atMs,
     idOf: (name) => byName.get(name)?.id ?? "",
     nameOfId: (id) => nameOfId.get(id),
@@ -274,19 +234,17 @@ export function createKeyring(
     pin(name, claimedId, publicKey, nameIsSigned = true) {
       const id = claimedId.length > maxIdLength ? "" : claimedId;
       const verdict = judge(name, id, publicKey, nameIsSigned);
-      if (verdict === "too_many_neighbours") return verdict;
       if (verdict !== "pinned" && verdict !== "known") {
         noteConflict(name);
         return verdict;
       }
       const pin = giveKey(name, publicKey);
       if (nameIsSigned) {
-        countIntroduced(pin.introducer, -1);
         pin.introducer = "";
         confirm(name, publicKey);
       }
       if (id === "" || id === pin.id) return verdict;
-      if (pin.id !== "" || !winsId(id, publicKey)) {
+      if (pin.id !== "" || !winsId(id, { name, publicKey })) {
         noteConflict(name);
         return verdict;
       }
@@ -299,37 +257,19 @@ export function createKeyring(
     pinIntroduced(name, publicKey, introducer, nameIsSigned = true) {
       const verdict = judge(name, "", publicKey);
       if (verdict === "key_conflict") noteConflict(name);
-      if (nameIsSigned) confirm(name, publicKey);
-      if (verdict !== "pinned") return verdict;
-      const introducerKey = keyOfMainName(introducer);
-      const hasTrustedIntroducer = introducerKey !== undefined && hasStanding(introducerKey);
-      if (
-        introducedCount >= (hasTrustedIntroducer ? maxIntroduced : maxIntroducedWithoutStanding) ||
-        (introducedBy.get(introducer) ?? 0) >= maxIntroducedByOne
-      ) {
-        return "too_many_introduced";
-      }
-      giveKey(name, publicKey, introducer);
+      else giveKey(name, publicKey, introducer);
       if (nameIsSigned) confirm(name, publicKey);
       return verdict;
     },
-    pinGuides(guides) {
-      guideNames = new Set();
-      for (const { name, publicKey } of guides) {
-        giveKey(name, publicKey).isNameProven = true;
-        mainNameOfKey.set(publicKey, name);
-      }
-      guideNames = new Set(guides.map(({ name }) => name));
+    pinFromServer({ name, publicKey }) {
+      if (name !== self.name) giveKey(name, publicKey).isNameProven = true;
     },
     confirm,
     onKeyPinned: pinListeners.add,
+    onKeyForgotten: forgetListeners.add,
     isProven: (name) => byName.get(name)?.isNameProven === true,
-    conflictsOf: (name) => conflicts.get(name) ?? 0,
+    conflictsOf: (name) => byName.get(name)?.conflicts ?? 0,
     forget,
-    makeRoom(isNeeded) {
-      if (byName.size < nearlyFullPins) return;
-      for (const [name, { introducer }] of byName) if (!introducer && !isNeeded(name)) forget(name);
-    },
     get size() {
       return byName.size;
     },

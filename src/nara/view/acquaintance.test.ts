@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { secondsOf } from "../base/nanoseconds.ts";
+import { msOf, secondsOf } from "../base/nanoseconds.ts";
 import { naraObservation } from "../events/checkpoint.ts";
 import { newSyncEvent } from "../events/sync-event.ts";
 import { createLedger } from "../ledger/ledger.ts";
@@ -7,8 +7,9 @@ import { createProjections } from "../projections/projections.ts";
 import { cloutOrder } from "../services/own-clout/clout-order.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
+import { createWatchedLives } from "../testing/watched-lives.ts";
 import { acquaintance } from "./acquaintance.ts";
-import { lifeOf } from "./life.ts";
+import { lifeViewOf } from "./life.ts";
 
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
 const minute = 60_000_000_000n;
@@ -19,8 +20,12 @@ type Happenings = readonly Parameters<typeof newSyncEvent>[];
 function meetingOf(events: Happenings, ignored: Happenings = []) {
   const clock = createVirtualClock();
   const nowNs = clock.nowNs();
-  const ledger = createLedger({ capacity: 1000 });
-  const projections = createProjections(ledger, giver, clock);
+  const ledger = createLedger({
+    capacity: 1000,
+    tierOf: (name) => (name === "mallory" ? "new" : "trusted"),
+  });
+  const { lives } = createWatchedLives(msOf(nowNs), { ledger });
+  const projections = createProjections(ledger, giver);
   for (const [svc, minutesAgo, payload] of events) {
     const event = newSyncEvent(svc, nowNs - minutesAgo * minute, payload);
     const { observer = "", From = observer } = { ...payload } as Record<string, string>;
@@ -37,11 +42,7 @@ function meetingOf(events: Happenings, ignored: Happenings = []) {
   const scores = projections.clout.scores(secondsOf(nowNs));
   const order = cloutOrder({ name: "ann", points: scores.get("ann") ?? 0 }, [], scores);
   const lifeOfNara = (name: string) =>
-    lifeOf(name, {
-      ...parts,
-      cloutOrder: () => order,
-      hasStanding: (witness) => witness === "carol",
-    });
+    lifeViewOf(name, { lives, projections, cloutOrder: () => order });
   return {
     view,
     life: lifeOfNara("bob"),
@@ -100,7 +101,7 @@ test("only a nara with clout has a place", () => {
   expect(ownLife.place).toBe(0);
 });
 
-test("online periods follow from the words of the nara and of those with standing", () => {
+test("online periods follow from the words of the nara and of trusted ones", () => {
   const change = (observer: string, online_state: string) => ({
     ...{ type: "status-change", observer, subject: "bob", online_state, importance: 2n },
   });
@@ -140,13 +141,6 @@ const checkpointOfBob = (bornAgo: bigint, awake: bigint): Parameters<typeof newS
 
 const periodsIn = ({ life, minutesAgo }: ReturnType<typeof meetingOf>) =>
   life.online.map(({ fromMs, toMs }) => [minutesAgo(fromMs), toMs && minutesAgo(toMs)]);
-
-test("a nara that never slept was awake all the time before its checkpoint", () => {
-  expect(periodsIn(meetingOf([checkpointOfBob(10n, 9n)]))).toEqual([
-    [10, 1],
-    [1, undefined],
-  ]);
-});
 
 test("if a nara slept before its checkpoint, the events say when", () => {
   const meeting = meetingOf([

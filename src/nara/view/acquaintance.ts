@@ -4,7 +4,7 @@ import type { Clock } from "../base/ports.ts";
 import { mentionsOf, type SyncEvent } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { type FactReader, provenOnly } from "../ledger/queries.ts";
-import type { Neighbour } from "../neighbours/neighbourhood.ts";
+import type { Neighbour } from "../neighbours/neighbour.ts";
 import type { CloutGiver } from "../projections/social-weight.ts";
 import type { IgnoredTeases } from "../trust/ignored-teases.ts";
 import { canGuessOpinions, cloutAccordingTo, type ScoresByGuide } from "./clout-of-others.ts";

@@ -4,7 +4,7 @@ import { english } from "../base/texts.ts";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { createLedger } from "../ledger/ledger.ts";
 import { noLife } from "../neighbours/life-record.ts";
-import type { Neighbour } from "../neighbours/neighbourhood.ts";
+import type { Neighbour } from "../neighbours/neighbour.ts";
 import { zeroStatus } from "../neighbours/status.ts";
 import { createProjections } from "../projections/projections.ts";
 import { cloutOrder } from "../services/own-clout/clout-order.ts";
@@ -23,9 +23,7 @@ const online = (name: string): Neighbour => ({
     personality: { ...giver.personality, sociability: name === "reserved" ? 29 : 50 },
   },
   life: { ...noLife, online: "ONLINE" },
-  isMet: true,
   greetedMe: false,
-  noticedRestarts: 0,
 });
 
 function ladderAfter(
@@ -35,7 +33,7 @@ function ladderAfter(
 ) {
   const clock = createVirtualClock();
   const ledger = createLedger({ capacity: 1000 });
-  const projections = createProjections(ledger, giver, clock);
+  const projections = createProjections(ledger, giver);
   for (const event of eventsAt(clock.nowNs())) addEvent(ledger, event);
   const neighbours = () => names.map(online);
   const scores = projections.clout.scores(secondsOf(clock.nowNs()));

@@ -5,7 +5,7 @@ import type { Texts } from "../base/texts.ts";
 import { describeEvent, mentionsOf, type SyncEvent } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
 import { type FactReader, provenOnly } from "../ledger/queries.ts";
-import { isOnline, type Neighbour } from "../neighbours/neighbourhood.ts";
+import { isOnline, type Neighbour } from "../neighbours/neighbour.ts";
 import type { Projections } from "../projections/projections.ts";
 import { type CloutGiver, dependsOnResonance } from "../projections/social-weight.ts";
 import type { CloutPlace } from "../services/own-clout/clout-order.ts";

@@ -1,13 +1,13 @@
 /** Answers for the pages about clout, the map, single naras and events. */
 import type { Coordinate } from "../identity/barrio.ts";
-import { isOnline } from "../neighbours/neighbourhood.ts";
+import { isOnline } from "../neighbours/neighbour.ts";
 import { type AcquaintanceParts, acquaintance } from "./acquaintance.ts";
 import { type ChainParts, chainOf } from "./checkpoint-chain.ts";
 import { type CloutLadderParts, cloutLadder } from "./clout-ladder.ts";
 import { createGuideOpinions, type GuideOpinionsParts } from "./clout-of-others.ts";
 import { distances } from "./distances.ts";
 import { createExplanations, type Explanations, type ExplanationsParts } from "./explanations.ts";
-import { type LifeParts, lifeOf } from "./life.ts";
+import { type LifeParts, lifeViewOf } from "./life.ts";
 import { type MemoryPageParts, memoryPage } from "./memory-pages.ts";
 import type {
   AcquaintanceView,
@@ -54,7 +54,7 @@ export function createDetails(parts: DetailsParts): Details {
     checkpoints: (name) => chainOf(parts, name),
     clout: async () => cloutLadder(parts, parts.texts(), await askGuidesAmong(onlineNames())),
     acquaintance: async (name) => acquaintance(name, parts, await askGuidesAmong([name])),
-    life: (name) => lifeOf(name, parts),
+    life: (name) => lifeViewOf(name, parts),
     distances: () => distances(parts.place(), parts.neighbours()),
   };
 }

@@ -1,18 +1,17 @@
 import { expect, test } from "vitest";
 import type { Coordinate } from "../identity/barrio.ts";
 import { noLife } from "../neighbours/life-record.ts";
-import type { Neighbour } from "../neighbours/neighbourhood.ts";
+import type { Neighbour } from "../neighbours/neighbour.ts";
 import { zeroStatus } from "../neighbours/status.ts";
 import { distances } from "./distances.ts";
 
 const here: Coordinate = { x: 0, y: 0, height: 0, error: 1 };
-const neighbour = (name: string, avgPingRttMs: number, place?: Coordinate): Neighbour => ({
+const neighbour = (name: string, averageMs: number, place?: Coordinate): Neighbour => ({
   name,
   status: { ...zeroStatus, coordinates: place },
-  life: { ...noLife, online: "ONLINE", avgPingRttMs },
-  isMet: true,
+  life: { ...noLife, online: "ONLINE" },
+  ...(averageMs > 0 && { roundTrip: { lastMs: averageMs, averageMs, measuredAtS: 1 } }),
   greetedMe: false,
-  noticedRestarts: 0,
 });
 
 test("the nearest neighbour comes first, and a measured distance counts more than an estimate", () => {

@@ -1,6 +1,6 @@
 /** How far away the online neighbours are (`DistanceView`). */
 import { type Coordinate, isFinitePlace } from "../identity/barrio.ts";
-import { isOnline, type Neighbour } from "../neighbours/neighbourhood.ts";
+import { isOnline, type Neighbour } from "../neighbours/neighbour.ts";
 import { distanceMs } from "../projections/proximity.ts";
 import type { DistanceView } from "./view.ts";
 
@@ -14,14 +14,14 @@ export const distances = (
 ): readonly DistanceView[] =>
   neighbours
     .filter(isOnline)
-    .flatMap(({ name, status, life: { avgPingRttMs } }): DistanceView[] => {
+    .flatMap(({ name, status, roundTrip }): DistanceView[] => {
       const { coordinates: claimed } = status;
       const coordinates = claimed && isFinitePlace(claimed) ? claimed : undefined;
       const estimate = distanceMs(place, coordinates) ?? 0;
-      const rttMs = avgPingRttMs > 0 ? avgPingRttMs : estimate;
+      const rttMs = roundTrip?.averageMs ?? estimate;
       if (rttMs <= 0) return [];
       const isKnown = place !== undefined && coordinates !== undefined;
       const direction = isKnown ? Math.atan2(coordinates.y - place.y, coordinates.x - place.x) : 0;
-      return [{ name, rttMs, isEstimated: avgPingRttMs <= 0, direction }];
+      return [{ name, rttMs, isEstimated: roundTrip === undefined, direction }];
     })
     .sort((one, other) => one.rttMs - other.rttMs);

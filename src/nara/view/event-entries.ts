@@ -23,7 +23,7 @@ export const entryOf = (
   ...lineOf(event, myName),
   id: event.id,
   atMs: msOf(event.tsNs),
-  signed: ledger.trustOf(event.id)?.tier !== "vouched",
+  signed: ledger.trustOf(event.id)?.proof !== "vouched",
 });
 
 /** The icon and the words of an event in the timeline. */

@@ -1,27 +1,30 @@
 /** Explains an event with the beliefs that follow from it, and a belief with the events behind it. */
-import { nsOfMs, secondsOf } from "../base/nanoseconds.ts";
+import { msOf, nsOfMs, secondsOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
 import {
   actorOf,
+  bringsKey,
   encodeSyncEvent,
   isSigned,
   type SyncEvent,
   targetOf,
 } from "../events/sync-event.ts";
+import { newestFirst } from "../events/time-order.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
-import { type PastParts, pastProjections } from "../projections/past-projections.ts";
+import { foldLife, provenOnlineMs, unknownLife } from "../life/fold.ts";
+import { foldInput, type Life, type LifeInput, type Lives, lifeFrom } from "../life/lives.ts";
+import { pastFromReports } from "../life/past.ts";
+import { reportedUptime, reportsAbout } from "../life/reports.ts";
 import type { Projections } from "../projections/projections.ts";
-import type { Belief, Reason } from "../projections/reasons.ts";
-import { type BeliefSource, whyBelieved } from "../projections/why-believed.ts";
 import type { IgnoredTeases } from "../trust/ignored-teases.ts";
 import type { IntakeSource } from "../trust/judgement.ts";
 import { type EntryParts, entryOf } from "./event-entries.ts";
 import {
+  type Belief,
   type BeliefView,
   type EventEffect,
   type EventView,
   maxReasonsShown,
-  type ReasonView,
 } from "./view.ts";
 
 export interface Explanations {
@@ -30,26 +33,119 @@ export interface Explanations {
   /**
    * What the nara believes about another one, with the events behind each belief.
    *
-   * @param agoMs 0 for the present. Otherwise what it believed so long ago, as far as it remembers
+   * @param agoMs 0 for the present. Otherwise what the events until so long ago say, as far as it remembers them
    */
   beliefs(name: string, agoMs: number): readonly BeliefView[];
 }
 
-export interface ExplanationsParts extends EntryParts, PastParts {
+export interface ExplanationsParts extends EntryParts {
   readonly clock: Pick<Clock, "nowNs">;
   readonly ledger: Pick<Ledger, "about" | "get" | "trustOf">;
-  readonly projections: Projections;
+  readonly lives: Pick<Lives, "inputOf" | "believedEventsAbout">;
+  readonly projections: Pick<Projections, "clout">;
   readonly ignoredTeases: Pick<IgnoredTeases, "get">;
   arrivalOf(id: string): IntakeSource | undefined;
 }
 
-export function createExplanations(parts: ExplanationsParts): Explanations {
-  const { clock, ledger, projections, ignoredTeases } = parts;
+/** See `ReasonView`. */
+interface Reason {
+  readonly event: SyncEvent;
+  readonly value: number | undefined;
+}
 
-  const viewOf = ({ id, status, reporter, value }: Reason): readonly ReasonView[] => {
-    const event = ledger.get(id);
-    return event === undefined ? [] : [{ ...entryOf(event, parts), status, reporter, value }];
+type Explained = Omit<BeliefView, "reasons" | "total"> & { readonly reasons: readonly Reason[] };
+
+const figureOf: Record<Exclude<Belief, "clout">, (life: Life) => number> = {
+  online: ({ online }) => Number(online === "ONLINE"),
+  "start-time": ({ startTimeS }) => startTimeS,
+  restarts: ({ restarts }) => restarts,
+  "last-restart": ({ lastRestartS }) => lastRestartS,
+  uptime: ({ totalUptimeS }) => totalUptimeS,
+};
+
+export function createExplanations(parts: ExplanationsParts): Explanations {
+  const { clock, ledger, lives, projections, ignoredTeases } = parts;
+
+  /** The life of an earlier time is not kept, so reports are its only witness. */
+  const earlierInput = (name: string, nowMs: number): LifeInput => {
+    const events = lives.believedEventsAbout(name).filter(({ tsNs }) => msOf(tsNs) < nowMs);
+    const isStillRunning = reportedUptime(reportsAbout(name, events)).isUp;
+    const unwatched = { name, known: unknownLife, untilMs: nowMs, isStillRunning };
+    const summary = pastFromReports(unwatched, events);
+    return {
+      summary: unknownLife,
+      evidence: [{ kind: "reports", atMs: summary.lastSeenMs, summary }],
+      time: { nowMs, gaps: [], patienceMs: provenOnlineMs },
+    };
   };
+
+  /** Begins with the latest summary, and lists each later event that has changed the figure. */
+  const explainLife = (name: string, input: LifeInput): readonly Explained[] => {
+    const witnessAt = input.evidence.findLastIndex((item) => "summary" in item);
+    const witness = input.evidence[witnessAt];
+    const { kind: source, summary } =
+      witness && "summary" in witness ? witness : ({ kind: "own", ...input } as const);
+    const signs = input.evidence.slice(witnessAt + 1);
+    const lifeAfter = (count: number): Life => {
+      const nowMs = signs[count - 1]?.atMs ?? summary.lastSeenMs;
+      return lifeFrom(foldLife(summary, signs.slice(0, count), { ...input.time, nowMs }));
+    };
+    const summarised = newestFirst(ledger.about(name))
+      .filter((event) => bringsKey(event) && msOf(event.tsNs) <= summary.lastSeenMs)
+      .map((event) => ({ event, value: undefined }));
+    const life = lifeFrom(foldInput(input));
+    return Object.entries(figureOf).map(([belief, figureIn]) => {
+      const later = signs.flatMap((sign, at) => {
+        const event = "id" in sign ? ledger.get(sign.id) : undefined;
+        const value = figureIn(lifeAfter(at + 1));
+        return event === undefined || value === figureIn(lifeAfter(at)) ? [] : { event, value };
+      });
+      const isBehind = ({ event }: Reason, at: number): boolean =>
+        belief === "online"
+          ? at === 0 && later.length === 0
+          : secondsOf(event.tsNs) === figureIn(life);
+      const hasSummary = summary.lastSeenMs > 0 || summary.startMs > 0;
+      return {
+        belief: belief as Belief,
+        value: figureIn(life),
+        online: belief === "online" ? life.online : "",
+        summary: hasSummary
+          ? {
+              source,
+              value: figureIn(lifeAfter(0)),
+              untilMs: summary.lastSeenMs || input.time.nowMs,
+            }
+          : undefined,
+        reasons: [...later.reverse(), ...summarised.filter(isBehind)],
+      };
+    });
+  };
+
+  const explainClout = (name: string, atMs: number): Explained => {
+    const reasons = newestFirst(ledger.about(name))
+      .filter(({ tsNs }) => tsNs <= nsOfMs(atMs + 1))
+      .flatMap((event) => {
+        const contribution = projections.clout.contributionOf(event, Math.floor(atMs / 1000));
+        return contribution?.name === name ? { event, value: contribution.points } : [];
+      });
+    const value = reasons.reduce((sum, reason) => sum + reason.value, 0);
+    return { belief: "clout", value, online: "", summary: undefined, reasons };
+  };
+
+  const explain = (name: string, agoMs: number): readonly Explained[] => {
+    const atMs = msOf(clock.nowNs()) - agoMs;
+    const input = agoMs === 0 ? lives.inputOf(name) : earlierInput(name, atMs);
+    return [...explainLife(name, input), explainClout(name, atMs)];
+  };
+
+  /** The beliefs about the actor and the target that are based on an event. */
+  const effectsOf = (event: SyncEvent): readonly EventEffect[] =>
+    [...new Set([actorOf(event), targetOf(event)])].flatMap((about) =>
+      explain(about, 0).flatMap(({ belief, reasons }) => {
+        const reason = reasons.find((one) => one.event.id === event.id);
+        return reason === undefined ? [] : { about, belief, value: reason.value };
+      }),
+    );
 
   return {
     event(id) {
@@ -61,68 +157,17 @@ export function createExplanations(parts: ExplanationsParts): Explanations {
         author: isSigned(event) ? event.emitter : "",
         vouchers: ledger.trustOf(id)?.vouchers ?? [],
         arrival: isOwn ? { path: "own" } : parts.arrivalOf(id),
-        effects: effectsOf(event, { projections, ledger, atNs: clock.nowNs() }),
+        effects: effectsOf(event),
         source: encodeSyncEvent(event),
       };
     },
-    beliefs(name, agoMs) {
-      const nowNs = clock.nowNs() - nsOfMs(agoMs);
-      const known = agoMs === 0 ? projections : pastProjections(name, nowNs, parts);
-      return everyBelief.map((belief) => {
-        const reasons = whyBelieved(name, belief, { projections: known, ledger, atNs: nowNs });
-        return {
-          belief,
-          value: believedValue(name, belief, known, nowNs),
-          online: belief === "online" ? known.online.statusOf(name, nowNs) : "",
-          reasons: reasons.slice(0, maxReasonsShown).flatMap(viewOf),
-          total: reasons.length,
-        };
-      });
-    },
+    beliefs: (name, agoMs) =>
+      explain(name, agoMs).map(({ reasons, ...belief }) => ({
+        ...belief,
+        reasons: reasons
+          .slice(0, maxReasonsShown)
+          .map(({ event, value }) => ({ ...entryOf(event, parts), value })),
+        total: reasons.length,
+      })),
   };
 }
-
-function believedValue(
-  name: string,
-  belief: Belief,
-  projections: Projections,
-  nowNs: bigint,
-): number {
-  const nowS = secondsOf(nowNs);
-  switch (belief) {
-    case "online":
-      return projections.online.statusOf(name, nowNs) === "ONLINE" ? 1 : 0;
-    case "clout":
-      return projections.clout.scoreOf(name, nowS);
-    case "start-time":
-      return projections.opinions.opinionOf(name, nowS).startTimeS;
-    case "restarts":
-      return projections.opinions.opinionOf(name, nowS).restarts;
-    case "last-restart":
-      return projections.opinions.opinionOf(name, nowS).lastRestartS;
-    case "uptime":
-      return projections.uptimes.uptimeOf(name, nowS);
-  }
-}
-
-const everyBelief: readonly Belief[] = [
-  "online",
-  "start-time",
-  "restarts",
-  "last-restart",
-  "uptime",
-  "clout",
-];
-
-/** The beliefs about the actor and the target that are based on an event. */
-const effectsOf = (event: SyncEvent, source: BeliefSource): readonly EventEffect[] =>
-  [...new Set([actorOf(event), targetOf(event)])]
-    .filter((name) => name !== "")
-    .flatMap((about) =>
-      everyBelief.flatMap((belief) =>
-        whyBelieved(about, belief, source)
-          .filter(({ id }) => id === event.id)
-          .slice(0, 1)
-          .map(({ status, value }) => ({ about, belief, status, value })),
-      ),
-    );

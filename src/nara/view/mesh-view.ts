@@ -6,10 +6,7 @@ import type { Transport } from "../mesh/transport-mode.ts";
 import type { MeshAbility, MeshView } from "./view.ts";
 
 export interface MeshViewParts
-  extends Pick<
-    MeshView,
-    "isWebApiOn" | "zines" | "recoveryProgress" | "lastRecovery" | "caughtUpAtMs"
-  > {
+  extends Pick<MeshView, "isWebApiOn" | "zines" | "recoveryProgress" | "lastRecovery"> {
   readonly mesh: Pick<Mesh, "address" | "trouble" | "peers">;
   readonly transport: Pick<Transport, "chosen" | "mode">;
 }

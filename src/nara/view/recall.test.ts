@@ -1,16 +1,17 @@
 import { expect, test } from "vitest";
+import { msOf } from "../base/nanoseconds.ts";
 import { accept } from "../base/outcome.ts";
 import { alwaysEnglish } from "../base/texts.ts";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { createLedger } from "../ledger/ledger.ts";
 import { createProjections } from "../projections/projections.ts";
-import { allReportersCount } from "../projections/reports.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { createVirtualClock } from "../testing/virtual-clock.ts";
+import { createWatchedLives } from "../testing/watched-lives.ts";
 import { createIgnoredTeases } from "../trust/ignored-teases.ts";
 import { createDetails } from "./details.ts";
 import { createRecall, type RecallParts } from "./recall.ts";
-import type { MemoryQuery, TimelineEntry } from "./view.ts";
+import { type MemoryQuery, maxReasonsShown, type TimelineEntry } from "./view.ts";
 
 const s = 1_000_000_000n;
 const everything: MemoryQuery = { kinds: [], name: "", words: "", cursor: "", limit: 10 };
@@ -20,28 +21,30 @@ const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50
 function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
   const clock = createVirtualClock();
   const ledger = createLedger({ capacity });
-  const projections = createProjections(ledger, giver, clock);
+  const projections = createProjections(ledger, giver);
+  const { lives, passUntil } = createWatchedLives(msOf(clock.nowNs()), { ledger });
   const ignoredTeases = createIgnoredTeases("me");
   for (const event of events) addEvent(ledger, event);
   const parts: RecallParts = {
     texts: alwaysEnglish,
-    ...{ myName: "ann", clock, ledger, projections, ignoredTeases },
+    ...{ myName: "ann", clock, ledger, lives, projections, ignoredTeases },
     neighbours: () => [],
     mesh: {
       guides: () => [],
       client: { askGuide: async (_, __, answer) => accept(answer.zero()) },
     },
-    keyring: { isVoter: () => false, ownersOfId: () => [] },
-    hasStanding: () => true,
+    keyring: { nameOfId: () => undefined },
+    trust: { tierOf: () => "trusted" },
     place: () => undefined,
     cloutOrder: () => [],
     arrivalOf: () => ({ path: "zine", from: "bob" }),
     giver,
-    trusted: allReportersCount,
   };
   return {
     clock,
     ledger,
+    lives,
+    passUntil,
     ignoredTeases,
     recall: { ...createRecall(parts), ...createDetails(parts) },
   };
@@ -157,28 +160,28 @@ test("an event that only shows presence has its own text", () => {
 
 test("hearsay is marked as unsigned", () => {
   const { recall, ledger } = memoryOf([]);
-  addEvent(ledger, tease(1, "ann", "bob"), { tier: "vouched", voucher: "carla" });
+  addEvent(ledger, tease(1, "ann", "bob"), { proof: "vouched", voucher: "carla" });
   expect(recall.page(everything).entries[0]?.signed).toBe(false);
   expect(recall.memory("short").hearsay).toBe(1);
 });
 
-test("each belief comes with its evidence as text", () => {
-  const nowNs = memoryOf([]).clock.nowNs();
-  const restart = (observer: string, count: bigint): SyncEvent =>
-    newSyncEvent("observation", nowNs - BigInt(observer.length), {
-      observer,
-      subject: "bob",
-      type: "restart",
-      importance: 3n,
-      start_time: 1000n,
-      restart_num: count,
-      last_restart: 5000n,
-    });
-  const heard = memoryOf([
-    ...["al", "ann", "carla"].map((observer) => restart(observer, 4n)),
-    restart("liar", 900n),
-  ]);
-  const beliefs = heard.recall.beliefs("bob", 0);
+test("each belief comes with its summary, and with the later events that have changed it", async () => {
+  const { clock, ledger, lives, passUntil, recall } = memoryOf([]);
+  const nowS = Number(clock.nowNs() / s);
+  const report = newSyncEvent("observation", clock.nowNs() - 100n * s, {
+    ...{ observer: "carla", subject: "bob", type: "restart", importance: 3n },
+    ...{ start_time: 1000n, restart_num: 4n, last_restart: 5000n },
+  });
+  const heyThere = newSyncEvent("hey-there", clock.nowNs(), { From: "bob", PublicKey: "k" });
+  for (const event of [chau(nowS - 10, "bob"), heyThere]) {
+    addEvent(ledger, event);
+    lives.takeEvent({ ...event, emitter: "bob" });
+  }
+  addEvent(ledger, report);
+  passUntil((nowS + 5) * 1000);
+  await clock.pass({ seconds: 5 });
+
+  const beliefs = recall.beliefs("bob", 0);
   expect(beliefs.map(({ belief }) => belief)).toEqual([
     "online",
     "start-time",
@@ -187,18 +190,24 @@ test("each belief comes with its evidence as text", () => {
     "uptime",
     "clout",
   ]);
-  const restarts = beliefs.find(({ belief }) => belief === "restarts");
-  expect(restarts?.value).toBe(4);
-  expect(
-    restarts?.reasons.map(({ reporter, value, status }) => [reporter, value, status]),
-  ).toContainEqual(["liar", 900, "outlier"]);
-  expect(restarts?.reasons.find(({ reporter }) => reporter === "ann")).toMatchObject({
-    status: "kept",
-    value: 4,
-    text: "bob woke up again",
-    kind: "observation",
+  expect(beliefs.find(({ belief }) => belief === "restarts")).toMatchObject({
+    value: 5,
+    summary: { source: "reports", value: 4 },
+    reasons: [{ id: heyThere.id, value: 5 }],
   });
-  expect(heard.recall.beliefs("nobody", 0).every(({ total }) => total === 0)).toBe(true);
+  expect(recall.beliefs("nobody", 0).every(({ total }) => total === 0)).toBe(true);
+});
+
+test("the reasons for clout are the newest teases, and their points add up to it", () => {
+  const nowS = Number(memoryOf([]).clock.nowNs() / s);
+  const teases = Array.from({ length: 100 }, (_, at) => tease(nowS - at, "ann", "bob"));
+  const cloutAfter = (events: readonly SyncEvent[]) =>
+    memoryOf(events).recall.beliefs("ann", 0).at(-1);
+  const few = cloutAfter(teases.slice(0, 2));
+  expect(few?.reasons.map(({ id }) => id)).toEqual([teases[0]?.id, teases[1]?.id]);
+  expect(few?.reasons.reduce((sum, { value = 0 }) => sum + value, 0)).toBe(few?.value);
+  const many = cloutAfter(teases);
+  expect([many?.reasons.length, many?.total]).toEqual([maxReasonsShown, 100]);
 });
 
 test("pings that newer ones have replaced do not count as forgotten", () => {
@@ -246,23 +255,22 @@ test("an event says how it arrived, and what the nara believes because of it", (
   const { recall } = memoryOf([event]);
   const found = recall.event(event.id);
   expect(found).toMatchObject({ author: "", arrival: { path: "zine", from: "bob" } });
-  expect(found?.effects).toMatchObject([
-    { about: "ann", belief: "online", status: "kept", value: 1 },
-    { about: "ann", belief: "clout", status: "kept" },
-  ]);
+  expect(found?.effects).toMatchObject([{ about: "ann", belief: "clout" }]);
   expect(JSON.parse(found?.source ?? "")).toMatchObject({ id: event.id, svc: "social" });
 });
 
 test("the nara knows what it believed an hour ago", () => {
-  const { clock, ledger, recall } = memoryOf([]);
+  const { clock, ledger, lives, recall } = memoryOf([]);
   const nowS = Number(clock.nowNs() / s);
   addEvent(ledger, chau(nowS - 60, "bob"));
+  lives.takeContact("bob", (nowS - 90) * 1000);
+  lives.takeEvent({ ...chau(nowS - 60, "bob"), emitter: "bob" });
   addEvent(
     ledger,
     newSyncEvent("hey-there", BigInt(nowS - 7200) * s, { From: "bob", PublicKey: "k" }),
   );
   const onlineBefore = (agoMs: number) => recall.beliefs("bob", agoMs)[0];
-  expect(onlineBefore(0)).toMatchObject({ belief: "online", online: "OFFLINE", total: 2 });
+  expect(onlineBefore(0)).toMatchObject({ belief: "online", online: "OFFLINE", total: 1 });
   expect(onlineBefore(3_600_000)).toMatchObject({ value: 0, total: 1 });
   expect(onlineBefore(7_200_000 - 1000)).toMatchObject({ online: "ONLINE", value: 1 });
 });

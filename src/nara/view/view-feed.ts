@@ -10,10 +10,13 @@ import type { CurrentTexts, Texts, Wording, Words } from "../base/texts.ts";
 import { isEvidence } from "../events/social.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Identity } from "../identity/identity.ts";
-import type { Neighbour } from "../neighbours/neighbourhood.ts";
+import type { Neighbour } from "../neighbours/neighbour.ts";
 import type { Runtime } from "../runtime/runtime.ts";
+import type { Service } from "../runtime/service.ts";
+import { joinTables, readViews } from "../runtime/service-api.ts";
 import type { TimelineNote } from "../runtime/timeline-note.ts";
 import type { Presence } from "../services/presence/presence.ts";
+import type { ServiceViews } from "../services/service-list.ts";
 import type { KeyConflict } from "../trust/keyring.ts";
 import { descriptionOf, isReport, lineOf } from "./event-entries.ts";
 import { isPersonal } from "./personal-entries.ts";
@@ -21,19 +24,8 @@ import type { MeView, NeighbourView, PlazaView, TimelineEntry } from "./view.ts"
 import type { NaraView, NaraViewDelta } from "./view-parts.ts";
 import { viewParts } from "./view-parts.ts";
 
-/**
- * Parts of the view for which `nara.ts` provides a function that reads them. They are sent at most
- * twice a second, except `games` and `clout`, which are sent immediately.
- */
-const providedParts = [
-  "mesh",
-  "postcards",
-  "stash",
-  "checkpoints",
-  "games",
-  "clout",
-  "memory",
-] as const;
+/** Parts of the view for which `nara.ts` provides a function that reads them. */
+const providedParts = ["mesh", "stash", "checkpoints", "clout", "memory"] as const;
 type ProvidedPart = (typeof providedParts)[number];
 
 /** `meshChanged()` and so on: this part of the view has changed and must be sent. */
@@ -44,6 +36,7 @@ export interface ViewFeed extends ProvidedPartChanged {
   /** Only this part of the view, which takes less time. */
   me(): MeView;
   watch(listener: (delta: NaraViewDelta) => void): Cancel;
+  serviceChanged(service: Service): void;
   meChanged(): void;
   neighbourChanged(name: string): void;
   neighbourGone(name: string): void;
@@ -60,7 +53,7 @@ type ProvidedPartReaders = { readonly [Part in ProvidedPart]: () => NaraView[Par
 
 export interface ViewFeedParts extends ProvidedPartReaders {
   readonly identity: Identity;
-  readonly clock: Pick<Clock, "nowNs" | "after">;
+  readonly clock: Pick<Clock, "nowNs" | "monotonicMs" | "after">;
   readonly texts: CurrentTexts;
   readonly runtime: Runtime;
   readonly presence: Presence;
@@ -78,7 +71,7 @@ const isSkewChange = (beforeMs: number | null, nowMs: number | null): boolean =>
     ? beforeMs !== nowMs
     : Math.abs(nowMs - beforeMs) >= minSkewChangeMs;
 /** Time between two messages with the same part. */
-const providedPartPauseMs = 500;
+const partPauseMs = 500;
 /** Older events are not added to the timeline. People can find them in the memory. */
 const maxTimelineAgeNs = 3_600_000_000_000n;
 /** Teases, waves and stamps of this nara are added for a week, so that a person who returns sees them. */
@@ -100,24 +93,26 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
   let lastMeText = "";
   let lastSkewMs: number | null = null;
   let wasOpen = false;
+  const scheduled = new Set<ProvidedPart | Service>();
+  const pausedUntilMs = new Map<ProvidedPart | Service, number>();
 
   const notify = (delta: NaraViewDelta): void => {
     for (const watcher of [...watchers]) watcher(delta);
   };
   /**
-   * Sends a part after {@link providedPartPauseMs}. Changes in the meantime cause no further
-   * message.
+   * Sends what `read` returns, as soon as the present task has ended, but at most once in
+   * {@link partPauseMs} for each source. Changes in the meantime cause no further message.
    */
-  const sendSoon = (part: ProvidedPart): (() => void) => {
-    let isScheduled = false;
-    return () => {
-      if (isScheduled || watchers.size === 0) return;
-      isScheduled = true;
-      parts().clock.after(providedPartPauseMs, () => {
-        isScheduled = false;
-        notify({ [part]: parts()[part]() });
-      });
-    };
+  const sendSoon = (source: ProvidedPart | Service, read: () => NaraViewDelta): void => {
+    if (watchers.size === 0 || scheduled.has(source)) return;
+    const { clock } = parts();
+    scheduled.add(source);
+    const waitMs = Math.max(0, (pausedUntilMs.get(source) ?? 0) - clock.monotonicMs());
+    clock.after(waitMs, () => {
+      scheduled.delete(source);
+      pausedUntilMs.set(source, clock.monotonicMs() + partPauseMs);
+      notify(read());
+    });
   };
   const nowMs = (): number => msOf(parts().clock.nowNs());
 
@@ -156,7 +151,7 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
     const words = (texts: Texts) => descriptionOf(event, texts);
     const line = { ...lineOf(event, parts().identity.name), ...words(parts().texts()) };
     if (isOldNews(event, line)) return;
-    const signed = parts().runtime.ledger.trustOf(event.id)?.tier !== "vouched";
+    const signed = parts().runtime.ledger.trustOf(event.id)?.proof !== "vouched";
     addLine({ ...line, words, id: event.id, atMs: Math.min(nowMs(), msOf(event.tsNs)), signed });
   };
 
@@ -185,24 +180,24 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
   };
 
   const conflictsChanged = (name: string): void => {
-    if (parts().presence.neighbour(name)?.isMet === true) feed.neighbourChanged(name);
+    if (parts().presence.neighbour(name) !== undefined) feed.neighbourChanged(name);
   };
 
   const feed: ViewFeed = {
     ...(Object.fromEntries(
-      providedParts.map((part) => [`${part}Changed`, sendSoon(part)]),
+      providedParts.map((part) => [
+        `${part}Changed`,
+        () => sendSoon(part, () => ({ [part]: parts()[part]() })),
+      ]),
     ) as ProvidedPartChanged),
-    // Sent immediately, because a person who has just played looks at the score.
-    gamesChanged: () => notify({ games: parts().games() }),
     cloutChanged: () => notify({ clout: parts().clout() }),
+    serviceChanged: (service) =>
+      sendSoon(service, () => readViews(parts().runtime.apis.get(service) ?? {})),
     view() {
       const { runtime, presence } = parts();
-      return {
+      const view: Omit<NaraView, keyof ServiceViews> = {
         me: feed.me(),
-        neighbours: presence
-          .neighbours()
-          .filter(({ isMet }) => isMet)
-          .map((neighbour) => neighbourView(neighbour, parts())),
+        neighbours: presence.neighbours().map((neighbour) => neighbourView(neighbour, parts())),
         timeline: currentTimeline(),
         plaza: runtime.plaza(),
         drops: runtime.drops.all().filter(({ reason }) => isSuspicious(reason)),
@@ -212,6 +207,7 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
           ProvidedPart
         >),
       };
+      return joinTables<object>([...runtime.apis.values()].map(readViews), view) as NaraView;
     },
     me: () => meView(parts()),
     watch(listener) {
@@ -233,7 +229,7 @@ export function createViewFeed(parts: () => ViewFeedParts): ViewFeed {
     neighbourChanged(name) {
       if (watchers.size === 0) return;
       const neighbour = parts().presence.neighbour(name);
-      if (neighbour?.isMet)
+      if (neighbour !== undefined)
         notify({ neighbours: new Map([[name, neighbourView(neighbour, parts())]]) });
     },
     neighbourGone: (name) => notify({ neighbours: new Map([[name, null]]) }),
@@ -326,7 +322,7 @@ function neighbourView(
     memoryMode: status.memoryMode,
     greetedMe,
     ownerMayTeaseAtMs: ownerMayTeaseAtMs(name),
-    isGuide: runtime.standing.isGuide(name),
+    isGuide: runtime.trust.tierOf(name) === "guide",
     keyConflicts: runtime.keyring.conflictsOf(name),
   };
 }

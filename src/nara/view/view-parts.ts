@@ -1,20 +1,19 @@
 /**
- * The parts of the view of a nara. Each part is declared once, in {@link viewParts}, with its type
- * and the way in which changes are sent. The view, its deltas and the page's store are derived from
- * this table.
+ * The parts of the view of a nara. Services bring their own (services/service-list.ts), which are
+ * sent as a whole. All others are declared in {@link viewParts}, with their type and the way in which
+ * changes are sent. The view, its deltas and the page's store are derived from both.
  */
+import type { ServiceViews } from "../services/service-list.ts";
 import { isPersonal } from "./personal-entries.ts";
 import type {
   CheckpointsView,
   DropCount,
-  GamesView,
   MemoryView,
   MeshView,
   MeView,
   NeighbourView,
   OwnCloutView,
   PlazaView,
-  PostcardsView,
   StashView,
   TimelineEntry,
 } from "./view.ts";
@@ -32,10 +31,8 @@ export const viewParts = {
   timeline: newestLines(),
   plaza: whole<PlazaView>(),
   mesh: whole<MeshView>(),
-  postcards: whole<PostcardsView>(),
   stash: whole<StashView>(),
   checkpoints: whole<CheckpointsView>(),
-  games: whole<GamesView>(),
   /** The clout that this nara gives itself; null while it is unknown. */
   clout: whole<OwnCloutView | null>(),
   /** One for each reason. */
@@ -49,15 +46,15 @@ export const viewParts = {
 };
 
 type ViewPartTable = typeof viewParts;
-export type ViewPartName = keyof ViewPartTable;
+export type ViewPartName = keyof NaraView;
 
-export type NaraView = {
-  readonly [Name in ViewPartName]: ReturnType<ViewPartTable[Name]["apply"]>;
+export type NaraView = ServiceViews & {
+  readonly [Name in keyof ViewPartTable]: ReturnType<ViewPartTable[Name]["apply"]>;
 };
 
 /** The changes since the last snapshot or delta. Parts that did not change are missing. */
-export type NaraViewDelta = {
-  readonly [Name in ViewPartName]?: Parameters<ViewPartTable[Name]["apply"]>[1];
+export type NaraViewDelta = Partial<ServiceViews> & {
+  readonly [Name in keyof ViewPartTable]?: Parameters<ViewPartTable[Name]["apply"]>[1];
 };
 
 interface ViewPart<Value, Change> {
@@ -113,15 +110,18 @@ function newestLines(): ViewPart<readonly TimelineEntry[], readonly TimelineEntr
   return { key: "id", merge: newest, apply: (items, added) => newest([items, added]) };
 }
 
-const partNames = Object.keys(viewParts) as readonly ViewPartName[];
-/** The same table with types that can be used in a loop. */
-const parts: { readonly [Name in ViewPartName]: ViewPart<unknown, unknown> } = viewParts;
+/** How the changes of a part are sent. The type can be used in a loop. */
+export const viewPartOf = (name: string): ViewPart<unknown, unknown> =>
+  name in viewParts ? viewParts[name as keyof ViewPartTable] : whole();
+
+const changedParts = (delta: NaraViewDelta): readonly ViewPartName[] =>
+  (Object.keys(delta) as ViewPartName[]).filter((name) => delta[name] !== undefined);
 
 /** The view after a delta. Parts that did not change stay the same objects. */
 export function withDelta(view: NaraView, delta: NaraViewDelta): NaraView {
   const changed: { [Name in ViewPartName]?: unknown } = {};
-  for (const name of partNames) {
-    if (delta[name] !== undefined) changed[name] = parts[name].apply(view[name], delta[name]);
+  for (const name of changedParts(delta)) {
+    changed[name] = viewPartOf(name).apply(view[name], delta[name]);
   }
   return { ...view, ...changed } as NaraView;
 }
@@ -129,9 +129,9 @@ export function withDelta(view: NaraView, delta: NaraViewDelta): NaraView {
 /** Combines several deltas, which are in order, into one. */
 export function mergeDeltas(deltas: readonly NaraViewDelta[]): NaraViewDelta {
   const merged: { [Name in ViewPartName]?: unknown } = {};
-  for (const name of partNames) {
+  for (const name of new Set(deltas.flatMap(changedParts))) {
     const changes = deltas.map((delta) => delta[name]).filter((change) => change !== undefined);
-    if (changes.length > 0) merged[name] = parts[name].merge(changes);
+    merged[name] = viewPartOf(name).merge(changes);
   }
   return merged as NaraViewDelta;
 }

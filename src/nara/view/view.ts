@@ -1,7 +1,7 @@
 /**
  * The types of the view: everything that a page shows about a nara. It is plain data that can be
  * copied between threads. Times are milliseconds of the wall clock (`…AtMs`). view-parts.ts
- * combines these types. A new part is added there.
+ * combines these types.
  */
 
 import type { EventKindName } from "../events/event-kinds.ts";
@@ -10,12 +10,11 @@ import type { Aura, Barrio, OnlineState, Personality } from "../identity/looks.t
 import type { MemoryMode } from "../identity/memory-mode.ts";
 import type { ForgetReason } from "../ledger/ledger-types.ts";
 import type { TransportChoice, TransportMode } from "../mesh/transport-mode.ts";
-import type { Belief, ReasonStatus } from "../projections/reasons.ts";
 import type { Friends } from "../projections/teases.ts";
 import type { TimelineNote } from "../runtime/timeline-note.ts";
 import type { ZineCounts } from "../services/gossip/zine-counts.ts";
 import type { CloutPlace } from "../services/own-clout/clout-order.ts";
-import type { LastRecoveryView, RecoveryProgressView } from "../services/recovery/recovery-view.ts";
+import type { RecoveryView } from "../services/recovery/recovery-view.ts";
 import type { IntakeSource } from "../trust/judgement.ts";
 
 export type { DropCount } from "../base/drops.ts";
@@ -42,9 +41,9 @@ export type {
   PostcardUnderWay,
 } from "../services/postcards/postcards-view.ts";
 
-export type { LastRecoveryView, RecoveryProgressView } from "../services/recovery/recovery-view.ts";
-export type { GamesView, Score } from "../services/rock-paper-scissors/games-view.ts";
-export type { ConfidantView, StashView } from "../services/stash/stash-view.ts";
+export type { RecoveryView } from "../services/recovery/recovery-view.ts";
+export type { Score } from "../services/rock-paper-scissors/games-view.ts";
+export type { StashView } from "../services/stash/stash-view.ts";
 
 /** What is needed to draw a nara, this one or another one. */
 export interface NaraLooks {
@@ -92,7 +91,7 @@ export interface NeighbourView extends NaraLooks {
   readonly greetedMe: boolean;
   /** When the owner may tease it again; 0 if the owner has not teased it. */
   readonly ownerMayTeaseAtMs: number;
-  /** It is one of the up to eight residents that guide this nara (docs/explanation/standing.md, Guides). */
+  /** It is one of the up to eight residents that guide this nara (docs/explanation/trust-and-life.md). */
   readonly isGuide: boolean;
   /** How often somebody has used this name or id with another key. These messages were refused. */
   readonly keyConflicts: number;
@@ -175,11 +174,9 @@ export interface MeshView {
   readonly peers: number;
   readonly zines: ZineCounts;
   /** The events that are being fetched from neighbours; null if none are. */
-  readonly recoveryProgress: RecoveryProgressView | null;
+  readonly recoveryProgress: RecoveryView | null;
   /** The result of the last recovery; null until it has ended. */
-  readonly lastRecovery: LastRecoveryView | null;
-  /** When a neighbour last told what this nara had missed, in Unix milliseconds; 0 for never. */
-  readonly caughtUpAtMs: number;
+  readonly lastRecovery: RecoveryView | null;
 }
 
 /**
@@ -240,7 +237,7 @@ export interface EventView extends TimelineEntry {
   readonly vouchers: readonly string[];
   /** How it arrived. Undefined if the nara has forgotten it. */
   readonly arrival: ShownArrival | undefined;
-  /** What the nara believes because of it, or would believe if the event counted. */
+  /** What the nara believes because of it. */
   readonly effects: readonly EventEffect[];
   /** JSON, as naras send it. */
   readonly source: string;
@@ -249,7 +246,7 @@ export interface EventView extends TimelineEntry {
 /** `own`: the nara has said it itself. */
 export type ShownArrival = IntakeSource | { readonly path: "own" };
 
-export interface EventEffect extends Pick<ReasonView, "status" | "value"> {
+export interface EventEffect extends Pick<ReasonView, "value"> {
   readonly about: string;
   readonly belief: Belief;
 }
@@ -336,19 +333,30 @@ export interface CloutChange {
   readonly isMatterOfTaste: boolean;
 }
 
+/** The beliefs about a nara that can be explained. */
+export type Belief = "online" | "start-time" | "restarts" | "last-restart" | "uptime" | "clout";
+
 /** What the nara believes about another one, and the events behind it. */
 export interface BeliefView {
   readonly belief: Belief;
   /**
-   * The value that results from the events: Unix seconds for times, seconds for uptime, points for
-   * clout, a count for restarts; 0 if they say nothing. For "online", 1 means online.
+   * Unix seconds for times, seconds for uptime, points for clout, a count for restarts; 0 if it is
+   * unknown. For "online", 1 means online.
    */
   readonly value: number;
-  /** For "online", the state that results from the events. "" for all other beliefs. */
+  /** For "online", the state. "" for all other beliefs. */
   readonly online: OnlineState;
-  /** The newest first, but a checkpoint comes before all others. At most {@link maxReasonsShown}. */
+  /** The value before the latest events, and who says so. Undefined for clout, and if nobody knows the past. */
+  readonly summary:
+    | {
+        readonly source: "own" | "guides" | "reports";
+        readonly value: number;
+        readonly untilMs: number;
+      }
+    | undefined;
+  /** The newest first. At most {@link maxReasonsShown}. */
   readonly reasons: readonly ReasonView[];
-  /** Number of events behind it, also those that are not shown. Counting stops at 200. */
+  /** Number of events behind it, also those that are not shown. */
   readonly total: number;
 }
 
@@ -356,9 +364,6 @@ export interface BeliefView {
 export const maxReasonsShown = 60;
 
 export interface ReasonView extends TimelineEntry {
-  readonly status: ReasonStatus;
-  /** The nara that says it; "" for checkpoints, which many naras sign. */
-  readonly reporter: string;
-  /** What it says, in the unit of the belief's value. */
-  readonly value: number;
+  /** The points of clout that it adds, or the figure of the life after it. Undefined if the summary contains it. */
+  readonly value: number | undefined;
 }

@@ -5,11 +5,10 @@
 
 import type { MeshResponse } from "../base/mesh-transport.ts";
 import { goFloat, goMap, goString } from "../codec/go-json.ts";
-import type { ObservationPayload } from "../events/observation.ts";
-import type { SyncEventOf } from "../events/sync-event.ts";
-import { provenOnly } from "../ledger/queries.ts";
+import { actorOf, type SyncEventOf } from "../events/sync-event.ts";
+import { reportedPresence } from "../life/reports.ts";
+import { type UptimePeriod, uptimePeriods } from "../life/uptime-periods.ts";
 import { jsonText, textAnswer } from "../mesh/wire/answers.ts";
-import { type UptimePeriod, uptimePeriods } from "../projections/uptime-periods.ts";
 import { nowS, plainJson, type WebApiParts, type WebRoute } from "./parts.ts";
 import { listOf, listOrNull, mapOf, structOf } from "./printed.ts";
 
@@ -48,19 +47,18 @@ export function inspectedBeliefRoutes(parts: WebApiParts): readonly WebRoute[] {
 }
 
 function allProjections(parts: WebApiParts): string {
-  const { me, projections } = parts;
-  const { online, opinions, uptimes, clout } = projections;
+  const { me, lives, projections } = parts;
   const atS = nowS(parts);
-  const statuses = online
+  const statuses = lives
     .names()
     .map((name): [string, string] => [
       name,
-      mapOf({ ...onlineState(name, parts), total_uptime: String(uptimes.uptimeOf(name, atS)) }),
+      mapOf({ ...onlineState(name, parts), total_uptime: String(lives.lifeOf(name).totalUptimeS) }),
     ]);
   const subjects = [...parts.neighbours().map(({ name }) => name), me.name];
   const opinionsByName = subjects.map((name): [string, string] => {
     const count = observationsAbout(name, parts).length;
-    const opinion = opinions.opinionOf(name, atS);
+    const opinion = lives.lifeOf(name);
     return [
       name,
       mapOf({
@@ -74,7 +72,7 @@ function allProjections(parts: WebApiParts): string {
   });
   return mapOf({
     online_status: goMap(new Map(statuses), (json) => json),
-    clout: goMap(clout.scores(atS), goFloat),
+    clout: goMap(projections.clout.scores(atS), goFloat),
     opinions: goMap(new Map(opinionsByName), (json) => json),
   });
 }
@@ -97,7 +95,7 @@ function beliefShown(type: string, subject: string, parts: WebApiParts): MeshRes
       });
     case "opinion": {
       const observations = observationsAbout(subject, parts);
-      const opinion = parts.projections.opinions.opinionOf(subject, nowS(parts));
+      const opinion = parts.lives.lifeOf(subject);
       return shown({
         derived_state: mapOf({
           start_time: String(opinion.startTimeS),
@@ -105,8 +103,9 @@ function beliefShown(type: string, subject: string, parts: WebApiParts): MeshRes
           last_restart: String(opinion.lastRestartS),
         }),
         source_events: listOf(observations.slice(-maxSources).map(observationShown)),
-        consensus_method: goString("trimmed_mean"),
-        outliers_removed: String(outliersIn(observations.map(({ payload }) => payload))),
+        // The reference has "trimmed_mean". Our figures follow from a life, and reports are only its witnesses.
+        consensus_method: goString("fold"),
+        outliers_removed: "0",
       });
     }
     default:
@@ -114,19 +113,23 @@ function beliefShown(type: string, subject: string, parts: WebApiParts): MeshRes
   }
 }
 
-function onlineState(name: string, { clock, projections }: WebApiParts) {
-  const latest = projections.online.latestPresenceOf(name);
+/** The newest event about the presence of the nara. Contacts without an event count for its status too. */
+const latestEventOf = (name: string, { lives }: WebApiParts) =>
+  reportedPresence(name, lives.believedEventsAbout(name))?.event;
+
+function onlineState(name: string, parts: WebApiParts) {
+  const latest = latestEventOf(name, parts);
   return {
-    status: goString(projections.online.statusOf(name, clock.nowNs())),
+    status: goString(parts.lives.lifeOf(name).online),
     last_event_time: String(latest?.tsNs ?? 0n),
     last_event_type: goString(latest?.kind ?? ""),
-    observer: goString(latest?.observer ?? ""),
+    observer: goString(latest === undefined ? "" : actorOf(latest)),
   };
 }
 
-function onlineEvents(subject: string, { ledger, projections }: WebApiParts): readonly string[] {
-  const type = goString(projections.online.latestPresenceOf(subject)?.kind ?? "");
-  return ledger
+function onlineEvents(subject: string, parts: WebApiParts): readonly string[] {
+  const type = goString(latestEventOf(subject, parts)?.kind ?? "");
+  return parts.ledger
     .targeting("observation", subject)
     .slice(-onlineSources)
     .reverse()
@@ -184,39 +187,32 @@ function consensusOf(count: number): string {
   return count > 0 ? "weak" : "none";
 }
 
-/** 1 if there are more than three reports, and their restart counts differ by more than five. */
-function outliersIn(observations: readonly ObservationPayload[]): number {
-  if (observations.length <= 3) return 0;
-  let [min, max] = [observations[0]?.restart_num ?? 0n, observations[0]?.restart_num ?? 0n];
-  for (const { restart_num } of observations) {
-    if (restart_num < min) min = restart_num;
-    if (restart_num > max) max = restart_num;
-  }
-  return max - min > 5n ? 1 : 0;
-}
-
+/** The uptime that the remembered periods do not explain is shown as one historical period before them. */
 function uptimeShown(subject: string, parts: WebApiParts): string {
-  const atS = nowS(parts);
-  const { ledger, projections } = parts;
-  const { periods, baseline } = uptimePeriods(
-    subject,
-    { ledger: provenOnly(ledger), projections },
-    atS,
-    ({ id, emitter }) => emitter === subject || ledger.isTrusted(id),
+  const { startTimeS, totalUptimeS } = parts.lives.lifeOf(subject);
+  const events = parts.lives.believedEventsAbout(subject);
+  const periods = uptimePeriods(subject, events).slice(-maxPeriods);
+  const durationOf = ({ startS, endS = nowS(parts) }: UptimePeriod): number => endS - startS;
+  const restS = periods.reduce((s, one) => s - (one.isOnline ? durationOf(one) : 0), totalUptimeS);
+  const shown = periods.map((one) =>
+    periodShown(one.isOnline ? "online" : "offline", one.startS, one.endS ?? 0, durationOf(one)),
   );
+  const hasHistory = restS > periods.length;
+  if (hasHistory)
+    shown.unshift(periodShown("historical", startTimeS, periods[0]?.startS ?? nowS(parts), restS));
   return mapOf({
     subject: goString(subject),
-    periods: listOrNull(periods.slice(-maxPeriods).reverse().map(periodShown)),
-    total_uptime: String(parts.projections.uptimes.uptimeOf(subject, atS)),
-    baseline_source: goString(baseline),
+    periods: listOrNull(shown.reverse()),
+    total_uptime: String(totalUptimeS),
+    baseline_source: goString(hasHistory ? "summary" : ""),
   });
 }
 
-const periodShown = ({ type, startS, endS, durationS }: UptimePeriod): string =>
+const periodShown = (type: string, startS: number, endS: number, durationS: number): string =>
   structOf({
     type: goString(type),
     start_time: String(startS),
     end_time: String(endS),
     duration: String(durationS),
-    ongoing: String(endS === 0n),
+    ongoing: String(endS === 0),
   });

@@ -1,4 +1,5 @@
 /** The inspector's answers about events and checkpoints (docs/reference/protocol/ui-and-api.md §b, `I/`). */
+
 import { nsPerS } from "../base/nanoseconds.ts";
 import { goString } from "../codec/go-json.ts";
 import {
@@ -11,8 +12,10 @@ import {
   targetOf,
 } from "../events/sync-event.ts";
 import { withKnownId } from "../events/unsigned-fields.ts";
+import { latestCheckpointOf } from "../ledger/queries.ts";
 import { jsonText, textAnswer } from "../mesh/wire/answers.ts";
 import { queryValue } from "../mesh/wire/target.ts";
+import { isVerifiedVoter } from "../trust/checkpoint-proof.ts";
 import { plainJson, type WebApiParts, type WebRoute } from "./parts.ts";
 import { listOf, mapOf, structOf } from "./printed.ts";
 
@@ -66,7 +69,7 @@ export function inspectedEventRoutes(parts: WebApiParts): readonly WebRoute[] {
       path: "/api/inspector/checkpoint/",
       answer({ rest }) {
         if (rest === "") return textAnswer(400, "subject required");
-        const event = parts.projections.uptimes.checkpointOf(rest);
+        const event = latestCheckpointOf(parts.ledger, rest);
         return event === undefined
           ? textAnswer(404, "checkpoint not found")
           : jsonText(checkpointDetail(event, parts), plainJson);
@@ -80,7 +83,7 @@ export function inspectedEventRoutes(parts: WebApiParts): readonly WebRoute[] {
  * request.
  */
 const isProven = ({ id }: SyncEvent, { ledger }: WebApiParts): boolean =>
-  ledger.trustOf(id)?.tier === "proven";
+  ledger.trustOf(id)?.proof === "proven";
 
 function lineShown(event: SyncEvent): string {
   const { icon, text, detail } = describeEvent(event);
@@ -121,7 +124,9 @@ function summaryOf(event: SyncEventOf<"checkpoint">, parts: WebApiParts): string
   const voters = payload.voter_ids ?? [];
   const known = voters.filter((id) => parts.keyring.keyOfId(id) !== undefined);
   const verified = isProven(event, parts);
-  const verifiedCount = verified ? voters.filter(parts.keyring.isVoter).length : 0;
+  const verifiedCount = verified
+    ? voters.filter((id) => isVerifiedVoter(id, payload, parts)).length
+    : 0;
   return structOf({
     subject: goString(payload.subject),
     subject_id: goString(payload.subject_id),
@@ -145,7 +150,7 @@ function checkpointDetail(event: SyncEventOf<"checkpoint">, parts: WebApiParts):
   const { subject, subject_id, voter_ids, signatures } = event.payload;
   const voterIds = voter_ids ?? [];
   const verified = isProven(event, parts);
-  const isVerified = (id: string): boolean => verified && parts.keyring.isVoter(id);
+  const isVerified = (id: string): boolean => verified && isVerifiedVoter(id, event.payload, parts);
   const whyNotVerified = (id: string): string =>
     parts.keyring.keyOfId(id) === undefined ? "public key not found" : "vote was not counted";
   const voters = voterIds.map((id, index) =>

@@ -1,7 +1,7 @@
 /**
  * Routes that only the owner may use: sending postcards, and the stash. Each request must be signed
  * with the key of this nara, in the same way as requests between naras (mesh/wire/auth.ts). The
- * reference allows these requests to everybody (docs/reference/protocol/ui-and-api.md §f, Safety).
+ * reference allows these requests to everybody (docs/reference/protocol/ui-and-api.md §d).
  */
 
 import type { MeshResponse } from "../base/mesh-transport.ts";

@@ -5,11 +5,12 @@ import type { MeshHeaders, MeshResponse } from "../base/mesh-transport.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
 import type { Outcome } from "../base/outcome.ts";
 import type { Clock, Crypto } from "../base/ports.ts";
+import type { TierOf } from "../base/tiers.ts";
 import type { Ledger } from "../ledger/ledger-types.ts";
+import type { Life, Lives } from "../life/lives.ts";
 import type { WorkBudget } from "../mesh/endpoints/work-budget.ts";
 import type { Postcard } from "../mesh/wire/postcard.ts";
-import type { LifeRecord } from "../neighbours/life-record.ts";
-import type { Neighbour } from "../neighbours/neighbourhood.ts";
+import type { Neighbour } from "../neighbours/neighbour.ts";
 import type { NaraStatus } from "../neighbours/status.ts";
 import type { Projections } from "../projections/projections.ts";
 import type { Stash } from "../services/stash/stash.ts";
@@ -28,7 +29,7 @@ export interface WebApiParts {
   };
   readonly clock: Pick<Clock, "nowNs" | "monotonicMs" | "yieldToEventLoop">;
   readonly crypto: Pick<Crypto, "verify">;
-  readonly keyring: Pick<Keyring, "idOf" | "isVoter" | "keyOf" | "keyOfId" | "nameOfId">;
+  readonly keyring: Pick<Keyring, "idOf" | "keyOf" | "keyOfId" | "nameOfId">;
   readonly ledger: Pick<
     Ledger,
     | "about"
@@ -44,10 +45,9 @@ export interface WebApiParts {
     | "trustOf"
     | "targeting"
   >;
-  readonly projections: Pick<
-    Projections,
-    "online" | "opinions" | "uptimes" | "clout" | "teases" | "roundTrips"
-  >;
+  readonly projections: Projections;
+  readonly lives: Pick<Lives, "lifeOf" | "names" | "believedEventsAbout">;
+  readonly tierOf: TierOf;
   /**
    * In read-only mode, the nara does not list itself (the reference's `getNarae`, `http_api.go`).
    */
@@ -55,7 +55,7 @@ export interface WebApiParts {
   /** The current Status of this nara. */
   status(): NaraStatus;
   /** What this nara remembers about itself. */
-  life(): LifeRecord;
+  life(): Life;
   barrio(): Barrio;
   barrioOf(neighbour: Neighbour): Barrio;
   neighbour(name: string): Neighbour | undefined;

@@ -103,15 +103,16 @@ const nodesOf = (parts: WebApiParts): readonly string[] => [
     online: "true",
     is_self: "true",
   }),
-  ...parts.neighbours().map(({ name, status, life }) => {
-    const { lastPingRttMs, avgPingRttMs, online } = life;
+  ...parts.neighbours().map(({ name, status, life: { online }, roundTrip }) => {
     return mapOf({
       name: goString(name),
       coordinates: placeShown(status.coordinates),
       online: String(online === "ONLINE"),
       is_self: "false",
-      ...(lastPingRttMs > 0 && { rtt_to_us: goFloat(lastPingRttMs) }),
-      ...(avgPingRttMs > 0 && { avg_rtt: goFloat(avgPingRttMs) }),
+      ...(roundTrip && {
+        rtt_to_us: goFloat(roundTrip.lastMs),
+        avg_rtt: goFloat(roundTrip.averageMs),
+      }),
     });
   }),
 ];

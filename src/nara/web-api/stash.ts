@@ -21,7 +21,7 @@ export function stashAnswers(
 
   const confidants = (): string =>
     listOf(
-      stash.view().confidants.map(({ name }) => {
+      stash.view().confidants.map((name) => {
         const { status, life } = parts.neighbour(name) ?? {};
         return mapOf({
           id: goString(status?.id ?? ""),

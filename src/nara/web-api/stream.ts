@@ -47,8 +47,8 @@ export function createStream({ me, clock, ledger }: WebApiParts): Stream {
     subscribe(listener) {
       if (listeners.size >= maxListeners) return undefined;
       if (listeners.size === 0) {
-        stopListening = ledger.onAdd(({ event, tier }) => {
-          if (tier !== "proven" || !isNews(event)) return;
+        stopListening = ledger.onAdd(({ event, proof }) => {
+          if (proof !== "proven" || !isNews(event)) return;
           const text = shown(event);
           for (const other of listeners) other(text);
         });

@@ -17,6 +17,8 @@ const readable = [
   ...["/api/inspector/events", "/api/inspector/checkpoints", "/api/inspector/projections"],
 ];
 
+const allButMallory = (name: string) => (name === "mallory" ? "new" : "trusted");
+
 test("signs of life are not listed as teases", async () => {
   const { get, ledger, clock } = createWebApiFixture();
   addEvent(ledger, newSyncEvent("social", clock.nowNs(), evidencePayload("bob")));
@@ -119,10 +121,10 @@ test("a profile contains what a neighbour has reported about others, with their 
 });
 
 test("a profile lacks reports that a stranger has sent in the name of the neighbour", async () => {
-  const { get, ledger, clock } = createWebApiFixture({ hasStanding: (name) => name !== "mallory" });
+  const { get, ledger, clock } = createWebApiFixture({ tierOf: allButMallory });
   const lie = { observer: "bob", subject: "carol", type: "status-change", online_state: "MISSING" };
   const event = newSyncEvent("observation", clock.nowNs(), { ...lie, importance: 2n });
-  addEvent(ledger, event, { tier: "vouched", voucher: "mallory" });
+  addEvent(ledger, event, { proof: "vouched", voucher: "mallory" });
   expect(JSON.parse(textOf(await get("/profile/bob.json"))).observations).toEqual({});
 });
 
@@ -137,11 +139,11 @@ test("the owner reads and writes the stash", async () => {
   let note: Note | undefined;
   const written: string[] = [];
   const view: StashView = {
-    search: "found",
+    isSearching: false,
     savedAtMs: 5000,
     hasEarlier: false,
     wanted: 3,
-    confidants: [{ name: "bob", keptAtMs: 6000 }],
+    confidants: ["bob"],
     keeping: { owners: 2, bytes: 300, room: 5 },
   };
   const { get, post, alice, clock } = createWebApiFixture({
@@ -205,7 +207,7 @@ test("events are paged, newest first, within bounds, and filtered", async () => 
 });
 
 test("online and offline periods are computed from events, the newest first", async () => {
-  const { ledger, get, clock } = createWebApiFixture();
+  const { ledger, get, clock } = createWebApiFixture({ tierOf: allButMallory });
   const startS = secondsOf(clock.nowNs());
   const change = (state: string): void => {
     addEvent(
@@ -219,6 +221,7 @@ test("online and offline periods are computed from events, the newest first", as
       }),
     );
   };
+  change("ONLINE");
   await clock.advance(60_000);
   change("OFFLINE");
   await clock.advance(30_000);
@@ -228,9 +231,11 @@ test("online and offline periods are computed from events, the newest first", as
   addEvent(
     ledger,
     newSyncEvent("observation", clock.nowNs(), { ...hearsay, observer: "mallory", importance: 1n }),
-    { tier: "vouched", voucher: "mallory" },
+    { proof: "vouched", voucher: "mallory" },
   );
-  const { periods } = JSON.parse(textOf(await get("/api/inspector/uptime/bob")));
+  const { periods, total_uptime } = JSON.parse(textOf(await get("/api/inspector/uptime/bob")));
+  // The life has more uptime than these periods, and the rest is shown before them.
+  expect(periods.pop()).toMatchObject({ type: "historical", duration: total_uptime - 70 });
   expect(periods).toEqual([
     { type: "online", start_time: startS + 90, end_time: 0, duration: 10, ongoing: true },
     {
@@ -257,7 +262,7 @@ test("the stream has a limited number of listeners, and only contains recent eve
   const old = { ...others, target: "alice" };
   addEvent(ledger, newSyncEvent("social", clock.nowNs() - 120_000_000_000n, old));
   addEvent(ledger, newSyncEvent("social", clock.nowNs(), { ...old, reason: "comeback" }), {
-    tier: "vouched",
+    proof: "vouched",
     voucher: "mallory",
   });
   expect(heard).toHaveLength(1);

@@ -81,7 +81,7 @@ export const limits = {
     warnings: { perSecond: 0.1, burst: 20 },
     /** Time to stop. */
     stopMs: 2500,
-    /** More time to stop, with `--dump`. */
+    /** More time to stop, with a backup or `--dump`. */
     dumpMs: 20 * secondMs,
     /** Residents. More are a load test, for which the simulation is better. */
     residents: 200,
@@ -125,6 +125,8 @@ export const limits = {
     names: { keptMs: 7 * dayMs, maxEntries: 50_000 },
     /** The looks of naras, for embeds and pictures. The oldest make room. */
     looks: { keptMs: 365 * dayMs, maxEntries: 2000 },
+    /** Chunks of the residents' backup, with up to 1 MB each. They are deleted when the residents forget their content. */
+    backup: { keptMs: 3650 * dayMs, maxEntries: 10_000 },
     /** Sealed naras that move to another device, with up to 1 MB each. */
     parcels: { keptMs: 5 * minuteMs, maxEntries: 256 },
     /** Chaus of naras that have just disappeared. */

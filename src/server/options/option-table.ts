@@ -314,6 +314,15 @@ export const optionTable = {
     help: "time in which residents only show that they are online: 22:00-07:00",
     schema: quietHours,
   },
+  backup: {
+    value: "on|off",
+    preset: "on",
+    help: "keep what the residents know in the data folder; off: they forget it when the server stops",
+    schema: v.pipe(
+      v.picklist(["on", "off"], "must be on or off"),
+      v.transform((text) => text === "on"),
+    ),
+  },
   memories: {
     value: "FILE",
     help: "memories for the residents at the start: a dump with one event per line",

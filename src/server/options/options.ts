@@ -185,6 +185,7 @@ function optionsFrom(
     residents: typeof souls === "string" && !given.has("residents") ? undefined : values.residents,
     manners: { ...openManners, readOnly: values.readOnly, quietHours: values.quietHours ?? null },
     dataDir,
+    backup: values.backup && dataDir !== undefined,
     isDataDirNamed: given.has("data-dir"),
     soulsFile: dataDir && join(dataDir, "souls"),
     blocklist: values.blocklist ?? (dataDir && join(dataDir, "blocklist")),

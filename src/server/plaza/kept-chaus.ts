@@ -1,6 +1,6 @@
 /**
  * Publishes the chau that a nara has left with the server, if the nara disappears without saying chau
- * (docs/explanation/leaving.md). A chau belongs to a name and a key. It waits in the store, so that it is
+ * (docs/explanation/hosts.md). A chau belongs to a name and a key. It waits in the store, so that it is
  * also published if the server is killed meanwhile and starts again.
  */
 import { nsOfMs } from "../../nara/base/nanoseconds.ts";

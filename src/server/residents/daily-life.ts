@@ -14,7 +14,7 @@ import { stamps } from "../../nara/events/stamps.ts";
 import type { TeaseTopic } from "../../nara/events/tease-topics.ts";
 import { newestFirst } from "../../nara/events/time-order.ts";
 import type { Nara } from "../../nara/nara.ts";
-import { isOnline } from "../../nara/neighbours/neighbourhood.ts";
+import { isOnline } from "../../nara/neighbours/neighbour.ts";
 import { postcardMessages } from "./postcard-messages.ts";
 import { isAmongOurselves, welcomeMs } from "./welcome.ts";
 

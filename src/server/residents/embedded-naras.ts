@@ -9,7 +9,7 @@ import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import { isGeneratedName } from "../../nara/identity/names.ts";
 import type { Ledger } from "../../nara/ledger/ledger.ts";
 import type { Nara } from "../../nara/nara.ts";
-import { isOnline, type Neighbour } from "../../nara/neighbours/neighbourhood.ts";
+import { isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
 import type { EmbeddedNara, LastAction } from "../../nara/view/view.ts";
 import { limits } from "../base/limits.ts";
 import type { Store } from "../store/store.ts";
@@ -51,7 +51,7 @@ export async function openEmbeddedNaras(
     const [latest, ...others] = [...residents]
       .flatMap(([resident, lastActions]) => {
         const neighbour = resident.neighbour(name);
-        return neighbour?.isMet ? [{ neighbour, lastActions }] : [];
+        return neighbour?.life.online ? [{ neighbour, lastActions }] : [];
       })
       .sort((one, other) => lastSeenS(other.neighbour) - lastSeenS(one.neighbour))
       .map(({ neighbour, lastActions }) => describeNeighbour(neighbour, lastActions));

@@ -1,7 +1,7 @@
 /**
  * Lets the residents remember fewer events while the heap is nearly full. Each store of a nara has a
  * limit, but a small heap cannot hold all of them for all residents.
- * A ledger is the largest store, and first forgets the events of naras without standing.
+ * A ledger is the largest store, and first forgets the events of untrusted naras.
  */
 import { constants, PerformanceObserver } from "node:perf_hooks";
 import { getHeapSpaceStatistics, getHeapStatistics } from "node:v8";

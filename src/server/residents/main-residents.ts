@@ -15,20 +15,16 @@ import type { Options } from "../options/options.ts";
 import type { ServerPlaza } from "../plaza/plaza.ts";
 import type { Relay } from "../relay/relay.ts";
 import type { Store } from "../store/store.ts";
-import { watchForSleep } from "./after-sleep.ts";
+import { openBackup } from "./backup.ts";
 import { startDailyLife } from "./daily-life.ts";
+import { readEarlierFiles } from "./earlier-files.ts";
 import { type EmbeddedNaras, openEmbeddedNaras } from "./embedded-naras.ts";
 import { createHeapGuard, watchHeap } from "./heap-guard.ts";
-import { createLineFile, stateFilesWrittenEveryMs } from "./line-file.ts";
 import { createMemories } from "./memories.ts";
 import { minuteOfDay } from "./node-host.ts";
-import { sendReportsOfEarlierNaras } from "./old-reports.ts";
 import { recentHeyTheres } from "./recent-hey-theres.ts";
 import type { ChosenResidents } from "./resident-souls.ts";
-import { createResidentUptimes } from "./resident-uptimes.ts";
 import { type Resident, type ResidentsParts, startResidents } from "./residents.ts";
-import { createVisitorUptimes } from "./visitor-uptimes.ts";
-import { createVisitors } from "./visitors.ts";
 import { createWelcome } from "./welcome.ts";
 
 export interface MainResidents {
@@ -53,6 +49,8 @@ export interface MainResidentsParts extends ServerContext {
 
 /** By then, the residents have joined and said hey_there. */
 const firstWriteMs = 20_000;
+/** A crash loses later changes. */
+const writeEveryMs = 60_000;
 
 /** Refuses if the options name files that cannot be used. */
 export async function prepareResidents(parts: MainResidentsParts): Promise<Outcome<MainResidents>> {
@@ -61,8 +59,8 @@ export async function prepareResidents(parts: MainResidentsParts): Promise<Outco
   const memories = createMemories({ options, log, expected: identities.length, soulsFile });
   const usable = await memories.checkFiles();
   if (!usable.ok) return usable;
-  const earlierLooks = soulsFile && createLineFile(`${soulsFile}.embedded`, log).read(String);
-  const embeddedNaras = await openEmbeddedNaras(parts.store, earlierLooks || []);
+  const earlier = readEarlierFiles(soulsFile, log);
+  const embeddedNaras = await openEmbeddedNaras(parts.store, earlier.looks);
   const keyOf = ({ name, soul }: Identity): Guide => ({
     name,
     publicKey: encodeBase64(crypto.keyPair(soul.seed).publicKey),
@@ -77,8 +75,6 @@ export async function prepareResidents(parts: MainResidentsParts): Promise<Outco
     /** It uses this server's plaza, and its relay if there is one. Only a tunnel proves a name. */
     const usesServer = (name: string): boolean =>
       (relay?.hasVisitor(name) ?? true) && plaza.clientNames().includes(name);
-    const visitorNames = () => (relay === undefined ? [] : plaza.clientNames().filter(usesServer));
-    const history = createHistory(parts, hasOwnPlaza, visitorNames);
     const company = {
       clock,
       random,
@@ -86,14 +82,22 @@ export async function prepareResidents(parts: MainResidentsParts): Promise<Outco
       isVisitor: (name: string) => hasOwnPlaza || usesServer(name),
     };
     const welcome = createWelcome(company);
+    const backup = options.backup
+      ? openBackup({
+          ...parts,
+          prefix: "main",
+          residents: keys,
+          earlierSummaries: earlier.summaries,
+        })
+      : undefined;
     const residents = startResidents({
       ...parts,
+      prepare: async (resident) => backup?.restore(resident),
       identities,
       plaza,
       // A joined plaza is older than the residents, so they must learn from the naras there.
       guides: hasOwnPlaza ? keys.slice(0, maxGuides) : [],
       meshOf: (identity) => relay?.connectResident(keyOf(identity)) ?? noMesh,
-      prepare: history.introduceTo,
       onJoined(name, resident) {
         embeddedNaras.add(resident);
         welcome.add(resident);
@@ -102,29 +106,20 @@ export async function prepareResidents(parts: MainResidentsParts): Promise<Outco
       },
     });
     joined = residents.joined;
-    const reportSleep = () => history.uptimes.reportSleep(joined());
-    const sleepWatch = watchForSleep({ clock, hasOwnPlaza, residents: joined, reportSleep });
     const writeState = async (): Promise<void> => {
-      await sleepWatch.check();
       embeddedNaras.write();
-      await history.write(joined());
+      await backup?.write(joined());
     };
-    const timers = [
-      setTimeout(writeState, firstWriteMs),
-      setInterval(writeState, stateFilesWrittenEveryMs),
-    ];
+    const timers = [setTimeout(writeState, firstWriteMs), setInterval(writeState, writeEveryMs)];
     const tasks: Cancel[] = [
-      sleepWatch.stop,
       welcome.stop,
       watchHeap(createHeapGuard({ clock, log, memory: options.memoryMode, residents: joined })),
     ];
     if (!options.calmResidents)
       tasks.push(startDailyLife({ ...company, ...welcome, residents: joined }));
-    if (!hasOwnPlaza) tasks.push(sendReportsOfEarlierNaras({ ...history.parts, joined }));
     return async () => {
       for (const timer of timers) clearTimeout(timer);
       for (const stop of tasks) stop();
-      await sleepWatch.check();
       await residents.stop();
       await writeState();
     };
@@ -143,41 +138,4 @@ export async function prepareResidents(parts: MainResidentsParts): Promise<Outco
     webApis: () => identities.map(webApiOf),
     dump: () => memories.write(joined()),
   });
-}
-
-/** The files beside the souls, with which the lives of residents and visitors go on after a restart. */
-function createHistory(
-  { clock, crypto, log, souls: { identities, file } }: MainResidentsParts,
-  hasOwnPlaza: boolean,
-  visitorNames: () => readonly string[],
-) {
-  const parts = {
-    startedNs: clock.nowNs(),
-    clock,
-    crypto,
-    log,
-    residents: identities,
-    hasOwnPlaza,
-  };
-  const uptimes = createResidentUptimes({
-    ...parts,
-    dependentNames: () => (hasOwnPlaza ? [] : visitorNames()),
-    file: file && `${file}.uptimes`,
-  });
-  const files =
-    file === undefined
-      ? [uptimes]
-      : [
-          createVisitors({ ...parts, file: `${file}.visitors` }),
-          uptimes,
-          createVisitorUptimes({ ...parts, file: `${file}.visits` }),
-        ];
-  return {
-    parts,
-    uptimes,
-    async introduceTo(resident: Resident): Promise<void> {
-      for (const one of files) await one.introduceTo(resident);
-    },
-    write: (joined: readonly Resident[]) => Promise.all(files.map((one) => one.write(joined))),
-  };
 }

@@ -1,7 +1,7 @@
 /**
  * When a server restarts with its plaza, Go naras come back up to 34 s later, and have missed the hey_theres of its
  * residents. Their ledgers end with the chaus, so they would count every howdy and newspaper as another restart.
- * So the plaza sends them these hey_theres when they subscribe (docs/explanation/signs-of-life.md).
+ * So the plaza sends them these hey_theres when they subscribe (docs/explanation/trust-and-life.md).
  */
 import { heyThereTopic } from "../../nara/events/hey-there.ts";
 import { encodeSyncEvent } from "../../nara/events/sync-event.ts";

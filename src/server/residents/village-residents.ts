@@ -9,10 +9,7 @@ import { bindSoul } from "../../nara/identity/soul.ts";
 import { limits } from "../base/limits.ts";
 import { type Residents, type ResidentsParts, startResidents } from "./residents.ts";
 
-/**
- * The residents of a village only need to know who is there. They must have the smallest memory.
- * With a larger one, they would remember the naras that a howdy recommends (services/presence/message-handlers.ts).
- */
+/** The residents of a village only need to know who is there. */
 export const villageMemory: MemoryProfile = {
   ...memoryProfile("custom"),
   maxEvents: minMemoryEvents,

@@ -2,13 +2,14 @@ import { expect, test } from "vitest";
 import { accept } from "../../nara/base/outcome.ts";
 import { chosenQuip } from "../../nara/events/quips.ts";
 import { newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
-import type { Neighbour } from "../../nara/neighbours/neighbourhood.ts";
-import { stranger } from "../../nara/services/presence/presence-change.ts";
+import { noLife } from "../../nara/neighbours/life-record.ts";
+import type { Neighbour } from "../../nara/neighbours/neighbour.ts";
+import { zeroStatus } from "../../nara/neighbours/status.ts";
 import { createSeededRandom } from "../../nara/testing/seeded-random.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { createWelcome, type WelcomingResident } from "./welcome.ts";
 
-const proven = { tier: "proven", vouchers: [], forgotten: undefined } as const;
+const proven = { proof: "proven", vouchers: [], forgotten: undefined } as const;
 
 function openServer(isQuiet = () => false, isVisitor = (_name: string) => true) {
   const clock = createVirtualClock();
@@ -17,9 +18,10 @@ function openServer(isQuiet = () => false, isVisitor = (_name: string) => true) 
   const left = new Set<string>();
   const welcome = createWelcome({ clock, random: createSeededRandom(1), isQuiet, isVisitor });
   const neighbour = (other: string): Neighbour => ({
-    ...stranger(other),
-    isMet: true,
-    life: { ...stranger(other).life, online: left.has(other) ? "OFFLINE" : "ONLINE" },
+    name: other,
+    status: zeroStatus,
+    greetedMe: false,
+    life: { ...noLife, online: left.has(other) ? "OFFLINE" : "ONLINE" },
   });
   const known: SyncEvent[] = [];
   const listeners: Parameters<WelcomingResident["runtime"]["ledger"]["onAdd"]>[0][] = [];

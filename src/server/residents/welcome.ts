@@ -17,7 +17,7 @@ import { chosenQuip, quipsPerReason } from "../../nara/events/quips.ts";
 import { type TeaseTopic, teaseTopics } from "../../nara/events/tease-topics.ts";
 import type { Ledger } from "../../nara/ledger/ledger-types.ts";
 import type { Nara } from "../../nara/nara.ts";
-import { isOnline } from "../../nara/neighbours/neighbourhood.ts";
+import { isOnline } from "../../nara/neighbours/neighbour.ts";
 import { createRotation } from "./rotation.ts";
 
 export interface WelcomingResident

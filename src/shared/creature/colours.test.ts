@@ -1,4 +1,4 @@
-/** The rules for colours of docs/explanation/living-scene.md, for real souls. */
+/** The rules for colours of docs/explanation/creature.md, for real souls. */
 import { expect, test } from "vitest";
 import { sha256 } from "#sha256";
 import { auraOf } from "../../nara/identity/aura.ts";

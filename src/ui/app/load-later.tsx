@@ -1,4 +1,4 @@
-/** Loads the views that the first screen does not need (docs/explanation/first-seconds.md). */
+/** Loads the views that the first screen does not need (docs/explanation/loading.md). */
 import { type Component, createResource, createSignal, Show } from "solid-js";
 import { NotLoaded } from "../components/part.tsx";
 

@@ -45,6 +45,6 @@ export const waveOnReturn = (
     const guide = view.neighbours.find(({ isGuide, online }) => isGuide && online === "ONLINE");
     if (guide === undefined) return;
     wavedAfter = absence();
-    void ask("wave", { name: guide.name, reason: "wave-on-return" });
+    void ask("wave", [guide.name, "wave-on-return"]);
   });
 };

@@ -8,7 +8,10 @@ import type { NaraLooks, NeighbourView } from "../../nara/view/view.ts";
 import { browserBadge } from "./names.ts";
 import { type PageValues, parseJson } from "./page-values.ts";
 
-/** Remembers the looks that are known, and fills in those that are missing. */
+/**
+ * Remembers the looks that are known, and fills in those that are missing. Leaves out absent naras without looks:
+ * the guides tell a nara about hundreds of strangers that it has never met.
+ */
 export type WithKnownLooks = (neighbours: readonly NeighbourView[]) => readonly NeighbourView[];
 
 type Looks = Pick<NeighbourView, "id" | "aura" | "personality" | "nickname" | "flair">;
@@ -24,12 +27,29 @@ export type RememberedPerson = Looks & { readonly name: string };
 
 /** The naras of the people whom this browser has met on earlier visits. My nara may have forgotten them. */
 export const rememberedPeople = (values: PageValues): readonly RememberedPerson[] =>
-  [...readKnownLooks(values)]
+  [...parseKnownLooks(packKnownLooks(values))]
     .map(([key, looks]): RememberedPerson => ({ ...JSON.parse(looks), name: nameIn(key) }))
     .filter(({ flair }) => flair === browserBadge);
 
+/** As text, for a nara that moves to another device. */
+export const packKnownLooks = (values: PageValues): string => values.read(storageKey) ?? "";
+
+/** Adds the result of `packKnownLooks` on another device. */
+export const unpackKnownLooks = (values: PageValues, packed: string): void => {
+  const all = new Map([...parseKnownLooks(packKnownLooks(values)), ...parseKnownLooks(packed)]);
+  values.write(storageKey, JSON.stringify([...all].slice(-maxKnownLooks)));
+};
+
 export const createKnownLooks = (values: PageValues): WithKnownLooks => {
-  let known = readKnownLooks(values);
+  let stored = "";
+  let known = new Map<string, string>();
+
+  /** Other tabs and arriving naras add looks, too. */
+  const readAgain = (): void => {
+    if (stored === packKnownLooks(values)) return;
+    stored = packKnownLooks(values);
+    known = new Map([...known, ...parseKnownLooks(stored)].slice(-maxKnownLooks));
+  };
 
   const remember = (neighbours: readonly NeighbourView[]): void => {
     const added = neighbours
@@ -43,10 +63,13 @@ export const createKnownLooks = (values: PageValues): WithKnownLooks => {
   };
 
   return (neighbours) => {
+    readAgain();
     remember(neighbours);
-    return neighbours.map((one) => {
-      const looks = isCharacterKnown(one) ? undefined : known.get(keyOf(one));
-      return looks === undefined ? one : { ...one, ...JSON.parse(looks) };
+    return neighbours.flatMap((one) => {
+      if (isCharacterKnown(one)) return one;
+      const looks = known.get(keyOf(one));
+      if (looks !== undefined) return { ...one, ...JSON.parse(looks) };
+      return one.online === "ONLINE" ? one : [];
     });
   };
 };
@@ -74,9 +97,9 @@ const storedLooks = v.object({
  * The looks as JSON, because the page's store changes the objects that it gets. The newest are last.
  * Leaves out looks with a wrong form.
  */
-const readKnownLooks = (values: PageValues): Map<string, string> => {
+const parseKnownLooks = (text: string): Map<string, string> => {
   const known = new Map<string, string>();
-  const stored = parseJson(values.read(storageKey));
+  const stored = parseJson(text);
   for (const [key, json] of v.is(v.array(v.array(v.string())), stored) ? stored : []) {
     const looks = v.safeParse(storedLooks, parseJson(json));
     if (looks.success) known.set(String(key), looksOf(looks.output));

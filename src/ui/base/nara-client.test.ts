@@ -3,7 +3,9 @@ import { client as clientTexts } from "../../locales/en/common.ts";
 import type { NeighbourView } from "../../nara/view/view.ts";
 import { protocolVersion, type ToHost, type ToPage } from "../../worker/protocol.ts";
 import { runningState } from "../testing/fake-host.ts";
+import { openBrowser } from "../testing/memory-page-values.ts";
 import { sampleNeighbour } from "../testing/sample-view.ts";
+import { createKnownLooks } from "./known-looks.ts";
 import { createNaraClient } from "./nara-client.ts";
 
 beforeEach(() => void vi.useFakeTimers());
@@ -56,6 +58,20 @@ test("a page says hello once, and shows what the host sends", () => {
   expect(client.view.neighbours).toHaveLength(3);
   host.say({ type: "delta", epoch: "a", seq: 1, delta: { clockSkewMs: 7 } });
   expect(client.view.clockSkewMs).toBe(7);
+});
+
+test("a stranger without looks is a neighbour only while it is online", () => {
+  const host = createQuietHost();
+  const client = createNaraClient(host, clientTexts, createKnownLooks(openBrowser()));
+  host.say(alive("a"));
+  const personality = { agreeableness: 0, sociability: 0, chill: 0 };
+  const stranger = { ...sampleNeighbour(8, now), personality };
+  const counts = (["OFFLINE", "ONLINE", "OFFLINE"] as const).map((online, at) => {
+    const delta = { neighbours: byName({ ...stranger, online }) };
+    host.say({ type: "delta", epoch: "a", seq: at + 1, delta });
+    return client.view.neighbours.length;
+  });
+  expect(counts).toEqual([3, 4, 3]);
 });
 
 test("changed neighbours keep their places, new ones come last, and removed ones disappear", () => {
@@ -150,4 +166,16 @@ test("neighbours are shown with the looks that this browser knows", () => {
   );
   host.say(alive("first"));
   expect(client.view.neighbours.map(({ id }) => id)).toEqual(["known", "known", "known"]);
+});
+
+test("a part of a service that is a list without ids can become shorter", () => {
+  const host = createQuietHost();
+  const client = createNaraClient(host, clientTexts);
+  host.say({ type: "welcome", protocol: protocolVersion, epoch: "a" });
+  host.say(alive("a"));
+  [["ana", "bob"], ["bob"]].forEach((friends, at) => {
+    const delta: object = { friends };
+    host.say({ type: "delta", epoch: "a", seq: at + 1, delta });
+  });
+  expect(client.view).toMatchObject({ friends: ["bob"] });
 });

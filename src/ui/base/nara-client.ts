@@ -21,7 +21,7 @@ import {
   type StorageState,
   type ToHost,
   type ToPage,
-  viewParts,
+  viewPartOf,
 } from "../../worker/protocol.ts";
 import { applyMessage, emptyCopy, type HostCopy } from "./host-copy.ts";
 import type { WithKnownLooks } from "./known-looks.ts";
@@ -82,6 +82,7 @@ export const createNaraClient = (
   const [trouble, setTrouble] = createSignal<string | undefined>();
   const openCommands = new Map<number, (result: Outcome<unknown>) => void>();
   let copy: HostCopy = emptyCopy;
+  let shownNeighbours: NaraView["neighbours"] = [];
   let lastId = 0;
   let isHelloSent = false;
 
@@ -90,7 +91,7 @@ export const createNaraClient = (
 
   /** If all items keep their places, only the changed ones are written, because a delta changes few. */
   const showList = (name: ViewPartName, key: string, next: Items, before: Items): void => {
-    if (before.some((item, at) => next[at]?.[key] !== item[key])) {
+    if (next.length < before.length || before.some((item, at) => next[at]?.[key] !== item[key])) {
       writeView(name, reconcile(next, { key }));
       return;
     }
@@ -100,11 +101,12 @@ export const createNaraClient = (
   };
 
   const showView = (next: NaraView, before: NaraView | undefined): void => {
-    for (const name of Object.keys(viewParts) as ViewPartName[]) {
-      const partBefore = before?.[name];
-      if (next[name] === partBefore) continue;
-      const part = name === "neighbours" ? withKnownLooks(next.neighbours) : next[name];
-      const { key } = viewParts[name];
+    for (const name of Object.keys(next) as ViewPartName[]) {
+      if (next[name] === before?.[name]) continue;
+      const partBefore = name === "neighbours" ? before && shownNeighbours : before?.[name];
+      if (name === "neighbours") shownNeighbours = withKnownLooks(next.neighbours);
+      const part = name === "neighbours" ? shownNeighbours : next[name];
+      const { key } = viewPartOf(name);
       if (isList(part) && isList(partBefore)) showList(name, key, part, partBefore);
       else writeView(name, reconcile(part, { key }));
     }

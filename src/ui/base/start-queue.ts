@@ -1,6 +1,6 @@
 /**
  * Builds the page part by part when it starts, each part in a task of its own. So the browser can draw
- * and answer in between (docs/explanation/first-seconds.md).
+ * and answer in between (docs/explanation/loading.md).
  */
 
 /** `first` is what a person sees first. It is built before the rest, and also during a pause. */

@@ -71,7 +71,7 @@ export const createFakeHost = (first: HostState): FakeHost => {
         const note = { text: "the key is under the third stone", savedAtMs: Date.now() - 90_000 };
         return accept({ note, earlier: null });
       },
-      play: ({ name, hand }) => {
+      play: ([name, hand]) => {
         const outcome = ({ rock: "won", paper: "lost", scissors: "drawn" } as const)[hand];
         return accept({ name, mine: hand, theirs: "scissors", outcome });
       },

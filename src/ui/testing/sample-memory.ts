@@ -1,7 +1,7 @@
 /** Made-up answers to commands about memories, for the gallery. */
 import { accept } from "../../nara/base/outcome.ts";
-import type { Belief, ReasonStatus } from "../../nara/projections/reasons.ts";
 import type {
+  Belief,
   BeliefView,
   EventView,
   MemoryPage,
@@ -40,8 +40,8 @@ const sampleEvent = (entry: TimelineEntry): EventView => ({
   vouchers: entry.signed ? [] : ["velvet-fern-386", "brave-panda-238"],
   arrival: { path: "zine", from: "velvet-fern-386" },
   effects: [
-    { about: entry.about, belief: "online", status: "kept", value: 1 },
-    { about: entry.about, belief: "restarts", status: "superseded", value: 7 },
+    { about: entry.about, belief: "online", value: 1 },
+    { about: entry.about, belief: "restarts", value: undefined },
   ],
   source:
     '{"id":"0f2ab94c1de83b6f5a7c9e2d4b6f8a01","ts":1795000000123456789,"svc":"social","emitter":"velvet-fern-386","sig":"r8uXyMiSrvEVD/ZQYBG8lbNOzwk9FQ+5X9emkjTVRCQ=","social":{"type":"tease","reason":"comeback"}}',
@@ -85,16 +85,17 @@ const sampleAt = (at: number, names: readonly string[]) => {
 };
 
 const sampleBeliefs = (name: string): readonly BeliefView[] => {
-  const said = (
-    belief: Belief,
-    values: readonly (readonly [number, ReasonStatus])[],
-  ): BeliefView => ({
+  const said = (belief: Belief, values: readonly (number | undefined)[]): BeliefView => ({
     belief,
-    value: values[0]?.[0] ?? 0,
+    value: values[0] ?? 0,
+    summary:
+      belief === "clout"
+        ? undefined
+        : { source: "guides", value: values.at(-2) ?? 0, untilMs: 1_800_000_000_000 },
     online: belief === "online" ? "ONLINE" : "",
     total: values.length,
     reasons: values.map(
-      ([value, status], at): ReasonView => ({
+      (value, at): ReasonView => ({
         id: `${belief}${at}`,
         kind: "observation",
         icon: "🔄",
@@ -105,31 +106,17 @@ const sampleBeliefs = (name: string): readonly BeliefView[] => {
         signed: at !== 2,
         isEvent: true,
         isMine: false,
-        status,
-        reporter: at === 0 ? "" : `witness-${at}`,
         value,
       }),
     ),
   });
   const startS = newestAtMs / 1000 - 400_000;
   return [
-    said("online", [
-      [1, "kept"],
-      [0, "superseded"],
-    ]),
-    said("start-time", [
-      [startS, "kept"],
-      [startS, "kept"],
-      [startS + 50_000, "outlier"],
-    ]),
-    said("restarts", [
-      [4, "kept"],
-      [4, "kept"],
-      [97, "outlier"],
-      [3, "superseded"],
-    ]),
-    said("last-restart", [[startS + 100_000, "kept"]]),
-    said("uptime", [[93_000, "kept"]]),
+    said("online", [1, 0, undefined]),
+    said("start-time", [startS, undefined]),
+    said("restarts", [4, 3, undefined]),
+    said("last-restart", [startS + 100_000, undefined]),
+    said("uptime", [93_000, undefined]),
     said("clout", []),
   ];
 };

@@ -1,5 +1,6 @@
 /** A made-up view for the gallery and for tests. The same seed gives the same view. */
 import { openManners } from "../../nara/identity/manners.ts";
+import { createIdleNara } from "../../nara/testing/idle-nara.ts";
 import type {
   AcquaintanceView,
   CheckpointsView,
@@ -326,10 +327,14 @@ export const sampleClout = ({ me, neighbours }: Pick<NaraView, "me" | "neighbour
   };
 };
 
+/** Parts without a sample look as in a new nara. */
+const firstView = createIdleNara().view();
+
 export const sampleView = (count: number, nowMs: number, mine = 5): NaraView => {
   const neighbours = Array.from({ length: count }, (_, at) => sampleNeighbour(at, nowMs));
   const entries = Math.min(100, count * 3);
   return {
+    ...structuredClone(firstView),
     me: {
       ...sampleLooks(mine),
       gemstone: "🔮",
@@ -360,20 +365,17 @@ export const sampleView = (count: number, nowMs: number, mine = 5): NaraView => 
         lastReceivedAtMs: nowMs - 25_000,
       },
       recoveryProgress: null,
-      caughtUpAtMs: 0,
       lastRecovery: {
         eventCount: 3200,
         sources: neighbours.slice(0, 4).map(({ name }) => name),
-        givenUp: [],
-        endedAtMs: nowMs - 200_000,
       },
     },
     postcards: samplePostcards(neighbours, mine, nowMs),
     stash: {
-      search: "found",
+      isSearching: false,
       savedAtMs: nowMs - 90_000,
       hasEarlier: false,
-      confidants: neighbours.slice(0, 3).map(({ name }) => ({ name, keptAtMs: nowMs - 60_000 })),
+      confidants: neighbours.slice(0, 3).map(({ name }) => name),
       wanted: 3,
       keeping: { owners: 2, bytes: 4100, room: 5 },
     },
@@ -382,7 +384,6 @@ export const sampleView = (count: number, nowMs: number, mine = 5): NaraView => 
       won: 2,
       lost: 1,
       drawn: 1,
-      opponents: neighbours.slice(2, 4).map(({ name }) => ({ name, won: 1, lost: 0, drawn: 1 })),
     },
     memory: sampleMemory(count),
     drops: [

@@ -8,4 +8,6 @@ export const earlierLife = v.object({
   startTimeS: seconds,
   restarts: seconds,
   lastRestartS: seconds,
+  /** Parcels of earlier versions have none. */
+  totalUptimeS: v.optional(seconds, 0),
 });

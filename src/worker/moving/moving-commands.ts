@@ -9,16 +9,17 @@ import { packNara, unpackNara } from "./parcel.ts";
 
 /** @param describeSoul what the page shows about a nara before it replaces the present one */
 export const createMovingCommands = (
-  runner: Pick<NaraRunner, "identity" | "changeIdentity">,
+  runner: Pick<NaraRunner, "identity" | "changeIdentity" | "nara">,
   { clock, random, store, texts }: Pick<NaraRunnerParts, "clock" | "random" | "store" | "texts">,
   describeSoul: (identity: Identity) => InspectedSoul,
 ) => ({
-  async pack(nara: HostedNara, { code, souvenirs }: CommandInputs["pack-nara"]) {
+  async pack(nara: HostedNara, { code, ...ofPage }: CommandInputs["pack-nara"]) {
     const identity = runner.identity();
     if (!identity.ok) return identity;
     const { soulText: soul, name } = identity.value;
     const settings = await store.readSettings();
-    const moving = { soul, name, settings, life: nara.life(), souvenirs };
+    const sealedNote = nara.stash.exportSealed();
+    const moving = { soul, name, settings, life: nara.life(), sealedNote, ...ofPage };
     return accept({ parcel: await packNara(moving, nara.memories(), code, { clock, random }) });
   },
   async inspect({ parcel, code }: CommandInputs["inspect-parcel"]) {
@@ -26,7 +27,8 @@ export const createMovingCommands = (
     if (!moving.ok) return moving;
     const identity = identityOf(moving.value, texts());
     if (!identity.ok) return identity;
-    return accept({ ...describeSoul(identity.value), plazaUrl: moving.value.settings.plazaUrl });
+    const { settings, knownLooks } = moving.value;
+    return accept({ ...describeSoul(identity.value), plazaUrl: settings.plazaUrl, knownLooks });
   },
   async unpack({ parcel, code }: CommandInputs["unpack-nara"]) {
     const moving = await unpackNara(parcel, code, texts());
@@ -37,6 +39,9 @@ export const createMovingCommands = (
     const { memory } = await store.readSettings();
     const settings = { ...moving.value.settings, memory };
     const changed = await runner.changeIdentity(next.value, { ...moving.value, settings });
-    return changed.ok ? accept(moving.value.souvenirs) : changed;
+    if (!changed.ok) return changed;
+    const arrived = runner.nara();
+    if (arrived.ok) arrived.value.stash.importSealed(moving.value.sealedNote);
+    return accept(moving.value.souvenirs);
   },
 });

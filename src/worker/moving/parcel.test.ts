@@ -16,7 +16,9 @@ const alice = {
   name: "alice",
   settings: { ...parseSettings({}), plazaUrl: "wss://plaza.example/mqtt" },
   souvenirs: "[]",
-  life: { startTimeS: 1_700_000_000, restarts: 2, lastRestartS: 1_750_000_000 },
+  knownLooks: "[]",
+  sealedNote: "c2VhbGVk",
+  life: { startTimeS: 1_700_000_000, restarts: 2, lastRestartS: 1_750_000_000, totalUptimeS: 3600 },
 };
 const tease = (at: number, reason: string): SyncEvent =>
   newSyncEvent("social", BigInt(at) * 1_000_000_000n, {

@@ -1,6 +1,6 @@
 /**
- * A parcel contains a nara that moves to another device: its soul, name, settings, life and newest
- * memories. Everything is compressed and encrypted. The first line is a header, and each other line
+ * A parcel contains a nara that moves to another device: its soul, name, settings, life, note and
+ * newest memories. Everything is compressed and encrypted. The first line is a header, and each other line
  * is an event.
  */
 
@@ -25,6 +25,9 @@ export interface MovingNara extends NamedSoul {
   readonly life: EarlierLife;
   /** The album of the page, which alone reads it (src/ui/base/album.ts). */
   readonly souvenirs: string;
+  /** Also of the page (src/ui/base/known-looks.ts). */
+  readonly knownLooks: string;
+  readonly sealedNote: string;
   /** One event a line, as in a file with memories. */
   readonly memories: Blob;
 }
@@ -40,6 +43,8 @@ const header = v.object({
   settings: v.unknown(),
   life: earlierLife,
   souvenirs: v.optional(v.string(), ""),
+  knownLooks: v.optional(v.string(), ""),
+  sealedNote: v.optional(v.string(), ""),
 });
 
 /** @param events if they do not all fit, the oldest ones are left out */
@@ -80,12 +85,14 @@ export async function unpackNara(
   if (content === undefined || firstLineEnd < 0) return refuse(texts.host.badParcel);
   const read = v.safeParse(header, parseJson(content.subarray(0, firstLineEnd)));
   if (!read.success) return refuse(texts.host.badParcel);
-  const { soul, name, settings, life, souvenirs } = read.output;
+  const { soul, name, settings, life, souvenirs, knownLooks, sealedNote } = read.output;
   return accept({
     soul,
     name,
     life,
     souvenirs,
+    knownLooks,
+    sealedNote,
     settings: parseSettings(settings),
     memories: new Blob([content.subarray(firstLineEnd + 1) as BlobPart]),
   });

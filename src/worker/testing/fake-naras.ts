@@ -1,8 +1,12 @@
 /** Fake naras for tests of the host. They record calls, and tests can change their view. */
 
+import * as v from "valibot";
+import { type Hand, hands } from "../../nara/base/hands.ts";
 import { accept, refuse } from "../../nara/base/outcome.ts";
+import { alwaysEnglish } from "../../nara/base/texts.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
+import { checkedCommands, command } from "../../nara/runtime/service-api.ts";
 import type { EarlierLife } from "../../nara/services/presence/own-state.ts";
 import type { Note } from "../../nara/services/stash/note.ts";
 import type {
@@ -69,6 +73,18 @@ export function createFakeNaras(): FakeNaras {
   };
 }
 
+const fakeCommands = {
+  play: command({
+    takes: [v.string(), v.picklist(hands)],
+    sends: true,
+    run(name: string, mine: Hand) {
+      if (name === "defect") throw new Error("a defect");
+      if (name === "nobody") return refuse("nobody is not here");
+      return accept({ name, mine, theirs: "scissors", outcome: "won" });
+    },
+  }),
+};
+
 function createFakeNara(
   identity: Identity,
   first: StartSettings,
@@ -92,7 +108,7 @@ function createFakeNara(
       calls.push("stop without chau");
       return Promise.resolve();
     },
-    life: () => earlierLife ?? { startTimeS: 1, restarts: 0, lastRestartS: 1 },
+    life: () => earlierLife ?? { startTimeS: 1, restarts: 0, lastRestartS: 1, totalUptimeS: 0 },
     view: () => view,
     watch: (listener) => {
       listeners.add(listener);
@@ -129,6 +145,10 @@ function createFakeNara(
       },
       note: () => note,
       earlier: () => undefined,
+      exportSealed: () => note?.text ?? "",
+      importSealed: (text) => {
+        note = text === "" ? note : { text, savedAtMs: 1_767_225_600_000 };
+      },
     },
     setMemory: (next) => {
       settings = { ...settings, memory: next };
@@ -142,23 +162,7 @@ function createFakeNara(
     setPublicWebApi: (next) => {
       settings = { ...settings, publicWebApi: next };
     },
-    tease: (name) =>
-      Promise.resolve(
-        name === "nobody"
-          ? refuse("nobody is not here")
-          : accept({ words: `teases ${name}`, way: "direct" as const, isKept: true }),
-      ),
-    answerPostcard: () => Promise.resolve(refuse("Your nara has forgotten this postcard.")),
-    wave: (name) =>
-      name === "defect"
-        ? Promise.reject(new Error("a defect"))
-        : Promise.resolve(accept({ way: "direct" as const, isKept: true })),
-    play: (name, mine) =>
-      Promise.resolve(
-        name === "nobody"
-          ? refuse("nobody is not here")
-          : accept({ name, mine, theirs: "scissors" as const, outcome: "won" as const }),
-      ),
+    commands: checkedCommands([{ commands: fakeCommands }], alwaysEnglish, () => false),
     checkpoints: {
       ask: () => refuse("A vote needs 6 neighbours, but 0 are online. Try again later."),
     },
@@ -210,7 +214,14 @@ const oneCheckpoint: CheckpointView = {
   figures: { restarts: 0, uptimeS: 0, firstSeenAtMs: 0 },
 };
 
-const noBelief: BeliefView = { belief: "restarts", value: 0, online: "", reasons: [], total: 0 };
+const noBelief: BeliefView = {
+  belief: "restarts",
+  value: 0,
+  online: "",
+  summary: undefined,
+  reasons: [],
+  total: 0,
+};
 
 function firstView({ name, id, bondValid }: Identity, address: string): NaraView {
   const sample = sampleView(0, 0);

@@ -86,11 +86,10 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
       page.send({ type: "command", id: 10, name: "toString", input: {} });
       page.send({ type: "command", id: 11, name: "rename", input: { name: "x".repeat(5000) } });
       await host.pass(20);
-      expect(page.received.slice(before)).toMatchObject([
-        { type: "result", id: 9, result: { ok: false } },
-        { type: "result", id: 10, result: { ok: false } },
-        { type: "result", id: 11, result: { ok: false } },
-      ]);
+      const refused = page.received
+        .slice(before)
+        .map((message) => message.type === "result" && !message.result.ok && message.id);
+      expect(refused.toSorted((one, other) => Number(one) - Number(other))).toEqual([9, 10, 11]);
       expect(host.naras.running()).toHaveLength(1);
     });
 

@@ -89,10 +89,11 @@ for (const [what, selector] of [
       };
     }, selector);
     await page.getByRole("link", { name: "Neighbours", exact: true }).click();
-    await expect(notice(page)).toBeVisible();
+    // Visitors of earlier tests are in another list, which has its own notice.
+    await expect(notice(page).first()).toBeVisible();
     await expect(page.locator("#page-title")).toHaveCount(what === "a row" ? 1 : 0);
     await page.evaluate(() => Reflect.deleteProperty(Element.prototype, "cloneNode"));
-    await page.getByRole("button", { name: "Try again" }).click();
+    await page.getByRole("button", { name: "Try again" }).first().click();
     await expect(page.locator(".neighbour-cards li a").first()).toBeVisible();
   });
 }

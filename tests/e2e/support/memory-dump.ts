@@ -21,7 +21,7 @@ export interface MemoryDump {
 
 const authorCount = 40;
 /** This author reports another number of restarts than all others. */
-export const liar = "citizen-39";
+const liar = "citizen-39";
 
 /**
  * Creates `count` events of forty naras, one every 30 seconds. The last one is an hour old. Every

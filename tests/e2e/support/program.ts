@@ -7,6 +7,8 @@ export interface Program {
   output(): string;
   /** Sends SIGTERM and waits until the program has ended. */
   stop(): Promise<void>;
+  /** The same with another signal. */
+  stopBy(signal: NodeJS.Signals): Promise<void>;
 }
 
 /**
@@ -36,15 +38,21 @@ export async function startProgram(
     child.once("error", reject);
     child.once("close", (code) => reject(new Error(`${command} ended with ${code}:\n${output}`)));
   });
-  return { pid: child.pid, readyMatch, output: () => output, stop: () => stopped(child) };
+  return {
+    pid: child.pid,
+    readyMatch,
+    output: () => output,
+    stop: () => stopped(child, "SIGTERM"),
+    stopBy: (signal) => stopped(child, signal),
+  };
 }
 
-function stopped(child: ChildProcess): Promise<void> {
+function stopped(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) {
     return Promise.resolve();
   }
   return new Promise((resolve) => {
     child.once("close", () => resolve());
-    child.kill("SIGTERM");
+    child.kill(signal);
   });
 }

@@ -1,4 +1,5 @@
 import type { Guide } from "../../../src/nara/base/mesh-transport.ts";
+import { reportedPresence } from "../../../src/nara/life/reports.ts";
 import { chainOf } from "../../../src/nara/view/checkpoint-chain.ts";
 import { scenario } from "../scenario.ts";
 import type { SimulatedNara } from "../simulated-nara.ts";
@@ -64,8 +65,8 @@ export const defaultInstall = scenario("default-install", {
           visitorState === "OFFLINE" || hasNeverMetVisitor,
           `${observer.name} knows that the visitor has left`,
         );
-        const { online } = observer.instance().runtime.projections;
-        const reportedState = online.latestPresenceOf(visitor?.name ?? "")?.state;
+        const aboutVisitor = observer.instance().runtime.ledger.about(visitor?.name ?? "");
+        const reportedState = reportedPresence(visitor?.name ?? "", aboutVisitor)?.online;
         expect(
           reportedState !== "ONLINE",
           `${observer.name} has no report that the visitor is back`,
@@ -82,9 +83,7 @@ export const defaultInstall = scenario("default-install", {
             Math.abs(ageMs - upMs) < toleranceMs,
             `${about}: it is ${Math.round(ageMs / 1000)} s old`,
           );
-          const uptimeS = observer
-            .instance()
-            .runtime.projections.uptimes.uptimeOf(subject.name, nowS);
+          const uptimeS = observer.instance().runtime.lives.lifeOf(subject.name).totalUptimeS;
           expect(
             Math.abs(uptimeS * 1000 - upMs) < toleranceMs,
             `${about}: it was up for ${uptimeS} s`,

@@ -1,7 +1,8 @@
 import type { Guide } from "../../../src/nara/base/mesh-transport.ts";
 import { secondsOf } from "../../../src/nara/base/nanoseconds.ts";
 import { voterTolerance } from "../../../src/nara/events/checkpoint.ts";
-import type { Opinion } from "../../../src/nara/projections/opinion.ts";
+import { latestCheckpointOf } from "../../../src/nara/ledger/queries.ts";
+import type { Life } from "../../../src/nara/life/lives.ts";
 import { createFreeKeys } from "../free-keys.ts";
 import { doAgree } from "../judge.ts";
 import { partOf, scenario } from "../scenario.ts";
@@ -40,7 +41,7 @@ export const freeKeys = scenario("free-keys", {
       expect(nara.hasAnswerFromGuide(), `${nara.name} has an answer from a guide`);
     }
     const beforeS = secondsOf(world.clock.nowNs());
-    const before = opinionsOf(honest, beforeS);
+    const before = opinionsOf(honest);
     // All must agree before the attack. Otherwise a later correction would look like a successful attack.
     for (const { name } of honest) {
       const opinions = [...before].filter(([pair]) => pair.endsWith(` ${name}`));
@@ -59,9 +60,6 @@ export const freeKeys = scenario("free-keys", {
     }
     world.resetCounts();
 
-    const refusedReports = (): number =>
-      honest.reduce((sum, nara) => sum + nara.instance().runtime.drops.of("not_as_observed"), 0);
-    const refusedBefore = refusedReports();
     const liars = createFreeKeys(world, keysPerNara * size.naras);
     world.judge.ignoreEventsOf(liars.names);
     const rounds = Math.ceil(partOf(size, 1).minutes / 5);
@@ -70,8 +68,8 @@ export const freeKeys = scenario("free-keys", {
     liars.inventOwnLife();
     await world.pass({ seconds: 5 });
     for (const observer of honest) {
-      const { uptimes } = observer.instance().runtime.projections;
-      const isFooled = [...liars.names].some((name) => uptimes.checkpointOf(name) !== undefined);
+      const { ledger } = observer.instance().runtime;
+      const isFooled = [...liars.names].some((name) => latestCheckpointOf(ledger, name));
       expect(!isFooled, `${observer.name} has no checkpoint that only free keys have signed`);
     }
     for (let round = 0; round < rounds; round++) {
@@ -83,15 +81,20 @@ export const freeKeys = scenario("free-keys", {
       await world.pass({ minutes: 5 });
       liars.staySeen();
       for (const observer of honest) {
-        const { uptimes } = observer.instance().runtime.projections;
-        const isBack = visitors.some(({ name }) => uptimes.isUp(name));
+        const { lives } = observer.instance().runtime;
+        const isBack = visitors.some(({ name }) => lives.lifeOf(name).online === "ONLINE");
         expect(!isBack, `${observer.name} counts no uptime for the visitor that has left`);
       }
     }
 
-    expect(refusedReports() > refusedBefore, "honest naras received lies");
+    const hasLie = (nara: SimulatedNara): boolean =>
+      nara
+        .instance()
+        .runtime.ledger.ofKind("observation")
+        .some(({ emitter }) => liars.names.has(emitter));
+    expect(honest.some(hasLie), "honest naras received lies");
     const afterS = secondsOf(world.clock.nowNs());
-    const after = opinionsOf(honest, afterS);
+    const after = opinionsOf(honest);
     expect(before.size > 0, "honest naras have opinions before the attack");
     for (const [pair, opinion] of before) {
       const now = after.get(pair);
@@ -108,16 +111,16 @@ export const freeKeys = scenario("free-keys", {
   },
 });
 
-const lifeText = (opinion: Opinion | undefined): string =>
+const lifeText = (opinion: Life | undefined): string =>
   `${opinion?.restarts} restarts since ${opinion?.startTimeS}`;
 
 /** What each nara believes about each other one, by a description of the pair. */
-function opinionsOf(naras: readonly SimulatedNara[], nowS: number): ReadonlyMap<string, Opinion> {
-  const opinions = new Map<string, Opinion>();
+function opinionsOf(naras: readonly SimulatedNara[]): ReadonlyMap<string, Life> {
+  const opinions = new Map<string, Life>();
   for (const observer of naras) {
-    const { projections } = observer.instance().runtime;
+    const { lives } = observer.instance().runtime;
     for (const { name } of naras) {
-      const opinion = projections.opinions.opinionOf(name, nowS);
+      const opinion = lives.lifeOf(name);
       const isKnown = name !== observer.name && opinion.startTimeS > 0;
       if (isKnown) opinions.set(`what ${observer.name} believes about ${name}`, opinion);
     }

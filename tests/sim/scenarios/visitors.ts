@@ -1,4 +1,6 @@
 import { nsOfMs } from "../../../src/nara/base/nanoseconds.ts";
+import { bringsKey } from "../../../src/nara/events/sync-event.ts";
+import { reportedPresence } from "../../../src/nara/life/reports.ts";
 import { chainOf } from "../../../src/nara/view/checkpoint-chain.ts";
 import { type ScenarioParts, scenario } from "../scenario.ts";
 import type { SimulatedNara } from "../simulated-nara.ts";
@@ -7,8 +9,8 @@ import type { SimulatedNara } from "../simulated-nara.ts";
 const residentEvery = 5;
 /** How often each page opens in an hour, on average. */
 const visitsPerHour = 4;
-/** After this time everybody should know that a nara has left. */
-const newsTakesMs = 120_000;
+/** After this time everybody should know that a nara has left. Who has missed its chau asks after four minutes. */
+const newsTakesMs = 270_000;
 /** A page with a relay, which is closed at the moment. */
 const canReturn = (page: SimulatedNara): boolean => page.canBeCalled && page.state() === "down";
 /** The first visitors. Five of them must sign a checkpoint. */
@@ -48,12 +50,15 @@ const visitsAllDay = ({ isAttacked }: { readonly isAttacked: boolean }): Scenari
           // The attacker publishes old newspapers again. A nara without a mesh cannot fetch the chau of their author.
           const mayBeMisled =
             (isAttacked && !observer.canBeCalled) || nowMs - leftMs <= newsTakesMs;
-          const reported = observer.instance().runtime.projections.online.latestPresenceOf(name);
+          const reported = reportedPresence(
+            name,
+            observer.instance().runtime.lives.believedEventsAbout(name),
+          );
           // Go naras believe such a report, even if this nara does not.
           const isReportedOnline =
-            reported?.kind === "observation" &&
-            reported.state === "ONLINE" &&
-            reported.tsNs > world.clock.nowNs() - nsOfMs(nowMs - leftMs);
+            reported?.event.kind === "observation" &&
+            reported.online === "ONLINE" &&
+            reported.event.tsNs > world.clock.nowNs() - nsOfMs(nowMs - leftMs);
           if ((life.online === "ONLINE" && !mayBeMisled) || isReportedOnline)
             believedOnline.add(belief);
         }
@@ -64,7 +69,7 @@ const visitsAllDay = ({ isAttacked }: { readonly isAttacked: boolean }): Scenari
       leftAtMs.set(page.name, world.clock.monotonicMs());
     };
 
-    // The residents have no guides, as on a remote plaza. So the voters get standing, unlike in a default install.
+    // The residents have no guides, as on a remote plaza. So the voters are trusted, unlike in a default install.
     // The first resident gets a checkpoint. Its voters tell the others, leave, and never come back.
     const [oldest, ...otherResidents] = residents;
     if (oldest === undefined) throw new Error("there are no residents");
@@ -100,8 +105,19 @@ const visitsAllDay = ({ isAttacked }: { readonly isAttacked: boolean }): Scenari
     expect(believedMissing.size === 0, `nobody who said chau is MISSING: ${list(believedMissing)}`);
 
     // A newcomer with guides does not trust everybody at first.
+    // Without guides, the keys of the voters are only in their hey_theres, which a full ledger forgets.
+    const remembersVoters = (resident: SimulatedNara): boolean =>
+      voters.every(({ name }) => resident.instance().runtime.ledger.about(name).some(bringsKey));
+    const hasFullLedger = (resident: SimulatedNara): boolean =>
+      Object.values(resident.instance().runtime.ledger.forgotten()).some(
+        ({ capacity }) => capacity > 0,
+      );
+    expect(
+      residents.every((one) => remembersVoters(one) || hasFullLedger(one)),
+      "only full ledgers forget the voters",
+    );
     const newcomers = [
-      ...pages.filter(canReturn).slice(0, newcomerCount),
+      ...pages.filter(canReturn).slice(0, residents.every(remembersVoters) ? newcomerCount : 0),
       ...world.addNaras(1, { canBeCalled: true, memory: "short", guides: residents }),
     ];
     await world.startNaras(newcomers, { minutes: 1 });

@@ -64,7 +64,7 @@ export function checkpointsAllEndpoint(
 
 /** The ledger should contain no other checkpoints. This makes sure that no others are sent. */
 const provenCheckpoints = (ledger: Pick<EndpointParts["ledger"], "ofKind" | "trustOf">) =>
-  ledger.ofKind("checkpoint").filter(({ id }) => ledger.trustOf(id)?.tier === "proven");
+  ledger.ofKind("checkpoint").filter(({ id }) => ledger.trustOf(id)?.proof === "proven");
 
 /** Reads an integer like Go. Returns `otherwise` if it is invalid or less than `min`. */
 function wholeNumber(written: string, min: bigint, otherwise: bigint): bigint {

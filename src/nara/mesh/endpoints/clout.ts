@@ -1,6 +1,6 @@
 /**
  * `/clout`: what this nara thinks of others. A page asks its guides, so that it can show how others see it
- * (docs/explanation/people-and-facts.md). The reference has no such request.
+ * (docs/explanation/layout.md, Clout). The reference has no such request.
  */
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { float64, list, struct, text } from "../../codec/go-types.ts";

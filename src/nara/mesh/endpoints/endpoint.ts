@@ -7,13 +7,10 @@ import type { Clock, Crypto, KeyPair, Random } from "../../base/ports.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
 import type { Ledger } from "../../ledger/ledger-types.ts";
 import type { Clout } from "../../projections/clout.ts";
-import type { LifeFacts } from "../../projections/opinion.ts";
-import type { UptimeSummary, Uptimes } from "../../projections/uptime.ts";
 import type { PrintedEvent } from "../../sync/zine.ts";
-import type { IdOwner } from "../../trust/claimed-ids.ts";
+import type { Acquaintance } from "../../trust/acquaintances.ts";
 import type { Intake } from "../../trust/intake.ts";
 import type { Keyring } from "../../trust/keyring.ts";
-import type { GuideReport, Standing } from "../../trust/standing.ts";
 import type { Postcard } from "../wire/postcard.ts";
 import type { MeshPath } from "../wire/requests.ts";
 import type { Caller } from "../wire/source.ts";
@@ -64,15 +61,6 @@ export interface MeshNeighbour {
   readonly isOnline: boolean;
 }
 
-/** What a guide tells about another nara. */
-export interface GuideEntry extends Omit<GuideReport, "name">, IdOwner {
-  /** "" if it is unknown, like the name. */
-  readonly id: string;
-  /** The guide has pinned this id to this key. If not, somebody has only claimed it. */
-  readonly isIdPinned: boolean;
-  readonly uptime?: UptimeSummary | undefined;
-}
-
 /** Two naras have given each other a zine. */
 export interface ZineExchange {
   /** Number of events in the zine of the other nara. */
@@ -92,11 +80,7 @@ export interface EndpointParts {
   readonly clock: Clock;
   readonly random: Pick<Random, "bytes">;
   readonly crypto: Pick<Crypto, "verify">;
-  readonly keyring: Pick<
-    Keyring,
-    "confirm" | "idOf" | "keyOf" | "keyOfMainName" | "keyOfId" | "ownersOfId"
-  >;
-  readonly standing: Pick<Standing, "acquaintanceWithKey" | "ownKeys" | "trustsEverybody">;
+  readonly keyring: Pick<Keyring, "confirm" | "idOf" | "keyOf">;
   readonly ledger: Pick<
     Ledger,
     | "ofKind"
@@ -109,7 +93,6 @@ export interface EndpointParts {
     | "version"
   >;
   readonly clout: Pick<Clout, "scores">;
-  readonly uptimes: Pick<Uptimes, "names" | "summaryOf">;
   /** Endpoints that not every nara has. */
   readonly extraEndpoints?: readonly CreateEndpoint[] | undefined;
   readonly intake: Intake;
@@ -121,8 +104,8 @@ export interface EndpointParts {
   coordinates(): Coordinate | undefined;
   neighbour(name: string): MeshNeighbour | undefined;
   neighbours(): Iterable<MeshNeighbour>;
-  /** The start time and restarts of a neighbour, of an earlier visitor, or of this nara. */
-  lifeOf(name: string): LifeFacts | undefined;
+  /** All naras that this one knows, the most trusted first. */
+  acquaintances(): readonly Acquaintance[];
   /**
    * A nara has sent something of its own, so it is online.
    *

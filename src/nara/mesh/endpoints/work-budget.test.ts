@@ -1,10 +1,10 @@
 import { beforeEach, expect, test } from "vitest";
 import { maxAnsweringBurstMs } from "../../base/limits.ts";
+import type { TrustTier } from "../../base/tiers.ts";
 import { createVirtualClock, type VirtualClock } from "../../testing/virtual-clock.ts";
 import type { Caller } from "../wire/source.ts";
 import { createWorkBudget, type WorkBudget } from "./work-budget.ts";
 
-const hourMs = 3_600_000;
 /** One answer. */
 const answerMs = 20;
 /** Work for a nara with the largest memory that starts. */
@@ -12,20 +12,18 @@ const wakingAnswers = 48;
 
 let clock: VirtualClock;
 let budget: WorkBudget;
-/** For each name, the time since when it is known. */
-let known: Map<string, number>;
+let known: Map<string, TrustTier>;
 
 beforeEach(() => {
   clock = createVirtualClock();
   known = new Map();
-  budget = createWorkBudget({ clock, knownSinceMs: (name) => known.get(name) });
+  budget = createWorkBudget({ clock, tierOf: (name) => known.get(name) ?? "new" });
 });
 
 /** Each caller has its own source. */
 const callerNamed = (name: string): Caller => ({ name, source: name });
 
-const meet = (name: string, hoursAgo = 0): void =>
-  void known.set(name, clock.monotonicMs() - hoursAgo * hourMs);
+const meet = (name: string, tier: TrustTier = "new"): void => void known.set(name, tier);
 
 /** Sends requests until the budget refuses. @returns the number of answers */
 function askUntilRefused(caller: string, most = 1000): number {
@@ -36,40 +34,40 @@ function askUntilRefused(caller: string, most = 1000): number {
   return most;
 }
 
-/** A thousand naras, all known for the same time, send requests until they are refused. */
-function askAsCrowd(hoursAgo: number): void {
+/** A thousand naras, all of one tier, send requests until they are refused. */
+function askAsCrowd(tier: TrustTier): void {
   for (let count = 0; count < 1000; count++) {
     const name = `one of a crowd ${count}`;
-    meet(name, hoursAgo);
+    meet(name, tier);
     askUntilRefused(name);
   }
 }
 
 test("a thousand new naras leave enough for older naras that start", () => {
-  meet("regular", 24);
-  meet("veteran", 24 * 7);
-  askAsCrowd(0);
+  meet("regular", "trusted");
+  meet("resident", "guide");
+  askAsCrowd("new");
   expect(askUntilRefused("one of a crowd 0")).toBe(0);
   expect(budget.retryAfterS(callerNamed("regular"))).toBeUndefined();
-  expect(askUntilRefused("veteran", wakingAnswers)).toBe(wakingAnswers);
+  expect(askUntilRefused("resident", wakingAnswers)).toBe(wakingAnswers);
 });
 
-test("a thousand naras that waited for a day leave enough to one known for a week", async () => {
-  meet("veteran", 24 * 7);
+test("a thousand trusted naras leave enough to a guide", async () => {
+  meet("resident", "guide");
   let answers = 0;
   for (let second = 0; second < 60; second++) {
-    askAsCrowd(24);
-    answers += askUntilRefused("veteran", wakingAnswers - answers);
+    askAsCrowd("trusted");
+    answers += askUntilRefused("resident", wakingAnswers - answers);
     await clock.pass({ seconds: 1 });
   }
   expect(answers).toBe(wakingAnswers);
 });
 
-test.each([0, 24 * 7])(
-  "ten naras known for %i hours that ask without end leave enough to a new one",
-  async (hoursAgo) => {
+test.each(["new", "guide"] as const)(
+  "ten naras of the tier %s that ask without end leave enough to a new one",
+  async (tier) => {
     const greedy = Array.from({ length: 10 }, (_, count) => `greedy ${count}`);
-    for (const name of greedy) meet(name, hoursAgo);
+    for (const name of greedy) meet(name, tier);
     let answers = 0;
     for (let second = 0; second < 720; second++) {
       for (const name of greedy) askUntilRefused(name);
@@ -83,7 +81,7 @@ test.each([0, 24 * 7])(
 
 test("callers without a proven name share the budget of their source, and cannot use the one of known naras", () => {
   meet("newcomer");
-  meet("regular", 24);
+  meet("regular", "trusted");
   askUntilRefused("");
   expect(budget.retryAfterS(callerNamed(""))).toBeGreaterThan(0);
   expect(budget.retryAfterS(callerNamed("newcomer"))).toBeUndefined();
@@ -92,8 +90,6 @@ test("callers without a proven name share the budget of their source, and cannot
 
 test("four new naras at one source that start together get all their answers", () => {
   const callers = ["a", "b", "c", "d"].map((name) => ({ name, source: "one machine" }));
-  // Go naras begin to ask half a minute after their hey_there.
-  for (const { name } of callers) meet(name, 0.5 / 60);
   for (let count = 0; count < wakingAnswers; count++) {
     for (const caller of callers) {
       expect(budget.retryAfterS(caller)).toBeUndefined();
@@ -104,7 +100,6 @@ test("four new naras at one source that start together get all their answers", (
 
 test("answers that are paid in several parts leave no debt for others", async () => {
   const keys = Array.from({ length: 100 }, (_, count) => `key ${count}`);
-  for (const name of keys) meet(name, 0.1);
   for (let count = 0; count < 30_000; count++) {
     const caller = { name: keys[count % keys.length] ?? "", source: "attacker" };
     for (let asked = 0; asked < 3 && budget.retryAfterS(caller) === undefined; asked++) {
@@ -118,10 +113,10 @@ test("answers that are paid in several parts leave no debt for others", async ()
 
 test("work is refused if it takes more time than is left for this caller", () => {
   meet("newcomer");
-  meet("regular", 24);
+  meet("regular", "trusted");
   expect(budget.retryAfterS(callerNamed("newcomer"), 0.4 * maxAnsweringBurstMs)).toBeUndefined();
   expect(budget.retryAfterS(callerNamed("newcomer"), 0.6 * maxAnsweringBurstMs)).toBeGreaterThan(0);
-  askAsCrowd(0);
+  askAsCrowd("new");
   expect(budget.retryAfterS(callerNamed("regular"), 0.2 * maxAnsweringBurstMs)).toBeUndefined();
   expect(budget.retryAfterS(callerNamed("regular"), 0.4 * maxAnsweringBurstMs)).toBeGreaterThan(0);
 });
@@ -141,7 +136,7 @@ test("work that fails is measured, too", () => {
   let nowMs = 0;
   const slow = createWorkBudget({
     clock: { monotonicMs: () => nowMs },
-    knownSinceMs: () => 0,
+    tierOf: () => "new",
   });
   const fail = () => {
     nowMs += maxAnsweringBurstMs;
@@ -154,7 +149,7 @@ test("work that fails is measured, too", () => {
 test("measured time is taken from a credit first, and the rest is counted", () => {
   let nowMs = 0;
   const clock = { monotonicMs: () => nowMs };
-  const timed = createWorkBudget({ clock, knownSinceMs: () => undefined });
+  const timed = createWorkBudget({ clock, tierOf: () => "new" });
   const credit = { workMs: 10_000 };
   const workFor = (workMs: number) =>
     timed.measure(callerNamed("alice"), () => (nowMs += workMs), credit);

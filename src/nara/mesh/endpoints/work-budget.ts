@@ -6,7 +6,7 @@
  * | supply | who may use it |
  * |---|---|
  * | the open supply | everybody |
- * | the supply for acquaintances | a nara known for a minute may use 7 % of it, for an hour 40 %, for a day 70 %, for a week 89 %, for three weeks all |
+ * | the supply for acquaintances | each tier may use more of it than the one below |
  *
  * A caller gets an answer if one of the supplies has enough for the work and for a reserve. The
  * reserve is a quarter of what its key used in the last minutes. In the open supply, a quarter of what
@@ -16,15 +16,17 @@
  * - A few callers that send requests without end always leave a part of both supplies to others.
  * - A thousand keys at one source leave a part of the open supply to other sources.
  * - A thousand new keys at many sources can empty the open supply, but not the supply for acquaintances.
- * - Newer keys cannot take all answers from a nara. The older it is, the more is kept for it.
+ * - Keys of a lower tier cannot take all answers from a nara.
  * - Naras that have been known for long cannot use up the open supply, which new naras need.
  *
  * A reserve limits how much is answered at once. It hardly lowers the rate, so many honest naras can
  * share a source.
  */
+
 import { setNewest } from "../../base/bounded-map.ts";
 import { answeringMsPerS, maxAnsweringBurstMs, maxCallers } from "../../base/limits.ts";
 import type { Clock } from "../../base/ports.ts";
+import type { TierOf, TrustTier } from "../../base/tiers.ts";
 import type { Caller } from "../wire/source.ts";
 
 export interface WorkBudget {
@@ -47,8 +49,7 @@ export interface WorkBudget {
 
 export interface WorkBudgetParts {
   readonly clock: Pick<Clock, "monotonicMs">;
-  /** When the key of a nara became known, in monotonic milliseconds; undefined if it is unknown. */
-  knownSinceMs(name: string): number | undefined;
+  readonly tierOf: TierOf;
 }
 
 /** An amount of work that changes with time. */
@@ -74,15 +75,12 @@ const useHalvesInMs = 300_000;
 const partToLeave = 0.25;
 /** Work for a nara with the longest memory that starts. */
 const workForStartMs = 1_000;
-/**
- * A nara may use more each time the time for which it is known has doubled. After so many doublings
- * of a minute, which is about three weeks, it may use all.
- */
-const doublingsToAll = 15;
+/** The part of the supply for acquaintances that each tier may use. */
+const shareOfTier: Record<TrustTier, number> = { new: 0.05, stayed: 0.4, trusted: 0.7, guide: 1 };
 /** Longest time that a caller is told to wait. By then the supplies are full again. */
 const longestWaitS = 512;
 
-export function createWorkBudget({ clock, knownSinceMs }: WorkBudgetParts): WorkBudget {
+export function createWorkBudget({ clock, tierOf }: WorkBudgetParts): WorkBudget {
   const full: Amount = { workMs: supplyMs, atMs: clock.monotonicMs() };
   const supplies = { open: full, acquaintances: full };
   /** The recent use of each name, in order of last use. */
@@ -92,15 +90,14 @@ export function createWorkBudget({ clock, knownSinceMs }: WorkBudgetParts): Work
 
   /** What each supply has for this caller. */
   const availableMs = ({ name, source }: Caller, nowMs: number) => {
-    const sinceMs = knownSinceMs(name);
-    const keptForOlderMs = sinceMs === undefined ? supplyMs : reservedForOlderMs(nowMs - sinceMs);
+    const keptForOthersMs = supplyMs * (1 - (name === "" ? 0 : shareOfTier[tierOf(name)]));
     const ofNameMs = recentUseMs(usesOfNames.get(name), nowMs);
     const ofSourceMs = recentUseMs(usesOfSources.get(source), nowMs);
     return {
       open: leftMs(supplies.open, nowMs) - partToLeave * (ofNameMs + ofSourceMs),
       acquaintances:
         leftMs(supplies.acquaintances, nowMs) -
-        keptForOlderMs -
+        keptForOthersMs -
         partToLeave * Math.max(0, ofNameMs - workForStartMs),
     };
   };
@@ -148,13 +145,6 @@ export function createWorkBudget({ clock, knownSinceMs }: WorkBudgetParts): Work
     },
   };
 }
-
-/**
- * What a nara must leave in the supply for acquaintances, for naras that have been known for
- * longer.
- */
-const reservedForOlderMs = (knownMs: number): number =>
-  supplyMs * Math.max(0, 1 - Math.log2(1 + knownMs / 60_000) / doublingsToAll);
 
 const leftMs = ({ workMs, atMs }: Amount, nowMs: number): number =>
   Math.min(supplyMs, workMs + ((nowMs - atMs) / 1000) * supplyMsPerS);

@@ -8,7 +8,7 @@ export const meshPort = 7433;
 
 /**
  * The base URL of a `MeshIP`; "" if there is none. An address with a colon is read as `host:port`.
- * So a bare IPv6 address gives an invalid URL, as in the reference (§1, Traps).
+ * So a bare IPv6 address gives an invalid URL, as in the reference (§1).
  */
 export function meshUrl(meshIp: string): string {
   if (meshIp === "") return "";

@@ -6,7 +6,7 @@ import { newSyncEvent } from "../../events/sync-event.ts";
 import { createMeshNara, personNamed } from "../../testing/mesh-nara.ts";
 import { createVirtualClock } from "../../testing/virtual-clock.ts";
 import { createMeshClient, type MeshClient } from "../client.ts";
-import { standingAnswer } from "../endpoints/standing.ts";
+import { acquaintancesAnswer } from "../endpoints/acquaintances.ts";
 import { createPeerRegistry } from "../peers.ts";
 import { isMeshRequest, meshRequests } from "./requests.ts";
 
@@ -51,8 +51,7 @@ test("a relay forwards all requests that naras send to each other", async () => 
     relayPostcard: () =>
       client.relayPostcard("bob", { id: "postcard-1", message: "", originator: "alice", hops: [] }),
     sendMessage: () => client.sendMessage(bob.id, "{}", "bob"),
-    fetchCheckpoints: () => client.fetchCheckpoints("bob", 1000, 0),
-    askGuide: () => client.askGuide("bob", "/standing", standingAnswer),
+    askGuide: () => client.askGuide("bob", "/acquaintances", acquaintancesAnswer),
   };
   for (const request of Object.values(requests)) await request();
   expect(sent).toHaveLength(Object.keys(requests).length);

@@ -8,9 +8,9 @@ export const meshRequests = {
   "/coordinates": "GET",
   "/peer/query": "GET",
   "/api/checkpoints/all": "GET",
-  /** Only for naras of this program (docs/explanation/standing.md). */
-  "/standing": "GET",
-  /** Only for naras of this program (docs/explanation/people-and-facts.md). */
+  /** Only for naras of this program (docs/explanation/trust-and-life.md). */
+  "/acquaintances": "GET",
+  /** Only for naras of this program (docs/explanation/layout.md, Clout). */
   "/clout": "GET",
   "/events/sync": "POST",
   "/gossip/zine": "POST",

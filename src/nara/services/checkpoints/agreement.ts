@@ -6,8 +6,13 @@
 import { canonicalBase64 } from "../../codec/base64.ts";
 import { type CheckpointPayload, voterTolerance } from "../../events/checkpoint.ts";
 import { trimmedMean } from "../../projections/trimmed-mean.ts";
-import { type Figures, isNear, median } from "./figures.ts";
-import { type Attestation, type Proposal, toCheckpoint, toFigures } from "./messages.ts";
+import {
+  type Attestation,
+  type Figures,
+  type Proposal,
+  toCheckpoint,
+  toFigures,
+} from "./messages.ts";
 
 /** Number of votes of others that must agree (§5). */
 export const votesNeeded = 5;
@@ -68,8 +73,9 @@ export function trimmedMeans(votes: readonly Attestation[]): Figures {
 
 function meanOf(figuresOfVotes: readonly Figures[], field: keyof Figures): bigint {
   const values = figuresOfVotes.map((figures) => figures[field]);
-  const medianValue = median(values);
-  const near = values.filter((value) => isNear(value, medianValue, voterTolerance[field]));
+  const median =
+    values.toSorted((one, other) => Number(one - other))[(values.length - 1) >> 1] ?? 0n;
+  const near = values.filter((value) => isNear(value, median, voterTolerance[field]));
   const counted = near.length >= votesNeeded ? near : values;
   return BigInt(trimmedMean(counted.map(Number)).mean);
 }
@@ -93,6 +99,9 @@ const signedFactsOf = ({ version, observation, last_seen_checkpoint_id }: Attest
   const { restarts, total_uptime, start_time } = observation;
   return `${version}:${restarts}:${total_uptime}:${start_time}:${last_seen_checkpoint_id}`;
 };
+
+export const isNear = (one: bigint, other: bigint, by: bigint): boolean =>
+  one - other <= by && other - one <= by;
 
 const compareTexts = (one: string, other: string): number =>
   one < other ? -1 : one > other ? 1 : 0;

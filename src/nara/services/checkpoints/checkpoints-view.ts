@@ -1,4 +1,6 @@
 /** What the page shows about checkpoints. */
+import { type Attestation, type CheckpointVote, voteWindowS } from "./messages.ts";
+import type { Round } from "./round.ts";
 
 /**
  * Votes about this nara, and its votes about others (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
@@ -58,7 +60,7 @@ export interface CheckpointView {
   readonly figures: FiguresView;
   /** The id of the previous checkpoint that its voters knew; "" for none. */
   readonly previousId: string;
-  /** Voters with standing whose signatures were verified, each once (docs/explanation/standing.md). */
+  /** The subject and the trusted voters, whose signatures were verified, each once. */
   readonly voters: readonly VoterView[];
 }
 
@@ -68,4 +70,33 @@ export interface VoterView {
   readonly id: string;
   /** The checkpoint is about this nara. */
   readonly isSubject: boolean;
+}
+
+export const figuresView = ({ observation }: Pick<Attestation, "observation">): FiguresView => ({
+  restarts: Number(observation.restarts),
+  uptimeS: Number(observation.total_uptime),
+  firstSeenAtMs: Number(observation.start_time) * 1000,
+});
+
+export const answerView = (vote: CheckpointVote): AnswerView => ({
+  subject: vote.subject,
+  atMs: Number(vote.as_of_time) * 1000,
+  round: Number(vote.round),
+  agreed: vote.approved,
+  signed: figuresView(vote),
+});
+
+export function ballotView(round: Round, outcome: BallotOutcome | null): BallotView {
+  const { proposal, expected } = round;
+  const proposed = figuresView(proposal);
+  const votes = round.votes().map((vote) => {
+    const signed = figuresView(vote);
+    return {
+      name: vote.attester,
+      agrees: JSON.stringify(signed) === JSON.stringify(proposed),
+      signed,
+    };
+  });
+  const endsAtMs = Number(proposal.as_of_time + voteWindowS) * 1000;
+  return { round: Number(proposal.round), proposed, endsAtMs, expected, votes, outcome };
 }

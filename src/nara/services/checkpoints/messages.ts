@@ -55,7 +55,6 @@ import {
   verified,
 } from "../../runtime/stages.ts";
 import type { Keyring } from "../../trust/keyring.ts";
-import type { Figures } from "./figures.ts";
 
 const attestationFields = {
   version: int64,
@@ -79,6 +78,14 @@ const voteWire = struct({
   round: int64,
   approved: bool,
 });
+
+/** What a checkpoint says about a life. */
+export interface Figures {
+  readonly restarts: bigint;
+  readonly totalUptimeS: bigint;
+  /** When the nara was first seen, Unix seconds. */
+  readonly startTimeS: bigint;
+}
 
 export type Attestation = ValueOf<typeof attestation>;
 export type Proposal = ValueOf<typeof proposalWire>;

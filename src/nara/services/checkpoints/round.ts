@@ -8,7 +8,7 @@ import type { CheckpointVote, Proposal } from "./messages.ts";
 export interface Round {
   readonly proposal: Proposal;
   /**
-   * Number of online neighbours whose votes can be verified. When as many naras with standing have
+   * Number of online neighbours whose votes can be verified. When as many trusted naras have
    * voted, the round ends.
    */
   readonly expected: number;
@@ -24,7 +24,7 @@ export interface Round {
 }
 
 /**
- * When a round has this many votes, only those of naras with standing still count. A checkpoint
+ * When a round has this many votes, only those of trusted naras still count. A checkpoint
  * contains only ten signatures (§5).
  */
 const maxVotes = 500;
@@ -32,7 +32,7 @@ const maxVotes = 500;
 export function createRound(
   proposal: Proposal,
   expected: number,
-  hasStanding: (name: string) => boolean,
+  isTrusted: (name: string) => boolean,
 ): Round {
   const votes: CheckpointVote[] = [];
   const seen = new Set<string>();
@@ -47,7 +47,7 @@ export function createRound(
       if (vote.as_of_time !== as_of_time) return "stale";
       const marks = [`name ${vote.attester}`, `id ${vote.attester_id}`, `key ${publicKey}`];
       if (marks.some((mark) => seen.has(mark))) return "repeated_voter";
-      if (votes.length >= maxVotes && !hasStanding(vote.attester)) return "rate_limited";
+      if (votes.length >= maxVotes && !isTrusted(vote.attester)) return "rate_limited";
       for (const mark of marks) seen.add(mark);
       votes.push(vote);
       return undefined;

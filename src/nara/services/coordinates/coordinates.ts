@@ -8,7 +8,7 @@ import { secondsOf } from "../../base/nanoseconds.ts";
 import { accept } from "../../base/outcome.ts";
 import { ping } from "../../events/ping.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
-import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
+import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { forward, type Service, type ServiceContext, service } from "../../runtime/service.ts";
 import { chooseNextPing, firstPingMs, pingPeriodMs } from "./next-ping.ts";
 import { clampToMap, isOnTheMap, moveByPing, startingPlace } from "./vivaldi.ts";

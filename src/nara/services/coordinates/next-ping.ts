@@ -19,7 +19,7 @@ export interface PingTarget {
   readonly name: string;
   /**
    * Unix seconds of the last ping, answered or not; 0 for none. The reference only counts answered
-   * pings (docs/reference/differences.md, Postcards and places).
+   * pings, so one unreachable newcomer takes all its pings.
    */
   readonly triedAtS: number;
   /** The error of its coordinates, if known. */

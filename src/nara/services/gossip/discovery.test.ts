@@ -1,10 +1,9 @@
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
 import { accept } from "../../base/outcome.ts";
-import { heyThere } from "../../events/hey-there.ts";
+import { heyThere, heyTherePayload } from "../../events/hey-there.ts";
 import { service } from "../../runtime/service.ts";
 import { createMockRuntime, mockAddressOf } from "../../testing/mock-runtime.ts";
-import { heyTherePayload } from "../presence/hey-there.ts";
 import { createDiscovery } from "./discovery.ts";
 
 const addressed = {

@@ -2,7 +2,7 @@
  * Finds other naras for a nara that does not use the plaza. It asks the relay
  * (`MeshTransport.hints`), and reads addresses in the hey_theres that others have sent. It
  * exchanges a zine with each nara that answers with the expected key, and then knows it.
- * (docs/reference/protocol/mesh-runtime-checkpoints.md §1, Discovery; docs/reference/differences.md, "by gossip alone")
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §1, Discovery; docs/reference/differences.md, HTTP between naras)
  */
 
 import type { MeshHint } from "../../base/mesh-transport.ts";
@@ -14,7 +14,7 @@ import { isValidPeerName } from "../../identity/names.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
 import { pinIfConfirmed, relayAsIntroducer } from "../../mesh/key-lookup.ts";
 import type { TransportMode } from "../../mesh/transport-mode.ts";
-import { isOnline } from "../../neighbours/neighbourhood.ts";
+import { isOnline } from "../../neighbours/neighbour.ts";
 import { canCall, type Neighbours } from "../../neighbours/reachable.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 

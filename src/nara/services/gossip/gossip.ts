@@ -1,7 +1,7 @@
 /**
  * Gossip: every 30 s to 5 min, depending on chattiness, this nara sends a zine with the events of
- * the last five minutes to some online neighbours, and gets theirs in return. Half of them have
- * standing (docs/explanation/standing.md). When it stops, the last zine contains its chau, and no
+ * the last five minutes to some online neighbours, and gets theirs in return. Half of them are
+ * trusted. When it stops, the last zine contains its chau, and no
  * events of others. A nara that does not use the plaza also searches for others (discovery.ts).
  * (docs/reference/protocol/events-and-ledger.md §7)
  */
@@ -10,7 +10,9 @@ import { msOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { shuffled } from "../../base/shuffled.ts";
+import { isTrustedTier } from "../../base/tiers.ts";
 import { social } from "../../events/social.ts";
+import type { SyncEvent } from "../../events/sync-event.ts";
 import type { OnlineState } from "../../identity/looks.ts";
 import type { MemoryProfile } from "../../identity/memory-mode.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
@@ -33,10 +35,12 @@ export interface GossipParts {
   memory(): Pick<MemoryProfile, "mode">;
   mode(): TransportMode;
   onModeChange(listener: () => void): Cancel;
-  /** See `MessageHandlers`. @param atS Unix seconds */
+  /** See `Presence`. @param atS Unix seconds */
   signOfLife(name: string, atS: number): void;
   /** See `Presence`. */
   certainPresenceOf(name: string): OnlineState;
+  /** See `Presence`. */
+  recentReports(): readonly SyncEvent[];
   /**
    * This nara slept or had no connection until a moment ago. Others may think that this nara is gone, and must first
    * get evidence that it did not restart. So no zine is sent.
@@ -107,6 +111,7 @@ export function createGossip(parts: GossipParts): Gossip {
       me: nara.me.name,
       isSecondHand: nara.isSecondHand,
       certainPresenceOf: parts.certainPresenceOf,
+      recentReports: parts.recentReports,
     });
     const zineContents = (): readonly PrintedEvent[] => contentsAt(nara.clock.nowNs());
 
@@ -127,7 +132,9 @@ export function createGossip(parts: GossipParts): Gossip {
       );
       // Anybody could invent so many naras that all zines go to them.
       const trustedCount = trustedReceiverCount(count, nara.random.fraction());
-      const trusted = names.filter(nara.standing.has).slice(0, trustedCount);
+      const trusted = names
+        .filter((name) => isTrustedTier(nara.trust.tierOf(name)))
+        .slice(0, trustedCount);
       const receivers = [...new Set([...trusted, ...names])].slice(0, count);
       await Promise.all(receivers.map((name) => exchangeZine(name, contents)));
     };

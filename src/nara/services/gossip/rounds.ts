@@ -15,7 +15,7 @@ const receivers = { min: 3, choices: 3 };
 const receiversWithShortMemory = { min: 1, choices: 2 };
 
 /**
- * How many of the receivers have standing: half of them. Half a receiver is rounded up or down by
+ * How many of the receivers are trusted: half of them. Half a receiver is rounded up or down by
  * chance.
  *
  * @param fraction random in [0, 1)

@@ -1,20 +1,21 @@
 /**
- * Finds out whose words count: counts how long the neighbours are online, and asks the guides of
- * this nara whom they believe. Guides are residents of its server
- * (docs/explanation/standing.md).
+ * Asks the guides of this nara about all naras that they know: their keys and lives, and whom they trust. Guides
+ * are the residents of its server (docs/explanation/trust-and-life.md).
  */
 import type { Guide } from "../../base/mesh-transport.ts";
-import { secondsOf } from "../../base/nanoseconds.ts";
 import { accept } from "../../base/outcome.ts";
 import type { Cancel } from "../../base/ports.ts";
-import { standingAnswer } from "../../mesh/endpoints/standing.ts";
-import { isOwnGuide } from "../../mesh/is-own-guide.ts";
-import type { Neighbour } from "../../neighbours/neighbourhood.ts";
-import type { UptimeSummary } from "../../projections/uptime.ts";
-import { type Service, service } from "../../runtime/service.ts";
-import type { IdOwner } from "../../trust/claimed-ids.ts";
+import { shuffled } from "../../base/shuffled.ts";
+import { acquaintancesAnswer } from "../../mesh/endpoints/acquaintances.ts";
+import { forward, type Service, service } from "../../runtime/service.ts";
+import { type Acquaintance, medianEntries, pinAcquaintance } from "../../trust/acquaintances.ts";
 
-const minuteMs = 60_000;
+export interface Guides {
+  readonly service: Service;
+  /** Asks soon, and then more and more rarely again. To be called when this nara has missed messages. */
+  askAgain(): void;
+}
+
 /** By then, the guides have received the hey_there, so they know the key of this nara. */
 const firstQuestionMs = 8_000;
 /**
@@ -22,11 +23,17 @@ const firstQuestionMs = 8_000;
  * At first it is short, because a guide may not know this nara yet.
  */
 const pauseMs = { first: 30_000, longest: 600_000 };
+/** Their median is right if one of them has missed something. */
+const askedGuides = 3;
+/** Names in one question. More may not fit into its query (mesh/wire/requests.ts). */
+const namesAskedFirst = 10;
+/** Observers that have met a nara at about the same time differ by less. */
+const sameStartWithinMs = 60_000;
 
-export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Service {
-  return service("guides", [], (nara) => {
-    const { mesh, keyring, standing, me } = nara;
-    const guides = (): readonly Guide[] => mesh.guides().filter(({ name }) => name !== me.name);
+export function createGuides(): Guides {
+  const guides = service("guides", [], (nara) => {
+    const { me, keyring, lives, mesh, trust } = nara;
+    const others = (): readonly Guide[] => mesh.guides().filter(({ name }) => name !== me.name);
 
     /** The addresses that the relay has named. They are kept, because the relay limits lookups. */
     const addresses = new Map<string, string>();
@@ -42,99 +49,83 @@ export function createGuides(parts: { neighbours(): readonly Neighbour[] }): Ser
       mesh.peers.setProven(name, hint.meshIp);
     };
 
-    const adoptGuides = (): void => {
-      for (const guide of guides()) {
-        // The addresses belong to another nara that has used the name of the guide.
-        if (keyring.keyOf(guide.name) !== guide.publicKey) mesh.peers.forget(guide.name);
+    const pinGuides = (): void => {
+      for (const guide of others()) {
+        keyring.pinFromServer(guide);
         void find(guide);
       }
-      keyring.pinGuides(guides());
-      standing.setGuides(guides().map(({ publicKey }) => publicKey));
     };
-    adoptGuides();
+    pinGuides();
 
-    /**
-     * Anybody can publish a chau under a name before its owner comes, and this nara may have fetched it. So the key
-     * that most guides list replaces the key of a nara that this one has never met.
-     */
-    const adoptKeyOfMostGuides = ({ name, publicKey }: IdOwner, guide: Guide): void => {
-      if ((keyring.keyOf(name) ?? publicKey) === publicKey) return;
-      const isMet = parts.neighbours().some((other) => other.name === name && other.isMet);
-      if (isMet || !standing.isListedByMostGuides(name, publicKey)) return;
-      keyring.forget(name);
-      mesh.peers.forget(name);
-      // The guides may know the name only from a newspaper, so it stays unproven.
-      keyring.pinIntroduced(name, publicKey, guide.name, false);
+    /** The names in the last answers; undefined before the first. */
+    let listed: ReadonlySet<string> | undefined;
+
+    /** Some of the naras that are online, and that the last answers have left out. */
+    const queryForUnlisted = (): string => {
+      const isUnlisted = (name: string): boolean =>
+        listed?.has(name) === false && lives.lifeOf(name).online === "ONLINE";
+      const names = shuffled(lives.names().filter(isUnlisted), nara.random);
+      const first = names.slice(0, namesAskedFirst).map(encodeURIComponent).join();
+      return first && `first=${first}`;
     };
 
-    /** The summaries in the last answer of each guide, by the key of their subject. */
-    const summariesByGuide = new Map<string, ReadonlyMap<string, UptimeSummary | undefined>>();
-
-    const uptimeNowS = ({ uptimeS, untilNs, isUp }: UptimeSummary): number =>
-      uptimeS + (isUp ? Math.max(0, secondsOf(nara.clock.nowNs() - untilNs)) : 0);
-
-    /** Guides adopt no uptimes from each other. Otherwise they would keep each other's mistakes alive. */
-    const adoptMedianUptime = ({ name, publicKey }: IdOwner): void => {
-      if (isOwnGuide(nara)) return;
-      const longestFirst = guides()
-        .flatMap((guide) => summariesByGuide.get(guide.name)?.get(publicKey) ?? [])
-        .sort((one, other) => uptimeNowS(other) - uptimeNowS(one));
-      // A guide without a summary counts as the shortest. So more than half of the guides must have one.
-      const median = longestFirst[Math.floor(guides().length / 2)];
-      if (median !== undefined) nara.projections.uptimes.adoptSummary(name, median);
-    };
-
-    const ask = async (guide: Guide): Promise<void> => {
+    const ask = async (guide: Guide, query: string): Promise<readonly Acquaintance[]> => {
       await find(guide);
-      const answer = await mesh.client.askGuide(guide.name, "/standing", standingAnswer);
-      if (!answer.ok) return;
-      const entries = answer.value.naras ?? [];
-      // A signed answer does not name its request. Only an answer to /standing lists the guide itself.
-      if (!entries.some(({ publicKey }) => publicKey === guide.publicKey))
-        return nara.countDrop("invalid");
-      standing.setReports(guide.publicKey, entries);
-      summariesByGuide.set(guide.name, new Map(entries.map((one) => [one.publicKey, one.uptime])));
-      for (const { id, isIdPinned, name, publicKey } of entries) {
-        adoptKeyOfMostGuides({ name, publicKey }, guide);
-        keyring.claimId(id, { name, publicKey });
-        if (keyring.keyOf(name) !== publicKey) continue;
-        // A checkpoint needs the id of its subject, whose next newspaper may take minutes.
-        // The key is pinned already, so this adds only the id, and does not prove the name.
-        if (isIdPinned) keyring.pin(name, id, publicKey, false);
-        adoptMedianUptime({ name, publicKey });
+      const answer = await mesh.client.askGuide(
+        guide.name,
+        "/acquaintances",
+        acquaintancesAnswer,
+        query,
+      );
+      const naras = (answer.ok && answer.value.naras) || [];
+      // A signed answer does not name its request. Only an answer to this one lists the guide itself.
+      return naras.some(({ publicKey }) => publicKey === guide.publicKey) ? naras : [];
+    };
+
+    /** Guides would keep each other's mistakes alive. So they only learn of a past that they have not seen. */
+    const isNews = ({ name, publicKey, life: { startMs } }: Acquaintance): boolean => {
+      if (trust.tierOf(me.name) !== "guide") return true;
+      const ownStartMs = lives.lifeOf(name).startTimeS * 1000 || Infinity;
+      const isSameNara = (keyring.keyOf(name) ?? publicKey) === publicKey;
+      return isSameNara && startMs > 0 && startMs < ownStartMs - sameStartWithinMs;
+    };
+
+    const askSome = async (): Promise<void> => {
+      const asked = shuffled(others(), nara.random).slice(0, askedGuides);
+      const query = queryForUnlisted();
+      const answers = await Promise.all(asked.map((guide) => ask(guide, query)));
+      const entries = medianEntries(answers.flat());
+      if (entries.length === 0) return;
+      listed = new Set(entries.map(({ name }) => name));
+      trust.setRecommended(entries.filter(({ isTrusted }) => isTrusted));
+      for (const entry of entries.filter(isNews)) {
+        if (pinAcquaintance(keyring, entry)) lives.takeFromGuides(entry.name, entry.life);
       }
     };
 
     /** Undefined until this nara has started. */
     let cancelQuestion: Cancel | undefined;
-    const scheduleQuestions = (delayMs = firstQuestionMs, nextMs = pauseMs.first): void => {
+    const askAfter = (delayMs = firstQuestionMs, nextMs = pauseMs.first): void => {
       cancelQuestion?.();
       cancelQuestion = nara.after(delayMs, () => {
-        for (const guide of guides()) void ask(guide);
-        scheduleQuestions(nextMs, Math.min(2 * nextMs, pauseMs.longest));
+        void askSome();
+        askAfter(nextMs, Math.min(2 * nextMs, pauseMs.longest));
       });
     };
     const stopListening = mesh.onChange(() => {
-      adoptGuides();
+      pinGuides();
       // The tunnel has closed or opened, so the guides may have restarted.
-      if (cancelQuestion !== undefined) scheduleQuestions();
+      if (cancelQuestion !== undefined) askAfter();
     });
 
-    const countMinute = (): void =>
-      standing.minutePassed(
-        parts.neighbours().map(({ name, life }) => ({
-          name,
-          isOnline: life.online === "ONLINE",
-        })),
-      );
-
     return {
+      askAgain: () => askAfter(0),
       start() {
-        nara.every(() => minuteMs, countMinute);
-        scheduleQuestions();
+        askAfter();
         return accept(undefined);
       },
       stop: stopListening,
     };
   });
+  return { service: guides, ...forward(guides, "askAgain") };
 }

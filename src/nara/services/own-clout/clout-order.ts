@@ -1,5 +1,5 @@
 /** The order of naras by their clout. Home, the ladder and the page of a nara all take places from here. */
-import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
+import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 
 export interface CloutPlace {
   readonly name: string;

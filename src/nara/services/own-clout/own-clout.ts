@@ -1,5 +1,5 @@
 /**
- * The clout that a nara gives itself, as its person sees it (docs/explanation/people-and-facts.md).
+ * The clout that a nara gives itself, as its person sees it (docs/explanation/layout.md, Clout).
  *
  * The projection counts the events that are in the ledger at this moment. After a start there are none,
  * and the reports about one postcard arrive over minutes. So the number for the person follows the
@@ -15,7 +15,7 @@
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { waitAtMost } from "../../base/wait-at-most.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
-import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
+import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { canCall } from "../../neighbours/reachable.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
 import { maxAnswerDelayMs } from "../presence/howdy-turn.ts";
@@ -46,7 +46,7 @@ export interface OwnClout {
   neighbourChanged(): void;
 }
 
-/** Neighbours that are asked at the same time. */
+/** Neighbours that are asked on the plaza. */
 const maxAsked = 12;
 /** After this time, the carriers of a postcard have heard that it is home, and have reported it. */
 const reportsReadyMs = 1500;
@@ -81,9 +81,9 @@ export function createOwnClout(parts: OwnCloutParts): OwnClout {
     const callableNames = (): readonly string[] => {
       if (parts.isReadOnly() || nara.mesh.address() === "") return [];
       const all = [...nara.mesh.guides(), ...parts.neighbours().filter(isOnline)];
-      return [...new Set(all.map(({ name }) => name))]
-        .filter((name) => name !== me.name && canCall(nara, name))
-        .slice(0, maxAsked);
+      return [...new Set(all.map(({ name }) => name))].filter(
+        (name) => name !== me.name && canCall(nara, name),
+      );
     };
 
     const countNews = (): Pick<OwnCloutView, "points" | "countedAtMs" | "change"> => {

@@ -14,22 +14,23 @@
  * docs/reference/differences.md, Postcards and places.
  */
 
+import * as v from "valibot";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import type { Crypto, KeyPair } from "../../base/ports.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
 import { english, type Texts, withDetail } from "../../base/texts.ts";
+import { lowestTier, trustTiers } from "../../base/tiers.ts";
 import { decodeBase64 } from "../../codec/base64.ts";
 import { cleanText } from "../../codec/written-text.ts";
 import { social } from "../../events/social.ts";
-import type { Stamp } from "../../events/stamps.ts";
+import { type Stamp, stamps } from "../../events/stamps.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
 import type { AskRefusal } from "../../mesh/ask.ts";
 import type { Postcard } from "../../mesh/wire/postcard.ts";
-import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import { canCall } from "../../neighbours/reachable.ts";
-import { forward, type Service, type ServiceContext, service } from "../../runtime/service.ts";
-import { standingGroupCount, standingGroupOf } from "../../trust/standing.ts";
+import { forward, type ServiceContext, service } from "../../runtime/service.ts";
+import { command, shortText } from "../../runtime/service-api.ts";
 import type { Delivery } from "../gossip/direct.ts";
 import { hopsOf, newPostcard } from "./chain.ts";
 import {
@@ -44,7 +45,6 @@ import { journeyComplete } from "./messages.ts";
 import { noticeOf } from "./notice.ts";
 import { createPostcardHistory } from "./postcard-history.ts";
 import { whyInvalidMessage } from "./postcard-text.ts";
-import type { PostcardsView } from "./postcards-view.ts";
 import { type ReceivedPostcard, receivePostcard } from "./receive-postcard.ts";
 import {
   type CarrierCandidate,
@@ -61,47 +61,18 @@ export interface PostcardsParts {
   readonly me: string;
   readonly keyPair: Pick<KeyPair, "sign">;
   readonly verify: Crypto["verify"];
-  neighbours(): readonly Neighbour[];
   /** The place of this nara on the map of round trips. */
   place(): Coordinate | undefined;
   /** Adds to the buzz of this nara. */
   addBuzz(by: number): void;
   /** Sends a stamp to the writer of a postcard. */
   sendAnswer(writer: string, stamp: Stamp): Promise<Outcome<Delivery>>;
-  /** The view has changed. */
-  onChange(): void;
 }
 
-export interface Postcards {
-  readonly service: Service;
-  /**
-   * Receives a postcard from a peer (`EndpointParts.carryPostcard`).
-   *
-   * @param sender the nara that has sent the postcard
-   * @param payerName the nara whose limit of postcards in a minute applies: the sender, or "" if
-   * somebody else may have sent the sender's signed headers again
-   */
-  carry(card: Postcard, sender: string, payerName: string): Promise<Outcome<void>>;
-  /**
-   * Writes a postcard and sends it to its first carrier, because the owner asks for it. The
-   * postcard may have come home before this resolves. A refusal is a sentence for people. Then the
-   * postcard is not under way.
-   *
-   * @param texts English by default, for the web API
-   */
-  send(message: string, texts?: Texts): Promise<Outcome<Postcard>>;
-  /** The postcards of this nara that have come home, the latest first. */
-  home(): readonly Postcard[];
-  view(): PostcardsView;
-  /**
-   * Sends a stamp to the writer of a postcard that this nara has carried. A refusal is a sentence for
-   * people.
-   */
-  answer(id: string, stamp: Stamp): Promise<Outcome<Delivery>>;
-}
+export type Postcards = ReturnType<typeof createPostcards>;
 
 /**
- * Postcards that one nara may send in a minute, counted separately for each standing group. For each
+ * Postcards that one nara may send in a minute, counted separately for each tier. For each
  * of them, this nara may send requests to three others.
  */
 const maxPostcardsOfSenderPerMinute = 30;
@@ -109,12 +80,12 @@ const maxPostcardsOfSenderPerMinute = 30;
  * Postcards in a minute of all naras of a group together. Each one goes on to all residents of a server,
  * which can take a tenth of a second.
  */
-const maxPostcardsOfGroupPerMinute = { standing: 120, stayed: 30, new: 30 };
+const maxPostcardsOfGroupPerMinute = { guide: 120, trusted: 120, stayed: 30, new: 30 };
 /** Senders whose rate is limited at the same time. */
 const maxSenders = 1000;
 
-export function createPostcards(parts: PostcardsParts): Postcards {
-  const { me, onChange } = parts;
+export function createPostcards(parts: PostcardsParts) {
+  const { me } = parts;
   const journeys = createJourneys(me);
   const history = createPostcardHistory(journeys);
   const notice = journeyComplete(journeys.isPending);
@@ -130,7 +101,7 @@ export function createPostcards(parts: PostcardsParts): Postcards {
   /** The next carriers, in the order in which they are tried. */
   const nextCarriers = (nara: ServiceContext, card: Postcard): readonly string[] => {
     const nowS = secondsOf(nara.clock.nowNs());
-    const carriers = parts
+    const carriers = nara
       .neighbours()
       .filter(({ name, life }) => life.online === "ONLINE" && canCall(nara, name))
       .map(
@@ -156,7 +127,7 @@ export function createPostcards(parts: PostcardsParts): Postcards {
     emitJourneyEvent(nara, me, "journey-complete");
     nara.emit(notice, noticeOf(card, me));
     parts.addBuzz(buzzOfHomecoming);
-    onChange();
+    nara.viewChanged();
     return accept(undefined);
   };
 
@@ -164,7 +135,7 @@ export function createPostcards(parts: PostcardsParts): Postcards {
     emitJourneyEvent(nara, card.originator, "journey-pass");
     parts.addBuzz(buzzOfPassing);
     history.carried(card, nowMs(nara));
-    onChange();
+    nara.viewChanged();
     const next = nextCarriers(nara, card);
     if (next.length === 0) return refuse(stuckText);
     const result = await sendToFirstTaker(next, sendTo(nara, card));
@@ -193,15 +164,15 @@ export function createPostcards(parts: PostcardsParts): Postcards {
       if (event.kind !== "social") return;
       const { reason, actor, target } = event.payload;
       if (reason !== "journey-pass" || target !== me || actor === me) return;
-      if (history.addSighting(actor, msOf(event.tsNs), nowMs(nara))) onChange();
+      if (history.addSighting(actor, msOf(event.tsNs), nowMs(nara))) nara.viewChanged();
     });
     const isWithinRate = createRateLimit(clock, maxSenders);
-    const isWithinGroupRate = createRateLimit(clock, standingGroupCount);
+    const isWithinGroupRate = createRateLimit(clock, trustTiers.length);
 
     const hasRoomFor = (card: Postcard, sender: string, payerName: string): boolean => {
       // The originator signs nothing, so the first carrier may have invented the postcard.
       const firstSigner = hopsOf(card)[0]?.nara ?? sender;
-      const group = standingGroupOf(nara.standing, [card.originator, firstSigner, sender]);
+      const group = lowestTier(nara.trust.tierOf, [card.originator, firstSigner, sender]);
       // A sender has a limit for each group, so that free keys cannot use up that of an honest carrier.
       if (!isWithinRate(`${group} ${payerName}`, maxPostcardsOfSenderPerMinute)) return false;
       return (
@@ -209,7 +180,18 @@ export function createPostcards(parts: PostcardsParts): Postcards {
       );
     };
 
-    const carry: Postcards["carry"] = async (card, sender, payerName) => {
+    /**
+     * Receives a postcard from a peer (`EndpointParts.carryPostcard`).
+     *
+     * @param sender the nara that has sent the postcard
+     * @param payerName the nara whose limit of postcards in a minute applies: the sender, or "" if
+     * somebody else may have sent the sender's signed headers again
+     */
+    const carry = async (
+      card: Postcard,
+      sender: string,
+      payerName: string,
+    ): Promise<Outcome<void>> => {
       if (!hasRoomFor(card, sender, payerName)) return refuse("too many postcards at once");
       const arrived: Outcome<ReceivedPostcard> = await receive(nara, card, sender);
       if (!arrived.ok) return arrived;
@@ -217,7 +199,13 @@ export function createPostcards(parts: PostcardsParts): Postcards {
       return arrived.value.isHome ? completeOwn(nara, signed) : passOn(nara, signed);
     };
 
-    const send: Postcards["send"] = async (text, texts = english) => {
+    /**
+     * Writes a postcard and sends it to its first carrier, because the owner asks for it. The
+     * postcard may have come home before this resolves. After a refusal it is not under way.
+     *
+     * @param texts English by default, for the web API
+     */
+    const send = async (text: string, texts: Texts = english): Promise<Outcome<Postcard>> => {
       const message = cleanText(text);
       const why = whyInvalidMessage(message, texts);
       if (why !== undefined) return refuse(why);
@@ -230,7 +218,7 @@ export function createPostcards(parts: PostcardsParts): Postcards {
       // Before sending, because the postcard may come home before the first carrier has answered.
       journeys.start(card, clock.monotonicMs());
       history.sent(card.id, nowMs(nara));
-      onChange();
+      nara.viewChanged();
       let mayTravel = false;
       const sendCardTo = sendTo(nara, card);
       const result = await sendToFirstTaker(next, async (name) => {
@@ -240,19 +228,24 @@ export function createPostcards(parts: PostcardsParts): Postcards {
       });
       if (result.ok) history.taken(card.id, result.value);
       else if (!mayTravel) journeys.forget(card.id);
-      onChange();
+      nara.viewChanged();
       if (result.ok || mayTravel || history.isHome(card.id)) return accept(card);
       const { name, why: detail } = result.refusal;
       return refuse(withDetail(texts, texts.refusals.notTaken(name), detail));
     };
 
-    const answer: Postcards["answer"] = async (id, stamp) => {
+    const sendForOwner = async (text: string): Promise<Outcome<string>> => {
+      const sent = await send(text, nara.texts());
+      return sent.ok ? accept(sent.value.id) : sent;
+    };
+
+    const answer = async (id: string, stamp: Stamp): Promise<Outcome<Delivery>> => {
       const card = history.view().carriedCards.find((one) => one.id === id);
       if (card === undefined) return refuse(nara.texts().refusals.forgottenPostcard);
       const delivery = await parts.sendAnswer(card.from, stamp);
       if (delivery.ok) {
         history.markAnswered(id, stamp);
-        onChange();
+        nara.viewChanged();
       }
       return delivery;
     };
@@ -260,7 +253,17 @@ export function createPostcards(parts: PostcardsParts): Postcards {
     return {
       carry,
       send,
-      answer,
+      views: { postcards: history.view },
+      commands: {
+        /** Sends a postcard, and gives its id. A page uses its outbox instead. */
+        sendPostcard: command({ takes: [v.string()], sends: true, run: sendForOwner }),
+        /** Sends a stamp to the writer of a postcard that this nara has carried. */
+        answerPostcard: command({
+          takes: [shortText, v.picklist(stamps)],
+          sends: true,
+          run: answer,
+        }),
+      },
       start() {
         nara.on(notice, ({ payload }) => {
           const originator = journeys.endPending(payload);
@@ -272,7 +275,7 @@ export function createPostcards(parts: PostcardsParts): Postcards {
             for (const { originator } of journeys.removeExpired(clock.monotonicMs())) {
               emitJourneyEvent(nara, originator, "journey-timeout");
             }
-            if (history.markLost(nowMs(nara))) onChange();
+            if (history.markLost(nowMs(nara))) nara.viewChanged();
           },
         );
         return accept(undefined);
@@ -283,9 +286,9 @@ export function createPostcards(parts: PostcardsParts): Postcards {
 
   return {
     service: postcards,
-    ...forward(postcards, "carry", "send", "answer"),
+    ...forward(postcards, "carry", "send"),
+    /** The postcards of this nara that have come home, the latest first. */
     home: journeys.gallery,
-    view: () => history.view(),
   };
 }
 

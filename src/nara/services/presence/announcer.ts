@@ -7,21 +7,19 @@ import type { DropReason } from "../../base/drops.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
-import { chau } from "../../events/chau.ts";
-import { heyThere } from "../../events/hey-there.ts";
+import { chau, chauPayload } from "../../events/chau.ts";
+import { heyThere, heyTherePayload } from "../../events/hey-there.ts";
 import { evidencePayload, social } from "../../events/social.ts";
+import { provenOnlineMs } from "../../life/fold.ts";
+import { buzzOf } from "../../neighbours/buzz.ts";
 import { newspaperIntervalS } from "../../neighbours/chattiness.ts";
-import { evidenceDelayMs, missingAfterS } from "../../neighbours/evidence.ts";
-import { isOnline } from "../../neighbours/neighbourhood.ts";
-import { lifeFactsOf } from "./adopt-opinions.ts";
-import { afterMyChau, chauPayload } from "./chau.ts";
-import { buzzOfMyHeyThere, heyTherePayload, maySendHeyThere } from "./hey-there.ts";
+import { evidenceDelayMs } from "../../neighbours/evidence.ts";
+import { isOnline } from "../../neighbours/neighbour.ts";
 import type { HowdySender } from "./howdy-sender.ts";
 import { createKeptChau } from "./kept-chau.ts";
-import { markOnline } from "./mark-online.ts";
 import { newspaper } from "./messages.ts";
 import { newspaperStatusText } from "./newspaper.ts";
-import { nowS, type PresenceState } from "./state.ts";
+import type { PresenceState } from "./state.ts";
 
 export interface Announcer {
   plazaOpened(): void;
@@ -38,30 +36,31 @@ export interface Announcer {
   neighbourArrived(): void;
   /** To be called each second. Publishes a newspaper if others lack the nickname, and its pause is over. */
   shareNickname(nickname: string): void;
-  /** @param options `forNow`: the nara goes on, but sends nothing for some time */
-  sayChau(options?: { readonly forNow: boolean }): void;
+  sayChau(): void;
   /** The nara goes on elsewhere, so neither it nor its relay says chau for it any more. */
   omitChau(): void;
   /** The nara may send messages again. */
   endReadOnly(): void;
   /**
    * Why a chau of this nara that it has not said is false. Others believe the chau, so the nara
-   * sends evidence. (docs/explanation/leaving.md)
+   * sends evidence.
    */
   whyChauIsFalse(saidAtNs: bigint): DropReason | undefined;
 }
 
 /** Longest wait before the first hey_there (docs/reference/protocol/presence-and-life.md §3). */
 const joinJitterMs = 5000;
+/** Shortest time between two hey_theres (presence-and-life §2). */
+const minHeyTherePauseMs = 5000;
 /** From the first hey_there to the first newspaper (presence-and-life §3). */
 const firstNewspaperMs = 1000;
 /**
  * After a longer silence, others may think that this nara is missing. Then they would count its
  * next hey_there or newspaper as a restart. They count no restart if they receive evidence first.
  * They read their ledgers once a second, so all other messages wait until they have seen the
- * evidence. (docs/reference/protocol/presence-and-life.md §5, Every 1 s; docs/explanation/signs-of-life.md)
+ * evidence. (docs/reference/protocol/presence-and-life.md §5, Every 1 s)
  */
-const maxSilenceMs = (missingAfterS - 30) * 1000;
+const maxSilenceMs = provenOnlineMs - 30_000;
 const evidenceSeenAfterMs = 3000;
 /**
  * From the first hey_there to the next evidence. If a server restarts with its plaza, others come back
@@ -88,14 +87,12 @@ export function createAnnouncer(
   state: PresenceState,
   howdySender: Pick<HowdySender, "plazaOpened" | "heyThereSent">,
 ): Announcer {
-  const { nara, own, coordinator, listener } = state;
+  const { nara, own, coordinator } = state;
   const { me, clock, random } = nara;
   let cancelJoining: Cancel = () => {};
   let publishesNewspapers = false;
   let cancelNextEvidence: Cancel = () => {};
   let lastHeyThereMs: number | undefined;
-  /** For others, this nara was born with its first hey_there. Unix seconds. */
-  let firstHeyThereS = 0;
   /** By the wall clock, which also counts while the machine sleeps. */
   let lastEvidenceNs: bigint | undefined;
   let evidenceSeenAtMs = 0;
@@ -111,23 +108,6 @@ export function createAnnouncer(
   const mayPublishKey = createRateLimit(clock, 100);
 
   const canSend = (): boolean => nara.plazaIsOpen() || state.gossipsOnly;
-
-  const markMyselfOnline = (): void => {
-    const opinion = lifeFactsOf(state, me.name);
-    const startTimeS = opinion.startTimeS || (own.booting() ? 0 : firstHeyThereS);
-    const marked = markOnline({
-      name: me.name,
-      isMe: true,
-      isKnown: true,
-      life: own.life(),
-      seenAtS: nowS(state),
-      nowS: nowS(state),
-      booting: own.booting(),
-      opinion: { ...opinion, startTimeS },
-    });
-    own.remember(marked.life);
-    listener.onOwnChange();
-  };
 
   /** Notes that others have evidence now, and plans the next one. */
   const noteEvidence = (untilNextMs = evidenceDelayMs(random.fraction())): void => {
@@ -162,12 +142,11 @@ export function createAnnouncer(
 
   const sendHeyThere = (): void => {
     const nowMs = clock.monotonicMs();
-    if (!maySendHeyThere(lastHeyThereMs, nowMs)) return;
+    if (nowMs - (lastHeyThereMs ?? -Infinity) <= minHeyTherePauseMs) return;
     const isFirst = lastHeyThereMs === undefined;
     lastHeyThereMs = nowMs;
-    firstHeyThereS ||= nowS(state);
-    markMyselfOnline();
-    own.addBuzz(buzzOfMyHeyThere);
+    own.noteAnnouncement();
+    own.addBuzz(buzzOf.ownHeyThere);
     coordinator.startGreeting(me.name, nowMs);
     announcedAddress = nara.mesh.address();
     nara.emit(heyThere, heyTherePayload({ ...me, meshIp: announcedAddress }));
@@ -183,7 +162,7 @@ export function createAnnouncer(
       nara.after(waitMs, publishNewspaper);
       return;
     }
-    markMyselfOnline();
+    own.noteAnnouncement();
     const status = { ...own.status(), observations: null };
     publishedBadges = ageBadgesIn(status.flair);
     const statusText = newspaperStatusText(status);
@@ -250,9 +229,8 @@ export function createAnnouncer(
       omitsChau = true;
       keptChau.withdraw();
     },
-    sayChau({ forNow } = { forNow: false }) {
+    sayChau() {
       if (omitsChau) return;
-      if (!forNow) own.remember(afterMyChau(own.life()));
       // Without a hey_there, nobody has the key that verifies the chau. Others would still pass it on
       // for minutes.
       if (lastHeyThereMs === undefined) return;

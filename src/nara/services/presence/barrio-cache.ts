@@ -20,7 +20,7 @@ interface CachedBarrio {
   readonly barrio: Barrio;
 }
 
-/** More naras than a neighbourhood can contain (neighbourhood.ts). */
+/** More naras than a neighbourhood can contain (life/lives.ts). */
 const maxEntries = 5_000;
 const dayNs = 86_400_000_000_000n;
 

@@ -7,8 +7,7 @@
 const bootingS = 120;
 
 /**
- * Whether this nara is booting, by its record of its own life. `lastSeenS` only changes when it
- * sends a newspaper or hey_there.
+ * Whether this nara is booting, by its start and its last newspaper or hey_there.
  *
  * @param self times in Unix seconds, 0 for never
  */

@@ -102,23 +102,22 @@ test("a howdy that nobody asked for also answers a hey_there", () => {
 test("of the howdys that arrive for a target, each sender counts once", () => {
   const coordinator = createHowdyCoordinator();
   for (const from of ["bob", "carol", "bob"]) coordinator.howdyArrived({ from, to: "alice" }, 0);
-  expect(coordinator.arrivedHowdysTo("alice")).toBe(2);
-  expect(coordinator.arrivedHowdysTo("dave")).toBe(0);
+  expect(coordinator.arrivedHowdysFor(coordinator.startGreeting("alice", 0))).toBe(2);
+  expect(coordinator.arrivedHowdysFor(coordinator.startGreeting("dave", 0))).toBe(0);
 });
 
 test("an arrived howdy is forgotten after half a minute", () => {
   const coordinator = createHowdyCoordinator();
   coordinator.howdyArrived({ from: "bob", to: "alice" }, 0);
   coordinator.howdyArrived({ from: "carol", to: "dave" }, 30_000);
-  expect(coordinator.arrivedHowdysTo("alice")).toBe(0);
-  expect(coordinator.arrivedHowdysTo("dave")).toBe(1);
+  expect(coordinator.arrivedHowdysFor(coordinator.startGreeting("alice", 0))).toBe(0);
+  expect(coordinator.arrivedHowdysFor(coordinator.startGreeting("dave", 0))).toBe(1);
 });
 
-test("an arrived hey_there starts a new count", () => {
+test("howdys that arrived before a hey_there was sent are no answers to it", () => {
   const coordinator = createHowdyCoordinator();
   coordinator.howdyArrived({ from: "bob", to: "alice" }, 0);
-  coordinator.heyThereArrived("alice");
-  expect(coordinator.arrivedHowdysTo("alice")).toBe(0);
+  expect(coordinator.arrivedHowdysFor(coordinator.startGreeting("alice", 1))).toBe(0);
 });
 
 test("the number of names with arrived howdys is limited", () => {
@@ -126,6 +125,6 @@ test("the number of names with arrived howdys is limited", () => {
   for (let index = 0; index < 5_000; index++) {
     coordinator.howdyArrived({ from: `from-${index}`, to: `to-${index}` }, 0);
   }
-  expect(coordinator.arrivedHowdysTo("to-4999")).toBe(1);
-  expect(coordinator.arrivedHowdysTo("to-0")).toBe(0);
+  expect(coordinator.arrivedHowdysFor(coordinator.startGreeting("to-4999", 0))).toBe(1);
+  expect(coordinator.arrivedHowdysFor(coordinator.startGreeting("to-0", 0))).toBe(0);
 });

@@ -7,6 +7,7 @@
  * one howdy of each sender counts, and only for a hey_there of the last 30 s. The reference counts howdys
  * before it verifies them: ten forged ones would silence everybody (docs/reference/differences.md, Presence).
  */
+import { setNewest } from "../../base/bounded-map.ts";
 import { copyText } from "../../codec/json-reader.ts";
 import { enoughHowdys } from "./howdy-turn.ts";
 
@@ -18,6 +19,7 @@ export interface Greeting {
   readonly mentioned: ReadonlySet<string>;
   /** This many howdys of others make the answer of this nara unnecessary. */
   readonly enough: number;
+  readonly sentAtMs: number;
 }
 
 export type HowdyVerdict =
@@ -30,23 +32,18 @@ export type HowdyVerdict =
   | "duplicate";
 
 export interface HowdyCoordinator {
-  /**
-   * A hey_there has arrived, which is not verified yet. The count of arrived howdys starts again.
-   */
-  heyThereArrived(from: string): void;
   /** A howdy has arrived, which is not verified yet. */
   howdyArrived(howdy: { readonly from: string; readonly to: string }, nowMs: number): void;
-  /**
-   * Number of senders whose howdys to `target` have arrived since its last hey_there, at most 10.
-   */
-  arrivedHowdysTo(target: string): number;
+  /** Number of senders whose howdys to its author have arrived since this hey_there was sent, at most 10. */
+  arrivedHowdysFor(greeting: Greeting): number;
   /**
    * Records a verified hey_there, or one of this nara. A second one of the same nara replaces the
    * first.
    *
    * @param enough howdys of others that make the answer of this nara unnecessary
+   * @param ageMs how long ago it was sent
    */
-  startGreeting(target: string, nowMs: number, enough?: number): Greeting;
+  startGreeting(target: string, nowMs: number, enough?: number, ageMs?: number): Greeting;
   /** Counts a verified howdy of another nara. */
   countHowdy(
     howdy: {
@@ -87,7 +84,8 @@ interface OpenGreeting extends Greeting {
 }
 
 interface Arrivals {
-  readonly senders: Set<string>;
+  /** The latest senders, each with the time of its howdy. */
+  readonly senders: Map<string, number>;
   readonly lastAtMs: number;
 }
 
@@ -121,22 +119,23 @@ export function createHowdyCoordinator(): HowdyCoordinator {
   };
 
   return {
-    heyThereArrived: (from) => void arrivals.delete(from),
     howdyArrived({ from, to }, nowMs) {
-      const senders = arrivals.get(to)?.senders ?? new Set();
+      const senders = arrivals.get(to)?.senders ?? new Map<string, number>();
       // Copies, because a part of a string keeps the whole string in memory.
-      if (senders.size < enoughHowdys) senders.add(copyText(from));
+      setNewest(senders, copyText(from), nowMs, enoughHowdys);
       arrivals.delete(to);
       arrivals.set(copyText(to), { senders, lastAtMs: nowMs });
       forgetOldArrivals(nowMs);
     },
-    arrivedHowdysTo: (target) => arrivals.get(target)?.senders.size ?? 0,
-    startGreeting(target, nowMs, enough = enoughHowdys) {
+    arrivedHowdysFor: ({ target, sentAtMs }) =>
+      [...(arrivals.get(target)?.senders.values() ?? [])].filter((atMs) => atMs >= sentAtMs).length,
+    startGreeting(target, nowMs, enough = enoughHowdys, ageMs = 0) {
       const greeting: OpenGreeting = {
         target,
         mentioned: new Set(),
         answeredBy: new Set(),
         startedAtMs: nowMs,
+        sentAtMs: nowMs - Math.max(0, ageMs),
         enough,
         howdyCount: 0,
         hasAnswered: false,

@@ -2,12 +2,12 @@
  * Sends howdys: answers to hey_theres, and one that makes the id of this nara known
  * (docs/reference/protocol/presence-and-life.md §2, Howdy).
  */
-import { newForMs, newspaperWaitMs } from "../../base/limits.ts";
+import { newForMs } from "../../base/limits.ts";
 import { pick } from "../../base/pick.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
-import { noLife } from "../../neighbours/life-record.ts";
-import { hasToldStatus, type Neighbour } from "../../neighbours/neighbourhood.ts";
-import { chooseNeighbours, type Howdy, introducedAs, neighboursThatFit } from "./howdy.ts";
+import { lifeRecordOf } from "../../neighbours/life-record.ts";
+import { hasToldStatus, type Neighbour } from "../../neighbours/neighbour.ts";
+import { chooseNeighbours, type Howdy, neighboursThatFit } from "./howdy.ts";
 import type { Greeting } from "./howdy-coordinator.ts";
 import {
   answersPerMinute,
@@ -28,8 +28,6 @@ export interface HowdySender {
    * may still remember an old chau, would count two restarts.
    */
   heyThereSent(): void;
-  /** Call this when the plaza returns the hey_there of this nara. All earlier hey_theres have arrived by then. */
-  heyThereReturned(): void;
   /**
    * Answers the hey_there of `target` after a delay, unless enough others do.
    *
@@ -73,20 +71,16 @@ export function createHowdySender(state: PresenceState): HowdySender {
    * are answered. After that, a hey_there with such an early time means that its author's clock is slow.
    */
   let earlierGreetings: Greeting[] | undefined = [];
-  /** How late the last hey_there has arrived. */
-  let lastAgeMs = 0;
+  /** How late the last hey_there has arrived; undefined before the first one. */
+  let lastAgeMs: number | undefined;
 
   /**
-   * Whether a neighbour is known well enough not to be invented for a flood. It has sent its
-   * Status, and it has been known for ten minutes or since the start of this nara, when all
-   * neighbours were new.
+   * Whether a neighbour is probably not invented for a flood. In its first ten minutes, a nara has seen nobody
+   * stay yet, so all count that have sent their Status.
    */
-  const isEstablished = (neighbour: Neighbour): boolean => {
-    const knownSinceMs = nara.keyring.pinnedAtMs(neighbour.name);
-    if (knownSinceMs === undefined || !hasToldStatus(neighbour)) return false;
-    const metAllAtMs = (nara.keyring.pinnedAtMs(me.name) ?? 0) + newspaperWaitMs;
-    return knownSinceMs < metAllAtMs || clock.monotonicMs() - knownSinceMs >= newForMs;
-  };
+  const isEstablished = (neighbour: Neighbour): boolean =>
+    hasToldStatus(neighbour) &&
+    (own.uptimeS() * 1000 < newForMs || nara.trust.tierOf(neighbour.name) !== "new");
 
   /** Number of established naras on the plaza, this one included. */
   const onlineCount = (): number => {
@@ -118,7 +112,7 @@ export function createHowdySender(state: PresenceState): HowdySender {
       from: me.name,
       to,
       seq,
-      you: neighbourhood.get(to)?.life ?? noLife,
+      you: lifeRecordOf(nara.lives.lifeOf(to), neighbourhood.get(to)?.roundTrip),
       neighbours: [],
       me: { ...own.status(), observations: null },
       signature: "",
@@ -128,7 +122,7 @@ export function createHowdySender(state: PresenceState): HowdySender {
       publicKey: status.publicKey,
       meshIp: status.meshIp,
       id: status.id,
-      life: introducedAs(life),
+      life: lifeRecordOf(life),
     }));
     const sent = nara.emit(
       howdy,
@@ -149,7 +143,7 @@ export function createHowdySender(state: PresenceState): HowdySender {
     const { target, mentioned } = greeting;
     const seq = coordinator.answer(greeting, clock.monotonicMs());
     if (seq === undefined) return;
-    const met = neighbourhood.all().filter(({ isMet }) => isMet);
+    const met = neighbourhood.all().filter(({ life }) => life.online !== "");
     const { shortMemory } = state;
     const choice = { myName: me.name, target, mentioned, shortMemory };
     sendHowdy(target, seq, chooseNeighbours(met, choice));
@@ -163,7 +157,7 @@ export function createHowdySender(state: PresenceState): HowdySender {
   };
 
   const answerUnlessEnough = (greeting: Greeting, isLastTry = false): void => {
-    if (coordinator.arrivedHowdysTo(greeting.target) < greeting.enough) {
+    if (coordinator.arrivedHowdysFor(greeting) < greeting.enough) {
       answerNow(greeting, isLastTry);
       return;
     }
@@ -197,6 +191,16 @@ export function createHowdySender(state: PresenceState): HowdySender {
     earlierGreetings = undefined;
   };
 
+  /**
+   * Volunteers answer first. If messages are late, their howdys take longer, too. So the wait begins when this
+   * nara has sent its hey_there, and has received one that shows how late messages are.
+   */
+  const planEarlierAnswers = (): void => {
+    nara.after(maxAnswerDelayMs, () =>
+      nara.after(2 * (lastAgeMs ?? 0), () => void answerEarlierOnes()),
+    );
+  };
+
   const introduceTo = (name: string): void => {
     if (!hasSent) sendHowdy(name, coordinator.introduce(name, clock.monotonicMs()), []);
   };
@@ -212,19 +216,16 @@ export function createHowdySender(state: PresenceState): HowdySender {
       hasSent = false;
     },
     heyThereSent() {
-      firstHeyThereMs = Math.min(firstHeyThereMs, clock.monotonicMs());
-    },
-    heyThereReturned() {
-      // If this nara has sent none yet, somebody else has used its name.
-      if (earlierGreetings === undefined || firstHeyThereMs > clock.monotonicMs()) return;
-      // Volunteers answer first. If messages are late, their howdys take longer, too.
-      nara.after(maxAnswerDelayMs, () => nara.after(2 * lastAgeMs, () => void answerEarlierOnes()));
+      if (firstHeyThereMs <= clock.monotonicMs()) return;
+      firstHeyThereMs = clock.monotonicMs();
+      if (lastAgeMs !== undefined) planEarlierAnswers();
     },
     answer(target, ageMs) {
       const nowMs = clock.monotonicMs();
+      if (lastAgeMs === undefined && firstHeyThereMs <= nowMs) planEarlierAnswers();
       lastAgeMs = ageMs;
       if (earlierGreetings !== undefined && nowMs - ageMs < firstHeyThereMs) {
-        const greeting = coordinator.startGreeting(target, nowMs, tooFewHowdys);
+        const greeting = coordinator.startGreeting(target, nowMs, tooFewHowdys, ageMs);
         earlierGreetings = [...earlierGreetings, greeting].slice(-maxEarlierAnswers);
         return;
       }
@@ -236,7 +237,7 @@ export function createHowdySender(state: PresenceState): HowdySender {
         { onlineCount: onlineCount(), heyTheresBetween, ageMs },
         random,
       );
-      awaitTurn(coordinator.startGreeting(target, nowMs, enough), delayMs);
+      awaitTurn(coordinator.startGreeting(target, nowMs, enough, ageMs), delayMs);
     },
     introduceMyself(to) {
       // Go naras learn an id from the sender of a howdy, never from a hey_there (presence-and-life

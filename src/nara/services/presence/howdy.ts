@@ -12,7 +12,7 @@ import { convertedType } from "../../codec/converted-type.ts";
 import { decodeGo, encodeGo, list, safeInt, struct, text } from "../../codec/go-types.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 import { isValidPeerName } from "../../identity/names.ts";
-import { type LifeRecord, lifeRecordType, noLife } from "../../neighbours/life-record.ts";
+import { type LifeRecord, lifeRecordType } from "../../neighbours/life-record.ts";
 import { type NaraStatus, refuseStatus, statusType } from "../../neighbours/status.ts";
 
 export const howdyTopic = "nara/plaza/howdy";
@@ -130,25 +130,6 @@ export function neighboursThatFit(
 const sampleSignature = "A".repeat(88);
 
 /**
- * The part of a life record that a howdy contains. The receiver ignores all other fields.
- * (docs/reference/protocol/presence-and-life.md §2, Howdy)
- */
-export const introducedAs = ({
-  restarts,
-  startTimeS,
-  online,
-  lastSeenS,
-  lastRestartS,
-}: LifeRecord): LifeRecord => ({
-  ...noLife,
-  restarts,
-  startTimeS,
-  online,
-  lastSeenS,
-  lastRestartS,
-});
-
-/**
  * Reads only the two names at the beginning. Undefined if the text does not begin as naras write
  * it.
  */
@@ -184,7 +165,7 @@ export function decodeHowdy(json: string): Outcome<Howdy, DropReason> {
 /** A nara that can be recommended. */
 export interface Recommendable {
   readonly name: string;
-  readonly life: LifeRecord;
+  readonly life: Pick<LifeRecord, "online" | "lastSeenS">;
 }
 
 /**

@@ -1,12 +1,11 @@
 /**
  * The chau that the relay keeps for this nara. The relay publishes it if the nara disappears, for
- * example because the browser quits. (docs/explanation/leaving.md)
+ * example because the browser quits. (docs/explanation/hosts.md)
  */
 import type { Cancel } from "../../base/ports.ts";
-import { chau } from "../../events/chau.ts";
+import { chau, chauPayload } from "../../events/chau.ts";
 import { encodeSyncEvent } from "../../events/sync-event.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-import { chauPayload } from "./chau.ts";
 
 export interface KeptChau {
   /** Leaves a new chau with the relay now, and then regularly until `withdraw`. */

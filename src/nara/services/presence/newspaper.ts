@@ -4,16 +4,11 @@
  * this text is kept exactly as it was received. (docs/reference/protocol/presence-and-life.md §1)
  */
 
-import { setNewest } from "../../base/bounded-map.ts";
 import type { DropReason } from "../../base/drops.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { decodeGo, encodeGo, raw, struct, text } from "../../codec/go-types.ts";
 import { isValidPeerName } from "../../identity/names.ts";
-import { onlineWithoutRestart } from "../../neighbours/life-record.ts";
-import type { Neighbour } from "../../neighbours/neighbourhood.ts";
 import { decodeStatus, encodeStatus, type NaraStatus } from "../../neighbours/status.ts";
-import { mergeStatus } from "./merge-status.ts";
-import { type PresenceChange, type Receiver, seenAlive, stranger } from "./presence-change.ts";
 
 export const newspaperFilter = "nara/newspaper/#";
 const topicPrefix = "nara/newspaper/";
@@ -66,34 +61,10 @@ export function decodeNewspaper(topic: string, json: string): Outcome<Newspaper,
 }
 
 /**
- * Updates the record of the author. The signature covers the whole Status, so all of it is
- * believed. A newspaper has no date, so the return of a nara that was absent does not count as a
- * restart. After a restart, a nara sends a hey_there. (docs/reference/protocol/presence-and-life.md §2)
- */
-export function receiveNewspaper(
-  known: Neighbour | undefined,
-  newspaper: Pick<Newspaper, "from" | "status">,
-  receiver: Receiver,
-): PresenceChange {
-  const before = known ?? stranger(newspaper.from);
-  const author: Neighbour = {
-    ...before,
-    life: onlineWithoutRestart(before.life),
-    isMet: true,
-    status: {
-      ...mergeStatus(before.status, { ...newspaper.status, observations: null }),
-      // Only the nara itself can say it.
-      nickname: newspaper.status.nickname,
-    },
-  };
-  return seenAlive(author, known !== undefined, receiver.nowS, receiver);
-}
-
-/**
  * Remembers the uptimes in the newspapers of each author. Newspapers have no date, so somebody could
  * send an old one again to make its author look online.
  */
-interface NewspaperMemory {
+export interface NewspaperMemory {
   /**
    * Whether this is probably no old newspaper: its uptime is longer than in all earlier ones, or it has
    * grown by the time that has passed since one of the last ones. Without the second rule, one copy from
@@ -102,7 +73,7 @@ interface NewspaperMemory {
    * @param nowS seconds on the monotonic clock
    */
   isLatest(from: string, uptimeS: number, nowS: number): boolean;
-  /** To be called also when the author has sent a hey_there: its uptime may begin again. */
+  /** To be called when the author is no neighbour any more, or has sent a hey_there. */
   forget(from: string): void;
 }
 
@@ -112,7 +83,6 @@ interface HeardUptimes {
   readonly startsS: readonly number[];
 }
 
-const maxAuthors = 2_000;
 /** As many newspapers as one author may publish in a minute. */
 const maxStarts = 20;
 /** Newspapers arrive with different delays, and uptimes are measured some seconds earlier. */
@@ -124,11 +94,10 @@ export function createNewspaperMemory(): NewspaperMemory {
     isLatest(from, uptimeS, nowS) {
       const { longestS, startsS } = heard.get(from) ?? { longestS: -1, startsS: [] };
       const startS = nowS - uptimeS;
-      const uptimes = {
+      heard.set(from, {
         longestS: Math.max(longestS, uptimeS),
         startsS: [...startsS, startS].slice(-maxStarts),
-      };
-      setNewest(heard, from, uptimes, maxAuthors);
+      });
       const hasGrown = startsS.some((otherS) => Math.abs(otherS - startS) <= startToleranceS);
       return uptimeS > longestS || hasGrown;
     },

@@ -1,7 +1,6 @@
 /** The state of this nara, and the Status that it sends in howdys and newspapers. */
 
-import { secondsOf } from "../../base/nanoseconds.ts";
-import type { Clock } from "../../base/ports.ts";
+import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { auraOf } from "../../identity/aura.ts";
 import type { Coordinate, LocatedNara } from "../../identity/barrio.ts";
 import { flairOf } from "../../identity/flair.ts";
@@ -10,10 +9,10 @@ import type { Identity } from "../../identity/identity.ts";
 import type { Aura, Barrio } from "../../identity/looks.ts";
 import { isQuiet, type Manners } from "../../identity/manners.ts";
 import type { MemoryProfile } from "../../identity/memory-mode.ts";
-import type { Ledger } from "../../ledger/ledger.ts";
-import type { Mesh } from "../../mesh/mesh.ts";
+import type { Life } from "../../life/lives.ts";
 import type { TransportMode } from "../../mesh/transport-mode.ts";
 import {
+  buzzOf,
   buzzPeriodS,
   coolBuzz,
   publishedBuzz,
@@ -21,28 +20,28 @@ import {
   startingBuzz,
 } from "../../neighbours/buzz.ts";
 import { chattiness } from "../../neighbours/chattiness.ts";
-import { type LifeRecord, noLife } from "../../neighbours/life-record.ts";
-import { isOnline, type Neighbour, type Neighbourhood } from "../../neighbours/neighbourhood.ts";
+import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import type { StashFigures } from "../../neighbours/status.ts";
 import { type NaraStatus, zeroStatus } from "../../neighbours/status.ts";
-import type { RoundTrips } from "../../projections/round-trips.ts";
+import type { ServiceContext } from "../../runtime/service.ts";
 import type { Trend } from "../trends/trend-names.ts";
 import { createBarrioCache } from "./barrio-cache.ts";
 import { isBooting } from "./booting.ts";
+import type { Neighbourhood } from "./neighbourhood.ts";
 import { withoutDetails } from "./stealth.ts";
 
 /** The protocol version of this nara (docs/reference/protocol/identity.md §8). */
 const wireVersion = "0.2.0";
 /** Without a known load, the machine counts as idle, and the Status contains no load. */
 const unknownLoad = 0;
-/** How much a new flair adds to the buzz (docs/reference/protocol/presence-and-life.md §4). */
-const buzzOfNewFlair = 2;
 /** Chattiness during quiet hours. Newspapers are published as rarely as possible. */
 const quietChattiness = 0;
 
 export interface OwnState {
-  life(): LifeRecord;
-  remember(life: LifeRecord): void;
+  /** Its life, in which `lastRestartS` is the start of the present run, as in the reference. */
+  life(): Life;
+  /** This nara has sent a hey_there or a newspaper. */
+  noteAnnouncement(): void;
   /** During the first two minutes. See booting.ts. */
   booting(): boolean;
   /** Whole seconds since the start of this nara. */
@@ -83,30 +82,40 @@ export interface OwnFacts {
 }
 
 /** What a nara knows about its own life when it starts again, for example on another device. */
-export type EarlierLife = Pick<LifeRecord, "startTimeS" | "restarts" | "lastRestartS">;
+export type EarlierLife = Pick<Life, "startTimeS" | "restarts" | "lastRestartS" | "totalUptimeS">;
 
 export interface OwnStateParts extends OwnFacts {
-  readonly publicKey: string;
-  readonly clock: Pick<Clock, "nowNs" | "monotonicMs">;
-  readonly ledger: Ledger;
-  readonly roundTrips: Pick<RoundTrips, "gridMs">;
-  readonly neighbourhood: Neighbourhood;
-  readonly mesh: Pick<Mesh, "address">;
+  readonly nara: Pick<ServiceContext, "me" | "clock" | "ledger" | "lives" | "mesh" | "projections">;
+  readonly neighbourhood: Pick<Neighbourhood, "get" | "all">;
 }
 
 export function createOwnState(parts: OwnStateParts): OwnState {
-  const { identity, clock, ledger, neighbourhood, memory } = parts;
+  const { identity, nara, neighbourhood, memory, earlierLife } = parts;
+  const { clock, ledger, lives, mesh } = nara;
   const startedMs = clock.monotonicMs();
   const nowS = (): number => secondsOf(clock.nowNs());
   const startedS = nowS();
-  let self: LifeRecord = { ...noLife, lastRestartS: startedS, ...parts.earlierLife };
+  const runStartS = earlierLife?.lastRestartS ?? startedS;
+  let announcedAtS = 0;
   let buzzCount = startingBuzz;
   let published = 0;
   let reducedAtMs = startedMs;
   let lastFlair = "";
 
-  const booting = (): boolean =>
-    isBooting({ ...self, lastRestartS: Math.max(self.lastRestartS, startedS) });
+  if (earlierLife !== undefined) {
+    const { startTimeS, restarts, totalUptimeS } = earlierLife;
+    lives.restore(identity.name, {
+      online: "ONLINE",
+      startMs: startTimeS * 1000,
+      restarts,
+      lastRestartMs: restarts > 0 ? runStartS * 1000 : 0,
+      uptimeMs: totalUptimeS * 1000,
+      lastSeenMs: msOf(clock.nowNs()) - 1,
+    });
+  }
+
+  const life = (): Life => ({ ...lives.lifeOf(identity.name), lastRestartS: runStartS });
+  const booting = (): boolean => isBooting({ lastSeenS: announcedAtS, lastRestartS: startedS });
   const isQuietNow = (): boolean => isQuiet(parts.manners(), parts.host.minuteOfDay());
   const currentChattiness = (): number =>
     isQuietNow()
@@ -116,9 +125,8 @@ export function createOwnState(parts: OwnStateParts): OwnState {
           load: parts.host.load() ?? unknownLoad,
           booting: booting(),
         });
-  const uptimeAtLastSeenS = (): number => self.lastSeenS - self.lastRestartS;
 
-  const barrios = createBarrioCache(clock, parts.roundTrips);
+  const barrios = createBarrioCache(clock, nara.projections.roundTrips);
   const ownBarrio = (): Barrio =>
     barrios.current()({ name: identity.name, coordinate: parts.place() });
   const aura = (): Aura =>
@@ -126,13 +134,14 @@ export function createOwnState(parts: OwnStateParts): OwnState {
       soulText: identity.soulText,
       name: identity.name,
       personality: identity.personality,
-      uptimeS: Math.max(0, uptimeAtLastSeenS()),
+      uptimeS: Math.max(0, announcedAtS - runStartS),
     });
   /**
-   * The life record of this nara for its flair. While the age of a neighbour is unknown, nobody can
+   * The life of this nara for its flair. While the age of a neighbour is unknown, nobody can
    * say which of them is the oldest.
    */
-  const comparedSelf = (peers: readonly Neighbour[]): LifeRecord => {
+  const comparedSelf = (peers: readonly Neighbour[]): Life => {
+    const self = { ...life(), lastSeenS: announcedAtS };
     const canCompare = peers.every(({ life }) => life.online !== "ONLINE" || life.startTimeS > 0);
     return canCompare ? self : { ...self, startTimeS: 0 };
   };
@@ -164,9 +173,9 @@ export function createOwnState(parts: OwnStateParts): OwnState {
   };
 
   return {
-    life: () => self,
-    remember(life) {
-      self = life;
+    life,
+    noteAnnouncement() {
+      announcedAtS = nowS();
     },
     booting,
     uptimeS: () => Math.floor((clock.monotonicMs() - startedMs) / 1000),
@@ -183,7 +192,7 @@ export function createOwnState(parts: OwnStateParts): OwnState {
       buzzCount = coolBuzz(buzzCount, periods);
       const newFlair = flair();
       if (newFlair !== lastFlair && lastFlair !== "")
-        buzzCount = raiseBuzz(buzzCount, buzzOfNewFlair);
+        buzzCount = raiseBuzz(buzzCount, buzzOf.newFlair);
       lastFlair = newFlair;
       const peers = neighbourhood.all().map(({ status, life }) => ({
         buzz: status.buzz,
@@ -222,10 +231,10 @@ export function createOwnState(parts: OwnStateParts): OwnState {
       personality: identity.personality,
       aura: aura(),
       version: wireVersion,
-      publicKey: parts.publicKey,
+      publicKey: nara.me.publicKey,
       id: identity.id,
-      meshEnabled: parts.mesh.address() !== "",
-      meshIp: parts.mesh.address(),
+      meshEnabled: mesh.address() !== "",
+      meshIp: mesh.address(),
       coordinates: parts.place(),
       transportMode: parts.transportMode(),
       nickname: parts.manners().nickname,

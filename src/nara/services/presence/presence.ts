@@ -1,13 +1,13 @@
 /**
- * Presence: tells others that this nara is online, and remembers who else is.
+ * Presence: tells others that this nara is online, and knows who else is. The figures of all lives come from
+ * the fold (life/fold.ts); this service feeds it with contacts, and reports what follows from it.
  *
  * | received message | what this nara does |
  * |---|---|
- * | hey_there | marks its author as online, and perhaps answers with a howdy |
- * | howdy | marks its sender as online. If it was sent to this nara, it also uses what the howdy says about others |
- * | newspaper | takes over the Status of its author, and marks it as online |
- * | chau | marks its author as offline |
- * | social event | marks its actor as online |
+ * | hey_there | takes over the address, and perhaps answers with a howdy |
+ * | howdy | meets its sender. If it was sent to this nara, it also notes the addresses of others |
+ * | newspaper | takes over the Status, and counts it as a contact if its author sends no evidence |
+ * | chau | tells the plaza that its author has left |
  *
  * | sent message | when |
  * |---|---|
@@ -19,45 +19,32 @@
  *
  * Sources: docs/reference/protocol/presence-and-life.md §2, §3, §5; docs/reference/differences.md, Presence.
  */
-
+import { msOf, nsOfMs, secondsOf } from "../../base/nanoseconds.ts";
 import { accept } from "../../base/outcome.ts";
 import { chau } from "../../events/chau.ts";
-import { observation } from "../../events/observation.ts";
+import type { SyncEvent } from "../../events/sync-event.ts";
 import type { OnlineState } from "../../identity/looks.ts";
-import {
-  createNeighbourhood,
-  type Neighbour,
-  type Neighbourhood,
-} from "../../neighbours/neighbourhood.ts";
-import { forward, type Service, type ServiceContext, service } from "../../runtime/service.ts";
+import { isForgettable } from "../../life/forgetting.ts";
+import { buzzOf } from "../../neighbours/buzz.ts";
+import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
+import { forward, type Service, service } from "../../runtime/service.ts";
 import { averageRtt } from "../coordinates/vivaldi.ts";
-import { adoptOpinions, adoptOpinionsPeriodMs } from "./adopt-opinions.ts";
 import { createAnnouncer } from "./announcer.ts";
-import { findForgettable, forgettingPeriodMs } from "./forgetting.ts";
 import { createHowdyCoordinator } from "./howdy-coordinator.ts";
 import { createHowdySender } from "./howdy-sender.ts";
-import { createKeptKeys } from "./kept-keys.ts";
-import { adoptLateChaus, adoptLateReturns, adoptMissingReports } from "./late-news.ts";
-import { catchingUpMs, createListening } from "./listening.ts";
-import { createMeetFromEvents } from "./meet-from-events.ts";
-import { createMessageHandlers } from "./message-handlers.ts";
+import { listenToMessages, updateAsSeen } from "./message-handlers.ts";
 import { howdy, newspaper } from "./messages.ts";
-import { countMissedRestarts } from "./missed-restarts.ts";
-import { createMissingDetector } from "./missing-detector.ts";
-import { createOwnRecord, type OwnRecord } from "./own-record.ts";
+import { createNeighbourhood } from "./neighbourhood.ts";
+import { createNewspaperMemory } from "./newspaper.ts";
 import { createOwnState, type OwnFacts, type OwnState } from "./own-state.ts";
-import { createReportLimit } from "./report-limit.ts";
-import { createReports } from "./reports.ts";
-import { createStartTimeVotes } from "./start-time-votes.ts";
-import { nowS, type PresenceListener, type PresenceState } from "./state.ts";
-import { createVerification } from "./verification.ts";
+import { createReporter } from "./reporter.ts";
+import { createSilenceCheck, patienceMsFor } from "./silence.ts";
+import type { PresenceListener, PresenceState } from "./state.ts";
 
 export interface PresenceParts extends OwnFacts {
   readonly listener: PresenceListener;
-  /** Asks neighbours, one after the other, what they observed of `subject`, until `isEnough`. */
-  askAbout(subject: string, isEnough: () => boolean): Promise<void>;
-  /** Asks neighbours that were seen since `sinceS`, Unix seconds, whether a nara has left. */
-  askWhetherLeft(subject: string, sinceS: number): Promise<void>;
+  /** Asks neighbours for the latest hey_theres and chaus of a nara. */
+  askWhetherLeft(subject: string): Promise<void>;
   /** Whether this nara keeps a note in its stash for the nara with this name. */
   keepsNoteOf(name: string): boolean;
 }
@@ -69,20 +56,22 @@ export interface Presence {
   readonly own: OwnState;
   neighbour(name: string): Neighbour | undefined;
   neighbours(): readonly Neighbour[];
-  /** See `MessageHandlers`. */
+  /** A nara has sent something of its own over the mesh. @param atS Unix seconds */
   signOfLife(name: string, atS: number): void;
+  /** See `LivesParts`. */
+  patienceMsFor(name: string): number;
   /**
    * What this nara knows for certain about the presence of another one at this moment; "" if it may
    * be wrong. After its own chau it knows nothing, because others may stop together with it. After a
-   * sleep or without the plaza it knows nothing about a nara until it hears from it again.
+   * gap in its listening it knows nothing about a nara until it hears from it again.
    */
   certainPresenceOf(name: string): OnlineState;
-  /** See `Listening`. */
+  /** See `Reporter.recent`. */
+  recentReports(): readonly SyncEvent[];
+  /** This nara has missed messages until a moment ago, and asks others for them now. */
   hasJustReturned(): boolean;
-  /** See `Listening`. */
-  hasMissedMessages(): boolean;
-  /** See `OwnRecord`. */
-  readonly refusesCheckpoint: OwnRecord["refusesCheckpoint"];
+  /** This nara has said chau, and is stopping. */
+  hasLeft(): boolean;
   /** Remembers how long a request to a neighbour and its answer took. */
   noteRoundTrip(name: string, rttMs: number): void;
   /** See `Announcer`. */
@@ -95,194 +84,162 @@ export interface Presence {
   omitChau(): void;
 }
 
-/**
- * Time between two updates of the nara's own state and of the online states (presence-and-life §5).
- */
-const updatePeriodMs = 1000;
-/** Time between two comparisons of the neighbours with the events in the ledger. */
-const ledgerCheckPeriodMs = 10_000;
-/** After this time, a new nara has heard of all others, and what they report (presence-and-life §3). */
-const acquaintedMs = 180_000;
+const periodsMs = { ownState: 1000, lives: 5000, forgetting: 300_000 };
+/** After this time, a nara that missed messages knows again what the others know. */
+const catchingUpMs = 60_000;
+/** Time for the machine to restore its connections after a gap, or to notice that they are lost. */
+const connectingMs = 5_000;
+/** Browsers may run timers only once a minute, which looks like a sleep. Zines bring the events of such a short one. */
+const minSleepToCatchUpMs = 120_000;
 
 export function createPresence(parts: PresenceParts): Presence {
   const { memory, listener } = parts;
 
-  const createState = (
-    nara: ServiceContext,
-    own: OwnState,
-    neighbourhood: Neighbourhood,
-  ): PresenceState => ({
-    nara,
-    own,
-    neighbourhood,
-    listener,
-    coordinator: createHowdyCoordinator(),
-    startTimeVotes: createStartTimeVotes(),
-    takeReport: createReportLimit(nara.clock, nara.standing),
-    get shortMemory() {
-      return memory().mode === "short";
-    },
-    get gossipsOnly() {
-      return parts.transportMode() === "gossip";
-    },
-  });
-
   const presence = service("presence", [howdy, newspaper], (nara) => {
-    const { clock, ledger, mesh, standing } = nara;
-    const neighbourhood = createNeighbourhood({ standing });
-    const own = createOwnState({
-      ...parts,
-      publicKey: nara.me.publicKey,
-      clock,
-      ledger,
-      roundTrips: nara.projections.roundTrips,
+    const { me, clock, keyring, ledger, listening, lives, mesh } = nara;
+    const newspaperMemory = createNewspaperMemory();
+    const reporter = createReporter(nara);
+    let hasLeft = false;
+    let lastGapEndMs = Number.NaN;
+    /** The beginning of the gaps whose events have not been fetched yet, Unix ms. */
+    let missedFromMs: number | undefined;
+
+    const onNeighbourChange = (name: string, before?: Neighbour, after?: Neighbour): void => {
+      if (after === undefined) {
+        newspaperMemory.forget(name);
+        listener.onForgotten(name);
+        return;
+      }
+      reporter.note(name);
+      listener.onNeighbour(name);
+      const [was, is] = [before?.life.online ?? "", after.life.online];
+      if (was === "ONLINE" && is === "MISSING") own.addBuzz(buzzOf.missing);
+      if (was === "ONLINE" || is !== "ONLINE") return;
+      if (was === "" || after.life.restarts !== before?.life.restarts) own.addBuzz(buzzOf.arrival);
+      listener.onSeenAlive(before, after);
+      // A nara that goes on from another device or worker has met its neighbours already.
+      if (was !== "" || parts.earlierLife !== undefined) return;
+      listener.onNote({
+        kind: "met",
+        about: name,
+        icon: "✨",
+        words: ({ timeline }) => timeline.met(name),
+      });
+    };
+
+    const neighbourhood = createNeighbourhood(nara, onNeighbourChange);
+    const own = createOwnState({ ...parts, nara, neighbourhood });
+    const state: PresenceState = {
+      nara,
+      own,
       neighbourhood,
-      mesh,
-    });
-    const state = createState(nara, own, neighbourhood);
+      listener,
+      coordinator: createHowdyCoordinator(),
+      get shortMemory() {
+        return memory().mode === "short";
+      },
+      get gossipsOnly() {
+        return parts.transportMode() === "gossip";
+      },
+    };
     const howdySender = createHowdySender(state);
     const announcer = createAnnouncer(state, howdySender);
-    const verification = createVerification(state);
-    const learnRestarts = (): void => {
-      adoptOpinions(state);
-      void countMissedRestarts(state, { reports, listening });
-    };
-    const listening = createListening(state, {
-      onWoke: announcer.woke,
-      onMissedMessages(sinceNs) {
-        listener.onMissedMessages(sinceNs);
-        // Some neighbours may have restarted meanwhile. This nara has not counted it.
-        nara.after(catchingUpMs, learnRestarts);
-      },
-    });
-    const { hasJustReturned } = listening;
-    const ownRecord = createOwnRecord(state, listening);
-    const missingDetector = createMissingDetector(state, {
-      verification,
-      listening,
-      askWhetherLeft: parts.askWhetherLeft,
-    });
-    const reports = createReports(state, {
-      askAbout: parts.askAbout,
-      hasJustReturned,
-      listensSinceS: listening.sinceS,
-    });
-    const keptKeys = createKeptKeys(state, parts.keepsNoteOf);
-    const isContinued = parts.earlierLife !== undefined;
-    const handlers = createMessageHandlers(state, {
-      howdySender,
-      listening,
-      reports,
-      keptKeys,
-      isContinued,
-      onArrival: announcer.neighbourArrived,
-    });
-    const meetFromEvents = createMeetFromEvents(state, { ...handlers, isContinued });
-    const noteRoundTrip: Presence["noteRoundTrip"] = (name, rttMs) => {
-      const known = neighbourhood.get(name);
-      if (known === undefined) return;
-      const { life } = known;
-      const roundTrip = {
-        lastPingRttMs: rttMs,
-        avgPingRttMs: averageRtt(life.avgPingRttMs, rttMs),
-        lastPingTimeS: nowS(state),
-      };
-      // The listener is not notified, because pages do not show round trips.
-      neighbourhood.put({ ...known, life: { ...life, ...roundTrip } });
-    };
+    const checkSilence = createSilenceCheck(state, parts.askWhetherLeft);
 
-    const forgetLongAbsent = (): void => {
-      if (listening.isPaused()) return;
-      const names = findForgettable(state);
-      // Anybody can name neighbours in a howdy. This must not erase what this nara knows about them.
-      const met = names.filter((name) => neighbourhood.get(name)?.isMet === true);
-      for (const name of names) {
-        verification.forget(name);
-        handlers.forget(name);
+    const catchUpAfterGap = (): void => {
+      const { fromMs, toMs } = listening.lastGap();
+      if (fromMs === -Infinity) return;
+      if (toMs === Infinity || toMs - fromMs >= minSleepToCatchUpMs) {
+        if (toMs !== lastGapEndMs) missedFromMs ??= fromMs;
       }
-      ledger.removeNaras(met);
+      if (toMs !== lastGapEndMs && toMs !== Infinity) announcer.woke();
+      lastGapEndMs = toMs;
+      if (missedFromMs === undefined || listening.listenedForMs() < connectingMs) return;
+      listener.onMissedMessages(nsOfMs(Math.round(missedFromMs)));
+      missedFromMs = undefined;
     };
 
-    const update = (): void => {
+    const updateOwnState = (): void => {
+      catchUpAfterGap();
+      neighbourhood.refresh();
       own.reduceBuzz();
-      nara.keyring.makeRoom((name) => neighbourhood.has(name) || keptKeys.has(name));
-      listening.check();
-      missingDetector.check();
       const { nickname, readOnly } = parts.manners();
       if (!readOnly) announcer.shareNickname(nickname);
       listener.onOwnChange();
     };
 
-    nara.onPlazaOpen(() => {
-      listening.plazaOpened();
-      announcer.plazaOpened();
-    });
+    const updateLives = (): void => {
+      lives.update();
+      neighbourhood.refresh();
+      if (parts.manners().readOnly) return;
+      reporter.note(me.name);
+      reporter.report();
+      checkSilence();
+    };
+
+    const forgetLongAbsent = (): void => {
+      // After a long gap, everybody seems to be long gone.
+      if (listening.listenedForMs() < periodsMs.forgetting) return;
+      const nowS = secondsOf(clock.nowNs());
+      for (const { name, life } of neighbourhood.all())
+        if (!isOnline({ life })) neighbourhood.update(name);
+      const names = lives.names().filter((name) => {
+        const isNeeded = name === me.name || parts.keepsNoteOf(name);
+        return !isNeeded && isForgettable(lives.lifeOf(name), nowS);
+      });
+      names.forEach(keyring.forget);
+      ledger.removeNaras(names);
+    };
+
+    nara.onPlazaOpen(() => announcer.plazaOpened());
     const stopWatchingMesh = mesh.onChange(() => announcer.meshChanged());
     return {
       own,
       neighbour: neighbourhood.get,
       neighbours: neighbourhood.all,
-      signOfLife: handlers.signOfLife,
-      certainPresenceOf(name: string): OnlineState {
-        const known = neighbourhood.get(name);
-        if (known?.isMet !== true || own.life().online === "OFFLINE") return "";
-        const { online, lastSeenS } = known.life;
-        return lastSeenS >= listening.sinceS() ? online : "";
+      signOfLife(name: string, atS: number): void {
+        if (name === me.name || keyring.keyOf(name) === undefined) return;
+        lives.takeContact(name, atS * 1000);
+        updateAsSeen(state, name);
       },
-      noteRoundTrip,
-      hasJustReturned,
-      hasMissedMessages: listening.hasMissedMessages,
-      refusesCheckpoint: ownRecord.refusesCheckpoint,
-      beginReadOnly: () => announcer.sayChau({ forNow: true }),
+      patienceMsFor: (name: string) => patienceMsFor(state, name),
+      certainPresenceOf(name: string): OnlineState {
+        const life = neighbourhood.get(name)?.life;
+        if (life === undefined || hasLeft) return "";
+        return life.lastSeenS >= Math.floor(listening.lastGap().toMs / 1000) ? life.online : "";
+      },
+      recentReports: reporter.recent,
+      hasJustReturned: () => listening.hadGapWithin(catchingUpMs),
+      hasLeft: () => hasLeft,
+      noteRoundTrip(name: string, lastMs: number): void {
+        lives.takeContact(name, msOf(clock.nowNs()));
+        neighbourhood.update(name, ({ roundTrip }) => ({
+          roundTrip: {
+            lastMs,
+            averageMs: averageRtt(roundTrip?.averageMs ?? 0, lastMs),
+            measuredAtS: secondsOf(clock.nowNs()),
+          },
+        }));
+      },
+      beginReadOnly: announcer.sayChau,
       publishKeyFor: announcer.publishKeyFor,
       endReadOnly: announcer.endReadOnly,
       omitChau: announcer.omitChau,
       start() {
-        // These naras are no neighbours yet. One old message of them would make this nara forget their
-        // keys, and others could take their names.
-        for (const name of nara.projections.online.names()) keptKeys.keep(name);
-        handlers.listen();
+        const onArrival = announcer.neighbourArrived;
+        listenToMessages(state, { howdySender, newspaperMemory, onArrival });
         nara.refuseFalse(chau, ({ payload, tsNs }) =>
-          payload.From === nara.me.name ? announcer.whyChauIsFalse(tsNs) : undefined,
+          payload.From === me.name ? announcer.whyChauIsFalse(tsNs) : undefined,
         );
-        nara.refuseFalse(observation, (report, source) => {
-          // This comes first, because the report is refused while the chau is missing.
-          void missingDetector.fetchLostChau(report);
-          if (ownRecord.refusesReport(report, source)) return "not_as_observed";
-          return ownRecord.isOldChangeFromStranger(report, source) ? "stale" : undefined;
-        });
         if (state.gossipsOnly) announcer.plazaOpened();
-        // Neighbours with a stored life are checked after one minute, because their earlier count is known.
-        nara.after(catchingUpMs, () => {
-          void countMissedRestarts(
-            state,
-            { reports, listening },
-            (name) => standing.storedLifeOf(name) !== undefined,
-          );
-        });
-        nara.after(acquaintedMs, learnRestarts);
-        nara.every(
-          () => adoptOpinionsPeriodMs,
-          () => adoptOpinions(state),
-        );
-        nara.every(
-          () => ledgerCheckPeriodMs,
-          () => {
-            adoptLateChaus(state, listening.sinceS());
-            if (adoptLateReturns(state)) learnRestarts();
-            // Until then, the ledger may lack the return of a nara that was missing.
-            if (listening.isPaused() && !hasJustReturned()) adoptMissingReports(state);
-            meetFromEvents();
-            reports.check();
-          },
-        );
-        nara.after(acquaintedMs, forgetLongAbsent);
-        nara.every(() => forgettingPeriodMs, forgetLongAbsent);
-        nara.every(() => forgettingPeriodMs, keptKeys.forgetOld);
-        nara.every(() => updatePeriodMs, update);
+        neighbourhood.refresh();
+        nara.every(() => periodsMs.ownState, updateOwnState);
+        nara.every(() => periodsMs.lives, updateLives);
+        nara.every(() => periodsMs.forgetting, forgetLongAbsent);
         return accept(undefined);
       },
       stop() {
+        hasLeft = true;
         stopWatchingMesh();
         announcer.sayChau();
       },
@@ -294,12 +251,9 @@ export function createPresence(parts: PresenceParts): Presence {
     get own() {
       return presence.running.own;
     },
-    ...forward(presence, "neighbour", "neighbours", "publishKeyFor"),
-    ...forward(presence, "signOfLife", "certainPresenceOf", "noteRoundTrip"),
-    // These two do not use `forward`, so that the build can shorten their names.
-    hasJustReturned: () => presence.running.hasJustReturned(),
-    hasMissedMessages: () => presence.running.hasMissedMessages(),
-    ...forward(presence, "refusesCheckpoint"),
+    ...forward(presence, "neighbour", "neighbours", "signOfLife", "patienceMsFor"),
+    ...forward(presence, "certainPresenceOf", "recentReports", "hasJustReturned", "hasLeft"),
+    ...forward(presence, "noteRoundTrip", "publishKeyFor"),
     ...forward(presence, "beginReadOnly", "endReadOnly", "omitChau"),
   };
 }

@@ -15,24 +15,13 @@ test("two similar votes win against a single one with more weight", () => {
 });
 
 test("only the latest vote of each peer counts", () => {
-  const box = createStartTimeVotes();
-  box.cast("alice", { startTimeS: 1000, weightS: 500 }, 9000);
-  box.cast("alice", { startTimeS: 2000, weightS: 5 }, 9000);
-  expect(box.consensus()).toBe(2000);
-});
-
-test("a vote for a time in the future or for 0 is refused", () => {
-  const box = createStartTimeVotes();
-  expect(box.cast("alice", { startTimeS: 9001, weightS: 5 }, 9000)).toBe(false);
-  expect(box.cast("alice", { startTimeS: 0, weightS: 5 }, 9000)).toBe(false);
-  expect(box.cast("alice", { startTimeS: -5, weightS: 5 }, 9000)).toBe(false);
-  expect(box.consensus()).toBeUndefined();
+  const votes = createStartTimeVotes();
+  votes.cast("me", "alice", { startTimeS: 1000, weightS: 500 });
+  expect(votes.cast("me", "alice", { startTimeS: 2000, weightS: 5 })).toBe(2000);
 });
 
 test("the weight of a vote is at most a month", () => {
-  const box = createStartTimeVotes();
-  box.cast("mallory", { startTimeS: 1000, weightS: 2 ** 60 }, 9000);
-  box.cast("alice", { startTimeS: 5000, weightS: 2_592_001 }, 9000);
-  box.cast("bob", { startTimeS: 5000, weightS: 1 }, 9000);
-  expect(box.consensus()).toBe(5000);
+  const votes = createStartTimeVotes();
+  votes.cast("me", "mallory", { startTimeS: 5000, weightS: 2 ** 60 });
+  expect(votes.cast("me", "alice", { startTimeS: 1000, weightS: 2_592_000 })).toBe(1000);
 });

@@ -1,9 +1,9 @@
 /**
- * Finds out when this nara was first seen. Each neighbour that answers with a howdy says which
- * start time it remembers, and these votes are combined. They count only while this nara trusts everybody
- * (docs/explanation/standing.md). (docs/reference/protocol/presence-and-life.md §2;
- * docs/reference/protocol/events-and-ledger.md §8, consensus.go)
+ * Combines the start times that howdys name. They are not signed, so they count only while this nara trusts
+ * everybody, and only if no report names a start (docs/reference/protocol/presence-and-life.md §2;
+ * docs/reference/protocol/events-and-ledger.md §8, consensus.go).
  */
+import { setNewest } from "../../base/bounded-map.ts";
 
 export interface StartTimeVote {
   /** Unix seconds. */
@@ -43,11 +43,9 @@ export function startTimeConsensus(votes: readonly StartTimeVote[]): number | un
   return agreed?.values[Math.floor(agreed.values.length / 2)];
 }
 
-/** The votes that this nara has received. Of each voter, only the latest vote counts. */
 export interface StartTimeVotes {
-  /** @returns false if the vote contains an impossible time, or if there are too many voters */
-  cast(voter: string, vote: StartTimeVote, nowS: number): boolean;
-  consensus(): number | undefined;
+  /** Of each voter, only the latest vote counts. @returns the start time of the subject by all votes, Unix seconds */
+  cast(subject: string, voter: string, vote: StartTimeVote): number;
 }
 
 /**
@@ -56,22 +54,17 @@ export interface StartTimeVotes {
  * §5).
  */
 const maxWeightS = 2_592_000;
-/**
- * Voters that are remembered. Ten howdys answer one hey_there (docs/reference/protocol/presence-and-life.md
- * §2).
- */
-const maxVoters = 200;
+/** Ten howdys answer one hey_there, and each names ten naras (docs/reference/protocol/presence-and-life.md §2). */
+const max = { voters: 20, subjects: 200 };
 
 export function createStartTimeVotes(): StartTimeVotes {
-  const votes = new Map<string, StartTimeVote>();
+  const bySubject = new Map<string, Map<string, StartTimeVote>>();
   return {
-    cast(voter, vote, nowS) {
-      if (vote.startTimeS <= 0 || vote.startTimeS > nowS) return false;
-      if (!votes.has(voter) && votes.size >= maxVoters) return false;
-      const weightS = Math.min(maxWeightS, Math.max(0, vote.weightS));
-      votes.set(voter, { startTimeS: vote.startTimeS, weightS });
-      return true;
+    cast(subject, voter, { startTimeS, weightS }) {
+      const votes = bySubject.get(subject) ?? new Map<string, StartTimeVote>();
+      setNewest(bySubject, subject, votes, max.subjects);
+      setNewest(votes, voter, { startTimeS, weightS: Math.min(maxWeightS, weightS) }, max.voters);
+      return startTimeConsensus([...votes.values()]) ?? startTimeS;
     },
-    consensus: () => startTimeConsensus([...votes.values()]),
   };
 }

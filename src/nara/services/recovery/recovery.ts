@@ -1,49 +1,42 @@
 /**
- * Recovery: after its start, a nara remembers nothing. So it fetches events from its neighbours,
- * while all other services run.
+ * Recovery: after its start, a nara remembers nothing. So it fetches events from its neighbours, while all other
+ * services run (docs/reference/protocol/presence-and-life.md §3). This file decides when and from whom; jobs.ts
+ * says what.
  *
- * | step | what happens |
- * |---|---|
- * | search | looks for neighbours that can be called: after 30 s, 60 s, 2 min, and then each minute |
- * | samples | requests samples of their events (samples.ts), or slices if that fails (fetch-slices.ts) |
- * | checkpoints | requests all checkpoints (fetch-checkpoints.ts), and again when more ids are known |
- * | plaza | if no neighbour can be called, asks once over the plaza |
- * | catching up | after each sleep of the machine, fetches the missed events (catch-up.ts) |
+ * | state | what happens | ends when |
+ * |---|---|---|
+ * | searching | asks once over the plaza, if it can | a neighbour can be called |
+ * | fetching | pulls samples, history and checkpoints | each job was answered, or tried three times |
+ * | recovered | | never |
  *
- * If a connection is lost, the received events stay, and the rest is requested when it is back.
- * (docs/reference/protocol/presence-and-life.md §3)
+ * In each state, a nara also catches up after a sleep, and syncs in the background every half an hour.
  */
-
-import { msOf } from "../../base/nanoseconds.ts";
 import { accept } from "../../base/outcome.ts";
 import { shuffled } from "../../base/shuffled.ts";
+import type { SyncEvent } from "../../events/sync-event.ts";
 import type { MemoryProfile } from "../../identity/memory-mode.ts";
-import { isOnline } from "../../neighbours/neighbourhood.ts";
+import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { type Neighbours, reachableNeighbours } from "../../neighbours/reachable.ts";
 import { forward, type Service, service } from "../../runtime/service.ts";
-import { askAbout } from "./ask-about.ts";
-import { createBackgroundSync } from "./background-sync.ts";
-import { createCatchUp } from "./catch-up.ts";
-import { fetchCheckpoints } from "./fetch-checkpoints.ts";
-import { fetchSlices } from "./fetch-slices.ts";
-import { createMemorySources, type MemorySources } from "./memory-sources.ts";
-import { planFor, type RecoveryPlan, searchDelaysMs } from "./plan.ts";
-import type { LastRecoveryView, RecoveryProgressView } from "./recovery-view.ts";
-import { createSampling, type Sampling } from "./samples.ts";
+import { zineSpanNs } from "../../sync/zine.ts";
+import { bootSizesOf, jobs } from "./jobs.ts";
+import {
+  answeringPeers,
+  type Pulled,
+  type PullHooks,
+  type PullJob,
+  peersWith,
+  pull,
+} from "./pull.ts";
+import type { RecoveryView } from "./recovery-view.ts";
 
 export interface RecoveryParts {
   readonly neighbours: Neighbours;
   /** It can change at any time. */
   memory(): MemoryProfile;
-  /** When this nara was first seen, in Unix seconds; 0 if unknown. */
-  ownStartS(): number;
   /** The view has changed. */
   onChange(): void;
-  /**
-   * Asks neighbours over the plaza about the subjects. Does not wait for answers.
-   *
-   * @returns how many were asked
-   */
+  /** See `PlazaExchange.ask`. */
   askOnPlaza(names: readonly string[], subjects: readonly string[]): number;
 }
 
@@ -51,246 +44,215 @@ export interface Recovery {
   readonly service: Service;
   /** Fetches the events that this nara has missed. @param sinceNs Unix nanoseconds */
   catchUp(sinceNs: bigint): void;
-  /** When a neighbour last answered `catchUp`, in Unix milliseconds; 0 for never. */
-  caughtUpAtMs(): number;
-  /** Asks up to three neighbours what they have observed about a nara, until `isEnough`. */
-  askAbout(subject: string, isEnough: () => boolean): Promise<void>;
-  /**
-   * Asks whether a nara has left while this one could not listen.
-   *
-   * @param sinceS only neighbours that were seen since then are asked, Unix seconds
-   */
-  askWhetherLeft(subject: string, sinceS: number): Promise<void>;
-  /** Null while nothing is being fetched. */
-  recoveryProgress(): RecoveryProgressView | null;
-  /** Null until the first recovery has ended. */
-  lastRecovery(): LastRecoveryView | null;
+  /** Asks neighbours whether a silent nara has said chau. */
+  askWhetherLeft(subject: string): Promise<void>;
+  /** Null unless the nara is fetching. */
+  recoveryProgress(): RecoveryView | null;
+  /** Null until the nara has recovered. */
+  lastRecovery(): RecoveryView | null;
 }
 
-/**
- * Checkpoints can only be verified when the ids of their voters are known. Guides, newspapers and
- * recovered events supply these ids, some within a minute. Until then, the checkpoints are requested again.
- * Each pause is twice as long as the one before.
- */
-const checkpointPausesMs = { first: 60_000, last: 960_000 };
+type RecoveryState = "searching" | "fetching" | "recovered";
+
+const minuteMs = 60_000;
+/** Pause before each search for neighbours (§3). */
+const searchPauseMs = 30_000;
 /** Number of neighbours that are asked over the plaza (§3, MQTT). */
 const askedOnPlaza = { short: 2, long: 5 };
-/** Number of neighbours that are asked whether a nara has left. Several of them may have slept too. */
-const askedWhetherLeft = 8;
+/** For a job that nobody answers. A relay that restarts is back within one pause. */
+const retries = { tries: 3, pauseMs: 30_000 };
+/** While no neighbour can be called, a nara looks again after this pause. It doubles each time. */
+const waitsMs = { first: 500, last: 15_000 };
+/** While the ids of voters are unknown, the checkpoints are fetched again after each of these pauses. */
+const checkpointPausesMinutes = [1, 2, 4, 8, 16];
+const unknownIdReasons = ["unknown_subject", "unknown_voter", "untrusted_voters"] as const;
+/** The background sync runs every 25 to 35 minutes, and takes the events of the last day (§3). */
+const background = {
+  minPauseMs: 25 * minuteMs,
+  spreadMs: 10 * minuteMs,
+  spanNs: 86_400_000_000_000n,
+};
 
 export function createRecovery(parts: RecoveryParts): Recovery {
   const recovery = service("recovery", [], (nara) => {
-    const background = createBackgroundSync({
-      ...parts,
-      nara,
-      isWanted: () => parts.memory().backgroundSync,
-    });
-    let progress: () => RecoveryProgressView | null = () => null;
-    let lastRecovery: LastRecoveryView | null = null;
-    let hasAskedPlaza = false;
-    let sampling: Sampling | undefined;
-    let sources: MemorySources | undefined;
-    let searches = 0;
-    let caughtUpAtMs = 0;
+    const { me, random } = nara;
+    let state: RecoveryState = "searching";
+    let isStopped = false;
+    let eventCount = 0;
+    const sources = new Set<string>();
+    /** The catch-up that is under way. A later one takes its place. */
+    let gap: { readonly sinceNs: bigint } | undefined;
 
-    const reachableNames = (): readonly string[] =>
-      reachableNeighbours(nara, parts.neighbours).map(({ name }) => name);
+    const sizes = () => bootSizesOf(parts.memory().mode, nara.ledger.capacity);
+    /** After the stop it never ends, so that no loop goes on. */
+    const pause = (ms: number) =>
+      new Promise<void>((resolve) => {
+        if (!isStopped) nara.after(ms, resolve);
+      });
 
-    const { isGuide } = nara.standing;
-    /** Ask guides first, because they are always online and answer quickly. */
-    const guidesFirst = (one: string, other: string): number =>
-      Number(isGuide(other)) - Number(isGuide(one));
+    const callable = (): readonly Neighbour[] =>
+      nara.mesh.address() === "" ? [] : reachableNeighbours(nara, parts.neighbours);
 
-    /** After the guides, the most recently seen come first. */
-    const bestInformed = (seenSinceS = 0): readonly string[] =>
-      reachableNeighbours(nara, parts.neighbours)
-        .filter(({ life }) => life.lastSeenS >= seenSinceS)
-        .sort(
-          (one, other) =>
-            guidesFirst(one.name, other.name) || other.life.lastSeenS - one.life.lastSeenS,
+    /** Guides come first, because they are always online. Then come the most recently seen. */
+    const bestInformed = (): readonly string[] => {
+      const rankOf = ({ name }: Neighbour): number => Number(nara.trust.tierOf(name) === "guide");
+      return callable()
+        .toSorted(
+          (one, other) => rankOf(other) - rankOf(one) || other.life.lastSeenS - one.life.lastSeenS,
         )
         .map(({ name }) => name);
-
-    const catchUp = createCatchUp({
-      nara,
-      plan: () => planFor(parts.memory().mode, nara.ledger.capacity),
-      candidates: bestInformed,
-      onAnswer() {
-        caughtUpAtMs = msOf(nara.clock.nowNs());
-        parts.onChange();
-      },
-    });
-
-    const finish = (result: Omit<LastRecoveryView, "endedAtMs">): void => {
-      lastRecovery = { ...result, endedAtMs: msOf(nara.clock.nowNs()) };
-      progress = () => null;
-      parts.onChange();
-      nara.log.info(
-        `remembers ${result.eventCount} events from ${result.sources.length} neighbours`,
-      );
     };
 
-    /** The steps after the samples. */
-    const finishRecovery = async (plan: RecoveryPlan, steps: RecoverySteps): Promise<void> => {
-      const honestNames = () => reachableNames().filter((name) => !steps.isLiar(name));
-      if (steps.failures() > Math.floor(plan.calls / 2)) {
-        await fetchSlices({
-          nara,
-          plan,
-          names: honestNames(),
-          subjects: [...reachableNames(), nara.me.name],
-          onTaken: steps.onTaken,
-        });
+    const inRandomOrder = (neighbours: readonly Neighbour[]): readonly string[] =>
+      shuffled(neighbours, random).map(({ name }) => name);
+
+    const run = (job: PullJob, peers: readonly string[], hooks: PullHooks = {}): Promise<Pulled> =>
+      pull(nara, job, peers, {
+        ...hooks,
+        isEnough: () => isStopped || hooks.isEnough?.() === true,
+      });
+
+    const untilCallable = async (): Promise<void> => {
+      let waitMs = waitsMs.first;
+      for (; callable().length === 0; waitMs = Math.min(2 * waitMs, waitsMs.last))
+        await pause(waitMs);
+    };
+
+    /** Runs a job. If nobody answered, but somebody may do so later, runs it again. */
+    const runUntilAnswered = async (
+      job: PullJob,
+      hooks: PullHooks,
+      peers = bestInformed,
+    ): Promise<Pulled> => {
+      for (let tries = 1; ; tries++) {
+        const pulled = await run(job, peers(), hooks);
+        const mayAnswerLater = nara.mesh.address() === "" || peersWith(pulled, "silent").length > 0;
+        const isAnswered = answeringPeers(pulled).length > 0;
+        if (isAnswered || !mayAnswerLater || tries === retries.tries) return pulled;
+        await pause(retries.pauseMs);
+        await untilCallable();
       }
-      const askForCheckpoints = () =>
-        fetchCheckpoints({
-          nara,
-          names: shuffled(honestNames(), nara.random).toSorted(guidesFirst),
-          onTaken: steps.onTaken,
-          onGivenUp: steps.onGivenUp,
-        });
-      const askUntilVerified = async (pauseMs: number): Promise<void> => {
-        if (!(await askForCheckpoints()) || pauseMs > checkpointPausesMs.last) return;
-        nara.after(pauseMs, () => void askUntilVerified(2 * pauseMs));
-      };
-      await askUntilVerified(checkpointPausesMs.first);
-      const silent = [...steps.givenUp(), ...steps.withoutAnswer()];
-      finish({
-        eventCount: steps.eventCount(),
-        sources: steps.sources(),
-        givenUp: [...new Set(silent)],
-      });
     };
 
-    const begin = (): void => {
-      const plan = planFor(parts.memory().mode, nara.ledger.capacity);
-      const newSources = createMemorySources({
-        candidates: () => reachableNames().toSorted(guidesFirst),
-        max: plan.maxPeers,
-        monotonicMs: nara.clock.monotonicMs,
-      });
-      sources = newSources;
-      let eventCount = 0;
-      const laterSources = new Set<string>();
-      const laterGivenUp = new Set<string>();
-      const countAdded = (added: number): void => {
-        eventCount += added;
-        parts.onChange();
-      };
-      const steps: RecoverySteps = {
-        isLiar: newSources.isLiar,
-        withoutAnswer: newSources.withoutAnswer,
-        failures: () => newSampling.failures(),
-        eventCount: () => eventCount,
-        sources: () => [...new Set([...newSources.senders(), ...laterSources])],
-        givenUp: () => [...new Set([...newSources.givenUp(), ...laterGivenUp])],
-        onTaken(name, added) {
-          if (added > 0) laterSources.add(name);
-          countAdded(added);
-        },
-        onGivenUp: (name) => void laterGivenUp.add(name),
-      };
-      const newSampling = createSampling({
-        nara,
-        plan,
-        sources: newSources,
-        onTaken: countAdded,
-        onChange: parts.onChange,
-        onEnd: () => void finishRecovery(plan, steps),
-      });
-      sampling = newSampling;
-      progress = () => ({
-        eventCount,
-        wanted: plan.wanted,
-        sources: steps.sources(),
-        givenUp: steps.givenUp(),
-        isWaiting: newSampling.isWaiting(),
-      });
-      newSampling.resume();
+    const enter = (next: RecoveryState): void => {
+      state = next;
       parts.onChange();
     };
 
-    const askOnPlaza = (): void => {
-      if (hasAskedPlaza || !nara.plazaIsOpen()) return;
+    /** @returns whether it has asked anybody */
+    const askOnPlaza = (): boolean => {
       const online = parts.neighbours
         .neighbours()
         .filter(isOnline)
         .map(({ name }) => name);
       const max = parts.memory().mode === "short" ? askedOnPlaza.short : askedOnPlaza.long;
-      hasAskedPlaza = parts.askOnPlaza(online.slice(0, max), [...online, nara.me.name]) > 0;
+      return parts.askOnPlaza(online.slice(0, max), [...online, me.name]) > 0;
     };
 
-    const search = (): void => {
-      if (lastRecovery !== null) return;
-      if (sampling !== undefined) sampling.resume();
-      else if (nara.mesh.address() !== "" && reachableNames().length > 0) begin();
-      else askOnPlaza();
-      if (lastRecovery === null)
-        nara.after(searchDelaysMs[Math.min(++searches, searchDelaysMs.length - 1)] ?? 0, search);
+    const search = async (): Promise<void> => {
+      let hasAskedPlaza = false;
+      await pause(searchPauseMs);
+      while (callable().length === 0) {
+        if (!hasAskedPlaza) hasAskedPlaza = askOnPlaza();
+        await pause(searchPauseMs);
+      }
     };
 
-    const stopListening = nara.mesh.onChange(() => {
-      if (nara.mesh.address() === "") return;
-      sources?.retrySilent();
-      sampling?.resume();
-      catchUp.resume();
-    });
+    const count: NonNullable<PullHooks["onTaken"]> = ({ added }, peer) => {
+      eventCount += added;
+      sources.add(peer);
+      parts.onChange();
+    };
+
+    /** @returns whether all could be verified. That needs ids, which arrive with newspapers and from guides */
+    const fetchCheckpoints = async (): Promise<boolean> => {
+      let knowsAllIds = true;
+      await runUntilAnswered(jobs.checkpoints(), {
+        onTaken(taken, peer) {
+          if (unknownIdReasons.some((reason) => taken.dropped.has(reason))) knowsAllIds = false;
+          count(taken, peer);
+        },
+      });
+      return knowsAllIds;
+    };
+
+    const recover = async (): Promise<void> => {
+      await search();
+      enter("fetching");
+      const hooks = { onTaken: count, isEnough: () => eventCount >= sizes().wanted };
+      const sampled = await runUntilAnswered(jobs.samples(sizes()), hooks);
+      await runUntilAnswered(jobs.history(sizes()), hooks, () => peersWith(sampled, "partial"));
+      let knowsAllIds = await fetchCheckpoints();
+      enter("recovered");
+      nara.log.info(`remembers ${eventCount} events from ${sources.size} neighbours`);
+      for (const minutes of checkpointPausesMinutes) {
+        if (knowsAllIds) return;
+        await pause(minutes * minuteMs);
+        knowsAllIds = await fetchCheckpoints();
+      }
+    };
+
+    const catchUp = async (missedFromNs: bigint): Promise<void> => {
+      // Events that happened shortly before may not have been in a zine yet.
+      const fromNs = missedFromNs - zineSpanNs;
+      const sinceNs = gap !== undefined && gap.sinceNs < fromNs ? gap.sinceNs : fromNs;
+      const thisGap = { sinceNs };
+      gap = thisGap;
+      const hooks = { isEnough: () => gap !== thisGap };
+      await untilCallable();
+      const askedForTeases = bestInformed().slice(0, jobs.teases([], 0n).budget.peers);
+      await Promise.all([
+        runUntilAnswered(jobs.teases([me.name], sinceNs), hooks),
+        runUntilAnswered(jobs.teases(askedForTeases, sinceNs), hooks),
+        runUntilAnswered(jobs.missed(sizes(), sinceNs), hooks),
+      ]);
+      if (gap === thisGap) gap = undefined;
+    };
+
+    const askWhetherLeft = async (subject: string): Promise<void> => {
+      const isEnough = (): boolean => nara.lives.lifeOf(subject).online === "OFFLINE";
+      await run(jobs.whetherLeft(subject), bestInformed(), { isEnough });
+    };
+
+    /** Asks one or two neighbours with a long memory. */
+    const syncInBackground = async (): Promise<void> => {
+      if (!parts.memory().backgroundSync) return;
+      const withLongMemory = callable().filter(({ status }) => status.memoryMode !== "short");
+      const peers = inRandomOrder(withLongMemory).slice(0, random.fraction() < 0.5 ? 1 : 2);
+      const sinceNs = nara.clock.nowNs() - background.spanNs;
+      const select = (events: readonly SyncEvent[]) =>
+        events.filter((event) => isWorthSyncing(event, sinceNs));
+      await run(jobs.recent(), peers, { select });
+      await run(jobs.observations(sinceNs), peers, { select });
+    };
+
+    const viewIn = (wanted: RecoveryState): RecoveryView | null =>
+      state === wanted ? { eventCount, sources: [...sources] } : null;
 
     return {
-      recoveryProgress: () => progress(),
-      lastRecovery: () => lastRecovery,
-      catchUp: catchUp.since,
-      caughtUpAtMs: () => caughtUpAtMs,
-      askAbout: (subject: string, isEnough: () => boolean) =>
-        askAbout({ nara, names: shuffled(reachableNames(), nara.random), subject, isEnough }),
-      askWhetherLeft: (subject: string, sinceS: number) =>
-        askAbout({
-          nara,
-          names: bestInformed(sinceS),
-          subject,
-          kinds: ["hey-there", "chau", "observation"],
-          maxAsked: askedWhetherLeft,
-          isEnough() {
-            const latest = nara.projections.online.latestPresenceOf(subject);
-            return latest?.kind === "chau" || latest?.state === "MISSING";
-          },
-        }),
+      catchUp: (sinceNs: bigint) => void catchUp(sinceNs),
+      askWhetherLeft,
+      recoveryProgress: () => viewIn("fetching"),
+      lastRecovery: () => viewIn("recovered"),
       start() {
-        nara.after(searchDelaysMs[0], search);
-        background.start();
+        void recover();
+        const pauseMs = () =>
+          background.minPauseMs + Math.floor(background.spreadMs * random.fraction());
+        nara.every(pauseMs, () => void syncInBackground());
         return accept(undefined);
       },
       stop() {
-        stopListening();
-        sampling?.stop();
-        catchUp.stop();
+        isStopped = true;
       },
     };
   });
 
   return {
     service: recovery,
-    ...forward(
-      recovery,
-      "catchUp",
-      "caughtUpAtMs",
-      "askAbout",
-      "askWhetherLeft",
-      "recoveryProgress",
-      "lastRecovery",
-    ),
+    ...forward(recovery, "catchUp", "askWhetherLeft", "recoveryProgress", "lastRecovery"),
   };
 }
 
-/** The progress of the recovery in all steps. */
-interface RecoverySteps {
-  eventCount(): number;
-  sources(): readonly string[];
-  givenUp(): readonly string[];
-  /** Neighbours that were asked for samples and sent none. */
-  withoutAnswer(): readonly string[];
-  failures(): number;
-  isLiar(name: string): boolean;
-  onTaken(name: string, added: number): void;
-  onGivenUp(name: string): void;
-}
+/** Observations and social events since this time, and all pings (events-and-ledger.md §4). */
+const isWorthSyncing = ({ kind, tsNs }: SyncEvent, sinceNs: bigint): boolean =>
+  kind === "ping" || ((kind === "observation" || kind === "social") && tsNs >= sinceNs);

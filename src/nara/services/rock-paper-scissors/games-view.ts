@@ -1,4 +1,5 @@
 /** What the page shows about games. */
+import type { Hand } from "../../base/hands.ts";
 
 /** Games of rock-paper-scissors since the start of this nara, whoever was the challenger. */
 export interface Score {
@@ -8,7 +9,11 @@ export interface Score {
   readonly drawn: number;
 }
 
-export interface GamesView extends Score {
-  /** The score against each of the latest opponents. */
-  readonly opponents: readonly ({ readonly name: string } & Score)[];
+/** A game that is over. */
+export interface GameResult {
+  readonly name: string;
+  readonly mine: Hand;
+  /** Undefined if the opponent did not show the hand that it had sealed: it forfeits the game. */
+  readonly theirs: Hand | undefined;
+  readonly outcome: "won" | "lost" | "drawn" | "forfeited";
 }

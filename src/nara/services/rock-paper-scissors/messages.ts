@@ -1,4 +1,4 @@
-/** The messages of rock-paper-scissors (docs/tutorials/writing-a-service.md). The reference has none of them. */
+/** The messages of rock-paper-scissors. The reference has none of them. */
 import { struct, text, type ValueOf } from "../../codec/go-types.ts";
 import { meshRequest } from "../../runtime/message-patterns.ts";
 

@@ -2,7 +2,7 @@
 
 import { handIcons } from "../../base/hands.ts";
 import type { TimelineNote } from "../../runtime/timeline-note.ts";
-import type { GameResult } from "./rock-paper-scissors.ts";
+import type { GameResult } from "./games-view.ts";
 
 export const gameNote = ({ name, mine, theirs, outcome }: GameResult): TimelineNote => ({
   kind: "game",

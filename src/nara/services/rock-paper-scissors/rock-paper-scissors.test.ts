@@ -1,24 +1,23 @@
 /** The game on the mock runtime: alice is the nara under test, bob is a simulated peer. */
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
+import { compareHands } from "../../base/hands.ts";
+import type { TimelineNote } from "../../runtime/timeline-note.ts";
 import { createMockRuntime, type MockPeer, mockAddressOf } from "../../testing/mock-runtime.ts";
 import { challenge, commit, gamesPerMinute, result, reveal, type ShownHand } from "./messages.ts";
-import {
-  answerMs,
-  createRockPaperScissors,
-  type GameResult,
-  maxOpenGames,
-} from "./rock-paper-scissors.ts";
+import { answerMs, createRockPaperScissors, maxOpenGames } from "./rock-paper-scissors.ts";
 import { sealOf } from "./rules.ts";
 
-function scene({ mood = true } = {}) {
-  const told: GameResult[] = [];
-  const game = createRockPaperScissors({
-    personality: { chill: 50, agreeableness: 50, sociability: 50 },
-    mayPlayNow: () => mood,
-    onPlayed: (played) => void told.push(played),
+function scene({ mood = true, claimedId = "" } = {}) {
+  const told: TimelineNote[] = [];
+  const service = createRockPaperScissors();
+  const mock = createMockRuntime({
+    services: [service],
+    crypto: createNobleCrypto(),
+    surroundings: { isQuiet: () => !mood, addNote: (note) => void told.push(note) },
+    onContact: () => claimedId,
   });
-  const mock = createMockRuntime({ services: [game.service], crypto: createNobleCrypto() });
+  const game = { ...mock.commandsOf(service), view: () => mock.viewOf(service).games };
   const said = () => mock.sent.map(({ text }) => JSON.parse(text));
   const last = (kind: string) => said().findLast((message) => message.kind === kind);
   /** Lets everything that is under way arrive. */
@@ -58,7 +57,7 @@ test("both players seal a hand, then both show it, and the better one wins", asy
   await answered(its, "scissors", {});
   const played = { name: "bob", mine: "rock", theirs: "scissors", outcome: "won" };
   expect(await playing).toEqual({ ok: true, value: played });
-  expect(its.told).toEqual([played]);
+  expect(its.told).toMatchObject([{ about: "bob", action: "won", isChallenger: true }]);
   expect(its.game.view()).toMatchObject({ won: 1, lost: 0, drawn: 0 });
 });
 
@@ -159,10 +158,10 @@ test("the refusal distinguishes a nara that does not answer from one that cannot
 });
 
 test("a nara cannot play in the place of another one by putting its id into a howdy", async () => {
-  const its = scene();
+  const its = scene({ claimedId: "bob-id-0000" });
   its.mock.runtime.keyring.pin("carol", "", its.mock.stranger("carol").publicKey);
   its.mock.runtime.mesh.peers.setProven("carol", mockAddressOf("carol"));
-  const playing = its.game.play("carol", "rock", its.bob.id);
+  const playing = its.game.play("carol", "rock");
   await answered(its, "paper");
   await its.mock.clock.advance(answerMs);
   expect(await playing).toMatchObject({ ok: false });
@@ -191,7 +190,9 @@ test("a challenged nara plays automatically, and shows the hand that it sealed",
   await its.pass();
   const shown = its.last("rps:result").payload;
   expect(sealOf(its.mock.me.id, shown)).toBe(seal);
-  expect(its.told).toMatchObject([{ name: "bob", mine: shown.hand, theirs: "rock" }]);
+  expect(its.told).toMatchObject([
+    { about: "bob", action: compareHands(shown.hand, "rock"), isChallenger: false },
+  ]);
 });
 
 test("a challenger that shows another hand than the sealed one loses", async () => {
@@ -199,7 +200,7 @@ test("a challenger that shows another hand than the sealed one loses", async () 
   const { opened, heard } = challenged(its, its.bob);
   await heard;
   await its.mock.deliver(its.bob, reveal, { ...opened, hand: "paper" });
-  expect(its.told).toMatchObject([{ theirs: undefined, outcome: "forfeited" }]);
+  expect(its.told).toMatchObject([{ action: "forfeited" }]);
   expect(its.mock.runtime.drops.of("broken_seal")).toBe(1);
 });
 

@@ -1,32 +1,24 @@
-/** Rock-paper-scissors between two naras: the worked example of docs/tutorials/writing-a-service.md. */
+/**
+ * Rock-paper-scissors between two naras that do not trust each other. Each one first sends a sealed
+ * hand (rules.ts), and shows the hand only when both seals are known. A player that shows another
+ * hand, or none, forfeits the game.
+ *
+ * | challenger | opponent |
+ * |---|---|
+ * | `rps:challenge`: its seal | `rps:commit`: its seal, or none if it does not want to play |
+ * | `rps:reveal`: its hand and nonce | `rps:result`: its hand and nonce |
+ */
 import { bytesToHex } from "@noble/hashes/utils.js";
-import { compareHands, type Hand } from "../../base/hands.ts";
+import * as v from "valibot";
+import { compareHands, type Hand, hands } from "../../base/hands.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
-import type { Personality } from "../../identity/looks.ts";
-import { type Addressee, forward, service } from "../../runtime/service.ts";
+import { type Addressee, service } from "../../runtime/service.ts";
+import { command, shortText } from "../../runtime/service-api.ts";
+import type { GameResult, Score } from "./games-view.ts";
 import { challenge, gamesPerMinute, reveal, type ShownHand } from "./messages.ts";
+import { gameNote } from "./note.ts";
 import { chooseHand, sealOf, unseal } from "./rules.ts";
-import { createScores } from "./scores.ts";
-
-/** A game that is over. */
-export interface GameResult {
-  readonly name: string;
-  readonly mine: Hand;
-  /** Undefined if the opponent did not show the hand that it had sealed: it forfeits the game. */
-  readonly theirs: Hand | undefined;
-  readonly outcome: "won" | "lost" | "drawn" | "forfeited";
-}
-
-export type RockPaperScissors = ReturnType<typeof createRockPaperScissors>;
-
-export interface GameParts {
-  readonly personality: Personality;
-  /** Whether this nara accepts challenges at the moment. */
-  mayPlayNow(): boolean;
-  /** @param isChallenger this nara has begun the game */
-  onPlayed(played: GameResult, isChallenger: boolean): void;
-}
 
 /** How long the challenger waits for an answer. Its opponent waits twice as long. */
 export const answerMs = 8000;
@@ -39,11 +31,10 @@ type OpenGame = {
   readonly theirSeal: string;
 };
 
-export function createRockPaperScissors(parts: GameParts) {
-  const scores = createScores();
-
-  const game = service("rock-paper-scissors", [challenge, reveal], (nara) => {
-    const { me, clock, random, keyring } = nara;
+export const createRockPaperScissors = () =>
+  service("rock-paper-scissors", [challenge, reveal], (nara) => {
+    const { me, clock, random } = nara;
+    const score = { won: 0, lost: 0, drawn: 0 };
     /** Names of challenged naras. They are not in `openGames`, so they cannot request the hand. */
     const challenged = new Set<string>();
     /** Games that others have started, by the name of the challenger. */
@@ -58,9 +49,10 @@ export function createRockPaperScissors(parts: GameParts) {
       const theirs = shown && unseal(state.theirId, state.theirSeal, { ...shown, game });
       if (shown !== undefined && theirs === undefined) nara.countDrop("broken_seal");
       const outcome = theirs === undefined ? "forfeited" : compareHands(mine, theirs);
-      scores.count(name, outcome === "forfeited" ? "won" : outcome);
+      score[outcome === "forfeited" ? "won" : outcome] += 1;
       const played: GameResult = { name, mine, theirs, outcome };
-      parts.onPlayed(played, challenged.has(name));
+      nara.viewChanged();
+      nara.addNote({ ...gameNote(played), isChallenger: challenged.has(name) });
       return played;
     };
 
@@ -79,10 +71,9 @@ export function createRockPaperScissors(parts: GameParts) {
       return accept(finish(to.name, state, shown.ok ? shown.value.payload : undefined));
     };
 
-    /** @param claimedId from the neighbour's hey_there or howdy; used until it has signed its id */
-    const play = async (name: string, hand: Hand, claimedId = ""): Promise<Outcome<GameResult>> => {
-      const to = { name, id: keyring.idOf(name) || claimedId };
-      if (to.id === "" || to.id === me.id) return refuse(nara.texts().refusals.unknownPlayer(name));
+    const play = async (name: string, hand: Hand): Promise<Outcome<GameResult>> => {
+      const to = nara.contact(name);
+      if (to === undefined) return refuse(nara.texts().refusals.unknownPlayer(name));
       if (isPlaying(name)) return refuse(nara.texts().refusals.stillPlaying(name));
       if (!mayChallenge(name, gamesPerMinute)) return refuse(nara.texts().refusals.tooManyGames);
       challenged.add(name);
@@ -92,8 +83,8 @@ export function createRockPaperScissors(parts: GameParts) {
     nara.answer(challenge, ({ from, fromId, payload: { game, seal } }) => {
       const isBusy = isPlaying(from) || openGames.size >= maxOpenGames;
       if (isBusy) nara.countDrop("rate_limited");
-      if (isBusy || !parts.mayPlayNow()) return { game, seal: "" };
-      const hand = chooseHand(parts.personality, random.fraction());
+      if (isBusy || nara.isQuiet()) return { game, seal: "" };
+      const hand = chooseHand(nara.personality, random.fraction());
       const state = { mine: { game, hand, nonce: randomText() }, theirId: fromId, theirSeal: seal };
       openGames.set(from, state);
       nara.after(2 * answerMs, () => openGames.get(from) === state && openGames.delete(from));
@@ -108,8 +99,11 @@ export function createRockPaperScissors(parts: GameParts) {
       return state.mine;
     });
 
-    return { play };
+    return {
+      views: { games: (): Score => ({ ...score }) },
+      commands: {
+        /** Challenges a neighbour. */
+        play: command({ takes: [shortText, v.picklist(hands)], sends: true, run: play }),
+      },
+    };
   });
-
-  return { service: game, ...forward(game, "play"), view: scores.view };
-}

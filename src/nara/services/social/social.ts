@@ -6,22 +6,26 @@
  * events/quips.ts)
  */
 
+import * as v from "valibot";
 import { setNewest } from "../../base/bounded-map.ts";
 import { teaseCooldownS } from "../../base/limits.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
 import { createRateLimit } from "../../base/rate-limit.ts";
 import { jokeKeyOfReason } from "../../events/joke-keys.ts";
-import { quip, type TeaseReason } from "../../events/quips.ts";
+import { hasQuips, quip, type TeaseReason } from "../../events/quips.ts";
 import {
   ownersTeasePayload,
   type SocialPayload,
+  type Wave,
   type WaveOrStamp,
   waveOrStampPayload,
+  waves,
 } from "../../events/social.ts";
-import type { TeaseTopic } from "../../events/tease-topics.ts";
-import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
-import { forward, type Service, service } from "../../runtime/service.ts";
+import { type TeaseTopic, teaseTopics } from "../../events/tease-topics.ts";
+import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
+import { forward, service } from "../../runtime/service.ts";
+import { command, shortText } from "../../runtime/service-api.ts";
 import type { Delivery, DirectMessages, TeaseDelivery } from "../gossip/direct.ts";
 import { createTeaseCooldown } from "./tease-cooldown.ts";
 import { saidByAnother, type Teaser, teaseReason, waitsForOthers } from "./teases.ts";
@@ -43,21 +47,12 @@ export interface SocialParts {
   onOwnerTeased(name: string): void;
 }
 
-export interface Social {
-  readonly service: Service;
-  /** A neighbour has shown that it is online. @param before its earlier record */
-  sawAlive(before: Neighbour | undefined, after: Neighbour): void;
-  /**
-   * Teases a neighbour. A refusal is a sentence for people.
-   *
-   * @param reason omit it if the owner asks for the tease
-   */
-  tease(name: string, reason?: TeaseReason | TeaseTopic): Promise<Outcome<TeaseDelivery>>;
-  /** When the owner may tease this neighbour again, Unix milliseconds; 0 if the owner has not teased it. */
-  ownerMayTeaseAtMs(name: string): number;
-  /** Waves at a neighbour, or stamps its postcard. A refusal is a sentence for people. */
-  waveOrStamp(name: string, action: WaveOrStamp): Promise<Outcome<Delivery>>;
-}
+export type Social = ReturnType<typeof createSocial>;
+
+const teaseReasons = v.union([
+  v.picklist(teaseTopics),
+  v.custom<TeaseReason>((reason) => typeof reason === "string" && hasQuips(reason)),
+]);
 
 /** Longest wait for a tease of another nara (§7). */
 const maxDelayMs = 5_000;
@@ -80,7 +75,7 @@ const maxRemarks = 2_000;
 /** A nara that has restarted publishes its first newspaper within this time. */
 const justRestartedS = 20;
 
-export function createSocial(parts: SocialParts): Social {
+export function createSocial(parts: SocialParts) {
   const social = service("social", [], (nara) => {
     const { me, clock, random, ledger } = nara;
     const nowS = (): number => secondsOf(clock.nowNs());
@@ -97,6 +92,7 @@ export function createSocial(parts: SocialParts): Social {
     const remarks = new Map<string, string>();
 
     const ownerDeadlinesMs = new Map<string, number>();
+    /** When the owner may tease this neighbour again, Unix milliseconds; 0 if the owner has not teased it. */
     const ownerMayTeaseAtMs = (name: string): number => ownerDeadlinesMs.get(name) ?? 0;
 
     const occasionFor = (before: Neighbour, after: Neighbour) => ({
@@ -162,9 +158,10 @@ export function createSocial(parts: SocialParts): Social {
       if (!isSaid && mayTease(target) && parts.mayTeaseNow()) void teaseByItself(target, reason);
     };
 
-    const sawAlive: Social["sawAlive"] = (before, after) => {
+    /** A neighbour has shown that it is online. @param before its earlier record */
+    const sawAlive = (before: Neighbour | undefined, after: Neighbour): void => {
       const target = after.name;
-      if (before === undefined || !after.isMet || target === me.name) return;
+      if (before === undefined || target === me.name) return;
       const nowMs = clock.monotonicMs();
       if (nowMs - lastTeaseMs < autoTeasePauseMs || !mayTease(target) || !parts.mayTeaseNow())
         return;
@@ -188,16 +185,21 @@ export function createSocial(parts: SocialParts): Social {
       return sent;
     };
 
-    const tease: Social["tease"] = async (name, reason) => {
+    const tease = async (
+      name: string,
+      reason?: TeaseReason | TeaseTopic,
+    ): Promise<Outcome<TeaseDelivery>> => {
+      nara.contact(name);
       if (name === me.name) return refuse(nara.texts().refusals.teasesItself);
-      if (parts.neighbour(name)?.isMet !== true) return refuse(nara.texts().refusals.notMet(name));
+      if (parts.neighbour(name) === undefined) return refuse(nara.texts().refusals.notMet(name));
       if (reason === undefined) return teaseForOwner(name);
       if (mayTease(name)) return teaseByItself(name, reason);
       return refuse(nara.texts().refusals.justTeased(name, cooldown.minutesLeft(me.name, name)));
     };
 
-    const waveOrStamp: Social["waveOrStamp"] = async (name, action) => {
-      if (name === me.name || parts.neighbour(name)?.isMet !== true) {
+    /** Waves at a neighbour, or stamps its postcard. */
+    const waveOrStamp = async (name: string, action: WaveOrStamp): Promise<Outcome<Delivery>> => {
+      if (name === me.name || parts.neighbour(name) === undefined) {
         return refuse(nara.texts().refusals.notMet(name));
       }
       const { one, all } = wavesAndStampsPerMinute;
@@ -206,12 +208,31 @@ export function createSocial(parts: SocialParts): Social {
       }
       return parts.deliver(name, waveOrStampPayload(me.name, name, action));
     };
-    return { sawAlive, tease, ownerMayTeaseAtMs, waveOrStamp };
+
+    const wave = (name: string, reason: Wave = "wave"): Promise<Outcome<Delivery>> => {
+      nara.contact(name);
+      return waveOrStamp(name, reason);
+    };
+
+    return {
+      sawAlive,
+      ownerMayTeaseAtMs,
+      waveOrStamp,
+      commands: {
+        /** Teases a neighbour. Without a reason it is a tease of the owner, and the nara chooses the words. */
+        tease: command({ takes: [shortText, v.optional(teaseReasons)], sends: true, run: tease }),
+        wave: command({
+          takes: [shortText, v.optional(v.picklist(waves))],
+          sends: true,
+          run: wave,
+        }),
+      },
+    };
   });
 
   return {
     service: social,
-    ...forward(social, "sawAlive", "tease", "ownerMayTeaseAtMs", "waveOrStamp"),
+    ...forward(social, "sawAlive", "ownerMayTeaseAtMs", "waveOrStamp"),
   };
 }
 

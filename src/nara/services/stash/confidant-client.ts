@@ -1,6 +1,6 @@
 /**
  * Sends requests to confidants: to store the note of this nara, or to send it back. Refusals have
- * the reference's words (docs/reference/protocol/mesh-runtime-checkpoints.md §4, Oracles).
+ * the reference's words (docs/reference/protocol/mesh-runtime-checkpoints.md §4).
  */
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";

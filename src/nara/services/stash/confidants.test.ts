@@ -1,33 +1,18 @@
 import { expect, test } from "vitest";
 import { createSeededRandom } from "../../testing/seeded-random.ts";
-import { type Candidate, rankByReliability, reliability } from "./confidants.ts";
-
-const seenOnline = (name: string, onlineMinutes: number, knownMinutes: number): Candidate => ({
-  ...{ name, id: `${name}-id`, life: { lastRestartS: 0 } },
-  acquaintance: { knownMinutes, onlineMinutes },
-});
-const scoreOf = ({ acquaintance }: Candidate): number => reliability(acquaintance);
-
-test("a nara that was online for longer is more reliable", () => {
-  expect(scoreOf(seenOnline("old", 600, 600))).toBeGreaterThan(scoreOf(seenOnline("new", 60, 60)));
-});
-
-test("a nara that was often offline is less reliable", () => {
-  const steady = seenOnline("steady", 600, 600);
-  expect(scoreOf(seenOnline("restless", 600, 6000))).toBeLessThan(scoreOf(steady));
-});
-
-test("a nara that was never seen online is the least reliable", () => {
-  expect(scoreOf(seenOnline("stranger", 0, 0))).toBe(0);
-});
+import { rankByReliability } from "./confidants.ts";
 
 test("the most reliable nara comes first, then the better half in random order, then the others", () => {
-  const candidates = Array.from({ length: 10 }, (_, at) =>
-    seenOnline(`nara-${at}`, at + 1, at + 1),
-  );
-  const orders = [1, 2, 3, 4].map((seed) =>
-    rankByReliability(candidates, createSeededRandom(seed)).map(({ name }) => name),
-  );
+  const candidates = Array.from({ length: 10 }, (_, at) => ({
+    name: `nara-${at}`,
+    id: `id-${at}`,
+    onlineMinutes: at + 1,
+  }));
+  const orders = [1, 2, 3, 4].map((seed) => {
+    const random = createSeededRandom(seed);
+    const withLots = candidates.map((candidate) => ({ ...candidate, lot: random.fraction() }));
+    return rankByReliability(withLots).map(({ name }) => name);
+  });
   for (const order of orders) {
     expect(order[0]).toBe("nara-9");
     expect(order.slice(0, 5).toSorted()).toEqual([

@@ -7,6 +7,7 @@ import type { DropReason } from "../../base/drops.ts";
 import { maxFutureNs } from "../../base/limits.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
+import { lowestTier, type TierOf } from "../../base/tiers.ts";
 import type { Sealed } from "../../identity/seal.ts";
 import type { Addressee } from "../../runtime/service.ts";
 import { maxStashBytes, type StorePayload, whyStoreIsInvalid } from "./messages.ts";
@@ -17,8 +18,6 @@ export interface KeptNote extends Sealed {
   readonly ts: number;
   /** When it was stored, in Unix seconds. */
   readonly storedAtS: number;
-  /** When the owner got its place, in Unix seconds. */
-  readonly keptSinceS: number;
 }
 
 export interface StoreRefusal {
@@ -35,7 +34,6 @@ export interface Keeper {
     nowS: number,
   ): Outcome<{ isNew: boolean }, StoreRefusal>;
   of(ownerName: string): KeptNote | undefined;
-  all(): readonly KeptNote[];
   readonly count: number;
   /** Size of all nonces and ciphertexts. */
   readonly bytes: number;
@@ -56,51 +54,23 @@ export function maxOwners(memoryMode: string): number {
   }
 }
 
-/** An owner must have been online for this much longer than another one to replace it. */
-const minAdvantageMinutes = 10;
-/** The part of the places that is for visitors of the last day. */
-const visitorsShare = 2 / 5;
-const dayS = 86_400;
-
 /**
- * Anybody can create keys, so a few invented naras could use up all room. So if there is no room,
- * an owner replaces one that was online for a much shorter time. Some places are for visitors, which
- * cannot be online for as long as patient invented naras. There, an owner keeps its place for a day.
+ * Anybody can create keys, so a few invented naras could use up all room. So a full keeper replaces the last
+ * added owner of the lowest tier, if that tier is lower than the new owner's.
  *
  * @param limit of owners. If it decreases, the stored notes stay, and their owners may still update
  * them
- * @param minutesOnline how long this nara or its guides have seen an owner online; infinite for
- * naras with standing
  */
-export function createKeeper(
-  limit: () => number,
-  minutesOnline: (name: string) => number = () => 0,
-): Keeper {
+export function createKeeper(limit: () => number, tierOf: TierOf = () => "new"): Keeper {
   /** By the name of the owner. Its key is pinned for the name, but anybody can claim its id. */
   const notes = new Map<string, KeptNote>();
 
-  /** The owner that must make room for this one; undefined if there is none. */
-  const findReplaceable = (owner: Addressee, nowS: number): Addressee | undefined => {
-    const minutes = minutesOnline(owner.name);
-    if (minutes < minAdvantageMinutes) return undefined;
-    // The owner that has its place for longest comes first.
-    const known = [...notes.values()].map((note) => ({
-      owner: note.owner,
-      isNew: nowS - note.keptSinceS < dayS,
-      minutes: minutesOnline(note.owner.name),
-    }));
-    const visitorPlaces = Math.floor(limit() * visitorsShare);
-    const visitors = known
-      .filter((other) => other.isNew && other.minutes >= minAdvantageMinutes)
-      .slice(0, visitorPlaces);
-    const others = known.filter((other) => !visitors.includes(other));
-    const fewest = Math.min(...others.map((other) => other.minutes));
-    const replaceable = others.find((other) =>
-      minutes > fewest + minAdvantageMinutes
-        ? other.minutes === fewest
-        : visitors.length < visitorPlaces && Number.isFinite(other.minutes),
-    );
-    return replaceable?.owner;
+  /** The name of the owner that must make room for this one; undefined if there is none. */
+  const findReplaceable = (owner: Addressee): string | undefined => {
+    const names = [...notes.keys()];
+    const lowest = lowestTier(tierOf, [...names, owner.name]);
+    if (lowest === tierOf(owner.name)) return undefined;
+    return names.findLast((name) => tierOf(name) === lowest);
   };
 
   return {
@@ -121,18 +91,16 @@ export function createKeeper(
       if (before !== undefined && ts < before.ts)
         return refuseStore("older than what is kept", "stale");
       if (before === undefined && notes.size >= limit()) {
-        const replaced = findReplaceable(owner, nowS);
+        const replaced = findReplaceable(owner);
         if (replaced === undefined) return refuseStore("storage limit reached", "stash_full");
-        notes.delete(replaced.name);
+        notes.delete(replaced);
       }
       // Copies, because the bytes of a message may be a part of a larger buffer.
       const sealed = { nonce: nonce.slice(), ciphertext: ciphertext.slice() };
-      const keptSinceS = before?.keptSinceS ?? nowS;
-      notes.set(owner.name, { ...sealed, owner, ts, storedAtS: nowS, keptSinceS });
+      notes.set(owner.name, { ...sealed, owner, ts, storedAtS: nowS });
       return accept({ isNew: before === undefined });
     },
     of: (ownerName) => notes.get(ownerName),
-    all: () => [...notes.values()],
     get count() {
       return notes.size;
     },

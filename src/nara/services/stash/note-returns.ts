@@ -18,7 +18,7 @@ export interface NoteReturns {
 const minDelayMs = 100;
 const spreadMs = 500;
 /** After this time, the note was accepted, or the runtime has stopped trying. */
-export const returnMs = 45_000;
+const returnMs = 45_000;
 
 export function createNoteReturns(
   nara: Pick<ServiceContext, "random" | "after" | "emit">,

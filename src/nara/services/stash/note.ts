@@ -1,25 +1,81 @@
 /**
- * The text of the note that only other naras keep. It contains the id of its owner, so that another
- * nara with the same seed does not use it. (docs/reference/differences.md, stash)
+ * A version of the note, and which of two versions counts. A sealed note contains the id of its
+ * owner, so that another nara with the same seed does not use it.
+ *
+ * The newest version wins. If its writer has not seen the other one, that one is offered to the
+ * person as the earlier note.
  */
 
 import { accept, type Outcome, refuse } from "../../base/outcome.ts";
-import { decodeGo, encodeGo, omitEmpty, safeInt, struct, text } from "../../codec/go-types.ts";
+import {
+  decodeGo,
+  encodeGo,
+  list,
+  omitEmpty,
+  safeInt,
+  struct,
+  text,
+} from "../../codec/go-types.ts";
 import { plazaLimits } from "../../codec/json-reader.ts";
 import { fromUtf8, utf8 } from "../../codec/utf8.ts";
 
-/** The note that only other naras keep. */
 export interface Note {
   readonly text: string;
   /** When it was written, by the clock of this nara. The later of two notes counts. */
   readonly savedAtMs: number;
+  /** The times of the last versions that its writer has seen. All that are older than these count as seen. */
+  readonly replaces?: readonly number[];
 }
 
-const wire = struct({ owner_id: text, saved_at_ms: safeInt, note: text, test: omitEmpty(text) });
+export interface OwnNotes {
+  readonly note?: Note;
+  /** A version that has lost against `note`, although the person has not replaced it. */
+  readonly earlier?: Note;
+}
+
+const maxReplaced = 32;
+
+/** The person saves a text. It replaces all that the notebook shows. */
+export function withText({ note, earlier }: OwnNotes, text: string, nowMs: number): OwnNotes {
+  const versionsOf = (one: Note) => [...(one.replaces ?? []), one.savedAtMs];
+  // A first note replaces only the time 0, so every older note is unseen.
+  const seen = [...(note ? versionsOf(note) : [0]), ...(earlier ? versionsOf(earlier) : [])];
+  const replaces = [...new Set(seen)].sort((one, other) => one - other).slice(-maxReplaced);
+  return { note: { text, savedAtMs: Math.max(nowMs, Math.max(...seen) + 1), replaces } };
+}
+
+/** A copy has arrived. Returns the same object if it changes nothing. */
+export function withCopy(notes: OwnNotes, copy: Note): OwnNotes {
+  const known = [notes.note, notes.earlier].filter((one) => one !== undefined);
+  if (known.some(({ savedAtMs }) => savedAtMs === copy.savedAtMs)) return notes;
+  const [note = copy, ...older] = [...known, copy].sort((a, b) => b.savedAtMs - a.savedAtMs);
+  const earlier = older.find((other) => !isReplacedBy(note, other));
+  if (note === notes.note && earlier === notes.earlier) return notes;
+  return earlier === undefined ? { note } : { note, earlier };
+}
+
+const isReplacedBy = ({ text, replaces = [] }: Note, older: Note): boolean =>
+  text === older.text ||
+  replaces.includes(older.savedAtMs) ||
+  older.savedAtMs < Math.min(...replaces);
+
+const wire = struct({
+  owner_id: text,
+  saved_at_ms: safeInt,
+  note: text,
+  replaces: omitEmpty(list(safeInt)),
+  test: omitEmpty(text),
+});
 
 export const notePlaintext = (note: Note, ownerId: string): Uint8Array =>
   utf8(
-    encodeGo(wire, { owner_id: ownerId, saved_at_ms: note.savedAtMs, note: note.text, test: "" }),
+    encodeGo(wire, {
+      owner_id: ownerId,
+      saved_at_ms: note.savedAtMs,
+      note: note.text,
+      replaces: note.replaces ?? null,
+      test: "",
+    }),
   );
 
 /** February 1970. */
@@ -49,7 +105,8 @@ export function readNote(
   if (!read.ok || (read.value.owner_id === "" && read.value.test !== "probe")) {
     return accept({ text: source, savedAtMs: unprovenTimeMs(storedAtS) });
   }
-  const { owner_id, saved_at_ms: savedAtMs, note, test } = read.value;
+  const { owner_id, saved_at_ms: savedAtMs, note, replaces, test } = read.value;
   if (owner_id === "" && test === "probe") return refuse("probe");
-  return owner_id === ownerId ? accept({ text: note, savedAtMs }) : refuse("another's");
+  if (owner_id !== ownerId) return refuse("another's");
+  return accept({ text: note, savedAtMs, ...(replaces && { replaces }) });
 }

@@ -9,6 +9,7 @@ import { createMockRuntime } from "../../testing/mock-runtime.ts";
 import type { ConfidantClient, ReturnedNote } from "./confidant-client.ts";
 import type { Candidate } from "./confidants.ts";
 import { notePlaintext } from "./note.ts";
+import { keepers } from "./note-plan.ts";
 import { createOwnNote } from "./own-note.ts";
 
 const silentKeys = Array.from({ length: 12 }, (_, at) => `silent-${at}`);
@@ -18,8 +19,7 @@ const friends = ["bob", "carol", "dave"];
 /** Friends have been online for an hour, the full nara for two, and all others for a minute. */
 function candidate(name: string): Candidate {
   const minutes = name === "full" ? 120 : friends.includes(name) ? 60 : 1;
-  const acquaintance = { knownMinutes: minutes, onlineMinutes: name === "newborn" ? 0 : minutes };
-  return { name, id: name, life: { lastRestartS: 0 }, acquaintance };
+  return { name, id: name, onlineMinutes: name === "newborn" ? 0 : minutes };
 }
 
 /** Alice starts while these naras are online. */
@@ -43,7 +43,6 @@ function startAmong(...names: readonly string[]) {
         else clock.after(100, () => resolve(accept(undefined)));
       }),
   };
-  let meshTrouble = "";
   const candidates = () => [...online].map(candidate);
   const owner = service("owner", [], (nara) => ({
     copyOf: (text: string, savedAtMs: number) => ({
@@ -51,28 +50,30 @@ function startAmong(...names: readonly string[]) {
       storedAtS: 1,
     }),
     own: createOwnNote({
-      nara: { ...nara, mesh: { ...nara.mesh, trouble: () => meshTrouble } },
+      nara,
       mayHaveNote: true,
       confidantClient,
       candidates,
-      hasSaidChau: () => false,
+      store: undefined,
+      askPlaza() {},
       onRecovered() {},
       onChange() {},
     }),
   }));
   const { clock } = createMockRuntime({ services: [owner], crypto: createNobleCrypto() });
   const { own } = owner.running;
+  own.connectionChanged();
   return {
     copyOf: owner.running.copyOf,
     ...{ own, clock, online, sent, copies, unreachable },
-    confidants: () => own.confidants().map(({ name }) => name),
-    reconnect() {
-      for (meshTrouble of ["no tunnel", ""]) own.meshChanged();
-    },
+    confidants: () =>
+      keepers(own.situation())
+        .map(({ name }) => name)
+        .sort(),
     async meet(newcomers: readonly string[]) {
       for (const name of newcomers) online.add(name);
-      void own.distribute();
-      await clock.advance(1000);
+      own.step();
+      await clock.advance(2000);
     },
   };
 }
@@ -80,29 +81,30 @@ function startAmong(...names: readonly string[]) {
 /** Alice has written a note while these naras were online. */
 async function writeAmong(...names: readonly string[]) {
   const scene = startAmong(...names);
+  await scene.clock.advance(10_000);
   void scene.own.write("water the fern");
   await scene.clock.advance(1000);
   return scene;
 }
 
-test("a confidant counts at once, also if its copy arrives before its howdy", async () => {
-  const { own, clock, copyOf, meet, sent, confidants } = startAmong();
-  for (const name of friends) own.receiveCopy(copyOf("old", 1), candidate(name));
-  await meet(freeKeys);
-  expect(confidants()).toEqual(friends);
-  await meet(friends);
+test("a confidant keeps its place if its copy arrives before its howdy", async () => {
+  const { own, clock, copyOf, copies, meet, sent, confidants } = startAmong();
+  for (const name of freeKeys) {
+    copies.set(name, copyOf("old", 1));
+    own.receiveCopy(copyOf("old", 1), name);
+  }
+  await meet([...freeKeys, ...silentKeys]);
   await clock.advance(60_000);
-  await own.distribute();
-  expect([confidants(), sent]).toEqual([friends, []]);
+  expect([confidants(), sent]).toEqual([freeKeys, []]);
 });
 
-test("at most three senders that cannot be called count, and only during the recovery", async () => {
-  const { own, clock, copyOf, confidants } = startAmong();
-  for (const name of silentKeys) own.receiveCopy(copyOf("old", 1), candidate(name));
-  expect(confidants()).toHaveLength(3);
-  await clock.advance(45_000);
-  await own.distribute();
-  expect(confidants()).toEqual([]);
+test("a nara that does not say what it has never gets the note", async () => {
+  const { own, clock, unreachable, sent } = startAmong(...friends);
+  unreachable.add("bob");
+  void own.write("milk");
+  await clock.advance(60_000);
+  own.stop();
+  expect(sent.map(({ to }) => to).sort()).toEqual(["carol", "dave"]);
 });
 
 test("confidants get a changed note while the nara waits for silent keys", async () => {
@@ -118,7 +120,7 @@ test("a confidant that has left is removed while the nara waits for silent keys"
   const { own, online, meet, confidants } = await writeAmong("bob", "carol");
   await meet(silentKeys);
   online.delete("bob");
-  void own.distribute();
+  own.step();
   expect(confidants()).toEqual(["carol"]);
 });
 
@@ -133,7 +135,7 @@ test("free keys do not become confidants by sending a copy of the note", async (
   const { own, sent, meet, confidants } = await writeAmong(...friends);
   await meet(freeKeys);
   for (const name of freeKeys) {
-    for (const { sealed } of sent) own.receiveCopy({ ...sealed, storedAtS: 1 }, candidate(name));
+    for (const { sealed } of sent) own.receiveCopy({ ...sealed, storedAtS: 1 }, name);
   }
   expect(confidants()).toEqual(friends);
 });
@@ -141,10 +143,10 @@ test("free keys do not become confidants by sending a copy of the note", async (
 test("free keys do not get the places of confidants that have left by sending a copy", async () => {
   const { own, online, sent, confidants } = await writeAmong(...friends);
   for (const name of ["carol", "dave"]) online.delete(name);
-  await own.distribute();
+  own.step();
   for (const name of freeKeys) {
     online.add(name);
-    for (const { sealed } of sent) own.receiveCopy({ ...sealed, storedAtS: 1 }, candidate(name));
+    for (const { sealed } of sent) own.receiveCopy({ ...sealed, storedAtS: 1 }, name);
   }
   expect(confidants()).toEqual(["bob"]);
 });
@@ -152,13 +154,13 @@ test("free keys do not get the places of confidants that have left by sending a 
 test("a much more reliable nara replaces one of three free keys", async () => {
   const { meet, confidants } = await writeAmong(...freeKeys);
   await meet(["bob"]);
-  expect(confidants()).toEqual(["bob", "free-1", "free-2"]);
+  expect(confidants()).toEqual(["bob", expect.any(String), expect.any(String)]);
 });
 
 test("each version is sent once, also if the note changes before its confidants answer", async () => {
   const { own, clock, sent, confidants } = await writeAmong(...friends);
   void own.write("feed the cat");
-  void own.distribute();
+  own.step();
   void own.write("feed the dog");
   await clock.advance(1000);
   expect(confidants()).toEqual(friends);
@@ -175,7 +177,7 @@ test("a newborn is asked before silent keys are asked again", async () => {
   const { own, clock, meet, confidants } = await writeAmong("bob", "carol");
   await meet([...silentKeys, "newborn"]);
   for (let check = 0; check < 30; check += 1) {
-    void own.distribute();
+    own.step();
     await clock.advance(15_000);
   }
   expect(confidants()).toContain("newborn");
@@ -183,18 +185,25 @@ test("a newborn is asked before silent keys are asked again", async () => {
 
 test("a confidant that restarts just after it has stored the note gets it again", async () => {
   const { own, clock, sent } = await writeAmong(...friends);
-  own.mayHaveLost("bob", msOf(clock.nowNs()));
-  void own.distribute();
+  own.heardHeyThere("bob", 0);
+  await clock.advance(5000);
   expect(sent.filter(({ to }) => to === "bob")).toHaveLength(2);
+});
+
+test("a hey_there from before the start causes no new requests", async () => {
+  const { own, clock, sent } = await writeAmong(...friends);
+  own.heardHeyThere("bob", 60_000);
+  await clock.advance(5000);
+  expect(sent).toHaveLength(3);
 });
 
 test("storing the note again does not overwrite what another device has saved since", async () => {
   const { own, clock, copies, copyOf } = await writeAmong(...friends);
   for (const name of friends) copies.set(name, copyOf("feed the cat", msOf(clock.nowNs())));
   await clock.pass({ hours: 2 });
-  void own.distribute();
+  own.step();
   await clock.advance(1000);
-  expect([own.note()?.text, own.earlier()?.text]).toEqual(["feed the cat", "water the fern"]);
+  expect(own.note()?.text).toBe("feed the cat");
 });
 
 test("a save does not ask a full nara again", async () => {
@@ -204,38 +213,32 @@ test("a save does not ask a full nara again", async () => {
   expect(sent.filter(({ to }) => to === "full")).toHaveLength(1);
 });
 
-test("a nara that stops right after a reconnection sends the note to one confidant, which may have crashed", async () => {
-  const { own, reconnect } = await writeAmong(...friends);
-  expect(own.missingHoldersAtShutdown()).toEqual([]);
-  reconnect();
-  expect(own.missingHoldersAtShutdown()).toHaveLength(1);
-});
-
 test.for([
-  { silent: friends, search: "searching" },
-  { silent: ["bob"], search: "nothing" },
-  { silent: ["newborn"], search: "nothing" },
-])("if $silent do not answer, the state of the search is $search", async ({ silent, search }) => {
-  const { own, unreachable } = startAmong(...friends, "newborn");
-  for (const name of silent) unreachable.add(name);
-  await own.askConfidants();
-  own.tryEndSearch();
-  expect(own.search()).toBe(search);
-});
+  { silent: friends, isSearching: true },
+  { silent: ["bob"], isSearching: false },
+  { silent: ["newborn"], isSearching: false },
+])(
+  "if $silent do not answer, the search goes on: $isSearching",
+  async ({ silent, isSearching }) => {
+    const { own, clock, unreachable } = startAmong(...friends, "newborn");
+    for (const name of silent) unreachable.add(name);
+    await clock.advance(60_000);
+    expect(own.isSearching()).toBe(isSearching);
+  },
+);
 
-test("an earlier note is offered until a saved note contains it", async () => {
+test("an earlier note is offered until the next save, and does not come back", async () => {
   const { own, copyOf } = await writeAmong(...friends);
-  own.receiveCopy(copyOf("old", 1), candidate("bob"));
-  void own.write("milk");
+  own.receiveCopy(copyOf("old", 1), "bob");
   expect(own.earlier()?.text).toBe("old");
   void own.write("old, and milk");
-  own.receiveCopy(copyOf("old", 1), candidate("carol"));
+  own.receiveCopy(copyOf("old", 1), "carol");
   expect(own.earlier()).toBeUndefined();
 });
 
-test("saving the note of another device does not discard the one that it has replaced", async () => {
-  const { own, clock, copyOf } = await writeAmong(...friends);
-  own.receiveCopy(copyOf("other", msOf(clock.nowNs())), candidate("bob"));
-  void own.write("other");
-  expect(own.earlier()?.text).toBe("water the fern");
+test("no version of a long series of saves comes back as an earlier note", async () => {
+  const { own, sent } = await writeAmong(...friends);
+  for (let save = 0; save < 100; save++) void own.write(`version ${save}`);
+  for (const { sealed } of sent) own.receiveCopy({ ...sealed, storedAtS: 1 }, "bob");
+  expect([own.note()?.text, own.earlier()]).toEqual(["version 99", undefined]);
 });

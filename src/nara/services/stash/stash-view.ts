@@ -6,22 +6,16 @@
  * command.
  */
 export interface StashView {
-  /** Whether a note was found after the start of this nara. */
-  readonly search: "searching" | "found" | "nothing";
+  /** The nara still asks others for a note of an earlier run. */
+  readonly isSearching: boolean;
   /** When the note was written; 0 if there is none. */
   readonly savedAtMs: number;
-  /** An older note was recovered after a new one was written. */
+  /** There is an older version that the person has not replaced. */
   readonly hasEarlier: boolean;
-  /** The naras that keep the current version of the note, sorted by name. */
-  readonly confidants: readonly ConfidantView[];
+  /** The naras that keep the current version of the note, sorted. */
+  readonly confidants: readonly string[];
   /** Number of naras that should keep it. */
   readonly wanted: number;
   /** Notes that are kept for others. `room` is the largest number of owners. */
   readonly keeping: { readonly owners: number; readonly bytes: number; readonly room: number };
-}
-
-export interface ConfidantView {
-  readonly name: string;
-  /** When it stored the note or confirmed to have it, for the last time; 0 if the connection was lost since. */
-  readonly keptAtMs: number;
 }

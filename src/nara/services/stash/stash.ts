@@ -1,6 +1,6 @@
 /**
- * The stash: other naras keep a note for this one, and it keeps notes for them. Notes are never
- * written to a disk.
+ * The stash: other naras keep a note for this one, and it keeps notes for them. The notes of
+ * others are only in memory.
  *
  * | received message | what this nara does |
  * |---|---|
@@ -9,16 +9,14 @@
  * | stash-refresh, or a hey_there of an owner | sends the note back without a request |
  * | stash:response | decrypts the note. The one that was written last counts |
  *
- * After its start, a nara sends stash-refresh, and asks reliable neighbours for its note. While it
- * runs, it makes sure that three naras keep the note. Before it stops, it sends away all notes that
- * would be lost.
+ * own-note.ts sees to it that the device and three naras keep the note of this nara.
  *
  * Sources: docs/reference/protocol/mesh-runtime-checkpoints.md §4;
  * docs/reference/differences.md, Stash.
  */
 
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
-import { accept, type Outcome } from "../../base/outcome.ts";
+import { accept } from "../../base/outcome.ts";
 import { chau } from "../../events/chau.ts";
 import { heyThere } from "../../events/hey-there.ts";
 import { social } from "../../events/social.ts";
@@ -45,14 +43,17 @@ import {
   stashStore,
   whyRequestIsInvalid,
 } from "./messages.ts";
-import { type Note, notePlaintext } from "./note.ts";
+import type { Note } from "./note.ts";
+import { keepers } from "./note-plan.ts";
 import { createNoteReturns, responseOf } from "./note-returns.ts";
+import type { NoteStore } from "./note-store.ts";
 import { createOwnNote, type OwnNote } from "./own-note.ts";
 import type { StashView } from "./stash-view.ts";
 
 export interface StashParts {
   /** False if nobody can have a note of this nara. Then it does not ask for one. */
   readonly mayHaveNote: boolean;
+  readonly noteStore?: NoteStore | undefined;
   /** It can change at any time. */
   memory(): MemoryProfile;
   readonly neighbours: Neighbours;
@@ -63,51 +64,44 @@ export interface StashParts {
 export interface Stash {
   readonly service: Service;
   /**
-   * Writes a new note. A refusal is the reason why nobody keeps it yet. The search for confidants
-   * continues.
+   * Writes a new note, and resolves when the first confidant keeps it. A refusal is the reason why
+   * there is none yet. The search for confidants continues in both cases.
    */
-  write(text: string): Promise<Outcome<void>>;
+  readonly write: OwnNote["write"];
   note(): Note | undefined;
-  /** An older note that was recovered after a new one was written. */
+  /** An older version that the person has not replaced. The next `write` discards it. */
   earlier(): Note | undefined;
+  /** The note and the earlier one as a sealed text, for another device. */
+  exportSealed(): string;
+  /** Takes such a text. The newest note wins. */
+  importSealed(sealed: string): void;
   /** Whether this nara keeps a note for the nara with this name. */
   keepsNoteOf(name: string): boolean;
   figures(): StashFigures;
   view(): StashView;
 }
 
-/**
- * Times of the searches for the note, after the plaza has opened. The hey_there is sent within 5 s,
- * and howdys follow within 3 s. Two of the searches also send a stash-refresh, for naras that
- * missed the hey_there. Not all of them do, because everybody on the plaza receives it.
- */
-const searches = [
-  { atMs: 8500, isOnPlaza: true },
-  { atMs: 20_000, isOnPlaza: false },
-  { atMs: 45_000, isOnPlaza: true },
-  { atMs: 90_000, isOnPlaza: false },
-] as const;
-/** Start of the searches for naras that do not use the plaza. */
+/** Start of the search for naras that do not use the plaza. */
 const withoutPlazaMs = 10_000;
 /** Time between two checks of the confidants. */
-const distributePeriodMs = 15_000;
-/** A check waits this long after a message of a confidant. By then, both know each other's keys. */
-const settledMs = 4000;
+const checkPeriodMs = 15_000;
+/** Presence has handled a chau by then. */
+const afterChauMs = 1000;
 /** An older hey_there was recovered from others. Its author has not just returned. */
 const maxHeyThereAgeNs = 300_000_000_000n;
 
 export function createStash(parts: StashParts): Stash {
   const { neighbours, onChange } = parts;
   const room = (): number => maxOwners(parts.memory().mode);
-  const keeper = createKeeper(room, (name) => stash.running.minutesOnline(name));
+  const keeper = createKeeper(room, (name) => stash.running.tierOf(name));
   const keepsNoteOf = (name: string): boolean => keeper.of(name) !== undefined;
   const stashRefresh = createStashRefresh(keepsNoteOf);
 
   const candidatesOf = (nara: ServiceContext): readonly Candidate[] =>
-    reachableNeighbours(nara, neighbours).flatMap(({ name, status, life }) => {
+    reachableNeighbours(nara, neighbours).flatMap(({ name, status }) => {
       const id = nara.keyring.idOf(name) || status.id || namePrefix + name;
       if (name === nara.me.name) return [];
-      return { name, id, life, acquaintance: nara.standing.acquaintanceWith(name) };
+      return { name, id, onlineMinutes: nara.lives.onlineMinutesOf(name) };
     });
 
   const stash = service("stash", [...stashBehaviours, stashRefresh], (nara) => {
@@ -119,14 +113,14 @@ export function createStash(parts: StashParts): Stash {
       mayHaveNote: parts.mayHaveNote,
       confidantClient: createConfidantClient(nara),
       candidates: () => candidatesOf(nara),
-      hasSaidChau: (name) => neighbours.neighbour(name)?.life.online === "OFFLINE",
+      store: parts.noteStore,
+      askPlaza() {
+        if (nara.plazaIsOpen()) nara.emit(stashRefresh, { owner_id: me.id, owner: me.name });
+      },
       onRecovered: (count) => void nara.emit(stashRecovered, { count }),
       onChange,
     });
-    const distributeNote = (): void => void own.distribute();
-    const distributeSoon = () => nara.after(settledMs, distributeNote);
-    const isConfidant = (name: string): boolean =>
-      own.confidants().some((confidant) => confidant.name === name);
+    const confidants = () => keepers(own.situation()).map(({ name }) => name);
 
     // ── Notes of others ──────────────────────────────────────────────────────────────────────
 
@@ -164,113 +158,73 @@ export function createStash(parts: StashParts): Stash {
       const { From: name } = payload;
       if (clock.nowNs() - tsNs > maxHeyThereAgeNs) return;
       returns.pushAfterRestart(name);
-      if (isConfidant(name)) {
-        own.mayHaveLost(name, msOf(tsNs));
-        distributeSoon();
-      }
+      own.heardHeyThere(name, msOf(clock.nowNs() - tsNs));
     });
 
     // ── The note of this nara ────────────────────────────────────────────────────────────────
 
     nara.on(chau, ({ payload }) => {
-      if (isConfidant(payload.From)) distributeSoon();
+      if (confidants().includes(payload.From)) nara.after(afterChauMs, own.step);
     });
 
     nara.on(stashResponse, (message) => {
       const given = readReturnedNote(message.payload);
       if (message.payload.owner_id !== me.id) nara.countDrop("not_for_me");
-      else if (given !== undefined) {
-        own.receiveCopy(given, authorOf(message));
-        distributeSoon();
-      }
+      else if (given !== undefined) own.receiveCopy(given, message.from);
     });
 
-    const stopListening = nara.mesh.onChange(own.meshChanged);
-
-    let hasStarted = false;
-    const search = (): void => {
-      if (hasStarted) return;
-      hasStarted = true;
-      if (parts.mayHaveNote) planSearches(1);
-      else own.tryEndSearch();
-    };
-    /** A search that cannot end is repeated with twice the pauses. */
-    const planSearches = (slowdown: number): void => {
-      for (const { atMs, isOnPlaza } of searches) {
-        nara.after(atMs * slowdown, async () => {
-          await look(isOnPlaza);
-          if (atMs === searches.at(-1)?.atMs && !own.tryEndSearch()) planSearches(2 * slowdown);
-        });
-      }
-    };
-    const look = async (isOnPlaza: boolean): Promise<void> => {
-      // Without a mesh address, this nara cannot receive its note.
-      if (own.lacksCopies() && nara.mesh.address() !== "") {
-        if (isOnPlaza && nara.plazaIsOpen()) {
-          nara.emit(stashRefresh, { owner_id: me.id, owner: me.name });
-        }
-        const outcome = await own.askConfidants();
-        if (outcome.ok) distributeSoon();
-        else nara.log.info(outcome.refusal);
-      }
-    };
+    let meshTrouble = nara.mesh.trouble();
+    const stopListening = nara.mesh.onChange(() => {
+      const before = meshTrouble;
+      meshTrouble = nara.mesh.trouble();
+      if (meshTrouble !== before) own.connectionChanged();
+    });
 
     return {
-      write: own.write,
-      note: own.note,
-      earlier: own.earlier,
+      ...own,
       figures: () => ({
         stored: keeper.count,
         bytes: keeper.bytes,
-        confidants: own.confidants().length,
+        confidants: confidants().length,
       }),
-      view: () => viewOf(own),
-      minutesOnline: (name: string) =>
-        nara.standing.has(name)
-          ? Number.POSITIVE_INFINITY
-          : nara.standing.acquaintanceWith(name).onlineMinutes,
+      view: (): StashView => ({
+        isSearching: own.isSearching(),
+        savedAtMs: own.note()?.savedAtMs ?? 0,
+        hasEarlier: own.earlier() !== undefined,
+        confidants: confidants().sort(),
+        wanted: wantedConfidants,
+        keeping: { owners: keeper.count, bytes: keeper.bytes, room: room() },
+      }),
+      tierOf: nara.trust.tierOf,
       start() {
-        nara.onPlazaOpen(search);
-        nara.after(withoutPlazaMs, search);
-        nara.every(() => distributePeriodMs, distributeNote);
+        const cancelStart = nara.after(withoutPlazaMs, own.connectionChanged);
+        nara.onPlazaOpen(() => {
+          cancelStart();
+          own.connectionChanged();
+        });
+        nara.every(() => checkPeriodMs, own.step);
         return accept(undefined);
       },
       stop() {
         stopListening();
-        sendBeforeShutdown(nara, own);
+        own.stop();
       },
     };
-  });
-
-  /** Sends notes before this nara stops, without waiting for answers. */
-  const sendBeforeShutdown = (nara: ServiceContext, own: OwnNote): void => {
-    const note = own.note();
-    for (const to of own.missingHoldersAtShutdown()) {
-      if (note === undefined) break;
-      const sealed = nara.seal(notePlaintext(note, nara.me.id));
-      const ts = secondsOf(nara.clock.nowNs());
-      nara.emit(stashStore, { owner_id: nara.me.id, owner: nara.me.name, ...sealed, ts }, { to });
-    }
-    const reachableNames = new Set(reachableNeighbours(nara, neighbours).map(({ name }) => name));
-    for (const kept of keeper.all()) {
-      if (!reachableNames.has(kept.owner.name)) continue;
-      nara.emit(stashResponse, responseOf(kept.owner.id, "", kept), { to: kept.owner });
-    }
-  };
-
-  const viewOf = (own: OwnNote): StashView => ({
-    search: own.search(),
-    savedAtMs: own.note()?.savedAtMs ?? 0,
-    hasEarlier: own.earlier() !== undefined,
-    confidants: own.confidants().map(({ name, keptAtMs }) => ({ name, keptAtMs })),
-    wanted: wantedConfidants,
-    keeping: { owners: keeper.count, bytes: keeper.bytes, room: room() },
   });
 
   return {
     service: stash,
     keepsNoteOf,
-    ...forward(stash, "write", "note", "earlier", "figures", "view"),
+    ...forward(
+      stash,
+      "write",
+      "note",
+      "earlier",
+      "exportSealed",
+      "importSealed",
+      "figures",
+      "view",
+    ),
   };
 }
 

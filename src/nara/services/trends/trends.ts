@@ -9,7 +9,7 @@ import { shuffled } from "../../base/shuffled.ts";
 import { trendNameOf } from "../../base/trend-founder.ts";
 import { monthAt, vibeOf } from "../../identity/barrio.ts";
 import type { Personality } from "../../identity/looks.ts";
-import { isOnline, type Neighbour } from "../../neighbours/neighbourhood.ts";
+import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { type Service, service } from "../../runtime/service.ts";
 import { joinsBelow, leavesBelow, startsBelow, trendBuzz, trendSides } from "./chances.ts";
 import { isValidTrend, noTrend, type Trend, trendEmojis, validEmoji } from "./trend-names.ts";

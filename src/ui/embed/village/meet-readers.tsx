@@ -9,7 +9,6 @@ import { Creature } from "../../components/creature/creature.tsx";
 import { Dialog } from "../../components/dialog.tsx";
 import { GuardedButton } from "../../components/guarded-button.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
-import { NoteLossWarning } from "../../features/notebook/note-loss-warning.tsx";
 
 /** @param props.website any text, because it comes from the address. */
 export const MeetReaders = (props: { readonly website: string }) => {
@@ -25,7 +24,6 @@ export const MeetReaders = (props: { readonly website: string }) => {
         <Creature looks={me} />
         <p>{texts.meetExplanation(<NaraName name={me.name} withRealName />)}</p>
         <p>{texts.meetWarning}</p>
-        <NoteLossWarning />
         <p class="buttons">
           <GuardedButton isBusy={answer.busy()} onClick={() => void go()}>
             {texts.goThere}

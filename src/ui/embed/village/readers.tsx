@@ -236,18 +236,18 @@ function createActions(chosenName: () => string, answer: CommandAnswer) {
   return {
     wave: (name = chosenName()) =>
       answer.send(
-        () => client.ask("wave", { name }),
+        () => client.ask("wave", [name]),
         // All readers are on the plaza, so the wave arrives at once.
         () => scene.sentences.waves({ actor: null, target: name, stamps: 0, ageMs: 0 }),
       ),
     tease: (name = chosenName()) =>
       answer.send(
-        () => client.ask("tease", { name }),
+        () => client.ask("tease", [name]),
         (sent) => teaseResult(deedResults, jokes, sent, name),
       ),
     play: (hand: (typeof hands)[number]) =>
       answer.send(
-        () => client.ask("play", { name: chosenName(), hand }),
+        () => client.ask("play", [chosenName(), hand]),
         (result) => gameResult(games, result),
       ),
   };

@@ -2,7 +2,7 @@
 
 import { createSignal, For, Show } from "solid-js";
 import type { Hand } from "../../../nara/base/hands.ts";
-import type { GameResult } from "../../../nara/services/rock-paper-scissors/rock-paper-scissors.ts";
+import type { GameResult } from "../../../nara/services/rock-paper-scissors/games-view.ts";
 import type { Mood } from "../../../shared/creature/face.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
@@ -25,7 +25,7 @@ export const Game = (props: { readonly name: string }) => {
     if (answer.busy()) return;
     setMine(hand);
     setPlayed(undefined);
-    const result = await answer.waitFor(client.ask("play", { name: props.name, hand }));
+    const result = await answer.waitFor(client.ask("play", [props.name, hand]));
     if (result.ok) {
       setPlayed(result.value);
       answer.show(gameResult(texts, result.value));

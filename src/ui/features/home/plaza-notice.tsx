@@ -1,9 +1,8 @@
-/** Warns about a lost connection, a note that nobody keeps, a failed postcard, and a wrong clock. */
+/** Warns about a lost connection, a failed postcard, and a wrong clock. */
 import { createMemo, For, Show } from "solid-js";
 import { HoodLink, Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { isLeftOnPurpose } from "../../components/left-on-purpose.ts";
-import { NoteNotice } from "./note-notice.tsx";
 import { offlineText, troublesOf } from "./plaza-warnings.ts";
 
 export const PlazaNotice = () => {
@@ -16,7 +15,6 @@ export const PlazaNotice = () => {
   return (
     <>
       <div role="status">
-        <NoteNotice />
         <For each={troublesOf(texts, client)}>{(line) => <p class="notice">{line}</p>}</For>
         <Show when={client.outbox.some(({ state }) => state === "failed")}>
           <p class="notice">

@@ -10,7 +10,6 @@ import { EmbedOffer } from "../../components/embed-offer.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { ShareNara } from "../../components/share-nara.tsx";
 import { HowToInstall } from "../home/install/how-to-install.tsx";
-import { isNoteInDanger } from "../notebook/guard-note.ts";
 import "./me.css";
 
 /** The views that Me leads to, with the paths of their pictures, 24 units wide and high. */
@@ -28,7 +27,7 @@ export const Me = () => {
   const { client, installer } = usePage();
   const texts = useTexts("me");
   const common = useTexts("common");
-  const { me, stash } = client.view;
+  const { me } = client.view;
   return (
     <section class="view me" aria-labelledby="page-title">
       <header>
@@ -54,13 +53,7 @@ export const Me = () => {
                     <path d={pictures[view]} />
                   </svg>
                   <span>
-                    {texts.places[view].label}{" "}
-                    <Show
-                      when={view === "notebook" && isNoteInDanger(stash)}
-                      fallback={<small>{texts.places[view].meaning}</small>}
-                    >
-                      <small class="trouble">{texts.noteInDanger}</small>
-                    </Show>
+                    {texts.places[view].label} <small>{texts.places[view].meaning}</small>
                   </span>
                 </Link>
               </li>

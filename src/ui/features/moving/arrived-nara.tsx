@@ -1,6 +1,8 @@
 /** Shows the nara that arrived from another device or a website, and asks before it replaces the present one. */
+
 import { createResource, createSignal, Show } from "solid-js";
 import { followNews } from "../../base/follow-news.ts";
+import { unpackKnownLooks } from "../../base/known-looks.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
@@ -30,7 +32,7 @@ function letServerRemember(name: string): void {
 }
 
 export const ArrivedNara = (props: ArrivedNaraProps) => {
-  const { client, flags, album } = usePage();
+  const { client, flags, album, values } = usePage();
   const texts = useTexts("moving");
   const question = props.isKeptGuest ? texts.kept : texts.arrived;
   const answer = createAnswer();
@@ -49,6 +51,7 @@ export const ArrivedNara = (props: ArrivedNaraProps) => {
 
   const accept = async (): Promise<void> => {
     flags.set("birth-shown", true);
+    unpackKnownLooks(values, arrived()?.knownLooks ?? "");
     const unpacked = await answer.waitFor(client.ask("unpack-nara", input));
     if (!unpacked.ok) return;
     setDone(true);

@@ -2,26 +2,17 @@
 import { createEffect, createMemo, on, onCleanup } from "solid-js";
 import type { PageContext } from "../../base/page-context.ts";
 
-type NoteCopies = Pick<
-  PageContext["client"]["view"]["stash"],
-  "savedAtMs" | "confidants" | "hasEarlier"
->;
-
-/** No confidant has confirmed the note since the last lost connection. */
-export const isNoteInDanger = (stash: NoteCopies): boolean =>
-  stash.savedAtMs > 0 && stash.confidants.every(({ keptAtMs }) => keptAtMs === 0);
-
-/** Confidants keep only the latest note, not an earlier one. */
-export const mayHaveOnlyCopy = (stash: NoteCopies): boolean =>
-  isNoteInDanger(stash) || stash.hasEarlier;
-
 type NotePage = Pick<PageContext, "client" | "noteDraft">;
 
 const isRunning = (client: NotePage["client"]): boolean => client.host().status === "running";
 
+/** Neither the device nor a friend keeps the note. */
+export const isNoteInDanger = ({ storage, view }: NotePage["client"]): boolean =>
+  storage() !== "working" && view.stash.savedAtMs > 0 && view.stash.confidants.length === 0;
+
 /** Whether text would be lost if this page and its nara stopped now. */
 export const wouldLoseText = ({ client, noteDraft: [draft] }: NotePage): boolean =>
-  draft() !== undefined || (isRunning(client) && mayHaveOnlyCopy(client.view.stash));
+  draft() !== undefined || (isRunning(client) && isNoteInDanger(client));
 
 export function guardNote(page: NotePage): void {
   const { client } = page;

@@ -2,34 +2,28 @@ import { expect, test } from "vitest";
 import { notebook as texts } from "../../../locales/en/me.ts";
 import { excessBytes, noteSafety, updatedDraft } from "./note-status.ts";
 
-const friends = (count: number) =>
-  Array.from({ length: count }, (_, at) => ({ name: `friend-${at}`, keptAtMs: 1 }));
 const kept = (count: number, savedAtMs = 1) => ({
   savedAtMs,
-  search: "found" as const,
-  confidants: friends(count),
+  isSearching: false,
+  confidants: ["bob", "carol", "dave"].slice(0, count),
   wanted: 3,
 });
+const searching = { ...kept(0, 0), isSearching: true };
+const usual = { isOffline: false, isOnDevice: true };
 
 test("the text says how safe a note is", () => {
-  expect(noteSafety(texts, { ...kept(0, 0), search: "searching" }, false)).toContain(
-    "Asking your friends",
-  );
-  expect(noteSafety(texts, { ...kept(0, 0), search: "nothing" }, false)).toContain(
-    "No friend keeps a note",
-  );
-  expect(noteSafety(texts, kept(0), false)).toContain("or the note will be lost");
-  expect(noteSafety(texts, kept(1), false)).toBe(
+  expect(noteSafety(texts, searching, usual)).toContain("Asking your friends");
+  expect(noteSafety(texts, kept(0, 0), usual)).toContain("No friend keeps a note");
+  expect(noteSafety(texts, kept(0), usual)).toContain("saved on this device");
+  expect(noteSafety(texts, kept(1), usual)).toBe(
     "1 of 3 friends keeps your note. Looking for more.",
   );
-  expect(noteSafety(texts, kept(2), false)).toContain("2 of 3 friends keep your note");
-  expect(noteSafety(texts, kept(3), false)).toContain("Your note is safe");
+  expect(noteSafety(texts, kept(2), usual)).toContain("2 of 3 friends keep your note");
+  expect(noteSafety(texts, kept(3), usual)).toContain("Your note is safe");
 });
 
 test("without a connection, nobody is asked for the note", () => {
-  expect(noteSafety(texts, { ...kept(0, 0), search: "searching" }, true)).toContain(
-    "No connection",
-  );
+  expect(noteSafety(texts, searching, { ...usual, isOffline: true })).toContain("No connection");
 });
 
 test("notes of others are counted", () => {
@@ -43,8 +37,8 @@ test("the size of a note is counted in UTF-8 bytes", () => {
   expect(excessBytes("ünü", 3)).toBe(2);
 });
 
-test("without a connection, the note is not called safe", () => {
-  expect(noteSafety(texts, kept(3), true)).toContain("cannot reach");
+test("the text warns if neither the device nor a friend keeps the note", () => {
+  expect(noteSafety(texts, kept(0), { ...usual, isOnDevice: false })).toContain("will be lost");
 });
 
 const draft = { text: "milk", basedOn: "" };

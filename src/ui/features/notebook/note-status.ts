@@ -3,21 +3,20 @@ import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { StashView } from "../../../nara/view/view.ts";
 import type { NoteDraft } from "../../base/page-context.ts";
 
-type NoteState = Pick<StashView, "savedAtMs" | "search" | "confidants" | "wanted">;
+type NoteState = Pick<StashView, "savedAtMs" | "isSearching" | "confidants" | "wanted">;
 
-/** How safe the note is. @param isOffline the connection is lost, or no friend has answered since it is back */
+/** How safe the note is. */
 export function noteSafety(
   { safety }: Catalogue["notebook"],
-  { savedAtMs, search, confidants, wanted }: NoteState,
-  isOffline: boolean,
+  { savedAtMs, isSearching, confidants, wanted }: NoteState,
+  { isOffline, isOnDevice }: { readonly isOffline: boolean; readonly isOnDevice: boolean },
 ): string {
   const count = confidants.length;
   if (savedAtMs === 0) {
     if (isOffline) return safety.offline;
-    return search === "searching" ? safety.searching : safety.noNote;
+    return isSearching ? safety.searching : safety.noNote;
   }
-  if (count === 0) return safety.notKept;
-  if (isOffline) return safety.unreachable;
+  if (count === 0) return isOnDevice ? safety.onlyHere : safety.notKept;
   return count < wanted ? safety.keptByFew(count, wanted) : safety.safe;
 }
 

@@ -1,6 +1,6 @@
-/** A dialog with one private note, which friends keep encrypted, and a list of these friends. */
+/** A dialog with one private note, which the device and friends keep encrypted, and a list of these friends. */
 
-import { createEffect, createSignal, For, on, Show } from "solid-js";
+import { createEffect, createSignal, For, on, Show, untrack } from "solid-js";
 import { longestNoteBytes } from "../../../worker/protocol.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
@@ -40,16 +40,15 @@ export const Notebook = () => {
     setEarlier(result.value.earlier?.text);
   };
   createEffect(on([() => stash.savedAtMs, () => stash.hasEarlier], () => void read()));
-  // "Saved." is no longer true when no friend keeps the note. A refusal is no longer true when one does.
-  createEffect(
-    on(
-      () => stash.confidants.length,
-      (count) => {
-        const isOutdated = answer.refused() ? count > 0 : count === 0;
-        if (isOutdated) answer.show("");
-      },
-    ),
-  );
+  // A refusal is no longer true when a friend keeps the note.
+  createEffect(() => {
+    if (stash.confidants.length > 0 && untrack(answer.refused)) answer.show("");
+  });
+  const safety = (): string =>
+    noteSafety(texts, stash, {
+      isOffline: isCutOff(client.view),
+      isOnDevice: client.storage() === "working",
+    });
 
   const save = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
@@ -87,14 +86,11 @@ export const Notebook = () => {
           <p
             id="note-safety"
             class="help"
-            classList={{ trouble: !answer.busy() && isNoteInDanger(stash) }}
+            classList={{ trouble: !answer.busy() && isNoteInDanger(client) }}
             aria-live="polite"
           >
             <Show when={excess() === 0} fallback={texts.tooLong(excess())}>
-              <Show
-                when={isChanged()}
-                fallback={noteSafety(texts, stash, isCutOff(client.view) || isNoteInDanger(stash))}
-              >
+              <Show when={isChanged()} fallback={safety()}>
                 {texts.notSaved}
               </Show>
             </Show>
@@ -128,10 +124,10 @@ export const Notebook = () => {
         <h3>{texts.friendsTitle}</h3>
         <ul class="buttons" aria-label={texts.friendsTitle}>
           <For each={stash.confidants}>
-            {(confidant) => (
+            {(name) => (
               <li class="confidant">
-                <Face name={confidant.name} size={40} />
-                <NaraName name={confidant.name} />
+                <Face name={name} size={40} />
+                <NaraName name={name} />
               </li>
             )}
           </For>

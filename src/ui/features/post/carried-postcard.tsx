@@ -18,7 +18,7 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
   const stampIt = async (stamp: (typeof stamps)[number]): Promise<void> => {
     if (answer.busy()) return;
     const { id } = props.card;
-    await answer.waitFor(client.ask("answer-postcard", { id, stamp }));
+    await answer.waitFor(client.ask("answerPostcard", [id, stamp]));
   };
   // Made once, so that the link keeps the focus when the time changes.
   const sender = (

@@ -36,7 +36,7 @@ export const ReplyButton = (props: ReplyButtonProps) => {
     if (isSent()) return;
     setClicked(true);
     props.onSend(name);
-    void answer.waitFor(client.ask(kind, { name }));
+    void answer.waitFor(client.ask(kind, [name]));
   };
   return (
     <>

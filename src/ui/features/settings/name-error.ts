@@ -1,4 +1,4 @@
-/** Rules for names that this program gives (docs/reference/differences.md, Trust). */
+/** Rules for names that this program gives (docs/reference/differences.md, Presence). */
 import type { Catalogue } from "../../../locales/catalogue.ts";
 
 const maxNameCharacters = 63;

@@ -1,12 +1,11 @@
 /** What my nara believes of a nara, now or earlier, and the events behind each belief. */
 
 import { createSignal, For, Show } from "solid-js";
-import type { BeliefView, NeighbourView, ReasonView } from "../../../nara/view/view.ts";
+import type { BeliefView, NeighbourView } from "../../../nara/view/view.ts";
 import { askNara } from "../../base/ask-nara.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Fold, Select } from "../../components/fields.tsx";
-import { PlainNamesIn } from "../../components/nara-name.tsx";
-import { eventsValueText, shownValueText, witnessText } from "./opinion-values.ts";
+import { beliefText, valueText } from "./opinion-values.ts";
 import { EventRow, Section, Trouble } from "./parts.tsx";
 
 const hoursAgo = { now: 0, hour: 1, sixHours: 6, day: 24, week: 7 * 24 };
@@ -44,46 +43,51 @@ export const Beliefs = (props: BeliefsProps) => {
           onChoose={setMoment}
         />
         <For each={answer.value()}>
-          {(belief) => (
-            <Belief belief={belief} neighbour={moment() === "now" ? props.neighbour : undefined} />
-          )}
+          {(belief) => <Belief belief={belief} all={answer.value() ?? []} />}
         </For>
       </div>
     </Section>
   );
 };
 
-const Belief = (props: Pick<BeliefsProps, "neighbour"> & { readonly belief: BeliefView }) => {
+const Belief = (props: { readonly belief: BeliefView; readonly all: readonly BeliefView[] }) => {
   const { now } = usePage();
   const texts = useTexts("opinions");
   const common = useTexts("common");
   const { belief } = props.belief;
-  const eventsValue = (): string => eventsValueText(texts, common, props.belief, now());
-  const shownValue = (): string =>
-    (props.neighbour && shownValueText(texts, common, belief, props.neighbour, now())) ??
-    eventsValue();
-  const listed = () => props.belief.reasons.filter(({ status }) => status !== "superseded");
-  const unlisted = (): number => props.belief.total - listed().length;
+  const textOf = (value: number | undefined) => valueText(texts, common, belief, value, now());
+  const dates = useTexts("dates");
+  const result = () => beliefText(texts, common, props.belief, props.all, now());
+  const unlisted = (): number => props.belief.total - props.belief.reasons.length;
   return (
     <Fold
       title={
         <>
-          <span>{texts.beliefs[belief]}</span> <strong class="belief">{shownValue()}</strong>
+          <span>{texts.beliefs[belief]}</span> <strong class="belief">{result()}</strong>
         </>
       }
     >
-      <Show when={shownValue() !== eventsValue()}>
-        <p class="help">{texts.eventsAloneSay(eventsValue())}</p>
+      <Show
+        when={props.belief.summary}
+        fallback={props.belief.total === 0 && <p class="help">{texts.noReasons}</p>}
+      >
+        {(summary) => (
+          <p class="help">
+            {texts.summary[summary().source](
+              dates.dateAndTime(summary().untilMs),
+              summary().value === props.belief.value ? result() : textOf(summary().value),
+            )}{" "}
+            {summary().value !== props.belief.value && texts.since(result())}
+          </p>
+        )}
       </Show>
       <ul class="rows">
-        <For each={listed()} fallback={<li class="help">{texts.noReasons}</li>}>
+        <For each={props.belief.reasons}>
           {(reason) => (
             <li>
               <EventRow entry={reason}>
-                <strong>
-                  <PlainNamesIn text={witnessText(texts, common, belief, reason, now())} />
-                </strong>{" "}
-                <Status status={reason.status} />{" "}
+                <strong>{textOf(reason.value)}</strong>
+                {" · "}
               </EventRow>
             </li>
           )}
@@ -93,15 +97,5 @@ const Belief = (props: Pick<BeliefsProps, "neighbour"> & { readonly belief: Beli
         <p class="help">{texts.unlisted(unlisted())}</p>
       </Show>
     </Fold>
-  );
-};
-
-/** How much an event counts for a belief. */
-export const Status = (props: Pick<ReasonView, "status">) => {
-  const texts = useTexts("opinions");
-  return (
-    <span class="status" data-status={props.status} title={texts.statusMeaning[props.status]}>
-      {texts.status[props.status]}
-    </span>
   );
 };

@@ -5,7 +5,6 @@ import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer } from "../../components/answer.tsx";
 import { createSettingChanges, Select, TextField, Toggle } from "../../components/fields.tsx";
 import { offlineText } from "../home/plaza-warnings.ts";
-import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
 import { recoveryText, webApiUrl } from "./mesh-words.ts";
 import { DropTable, Fact, Section } from "./parts.tsx";
 
@@ -53,7 +52,6 @@ const Plaza = () => {
         </TextField>
         <Show when={url().trim() !== client.settings().plazaUrl}>
           <p>{texts.warning}</p>
-          <NoteLossWarning />
         </Show>
         <Answer answer={answer} />
       </form>

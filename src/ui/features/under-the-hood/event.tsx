@@ -12,7 +12,6 @@ import { Fold } from "../../components/fields.tsx";
 import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
 import { Time } from "../../components/time.tsx";
 import { withJoke } from "../../components/with-joke.ts";
-import { Status } from "./beliefs.tsx";
 import { arrivalText, proofText } from "./events/event-origin.ts";
 import { valueText } from "./opinion-values.ts";
 import { Trouble } from "./parts.tsx";
@@ -81,8 +80,7 @@ const EventContent = (props: { readonly event: EventView }) => {
               {(effect) => (
                 <li>
                   <bdi translate="no">{effect.about}</bdi> · {opinions.beliefs[effect.belief]}:{" "}
-                  <strong>{valueText(opinions, common, effect.belief, effect.value, now())}</strong>{" "}
-                  <Status status={effect.status} />
+                  <strong>{valueText(opinions, common, effect.belief, effect.value, now())}</strong>
                 </li>
               )}
             </For>

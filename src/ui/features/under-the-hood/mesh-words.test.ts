@@ -3,8 +3,8 @@ import { recovery as texts } from "../../../locales/en/under-the-hood.ts";
 import { recoveryText, webApiUrl } from "./mesh-words.ts";
 
 test("fetching memories shows its progress, and afterwards its result", () => {
-  const lastRecovery = { eventCount: 12, sources: ["fox"], givenUp: [], endedAtMs: 1 };
-  const recoveryProgress = { ...lastRecovery, wanted: 5000, isWaiting: false };
+  const lastRecovery = { eventCount: 12, sources: ["fox"] };
+  const recoveryProgress = lastRecovery;
   const never = { recoveryProgress: null, lastRecovery: null };
   expect(recoveryText(texts, never)).toBe("");
   expect(recoveryText(texts, { recoveryProgress, lastRecovery })).toBe(

@@ -2,17 +2,17 @@
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import { withSign } from "../../../locales/formats.ts";
-import type { Belief } from "../../../nara/projections/reasons.ts";
-import type { BeliefView, NeighbourView, ReasonView } from "../../../nara/view/view.ts";
+import type { Belief, BeliefView } from "../../../nara/view/view.ts";
 
-/** The value of an opinion, or what one witness says. */
+/** @param value undefined for an event that a summary contains */
 export const valueText = (
   texts: Catalogue["opinions"],
   common: Catalogue["common"],
   belief: Belief,
-  value: number,
+  value: number | undefined,
   nowMs: number,
 ): string => {
+  if (value === undefined) return texts.inSummary;
   switch (belief) {
     case "online":
       return value > 0 ? texts.online : texts.notOnline;
@@ -28,49 +28,19 @@ export const valueText = (
   }
 };
 
-/**
- * The value in the view of a neighbour. It can differ from what the events say, because newspapers
- * and howdys count too. Undefined for opinions that follow from events alone.
- */
-export const shownValueText = (
-  texts: Catalogue["opinions"],
-  common: Catalogue["common"],
-  belief: Belief,
-  { online, firstSeenAtMs, restarts, lastRestartAtMs }: NeighbourView,
-  nowMs: number,
-): string | undefined => {
-  const when = (atMs: number): string => (atMs > 0 ? common.timeAgo(nowMs, atMs) : texts.unknown);
-  switch (belief) {
-    case "online":
-      return common.online[online];
-    case "start-time":
-      return when(firstSeenAtMs);
-    case "restarts":
-      return String(restarts);
-    case "last-restart":
-      return restarts === 0 && firstSeenAtMs > 0 ? texts.never : when(lastRestartAtMs);
-    default:
-      return undefined;
-  }
-};
-
-/** The value that follows from the events alone. */
-export const eventsValueText = (
+/** The value of a belief. @param all the beliefs about the same nara */
+export function beliefText(
   texts: Catalogue["opinions"],
   common: Catalogue["common"],
   { belief, value, online }: BeliefView,
+  all: readonly BeliefView[],
   nowMs: number,
-): string =>
-  belief === "online" ? common.online[online] : valueText(texts, common, belief, value, nowMs);
-
-/** "bob: 7": a witness and what it says. Events about uptime have no value of their own. */
-export const witnessText = (
-  texts: Catalogue["opinions"],
-  common: Catalogue["common"],
-  belief: Belief,
-  { reporter, value }: Pick<ReasonView, "reporter" | "value">,
-  nowMs: number,
-): string => {
-  if (belief === "uptime" && reporter !== "") return reporter;
-  return `${reporter || texts.manyWitnesses}: ${valueText(texts, common, belief, value, nowMs)}`;
-};
+): string {
+  if (belief === "online") return common.online[online];
+  const isKnown = (wanted: Belief): boolean =>
+    all.some((one) => one.belief === wanted && one.value > 0);
+  const hasNeverRestarted = isKnown("start-time") && !isKnown("restarts");
+  return belief === "last-restart" && hasNeverRestarted
+    ? texts.never
+    : valueText(texts, common, belief, value, nowMs);
+}

@@ -27,7 +27,7 @@ export const Deeds = (props: DeedsProps) => {
   const wave = async (): Promise<void> => {
     const { name } = props;
     const sent = await answer.send(
-      () => client.ask("wave", { name }),
+      () => client.ask("wave", [name]),
       (result) => waveResult(results, result, name),
     );
     if (sent?.isKept) props.onReceived();
@@ -38,7 +38,7 @@ export const Deeds = (props: DeedsProps) => {
     if (mustWait()) return;
     const { name } = props;
     const sent = await answer.send(
-      () => client.ask("tease", { name }),
+      () => client.ask("tease", [name]),
       (result) => teaseResult(results, jokes, result, name),
     );
     if (sent?.isKept) props.onReceived();

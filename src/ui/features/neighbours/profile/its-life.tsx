@@ -48,7 +48,7 @@ export const YouTwo = (props: { readonly name: string; readonly knowsCharacter: 
     if (found === undefined) return [];
     const known = props.knowsCharacter ? found : { ...found, opinionOfMe: 0 };
     const souvenirs = souvenirsOf(album.latest, view.me.id);
-    return sharedMemories(texts, props.name, known, souvenirs, view.games.opponents, now());
+    return sharedMemories(texts, props.name, known, souvenirs, now());
   };
   return (
     <Section title={texts.youTwo}>

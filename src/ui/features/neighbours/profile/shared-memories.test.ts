@@ -19,19 +19,17 @@ test("the character of a nara is one sentence", () => {
 });
 
 test("two naras remember only what they did together", () => {
-  expect(sharedMemories(texts, "ann", stranger, [], [], nowMs)).toEqual([]);
+  expect(sharedMemories(texts, "ann", stranger, [], nowMs)).toEqual([]);
   const friend = {
     sinceMs: nowMs - 3 * 86_400_000,
     teases: { byMe: 1, ofMe: 3 },
     postcardsPassedOn: 1,
     opinionOfMe: 2.5,
   };
-  const opponents = [{ name: "ann", won: 2, lost: 0, drawn: 1 }];
-  expect(sharedMemories(texts, "ann", friend, [], opponents, nowMs)).toEqual([
+  expect(sharedMemories(texts, "ann", friend, [], nowMs)).toEqual([
     "Your nara has known it for at least 3 days.",
     "It has teased your nara 3 times.",
     "Your nara has teased it once.",
-    "Games: your nara won 2, it won 0, 1 drawn.",
     "It has passed on one of your postcards.",
     "It probably likes your nara a lot.",
   ]);
@@ -55,9 +53,9 @@ test("games and postcards in the album count, although the nara has forgotten th
     game("bob", "drawn"),
     postcardSouvenir(card, view),
   ];
-  expect(sharedMemories(texts, "ann", stranger, album, [], nowMs)).toEqual([
+  expect(sharedMemories(texts, "ann", stranger, album, nowMs)).toEqual([
     "Your nara has known it for at least 2 h.",
-    "Games: your nara won 1, it won 1, 0 drawn.",
+    "Games that you began: your nara won 1, it won 1, 0 drawn.",
     "It has passed on one of your postcards.",
   ]);
 });

@@ -1,7 +1,7 @@
 /** What my nara and a neighbour have done together. */
 
 import type { Catalogue } from "../../../../locales/catalogue.ts";
-import type { AcquaintanceView, GamesView, Score } from "../../../../nara/view/view.ts";
+import type { AcquaintanceView, Score } from "../../../../nara/view/view.ts";
 import type { Souvenir } from "../../../base/album.ts";
 import { playedGameOf } from "../../post/souvenir.ts";
 
@@ -16,7 +16,6 @@ export function sharedMemories(
   name: string,
   { sinceMs, teases, postcardsPassedOn, opinionOfMe }: AcquaintanceView,
   souvenirs: readonly Souvenir[],
-  opponents: GamesView["opponents"],
   nowMs: number,
 ): readonly string[] {
   const shared = souvenirs.filter(({ marks }) => marks.some(({ nara }) => nara === name));
@@ -25,9 +24,7 @@ export function sharedMemories(
     postcardsPassedOn,
     shared.filter(({ kind }) => kind === "postcard").length,
   );
-  const inAlbum = scoreOf(shared);
-  const sinceStart = opponents.find((one) => one.name === name) ?? inAlbum;
-  const score = gamesIn(sinceStart) > gamesIn(inAlbum) ? sinceStart : inAlbum;
+  const score = scoreOf(shared);
   const liking = opinionOfMe < 0 ? "little" : opinionOfMe < 2 ? "some" : "much";
   return [
     knownForMs >= 60_000 && texts.knownFor(knownForMs),

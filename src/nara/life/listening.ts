@@ -1,0 +1,85 @@
+/**
+ * Finds the gaps in a nara's listening: the time before its start, while its machine slept, and while
+ * the plaza was closed. Somebody may have left, come back or restarted in a gap
+ * (docs/reference/protocol/presence-and-life.md, Traps).
+ */
+import { msOf } from "../base/nanoseconds.ts";
+import type { Clock } from "../base/ports.ts";
+import { type ListeningGap, provenOnlineMs } from "./fold.ts";
+
+export interface Listening {
+  /**
+   * The oldest first. The first one has no beginning, and the last one has no end while this nara cannot
+   * receive. To be called at least once a second: a longer pause between two calls is taken for a sleep.
+   */
+  gaps(): readonly ListeningGap[];
+  lastGap(): ListeningGap;
+  /** The time since the last gap; 0 during one. */
+  listenedForMs(): number;
+  /** Whether a gap has ended within this time, or goes on. The time before the start does not count. */
+  hadGapWithin(ms: number): boolean;
+}
+
+/** A longer pause between two checks is a sleep (presence-and-life, Traps: tick > 10 s late). */
+const sleptMs = 11_000;
+/** A connection that closes so soon after a gap was lost during it, so the gap goes on. */
+const noticesLossMs = 60_000;
+/** Older gaps count as one. By then, all evidence from their time is in the summaries. */
+const maxGaps = 10;
+
+const beforeStart: ListeningGap = { fromMs: -Infinity, toMs: Infinity };
+
+export function createListening(
+  clock: Pick<Clock, "nowNs" | "monotonicMs">,
+  canReceive: () => boolean,
+): Listening {
+  let earlier: readonly ListeningGap[] = [];
+  let last = beforeStart;
+  let gaps: readonly ListeningGap[] = [last];
+  let checkedAtMs = msOf(clock.nowNs());
+  let checkedAtMonotonicMs = clock.monotonicMs();
+
+  const check = (): void => {
+    const [nowMs, monotonicMs] = [msOf(clock.nowNs()), clock.monotonicMs()];
+    // Some browsers stop the monotonic clock while the machine sleeps.
+    const pauseMs = Math.max(nowMs - checkedAtMs, monotonicMs - checkedAtMonotonicMs);
+    const isReceiving = canReceive();
+    const before = last;
+    if (last.toMs !== Infinity && (pauseMs > sleptMs || !isReceiving)) {
+      const goesOn = !isReceiving && earlier.length > 0 && nowMs - last.toMs < noticesLossMs;
+      if (!goesOn) earlier = withGap(earlier, last);
+      last = { fromMs: goesOn ? last.fromMs : nowMs - pauseMs, toMs: Infinity };
+    }
+    if (last.toMs === Infinity && isReceiving) last = { ...last, toMs: nowMs };
+    if (last !== before) gaps = [...earlier, last];
+    [checkedAtMs, checkedAtMonotonicMs] = [nowMs, monotonicMs];
+  };
+
+  return {
+    gaps() {
+      check();
+      return gaps;
+    },
+    lastGap() {
+      check();
+      return last;
+    },
+    listenedForMs() {
+      check();
+      return Math.max(0, checkedAtMs - last.toMs);
+    },
+    hadGapWithin(ms) {
+      check();
+      return earlier.length > 0 && last.toMs > checkedAtMs - ms;
+    },
+  };
+}
+
+/** Joins gaps if the time between them is too short to judge anybody. */
+function withGap(gaps: readonly ListeningGap[], added: ListeningGap): readonly ListeningGap[] {
+  const previous = gaps.at(-1);
+  if (previous !== undefined && added.fromMs - previous.toMs < provenOnlineMs)
+    return [...gaps.slice(0, -1), { ...previous, toMs: added.toMs }];
+  const [first = added, ...others] = [...gaps, added].slice(-maxGaps);
+  return [{ ...first, fromMs: -Infinity }, ...others];
+}

@@ -1,0 +1,170 @@
+/**
+ * What a list of events says about the life of one nara, read as Go naras read it
+ * (docs/reference/protocol/events-and-ledger.md §5, §8). It has two uses: it supplies the past of a nara
+ * that the observer has not watched (past.ts), and it shows what Go naras have yet to be told (missing-reports.ts).
+ */
+import { msOf, secondsOf } from "../base/nanoseconds.ts";
+import type { SyncEvent, SyncEventOf } from "../events/sync-event.ts";
+import { oldestFirst } from "../events/time-order.ts";
+import type { OnlineState } from "../identity/looks.ts";
+import { latestCheckpoint } from "../ledger/latest-checkpoint.ts";
+
+/** What one event says about the presence of a nara. */
+export interface ShownPresence {
+  readonly online: Exclude<OnlineState, "">;
+  readonly event: SyncEvent;
+}
+
+/** The newest event that shows the presence of the nara decides, and of equally new ones the first (§8, Online). */
+export function reportedPresence(
+  name: string,
+  events: readonly SyncEvent[],
+): ShownPresence | undefined {
+  let latest: ShownPresence | undefined;
+  for (const event of events) {
+    const online = presenceIn(name, event);
+    if (online !== "" && (latest === undefined || event.tsNs > latest.event.tsNs))
+      latest = { online, event };
+  }
+  return latest;
+}
+
+function presenceIn(name: string, { kind, payload }: SyncEvent): OnlineState {
+  const onlineIf = (isShown: boolean): OnlineState => (isShown ? "ONLINE" : "");
+  switch (kind) {
+    case "hey-there":
+      return onlineIf(payload.From === name);
+    case "chau":
+      return payload.From === name ? "OFFLINE" : "";
+    case "seen":
+      return onlineIf(payload.subject === name);
+    case "social":
+      return onlineIf(payload.actor === name);
+    case "ping":
+      return onlineIf(payload.observer === name || payload.target === name);
+    case "observation":
+      if (payload.subject !== name) return "";
+      return payload.type === "status-change" ? onlineState(payload.online_state) : "ONLINE";
+    default:
+      return "";
+  }
+}
+
+/** "" for any other text. */
+export const onlineState = (text: string): OnlineState =>
+  text === "ONLINE" || text === "OFFLINE" || text === "MISSING" ? text : "";
+
+/** The reports about one nara. */
+export interface Reports {
+  /** The latest one. */
+  readonly checkpoint: SyncEventOf<"checkpoint"> | undefined;
+  /** The start in the backfill that arrived first, Unix seconds; 0 if there is none. */
+  readonly backfillStartS: number;
+  /** The oldest first. */
+  readonly observations: readonly SyncEventOf<"observation">[];
+}
+
+/** @param events in the order of their arrival */
+export function reportsAbout(name: string, events: readonly SyncEvent[]): Reports {
+  const checkpoints = events.flatMap((one) =>
+    one.kind === "checkpoint" && one.payload.subject === name ? one : [],
+  );
+  const observations = events.flatMap((one) =>
+    one.kind === "observation" && one.payload.subject === name ? one : [],
+  );
+  const backfill = observations.find(({ payload }) => payload.is_backfill)?.payload;
+  return {
+    checkpoint: latestCheckpoint(checkpoints),
+    backfillStartS: Number(backfill?.start_time ?? 0n),
+    observations: oldestFirst(observations),
+  };
+}
+
+/** An uptime at one moment. */
+export interface CountedUptime {
+  /** Unix milliseconds. */
+  readonly atMs: number;
+  readonly uptimeMs: number;
+  readonly isUp: boolean;
+}
+
+export const nothingCounted: CountedUptime = { atMs: 0, uptimeMs: 0, isUp: false };
+
+/**
+ * Adds up the status changes after `known`, or after the checkpoint if that is later (§5, Uptime). After a
+ * checkpoint, a nara counts as up only from the next change. Without both, a backfill says since when it is up.
+ *
+ * @param untilMs later changes are ignored
+ * @returns the count at the last change
+ */
+export function reportedUptime(
+  { checkpoint, backfillStartS, observations }: Reports,
+  untilMs = Infinity,
+  known = nothingCounted,
+): CountedUptime {
+  let count = known;
+  // A checkpoint contains the whole second of its time.
+  const checkpointMs = checkpoint ? Number(checkpoint.payload.as_of_time) * 1000 + 999 : 0;
+  if (checkpoint !== undefined && checkpointMs > known.atMs) {
+    const uptimeMs = Number(checkpoint.payload.observation.total_uptime) * 1000;
+    count = { atMs: checkpointMs, uptimeMs, isUp: false };
+  } else if (backfillStartS > 0 && known.atMs === 0) {
+    count = { atMs: backfillStartS * 1000, uptimeMs: 0, isUp: true };
+  }
+  const afterMs = Math.max(known.atMs, checkpointMs);
+  for (const { tsNs, payload } of observations) {
+    const atMs = msOf(tsNs);
+    const isUp = payload.online_state === "ONLINE";
+    const counts = payload.type === "status-change" && atMs > afterMs && atMs <= untilMs;
+    if (counts && isUp !== count.isUp) count = { atMs, isUp, uptimeMs: uptimeAt(count, atMs) };
+  }
+  return count;
+}
+
+/** Go naras count whole seconds. */
+export const uptimeAt = ({ atMs, uptimeMs, isUp }: CountedUptime, untilMs: number): number =>
+  uptimeMs + (isUp ? Math.max(0, Math.floor(untilMs / 1000) - Math.floor(atMs / 1000)) * 1000 : 0);
+
+/**
+ * The start in the checkpoint, or else the median of the observers. Of each observer the earliest time
+ * counts, because a Go nara that has restarted may report an old nara as new.
+ *
+ * @returns Unix seconds; 0 if there is none
+ */
+export function reportedStartS({ checkpoint, observations }: Reports): number {
+  const earliest = new Map<string, number>();
+  for (const { payload } of observations) {
+    const startS = Number(payload.start_time);
+    if (startS > 0 && startS < (earliest.get(payload.observer) ?? Infinity))
+      earliest.set(payload.observer, startS);
+  }
+  return Number(checkpoint?.payload.observation.start_time ?? 0n) || median([...earliest.values()]);
+}
+
+export interface CountedRestarts {
+  readonly restarts: number;
+  /** Unix seconds; 0 if unknown. */
+  readonly lastRestartS: number;
+}
+
+/**
+ * The highest number that a checkpoint or a signed report has. Go naras do not sign, and often count a
+ * restart twice, so of their latest numbers only the median counts.
+ */
+export function reportedRestarts({ checkpoint, observations }: Reports): CountedRestarts {
+  let restarts = Number(checkpoint?.payload.observation.restarts ?? 0n);
+  let lastRestartS = 0;
+  const unsigned = new Map<string, number>();
+  for (const { emitter, tsNs, payload } of observations) {
+    if (payload.type !== "restart") continue;
+    if (emitter === "") unsigned.set(payload.observer, Number(payload.restart_num));
+    else restarts = Math.max(restarts, Number(payload.restart_num));
+    lastRestartS = Math.max(lastRestartS, Math.min(Number(payload.last_restart), secondsOf(tsNs)));
+  }
+  restarts = Math.max(restarts, median([...unsigned.values()]));
+  return { restarts, lastRestartS: restarts > 0 ? lastRestartS : 0 };
+}
+
+/** Of an even number of values, the lower one in the middle; 0 for none. */
+const median = (values: readonly number[]): number =>
+  values.toSorted((one, other) => one - other)[(values.length - 1) >> 1] ?? 0;

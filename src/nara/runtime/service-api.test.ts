@@ -1,0 +1,91 @@
+import * as v from "valibot";
+import { expect, expectTypeOf, test } from "vitest";
+import type { LibraryNara } from "../../index.ts";
+import { accept, type Outcome, refuse } from "../base/outcome.ts";
+import { english } from "../base/texts.ts";
+import { openManners } from "../identity/manners.ts";
+import { createIdleNara } from "../testing/idle-nara.ts";
+import { createVirtualClock } from "../testing/virtual-clock.ts";
+import { mergeDeltas, withDelta } from "../view/view-parts.ts";
+import { service } from "./service.ts";
+import { type CommandsOf, command } from "./service-api.ts";
+
+const createCounter = () =>
+  service("counter", [], (nara) => {
+    let count = 0;
+    const add = (amount: number) => {
+      count += amount;
+      nara.viewChanged();
+      return accept(count);
+    };
+    return {
+      views: { count: () => count },
+      commands: {
+        add: command({ takes: [v.number()], sends: false, run: add }),
+        addAloud: command({ takes: [v.number()], sends: true, run: add }),
+      },
+    };
+  });
+type Counter = ReturnType<typeof createCounter>;
+
+function naraWithCounter() {
+  const clock = createVirtualClock();
+  const nara = createIdleNara([createCounter()], clock);
+  return { clock, nara: nara as typeof nara & CommandsOf<Counter> };
+}
+
+test("the commands of a service are methods of its nara, and its views are parts of the view", async () => {
+  const { nara } = naraWithCounter();
+  expect(await nara.add(2)).toEqual(accept(2));
+  expect(nara.view()).toMatchObject({ count: 2, games: { won: 0 } });
+});
+
+test("the library knows the types of the views and commands of a given service", () => {
+  type Mine = LibraryNara<Counter>;
+  expectTypeOf<Mine["add"]>().toEqualTypeOf<(amount: number) => Promise<Outcome<number>>>();
+  expectTypeOf<ReturnType<Mine["view"]>["count"]>().toEqualTypeOf<number>();
+  // @ts-expect-error The schema does not fit the parameter.
+  command({ takes: [v.string()], sends: false, run: (amount: number) => accept(amount) });
+});
+
+test.each([[["2"]], [[]], [{ amount: 2 }], [null]])(
+  "a command does not run with the input %j",
+  async (input) => {
+    const { nara } = naraWithCounter();
+    expect(await nara.runtime.commands.get("add")?.run(input)).toMatchObject({ ok: false });
+    expect(nara.view()).toMatchObject({ count: 0 });
+  },
+);
+
+test("in read-only mode, only commands that send are refused", async () => {
+  const { nara } = naraWithCounter();
+  nara.setManners({ ...openManners, readOnly: true });
+  expect(await nara.addAloud(1)).toEqual(refuse(english.refusals.readOnly));
+  expect(await nara.add(1)).toEqual(accept(1));
+});
+
+test("a change of a view is sent at once, and later changes together after half a second", async () => {
+  const { nara, clock } = naraWithCounter();
+  const before = nara.view();
+  const deltas: object[] = [];
+  nara.watch((delta) => void deltas.push(delta));
+  for (let change = 0; change < 3; change += 1) {
+    await nara.add(1);
+    await clock.advance(1);
+  }
+  expect(deltas).toEqual([{ count: 1 }]);
+  await clock.advance(500);
+  expect(deltas).toEqual([{ count: 1 }, { count: 3 }]);
+  expect(withDelta(before, mergeDeltas(deltas))).toMatchObject({ count: 3 });
+});
+
+test.each(["play", "stop"])("a service cannot take the name %s for a command", (name) => {
+  const taking = command({ takes: [], sends: false, run: () => accept(null) });
+  const rude = service("rude", [], () => ({ commands: { [name]: taking } }));
+  expect(() => createIdleNara([rude])).toThrow(name);
+});
+
+test("a service cannot take the name of another part of the view", () => {
+  const rude = service("rude", [], () => ({ views: { me: () => null } }));
+  expect(() => createIdleNara([rude]).view()).toThrow("“me”");
+});

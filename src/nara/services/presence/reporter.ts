@@ -1,0 +1,85 @@
+/**
+ * Signs the reports that the ledger lacks (life/missing-reports.ts). Only zines carry them. So a nara without a
+ * mesh address makes none, and neither does a page with guides, because they report the same.
+ */
+import { observation } from "../../events/observation.ts";
+import type { SyncEvent } from "../../events/sync-event.ts";
+import { foldInput } from "../../life/lives.ts";
+import { missingChange, missingRestart, missingStart } from "../../life/missing-reports.ts";
+import { reportsAbout } from "../../life/reports.ts";
+import type { ServiceContext } from "../../runtime/service.ts";
+import { zineSpanNs } from "../../sync/zine.ts";
+
+export interface Reporter {
+  /** The life of this nara has changed. */
+  note(name: string): void;
+  /** To be called every few seconds. */
+  report(): void;
+  /** The reports that were signed in the last five minutes. Their own times may be much earlier. */
+  recent(): readonly SyncEvent[];
+}
+
+/** Signing takes a millisecond, and one zine can say that hundreds of invented naras have come or left. */
+const maxReportsAtOnce = 15;
+/** By then, a nara has fetched what others know about starts and restarts. */
+const informedAfterMs = 150_000;
+
+export function createReporter(nara: ServiceContext): Reporter {
+  const { me, clock, keyring, ledger, lives, listening, mesh, trust } = nara;
+  /** The naras about which a report may be missing. */
+  const unchecked = new Set<string>();
+  let signed: readonly { readonly event: SyncEvent; readonly atNs: bigint }[] = [];
+  let wasInformed = false;
+
+  const isGuide = (): boolean => trust.tierOf(me.name) === "guide";
+  const note = (name: string): void => {
+    if (lives.has(name)) unchecked.add(name);
+  };
+  ledger.onAdd(({ event: { kind, payload } }) => {
+    if (kind === "observation" || kind === "checkpoint") note(payload.subject);
+  });
+
+  /** Its report comes back through the ledger, so the nara is checked again. @returns whether one was missing */
+  const reportAbout = (subject: string, isInformed: boolean): boolean => {
+    const folded = foldInput(lives.inputOf(subject));
+    // No nara sees its own absence. Its guess would replace the times that others have seen.
+    const changes = folded.changes.filter(
+      ({ online }) => subject !== me.name || online === "ONLINE",
+    );
+    const life = { ...folded, changes };
+    const events = [
+      ...ledger.targeting("observation", subject).filter(({ id }) => ledger.isTrusted(id)),
+      ...ledger.targeting("checkpoint", subject),
+    ];
+    const reports = reportsAbout(subject, events);
+    const missing =
+      missingChange(life, reports, isGuide()) ??
+      (isInformed ? (missingRestart(life, reports) ?? missingStart(life, reports)) : undefined);
+    if (missing === undefined) return false;
+    const { fields, atNs } = missing;
+    const sent = nara.emit(observation, { ...fields, observer: me.name, subject }, { atNs });
+    if (sent.ok) signed = [...signed, { event: sent.value, atNs: clock.nowNs() }];
+    return true;
+  };
+
+  return {
+    note,
+    recent: () => signed.map(({ event }) => event),
+    report() {
+      signed = signed.filter(({ atNs }) => atNs > clock.nowNs() - zineSpanNs);
+      const isGuided = mesh.guides().length > 0 && !isGuide();
+      const isInformed =
+        mesh.address() !== "" && !isGuided && listening.listenedForMs() >= informedAfterMs;
+      if (isInformed && !wasInformed) lives.names().forEach(note);
+      wasInformed = isInformed;
+      if (isGuided || mesh.address() === "") unchecked.clear();
+      let left = maxReportsAtOnce;
+      for (const name of [...unchecked].sort(trust.mostTrustedFirst)) {
+        if (left === 0 && lives.has(name)) continue;
+        unchecked.delete(name);
+        // A name that only newspapers have shown may get another owner, who would inherit the reports.
+        if (lives.has(name) && keyring.isProven(name) && reportAbout(name, isInformed)) left -= 1;
+      }
+    },
+  };
+}

@@ -1,0 +1,93 @@
+/**
+ * Calls silent neighbours before they become MISSING. An answer is a contact, and is emitted as a `ping` event
+ * (docs/reference/protocol/presence-and-life.md §5, Verification ping). If a neighbour does not answer, the
+ * plaza may have lost its chau, so others are asked for it.
+ */
+import { msOf } from "../../base/nanoseconds.ts";
+import { createRateLimit } from "../../base/rate-limit.ts";
+import { ping } from "../../events/ping.ts";
+import { isAbsent, provenOnlineMs } from "../../life/fold.ts";
+import { evidencePeriodMs } from "../../neighbours/evidence.ts";
+import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
+import { canCall } from "../../neighbours/reachable.ts";
+import type { PresenceState } from "./state.ts";
+
+/** The longest silence that still counts as online. */
+const patienceMs = {
+  /** Go naras may publish nothing for five minutes, and their addresses may be out of reach. */
+  callable: provenOnlineMs + 30_000,
+  /** Two pieces of evidence in a row may be lost. */
+  uncallable: provenOnlineMs + 60_000 + evidencePeriodMs,
+  /** Zines arrive late (§5, Threshold). */
+  gossipOnly: 3_600_000,
+};
+/** A chau that is fetched after this silence still counts as evidence. */
+const callAfterMs = 240_000;
+const callAgainAfterMs = 45_000;
+/** Invented naras that fall silent must not cause much traffic. */
+const perMinute = { calls: 60, questions: 6 };
+
+export function patienceMsFor(
+  { nara, neighbourhood, gossipsOnly }: PresenceState,
+  name: string,
+): number {
+  if (nara.mesh.address() === "") return patienceMs.uncallable;
+  if (gossipsOnly || neighbourhood.get(name)?.status.transportMode === "gossip")
+    return patienceMs.gossipOnly;
+  return canCall(nara, name) ? patienceMs.callable : patienceMs.uncallable;
+}
+
+/**
+ * @param askWhetherLeft asks other neighbours for the hey_theres and chaus of a nara
+ * @returns a function to call every few seconds
+ */
+export function createSilenceCheck(
+  { nara, neighbourhood }: PresenceState,
+  askWhetherLeft: (name: string) => Promise<void>,
+): () => void {
+  const { me, clock, keyring, listening, lives, mesh, trust } = nara;
+  const isWithinRate = createRateLimit(clock, 2);
+  /** When each neighbour that is still silent was last called, Unix ms. */
+  let calledAtMs = new Map<string, number>();
+  const nowMs = (): number => msOf(clock.nowNs());
+
+  /** A nara that is only known from old events may be online, too. */
+  const isSilent = (neighbour: Neighbour): boolean =>
+    isOnline(neighbour)
+      ? Math.min(nowMs() - neighbour.life.lastSeenS * 1000, listening.listenedForMs()) >=
+        callAfterMs
+      : !isAbsent(neighbour.life);
+
+  const isAnswering = async (name: string): Promise<boolean> => {
+    const answer = await mesh.client.pingProvenAddress(name);
+    if (!answer.ok || answer.value.publicKey !== keyring.keyOf(name)) return false;
+    lives.takeContact(name, nowMs());
+    const rtt = Math.round(answer.value.rttMs * 10) / 10;
+    // A ping event with a round trip of 0 ms is invalid (§5).
+    if (rtt > 0) nara.emit(ping, { observer: me.name, target: name, rtt });
+    return true;
+  };
+
+  const call = async (neighbour: Neighbour, isFirstCall: boolean): Promise<void> => {
+    const { name } = neighbour;
+    if (canCall(nara, name) && (await isAnswering(name))) return;
+    if (isFirstCall && isOnline(neighbour) && isWithinRate("questions", perMinute.questions))
+      await askWhetherLeft(name);
+  };
+
+  return () => {
+    if (mesh.address() === "") return;
+    const silent = neighbourhood.all().filter(isSilent);
+    const earlier = calledAtMs;
+    calledAtMs = new Map();
+    for (const neighbour of silent.sort((a, b) => trust.mostTrustedFirst(a.name, b.name))) {
+      const lastMs = earlier.get(neighbour.name);
+      const isDue =
+        lastMs === undefined || (isOnline(neighbour) && nowMs() - lastMs >= callAgainAfterMs);
+      if (isDue && isWithinRate("calls", perMinute.calls)) {
+        calledAtMs.set(neighbour.name, nowMs());
+        void call(neighbour, lastMs === undefined);
+      } else if (lastMs !== undefined) calledAtMs.set(neighbour.name, lastMs);
+    }
+  };
+}

@@ -1,0 +1,103 @@
+/**
+ * Everything that a nara fetches with `pull`. The numbers for the start and for the background are those of the
+ * reference (docs/reference/protocol/presence-and-life.md §3; mesh-runtime-checkpoints.md §5, Boot sync).
+ */
+import { eventKinds } from "../../events/event-kinds.ts";
+import type { MemoryMode } from "../../identity/memory-mode.ts";
+import type { PullBudget, PullJob } from "./pull.ts";
+
+/** How much a nara fetches after its start. */
+export interface BootSizes {
+  /** Events from all neighbours together. */
+  readonly wanted: number;
+  /** Events in one answer. */
+  readonly size: number;
+  readonly peers: number;
+  readonly parallel: number;
+}
+
+const sizesByMode: { readonly [Mode in MemoryMode]: BootSizes } = {
+  short: { wanted: 5_000, size: 1_000, peers: 4, parallel: 3 },
+  medium: { wanted: 50_000, size: 5_000, peers: 10, parallel: 10 },
+  hog: { wanted: 80_000, size: 5_000, peers: 16, parallel: 10 },
+  custom: { wanted: 50_000, size: 5_000, peers: 10, parallel: 10 },
+};
+
+/** @param capacity of the ledger. It limits the total, but at least one sample is requested */
+export function bootSizesOf(mode: MemoryMode, capacity: number): BootSizes {
+  const sizes = sizesByMode[mode];
+  return { ...sizes, wanted: Math.min(sizes.wanted, Math.max(sizes.size, capacity)) };
+}
+
+export const kindsFetchedAfterSleep = Object.values(eventKinds)
+  .filter(({ isFetchedAfterSleep }) => isFetchedAfterSleep)
+  .map(({ kind }) => kind);
+
+/** One request to each peer, all at the same time. */
+const atOnce = (peers: number): PullBudget => ({
+  peers,
+  spares: 0,
+  answers: peers,
+  parallel: peers,
+});
+/** One request to each peer, one after the other. */
+const inTurn = (peers: number): PullBudget => ({ ...atOnce(peers), parallel: 1 });
+
+export const jobs = {
+  /** At the start. */
+  samples: ({ wanted, size, peers, parallel }: BootSizes) => ({
+    query: { mode: "sample", size },
+    budget: { peers, spares: 10, answers: Math.floor(wanted / size), parallel },
+  }),
+  /** After the samples. Some events are in all samples, and many of them leave no room for others. */
+  history: ({ wanted, size }: BootSizes) => ({
+    query: { mode: "page", size },
+    budget: { peers: 2, spares: 2, answers: 2 * Math.ceil(wanted / size), parallel: 2 },
+  }),
+  /** After the history. */
+  checkpoints: () => ({
+    query: { mode: "page", size: 1000, kinds: ["checkpoint"] },
+    budget: { peers: 5, spares: 10, answers: 100, parallel: 1 },
+  }),
+
+  /** After a sleep. Nobody publishes a chau or an observation a second time. */
+  missed: ({ wanted, size }: BootSizes, sinceNs: bigint) => ({
+    query: { mode: "page", size, kinds: kindsFetchedAfterSleep, sinceNs },
+    budget: { peers: 2, spares: 10, answers: 2 * Math.ceil(wanted / size), parallel: 2 },
+  }),
+  /** After a sleep. Few naras know of a tease, so more of them are asked. */
+  teases: (subjects: readonly string[], sinceNs: bigint) => ({
+    query: { mode: "latest", size: 50 * subjects.length, kinds: ["social"], subjects, sinceNs },
+    budget: atOnce(5),
+  }),
+
+  /** In the background. */
+  recent: () => ({ query: { mode: "recent", size: 100 }, budget: inTurn(2) }),
+  /** In the background. A zine brings an observation to only some naras. */
+  observations: (sinceNs: bigint) => ({
+    query: { mode: "latest", size: 500, kinds: ["observation"], sinceNs },
+    budget: inTurn(2),
+  }),
+
+  /** When a silent nara does not answer. The plaza may have lost its chau. */
+  whetherLeft: (subject: string) => ({
+    query: { mode: "latest", size: 10, kinds: ["hey-there", "chau"], subjects: [subject] },
+    budget: inTurn(3),
+  }),
+  /** When the authors of events have left. Then only their hey_there or chau has their key. */
+  greetings: (subjects: readonly string[]) => ({
+    query: { mode: "latest", size: 1000, kinds: ["hey-there", "chau"], subjects },
+    budget: inTurn(1),
+  }),
+
+  /** For the own clout. Each neighbour makes its own report of a postcard or a goodbye, so many are asked. */
+  cloutOf: (subject: string, sinceNs: bigint) => ({
+    query: { mode: "latest", size: 1000, kinds: ["social"], subjects: [subject], sinceNs },
+    budget: atOnce(12),
+  }),
+  /** For the own place on the ladder. */
+  cloutOfAll: () => ({
+    query: { mode: "latest", size: 1000, kinds: ["social"] },
+    budget: atOnce(2),
+  }),
+} as const satisfies Record<string, (...args: never[]) => PullJob>;

@@ -1,0 +1,21 @@
+/**
+ * The services that bring their own parts of the view and commands (runtime/service-api.ts). A new
+ * service is one more line in this list. Pages import only its types.
+ */
+import type { CommandsOf, ViewsOf } from "../runtime/service-api.ts";
+import type { Postcards } from "./postcards/postcards.ts";
+import { createRockPaperScissors } from "./rock-paper-scissors/rock-paper-scissors.ts";
+import type { Social } from "./social/social.ts";
+
+/** @param connected services that need other services. nara-services.ts creates them */
+export const listServices = (connected: { social: Social; postcards: Postcards }) =>
+  [
+    connected.social.service,
+    connected.postcards.service,
+    // These need only their context.
+    createRockPaperScissors(),
+  ] as const;
+
+type ListedService = ReturnType<typeof listServices>[number];
+export type ServiceViews = ViewsOf<ListedService>;
+export type ServiceCommands = CommandsOf<ListedService>;

@@ -1,0 +1,177 @@
+/**
+ * The backup of the residents: their events, as lines of a dump, and their summaries of all lives, with the keys.
+ * All residents restart together, so no neighbour could give them these back.
+ *
+ * - There is one backup for all of them. It has each event once, and one summary for each nara.
+ * - The summaries are never older than the events. So a restored event is not counted again.
+ * - Nothing is replaced before it has been restored.
+ */
+import type { MemoryOwner } from "../../nara/backup/restore.ts";
+import type { Guide } from "../../nara/base/mesh-transport.ts";
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import type { Outcome } from "../../nara/base/outcome.ts";
+import type { Clock, Log } from "../../nara/base/ports.ts";
+import { decodeGo, encodeGo } from "../../nara/codec/go-types.ts";
+import {
+  bringsKey,
+  decodeSyncEvent,
+  encodeSyncEvent,
+  mentionsOf,
+  type SyncEvent,
+} from "../../nara/events/sync-event.ts";
+import { afterDowntime } from "../../nara/life/past.ts";
+import type { Nara } from "../../nara/nara.ts";
+import {
+  type Acquaintance,
+  acquaintanceType,
+  listAcquaintances,
+  medianEntries,
+  pinAcquaintance,
+} from "../../nara/trust/acquaintances.ts";
+import { limits } from "../base/limits.ts";
+import type { Store } from "../store/store.ts";
+import { createChunkedList } from "./backup-chunks.ts";
+
+export type SavedResident = MemoryOwner & Pick<Nara, "name" | "runtime">;
+
+export interface BackupParts {
+  readonly store: Store;
+  /** Begins all keys of this backup. It tells the backups of different plazas apart. */
+  readonly prefix: string;
+  readonly clock: Pick<Clock, "nowNs" | "after" | "yieldToEventLoop">;
+  readonly log: Log;
+  /** All residents that will be restored. */
+  readonly residents: readonly Guide[];
+  /** Used if the store has no summaries yet. */
+  readonly earlierSummaries?: readonly Acquaintance[];
+}
+
+export interface ResidentsBackup {
+  /**
+   * To be awaited before the resident starts. Then it has all keys and lives. If there are many events, it gets
+   * the rest while it runs.
+   */
+  restore(resident: SavedResident): Promise<void>;
+  /** Writes what has changed, after all earlier calls. Logs a failure. @param residents those that have started */
+  write(residents: readonly SavedResident[]): Promise<void>;
+}
+
+/** A resident waits this long for its events. Visitors should not find an empty plaza. */
+const maxRestoreWaitMs = 2000;
+const eventsPerBatch = 2000;
+
+/** Returns at once, and reads the backup in the background. */
+export function openBackup(parts: BackupParts): ResidentsBackup {
+  const { prefix, clock, residents: keys } = parts;
+  const log = (level: "info" | "warn" | "error", text: string): void =>
+    parts.log({ level, service: "backup", text });
+  const table = parts.store.table({ name: "backup", ...limits.store.backup });
+  const summaryList = createChunkedList<Acquaintance>({
+    ...{ table, clock, prefix: `${prefix}/summaries` },
+    timeOf: ({ life }) => life.lastSeenMs,
+    versionOf: encodeSummary,
+    encode: encodeSummary,
+    decode: (line) => valueIn(decodeGo(acquaintanceType, line)),
+  });
+  const eventList = createChunkedList<SyncEvent>({
+    ...{ table, clock, prefix: `${prefix}/events` },
+    timeOf: ({ tsNs }) => msOf(tsNs),
+    versionOf: ({ id }) => id,
+    encode: encodeSyncEvent,
+    decode: (line) => valueIn(decodeSyncEvent(line)),
+  });
+
+  const isResident = (name: string): boolean => keys.some((key) => key.name === name);
+  /** The names of residents that had another soul before. These do not inherit its life and events. */
+  const reborn = new Set<string>();
+
+  const readSummaries = async (): Promise<readonly Acquaintance[]> => {
+    const { items, damaged } = await summaryList.read();
+    if (damaged > 0) log("warn", `damaged summaries are ignored (${damaged})`);
+    const entries = medianEntries(items.length > 0 ? items : (parts.earlierSummaries ?? []));
+    for (const { name, publicKey } of entries)
+      if (keys.some((key) => key.name === name && key.publicKey !== publicKey)) reborn.add(name);
+    const nowMs = msOf(clock.nowNs());
+    return entries
+      .filter(({ name }) => !reborn.has(name))
+      .map((one) => ({ ...one, life: afterDowntime(one.life, isResident(one.name), nowMs) }));
+  };
+
+  const readEvents = async (): Promise<readonly SyncEvent[]> => {
+    const { items, damaged } = await eventList.read();
+    if (damaged > 0) log("warn", `damaged events are ignored (${damaged})`);
+    // A visitor that returns at once needs the newest events first.
+    const kept = items.filter((one) => !mentionsOf(one).some((name) => reborn.has(name))).reverse();
+    return [...kept.filter(bringsKey), ...kept.filter((event) => !bringsKey(event))];
+  };
+
+  const summaries = readSummaries();
+  /** Undefined when all residents have them. */
+  let events: Promise<readonly SyncEvent[]> | undefined = summaries.then(readEvents);
+  let notRestored = keys.length;
+  let writing = Promise.resolve();
+
+  const restoreEvents = async (resident: SavedResident): Promise<void> => {
+    const all = (await events) ?? [];
+    for (let from = 0; from < all.length; from += eventsPerBatch)
+      await resident.remember(all.slice(from, from + eventsPerBatch));
+    notRestored -= 1;
+    if (notRestored > 0) return;
+    events = undefined;
+    log("info", `${(await summaries).length} lives and ${all.length} events are restored`);
+  };
+
+  /** Without hearsay, and without the reports of strangers, which would come back as the residents' own word. */
+  const sharedEvents = async (residents: readonly SavedResident[]): Promise<SyncEvent[]> => {
+    const byId = new Map<string, SyncEvent>();
+    for (const { memories, runtime } of residents) {
+      for (const event of memories())
+        if (!byId.has(event.id) && runtime.ledger.mayShare(event)) byId.set(event.id, event);
+      await clock.yieldToEventLoop();
+    }
+    return [...byId.values()];
+  };
+
+  /** A resident knows its own life best: one that joined later may not have its hey_there yet. */
+  const mergedSummaries = async (residents: readonly SavedResident[]) => {
+    const started = new Set(residents.map(({ name }) => name));
+    const entries: Acquaintance[] = [];
+    for (const resident of residents) {
+      const known = listAcquaintances(resident.runtime);
+      entries.push(...known.filter(({ name }) => name === resident.name || !started.has(name)));
+      await clock.yieldToEventLoop();
+    }
+    return medianEntries(entries);
+  };
+
+  const write = async (residents: readonly SavedResident[]): Promise<void> => {
+    if (residents.length === 0) return;
+    const isComplete = notRestored === 0 && residents.length === keys.length;
+    const shared = isComplete ? await sharedEvents(residents) : undefined;
+    const isWritten =
+      (await summaryList.write(await mergedSummaries(residents))) &&
+      (shared === undefined || (await eventList.write(shared)));
+    if (!isWritten) log("error", "the backup cannot be written");
+  };
+
+  return {
+    async restore(resident) {
+      const { keyring, lives } = resident.runtime;
+      for (const entry of await summaries)
+        if (pinAcquaintance(keyring, entry)) lives.restore(entry.name, entry.life);
+      await new Promise<void>((resolve) => {
+        const cancel = clock.after(maxRestoreWaitMs, resolve);
+        void restoreEvents(resident).then(cancel).then(resolve);
+      });
+    },
+    write(residents) {
+      writing = writing.then(() => write([...residents]));
+      return writing;
+    },
+  };
+}
+
+const encodeSummary = (entry: Acquaintance): string => encodeGo(acquaintanceType, entry);
+
+const valueIn = <Value>(decoded: Outcome<Value, unknown>): Value | undefined =>
+  decoded.ok ? decoded.value : undefined;

@@ -1,0 +1,114 @@
+/** The sealed copy of the note on the device (docs/explanation/stash.md). */
+import { expect, test } from "vitest";
+import type { Nara } from "../../src/nara/nara.ts";
+import type { NoteStore } from "../../src/nara/services/stash/note-store.ts";
+import { createMemoryNoteStore } from "../../src/nara/testing/memory-note-store.ts";
+import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createNetwork } from "../support/network.ts";
+
+const friends = ["bob", "carol", "dave"];
+
+/** Alice has saved a note on her laptop, and three friends keep it. */
+async function saveOnLaptop() {
+  const { clock, join } = createNetwork({ crypto: createSimulatedCrypto() });
+  const startFriends = () =>
+    friends.map((name, at) => join(name, { meshIp: `100.64.0.${at + 2}` }));
+  const open = async (noteStore: NoteStore | undefined, seconds: number) => {
+    const nara = join("alice", { meshIp: "100.64.0.1", noteStore });
+    await clock.pass({ seconds });
+    return nara;
+  };
+  const stop = (...naras: readonly Nara[]) =>
+    Promise.all([...naras.map((nara) => nara.stop()), clock.pass({ minutes: 1 })]);
+  const save = async (nara: Nara, text: string) =>
+    (await Promise.all([nara.stash.write(text), clock.pass({ seconds: 15 })]))[0];
+  const laptop = createMemoryNoteStore();
+  const confidants = startFriends();
+  const alice = await open(laptop, 30);
+  await save(alice, "water the fern");
+  return { clock, join, startFriends, open, stop, save, laptop, confidants, alice };
+}
+
+const textsOf = ({ stash }: Nara) => [stash.note()?.text, stash.earlier()?.text];
+
+test("the note survives if all confidants restart while its owner is away, and they get it again", async () => {
+  const { alice, confidants, laptop, open, stop, startFriends } = await saveOnLaptop();
+  await stop(alice);
+  await stop(...confidants);
+  startFriends();
+  const again = await open(laptop, 15);
+  expect(again.view().stash.confidants).toEqual(friends);
+  await stop(again);
+  expect(textsOf(await open(undefined, 15))).toEqual(["water the fern", undefined]);
+});
+
+test("without any neighbour, a note is saved and is there at the next start", async () => {
+  const { alice, confidants, laptop, open, stop, save } = await saveOnLaptop();
+  await stop(...confidants);
+  expect(await save(alice, "feed the cat")).toMatchObject({ ok: true });
+  await stop(alice);
+  expect(textsOf(await open(laptop, 0.1))).toEqual(["feed the cat", undefined]);
+});
+
+test("the device has only a sealed text, which another soul cannot read", async () => {
+  const { laptop, join, clock } = await saveOnLaptop();
+  expect(atob((await laptop.read()) ?? "")).not.toContain("fern");
+  const other = join("erin", { noteStore: laptop });
+  await clock.pass({ seconds: 1 });
+  expect(other.stash.note()).toBeUndefined();
+});
+
+test("an old copy on the device gives way to what another device has saved since", async () => {
+  const { alice, laptop, open, stop, save } = await saveOnLaptop();
+  await stop(alice);
+  const phone = await open(createMemoryNoteStore(), 15);
+  await save(phone, "feed the cat");
+  await stop(phone);
+  expect(textsOf(await open(laptop, 15))).toEqual(["feed the cat", undefined]);
+});
+
+test("if two devices have changed the note, both texts stay until the person saves again", async () => {
+  const { alice, laptop, open, stop, save, join, clock } = await saveOnLaptop();
+  await stop(alice);
+  const withoutMesh = join("alice", { noteStore: laptop });
+  await clock.pass({ seconds: 1 });
+  await save(withoutMesh, "milk");
+  await stop(withoutMesh);
+  const phone = await open(undefined, 15);
+  await save(phone, "bread");
+  await stop(phone);
+  await stop(await open(laptop, 15));
+  const again = await open(laptop, 0.1);
+  expect(textsOf(again)).toEqual(["bread", "milk"]);
+  await save(again, "bread and milk");
+  expect(textsOf(again)).toEqual(["bread and milk", undefined]);
+});
+
+test("a save before the device has answered does not destroy the stored note", async () => {
+  const { alice, confidants, laptop, open, stop, save, clock } = await saveOnLaptop();
+  await stop(alice, ...confidants);
+  const read = () => new Promise<void>((resolve) => clock.after(5000, resolve)).then(laptop.read);
+  const hurried = await open({ ...laptop, read }, 1);
+  await save(hurried, "milk");
+  await stop(hurried);
+  expect(textsOf(await open(laptop, 0.1))).toEqual(["milk", "water the fern"]);
+});
+
+test("if the device fails, confidants keep the note, and without them a save is refused", async () => {
+  const { alice, confidants, open, stop, save } = await saveOnLaptop();
+  await stop(alice);
+  const fail = () => Promise.reject(new Error("no disk"));
+  const again = await open({ read: fail, write: fail }, 15);
+  expect(again.stash.note()?.text).toBe("water the fern");
+  expect(await save(again, "milk")).toMatchObject({ ok: true });
+  await stop(...confidants);
+  expect(await save(again, "bread")).toMatchObject({ ok: false });
+});
+
+test("a damaged copy on the device is replaced by that of the confidants", async () => {
+  const { alice, confidants, open, stop } = await saveOnLaptop();
+  await stop(alice);
+  const damaged = createMemoryNoteStore("not a note");
+  await stop(await open(damaged, 15), ...confidants);
+  expect(textsOf(await open(damaged, 0.1))).toEqual(["water the fern", undefined]);
+});

@@ -1,0 +1,143 @@
+/** The page, the explanation, the vote and the web API of a nara give the same figures for a life. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
+import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
+import type { Nara } from "../../src/nara/nara.ts";
+import { createNaraWebApi } from "../../src/nara/nara-web-api.ts";
+import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { inventedNara } from "../support/invented-nara.ts";
+import { createNetwork } from "../support/network.ts";
+
+/** Alice is a whole nara. Bob says only what the test tells him to. */
+async function startAlice() {
+  const crypto = createSimulatedCrypto();
+  const network = createNetwork({ crypto });
+  const { clock, broker } = network;
+  const alice = network.join("alice", { meshIp: "100.64.0.1" });
+  alice.setWebApi(createNaraWebApi);
+  const bob = inventedNara("bob", crypto);
+  await clock.pass({ minutes: 3 });
+  alice.runtime.keyring.pin("bob", "id-of-bob", bob.publicKey);
+
+  const say = async (topic: string, message: Uint8Array): Promise<void> => {
+    broker.inject(topic, message);
+    await clock.pass({ ms: 0 });
+  };
+  /** Bob proposes figures that are wrong, so alice votes with her own. */
+  const askForVote = async () => {
+    await say("nara/checkpoint/propose", bob.proposal("id-of-bob", clock.nowNs()));
+    return async () => {
+      await clock.pass({ seconds: 4 });
+      return network.published("nara/checkpoint/vote", "alice").at(-1)?.observation;
+    };
+  };
+  return { alice, bob, clock, crypto, errors: network.errors, say, askForVote };
+}
+
+async function webJson(nara: Nara, target: string) {
+  const answer = await nara.webApi?.handle({
+    method: "GET",
+    target,
+    headers: new Map(),
+    body: utf8(""),
+  });
+  return JSON.parse(fromUtf8(answer?.body ?? utf8("null")));
+}
+
+/** @returns the figures on which all agree */
+async function agreedFigures({
+  alice,
+  errors,
+  askForVote,
+}: Awaited<ReturnType<typeof startAlice>>) {
+  const voted = await askForVote();
+  const life = alice.runtime.lives.lifeOf("bob");
+  const { online, startTimeS, restarts, lastRestartS, totalUptimeS } = life;
+
+  const shown = alice.view().neighbours.find(({ name }) => name === "bob");
+  expect(shown, "page").toMatchObject({
+    ...{ online, restarts },
+    ...{ firstSeenAtMs: startTimeS * 1000, lastRestartAtMs: lastRestartS * 1000 },
+  });
+  const beliefs = alice.recall.details.beliefs("bob", 0);
+  const explained = Object.fromEntries(beliefs.map((one) => [one.belief, one.online || one.value]));
+  expect(explained, "explanation").toMatchObject({
+    ...{ online, restarts, uptime: totalUptimeS },
+    ...{ "start-time": startTimeS, "last-restart": lastRestartS },
+  });
+  const { naras } = await webJson(alice, "/narae.json");
+  expect(naras[0], "list of the web API").toMatchObject({
+    ...{ Online: online, Restarts: restarts, StartTime: startTimeS, LastRestart: lastRestartS },
+  });
+  // The wire leaves out zeros.
+  const figures = { start_time: startTimeS, restarts, total_uptime: totalUptimeS };
+  const zeros = { restarts: 0, total_uptime: 0 };
+  const { observations } = await webJson(alice, "/profile/alice.json");
+  expect({ ...zeros, ...observations.bob }, "profile of the web API").toMatchObject(figures);
+  expect({ ...zeros, ...Object(await voted()) }, "vote").toMatchObject(figures);
+  expect(errors).toEqual([]);
+  return life;
+}
+
+const anyMinutes = fc.integer({ min: 1, max: 15 });
+/** Bob runs for some minutes. Then he leaves, crashes or sleeps, or the machine of both sleeps. */
+const anyRun = fc.record({
+  minutes: anyMinutes,
+  end: fc.constantFrom("chau", "crash", "sleep", "both sleep"),
+  awayMinutes: anyMinutes,
+});
+
+test("page, explanation, vote and web API agree after any history", async () => {
+  const anyHistory = fc.array(anyRun, { minLength: 1, maxLength: 4 });
+  await fc.assert(
+    fc.asyncProperty(anyHistory, fc.integer({ min: 0, max: 10 }), async (history, lastMinutes) => {
+      const scene = await startAlice();
+      const { bob, clock, say } = scene;
+      const bornS = secondsOf(clock.nowNs());
+      const run = async (minutes: number, isNewProcess: boolean): Promise<void> => {
+        if (isNewProcess) await say("nara/plaza/hey_there", bob.heyThere(clock.nowNs()));
+        for (let minute = 0; minute < minutes; minute++) {
+          await clock.pass({ minutes: 1 });
+          await say("nara/plaza/social", bob.signOfLife(clock.nowNs()));
+        }
+      };
+      let hasStopped = true;
+      for (const { minutes, end, awayMinutes } of history) {
+        await run(minutes, hasStopped);
+        await clock.pass({ seconds: 1 });
+        if (end === "chau") await say("nara/plaza/chau", bob.chau(clock.nowNs()));
+        await (end === "both sleep" ? clock.sleep : clock.pass)({ minutes: awayMinutes });
+        hasStopped = end === "chau" || end === "crash";
+      }
+      if (lastMinutes > 0) await run(lastMinutes, hasStopped);
+      // A nara does not vote for five minutes after its sleep. The page notices a silence within five seconds.
+      await clock.pass({ seconds: history.at(-1)?.end === "both sleep" ? 330 : 30 });
+
+      const life = await agreedFigures(scene);
+      expect(life.startTimeS).toBe(bornS);
+      const stops = history.filter(({ end }) => end === "chau" || end === "crash");
+      expect(life.restarts).toBeLessThanOrEqual(stops.length);
+    }),
+    { numRuns: 15 },
+  );
+});
+
+test("five restart reports with the numbers 1 to 5, each from another observer, give one figure", async () => {
+  const scene = await startAlice();
+  const { alice, bob, clock, crypto, say } = scene;
+  const nowNs = clock.nowNs();
+  await say("nara/plaza/social", bob.signOfLife(nowNs));
+  for (const number of [1n, 2n, 3n, 4n, 5n]) {
+    const name = `observer-${number}`;
+    const observer = inventedNara(name, crypto);
+    alice.runtime.keyring.pin(name, "", observer.publicKey);
+    const atNs = nowNs - (10n - number) * 600_000_000_000n;
+    const restart = { type: "restart", subject: "bob", importance: 3n, restart_num: number };
+    const start_time = BigInt(secondsOf(nowNs) - 86_400);
+    const report = observer.observation({ ...restart, start_time }, atNs);
+    await Promise.all([alice.remember([report]), clock.pass({ ms: 10 })]);
+  }
+  await clock.pass({ seconds: 6 });
+  expect((await agreedFigures(scene)).restarts).toBe(5);
+});

@@ -1,0 +1,108 @@
+/** Three naras that stay and watch the lives of visitors. Each nara has a machine that can freeze and die. */
+import { isDeepStrictEqual } from "node:util";
+import { expect } from "vitest";
+import { noMesh } from "../../src/adapters/no-mesh.ts";
+import type { Guide } from "../../src/nara/base/mesh-transport.ts";
+import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
+import { encodeBase64 } from "../../src/nara/codec/base64.ts";
+import { createIdentity } from "../../src/nara/identity/identity.ts";
+import type { OnlineState } from "../../src/nara/identity/looks.ts";
+import { bindSoul } from "../../src/nara/identity/soul.ts";
+import { acquaintancesEndpoint } from "../../src/nara/mesh/endpoints/acquaintances.ts";
+import { createNara, type Nara, type NaraParts } from "../../src/nara/nara.ts";
+import { createMachine, type Machine } from "../../src/nara/testing/machine.ts";
+import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
+import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { lossyPlaza } from "./lossy-plaza.ts";
+import { createNetwork, seedOf } from "./network.ts";
+
+export interface Device {
+  readonly nara: Nara;
+  readonly machine: Machine;
+  /** It receives no messages on the plaza whose topics begin with one of these. */
+  readonly lostTopics: Set<string>;
+  /** Says chau, and takes a second. */
+  close(): Promise<void>;
+}
+
+export interface TrueLife {
+  readonly online: OnlineState;
+  readonly startS: number;
+  readonly restarts: number;
+  readonly uptimeS: number;
+  /** Default: 15 s, because each run begins with a hey_there, up to five seconds after the start. */
+  readonly toleranceS?: number;
+}
+
+interface DeviceOptions extends Pick<NaraParts, "earlierLife"> {
+  readonly hasMesh?: boolean;
+}
+
+export type WatchedNetwork = Awaited<ReturnType<typeof startWatchedNetwork>>;
+
+const residentNames = ["ana", "bob", "cleo"] as const;
+
+/** @param hasGuides whether the three residents are the guides of all naras */
+export async function startWatchedNetwork(hasGuides: boolean) {
+  const crypto = createSimulatedCrypto();
+  const network = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
+  const { clock, broker, mesh } = network;
+  const identityOf = (name: string) =>
+    createIdentity(bindSoul(seedOf(`${name} of the seed`), name), name);
+  const guides: readonly Guide[] = (hasGuides ? residentNames : []).map((name) => ({
+    name,
+    publicKey: encodeBase64(crypto.keyPair(identityOf(name).soul.seed).publicKey),
+  }));
+  let devices = 0;
+
+  const open = (name: string, { hasMesh = true, earlierLife }: DeviceOptions = {}): Device => {
+    const clientId = `${name} on device ${++devices}`;
+    const machine = createMachine({ clock, cutFromPlaza: () => broker.cut(clientId) });
+    const lostTopics = new Set<string>();
+    const isLost = (topic: string) => [...lostTopics].some((lost) => topic.startsWith(lost));
+    const plaza = machine.plaza(lossyPlaza(broker.plaza, isLost));
+    const transport = machine.mesh(hasMesh ? mesh.join(`100.64.0.${devices}`) : noMesh);
+    const nara = createNara({
+      identity: identityOf(name),
+      earlierLife,
+      checkpointSchedule: "when-asked",
+      extraEndpoints: [acquaintancesEndpoint],
+      ports: {
+        clock: machine.clock,
+        crypto,
+        plaza: { ...plaza, connect: (attempt) => plaza.connect({ ...attempt, clientId }) },
+        mesh: { ...transport, guides: () => guides },
+        random: createSeededRandom(clientId),
+        log: () => {},
+      },
+    });
+    clock.beforeNext(() => (machine.state() === "running" ? nara.runtime.settled() : undefined));
+    nara.start();
+    const close = async (): Promise<void> => {
+      await Promise.all([nara.stop(), clock.pass({ seconds: 1 })]);
+    };
+    return { nara, machine, lostTopics, close };
+  };
+
+  const residents = [open("ana"), open("bob"), open("cleo")] as const;
+  await clock.pass({ minutes: 11 });
+  return { ...network, residents, open, nowS: () => secondsOf(clock.nowNs()) };
+}
+
+export function expectLife(observers: readonly Device[], name: string, truth: TrueLife): void {
+  const { online, restarts, startS, uptimeS, toleranceS = 15 } = truth;
+  const errorWithin = (errorS: number, limitS: number) => (Math.abs(errorS) > limitS ? errorS : 0);
+  const beliefs = observers.map(({ nara }) => {
+    const life = nara.runtime.lives.lifeOf(name);
+    return {
+      observer: nara.name,
+      online: nara.name === name ? life.online : nara.neighbour(name)?.life.online,
+      restarts: life.restarts,
+      startErrorS: errorWithin(life.startTimeS - startS, 10),
+      uptimeErrorS: errorWithin(life.totalUptimeS - uptimeS, toleranceS),
+    };
+  });
+  const right = { online, restarts, startErrorS: 0, uptimeErrorS: 0 };
+  const wrong = beliefs.filter(({ observer: _, ...belief }) => !isDeepStrictEqual(belief, right));
+  expect(wrong, `wrong beliefs about ${name}: ${JSON.stringify(wrong)}`).toEqual([]);
+}

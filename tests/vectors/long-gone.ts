@@ -1,0 +1,18 @@
+/** Compares our rule for long absent naras with the reference's pruning (presence-and-life.md §5, Prune). */
+import { expect } from "vitest";
+import { isForgettable, isLongGone } from "../../src/nara/life/forgetting.ts";
+
+const monthS = 30 * 86_400;
+
+/** @param isKept by the reference */
+export function checkLongGone(
+  life: Parameters<typeof isLongGone>[0],
+  nowS: number,
+  isKept: boolean,
+): void {
+  // The reference has neighbours that it has never seen. For us, such a nara was last seen long ago.
+  const isVeteran = life.startTimeS > 0 && nowS - life.startTimeS >= monthS;
+  const stays = life.lastSeenS > 0 ? isKept : life.online === "ONLINE" || isVeteran;
+  expect(isLongGone(life, nowS)).toBe(!stays);
+  if (stays) expect(isForgettable(life, nowS)).toBe(false);
+}
