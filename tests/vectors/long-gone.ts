@@ -14,5 +14,6 @@ export function checkLongGone(
   const isVeteran = life.startTimeS > 0 && nowS - life.startTimeS >= monthS;
   const stays = life.lastSeenS > 0 ? isKept : life.online === "ONLINE" || isVeteran;
   expect(isLongGone(life, nowS)).toBe(!stays);
-  if (stays) expect(isForgettable(life, nowS)).toBe(false);
+  // The reference keeps old naras for ever (docs/reference/differences.md, Projections).
+  if (stays) expect(isForgettable(life, nowS)).toBe(nowS - life.lastSeenS > 90 * 86_400);
 }
