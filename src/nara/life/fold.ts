@@ -45,8 +45,8 @@ export interface SignOfLife {
   readonly patienceMs: number;
   /** The id of its event; "" for a contact. */
   readonly id: string;
-  /** The time in its event, if it has one. It is later than `atMs` if the clock of the nara is ahead. */
-  readonly signedMs?: number;
+  /** How far its date was in the future when it arrived. */
+  readonly aheadMs?: number;
 }
 
 /** What a witness says about the time until `atMs`. It replaces all earlier evidence. */

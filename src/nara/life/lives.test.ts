@@ -35,7 +35,7 @@ test("an event from before a chau that arrives after it changes nothing, also if
   lives.takeEvent(byBob("hey-there", 20));
   passUntil(startMs + 100_000);
   lives.takeEvent(byBob("chau", 120));
-  passUntil(startMs + 102_000);
+  passUntil(startMs + 116_000);
   lives.takeEvent(byBob("social", 115));
   expect(bobIn(lives).online).toBe("OFFLINE");
 });

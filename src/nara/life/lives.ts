@@ -174,14 +174,15 @@ export function createLives(parts: LivesParts): Lives {
   const addSign = (name: string, kind: SignOfLife["kind"], datedMs: number, id: string): void => {
     const one = watch(name);
     const signs = one.evidence.filter(isSign);
-    // Nothing happens in the future, and its events keep the order in which it has signed them.
-    const signedLater = signs.find((other) => id !== "" && (other.signedMs ?? 0) > datedMs);
-    const atMs = Math.min(datedMs, nowMs(), (signedLater?.atMs ?? Infinity) - 1);
+    // Its events keep their order if its clock is ahead. A chau says nothing about the clock: a relay's is dated ahead.
+    const clockAheadMs = id === "" ? 0 : Math.max(0, ...signs.map(({ aheadMs = 0 }) => aheadMs));
+    const atMs = Math.min(datedMs - clockAheadMs, nowMs());
     const isKnown = id !== "" && signs.some((other) => other.id === id);
     if (isKnown || atMs <= one.summary.lastSeenMs || !isRecent(datedMs)) return;
     if (atMs - one.folded.lastSeenMs > provenOnlineMs) withNews.add(name);
     const sign = { kind, atMs, id, patienceMs: patienceMsFor(name) };
-    one.evidence = withSign(one.evidence, id === "" ? sign : { ...sign, signedMs: datedMs });
+    const aheadMs = kind === "chau" ? 0 : datedMs - nowMs();
+    one.evidence = withSign(one.evidence, aheadMs > 0 ? { ...sign, aheadMs } : sign);
     const surplus = one.evidence.at(-maxEvidence);
     if (surplus !== undefined) settle(name, one, surplus.atMs + 1);
     refold(name, one);
