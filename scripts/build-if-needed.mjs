@@ -24,6 +24,8 @@ const isFinal = serverAtMs > 0 && !existsSync("node_modules/vite");
 
 if (!isCurrent && !isFinal) {
   console.log("Building the page and the server …");
+  // Tests set another value, with which the page would have no service worker.
+  process.env.NODE_ENV = "production";
   const { createBuilder } = await import("vite");
   await (await createBuilder({ logLevel: "error" })).buildApp();
 }

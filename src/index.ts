@@ -3,6 +3,7 @@ import { createSystemClock } from "./adapters/clock.ts";
 import { chooseCrypto } from "./adapters/crypto/choose-crypto.ts";
 import { createSystemRandom } from "./adapters/random.ts";
 import { connectToServer, socketUrl } from "./adapters/server-connection.ts";
+import type { DeviceStore } from "./nara/base/device-store.ts";
 import { accept } from "./nara/base/outcome.ts";
 import type { Cancel, Log } from "./nara/base/ports.ts";
 import { identityOf } from "./nara/identity/given-identity.ts";
@@ -16,7 +17,6 @@ import {
   type ViewsOf,
 } from "./nara/runtime/service-api.ts";
 import type { ServiceCommands } from "./nara/services/service-list.ts";
-import type { NoteStore } from "./nara/services/stash/note-store.ts";
 import type { NaraView } from "./nara/view/view-parts.ts";
 
 /** For your own services (docs/tutorials/writing-a-service.md). */
@@ -28,7 +28,7 @@ export { command, shortText } from "./nara/runtime/service-api.ts";
 /** For websites that show naras without this library (docs/how-to/embedding.md). */
 export type { EmbedNews, NaraEmbedElement, NaraEmbedEvents } from "./ui/embed/embed-element.ts";
 
-export type { NoteStore };
+export type { DeviceStore };
 
 export interface NaraOptions<Own = never> {
   /** Web address of a nara server, for example `https://nara.example`. */
@@ -36,8 +36,8 @@ export interface NaraOptions<Own = never> {
   /** Soul and name of a nara that lived before. Without them, a new nara is born. */
   readonly soul?: string;
   readonly name?: string;
-  /** Keeps a sealed copy of the note, so that it survives a restart of all naras that keep it. */
-  readonly noteStore?: NoteStore;
+  /** Keeps friends, letters and a sealed copy of the note while the program does not run. */
+  readonly device?: DeviceStore;
   /** Your own services. Their parts of the view and their commands are added to the nara. */
   readonly services?: readonly Own[];
 }
@@ -61,7 +61,7 @@ export interface NaraControls<View> extends Pick<Nara, "name" | "start" | "stash
 export async function createNara<Own extends Service = never>(
   options: NaraOptions<Own>,
 ): Promise<LibraryNara<Own>> {
-  const { server, soul, name = "", services = [], noteStore } = options;
+  const { server, soul, name = "", services = [], device } = options;
   const clock = createSystemClock();
   const random = createSystemRandom();
   const found =
@@ -81,7 +81,7 @@ export async function createNara<Own extends Service = never>(
   const nara = createAnyNara({
     identity,
     extraServices: services,
-    noteStore,
+    device,
     // Checkpoints are kept for a long time, and most programs soon end.
     checkpointSchedule: "when-asked",
     ports: { clock, random, crypto, log: logErrors, ...connection },

@@ -46,6 +46,7 @@ const naraFilesForPages = [
   "src/nara/base/trend-founder.ts",
   "src/nara/events/quips.ts",
   "src/nara/view/personal-entries.ts",
+  "src/nara/services/friends/limits.ts",
 ];
 
 const isNaraForPages = (target: string, typeOnly: boolean): boolean =>
@@ -103,6 +104,7 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "features/scene",
     "features/moving",
     "features/settings",
+    "features/friends",
     "features/home",
     "features/neighbours",
     "features/me",
@@ -136,6 +138,9 @@ const layers: readonly Layer[] = [
         "#sha256",
         "@noble/hashes",
         "@noble/ciphers",
+        "@noble/curves",
+        "@panva/hpke-noble",
+        "hpke",
         "valibot",
       ),
   },

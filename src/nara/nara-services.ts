@@ -1,4 +1,5 @@
 /** Creates the services of a nara, and connects them with each other. */
+
 import type { KeyPair, Ports } from "./base/ports.ts";
 import { encodeBase64 } from "./codec/base64.ts";
 import type { HostInfo } from "./identity/host.ts";
@@ -13,6 +14,7 @@ import {
   createCheckpoints,
 } from "./services/checkpoints/checkpoints.ts";
 import { createCoordinates } from "./services/coordinates/coordinates.ts";
+import { createFriends } from "./services/friends/friends.ts";
 import { createDirectMessages, type DirectMessages } from "./services/gossip/direct.ts";
 import { createGossip, type Gossip } from "./services/gossip/gossip.ts";
 import { createGuides } from "./services/guides/guides.ts";
@@ -25,7 +27,6 @@ import { createPresence, type Presence } from "./services/presence/presence.ts";
 import { createRecovery, type Recovery } from "./services/recovery/recovery.ts";
 import { listServices } from "./services/service-list.ts";
 import { createSocial, type Social } from "./services/social/social.ts";
-import type { NoteStore } from "./services/stash/note-store.ts";
 import { createStash, type Stash } from "./services/stash/stash.ts";
 import { trendNote } from "./services/trends/trend-names.ts";
 import { createTrends, type Trends } from "./services/trends/trends.ts";
@@ -46,7 +47,6 @@ export interface NaraServicesParts {
   readonly settings: ChangeableSettings;
   readonly checkpointSchedule: CheckpointSchedule;
   readonly mayHaveNote: boolean;
-  readonly noteStore: NoteStore | undefined;
   readonly earlierLife: EarlierLife | undefined;
   readonly onReplaced: (() => void) | undefined;
   readonly extraServices: readonly Service[];
@@ -132,7 +132,6 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
   });
   const stash = createStash({
     mayHaveNote: parts.mayHaveNote,
-    noteStore: parts.noteStore,
     memory,
     neighbours: presence,
     onChange: feed.stashChanged,
@@ -171,6 +170,9 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
     mayBeSocialNow: () =>
       (settings.manners.followsTrends || trends.trend().name !== "") && mayBeSocialNow(),
     onStep: (step, trend) => feed.addNote(trendNote(step, trend, identity.name)),
+  });
+  const friends = createFriends({
+    looks: () => ({ nickname: settings.manners.nickname, aura: presence.own.aura() }),
   });
   const plazaExchange = createPlazaExchange(identity.name);
   const oneDevice = createOneDevice(
@@ -215,7 +217,7 @@ export function createNaraServices(parts: NaraServicesParts): NaraServices {
       coordinates.service,
       stash.service,
       checkpoints.service,
-      ...listServices({ social, postcards }),
+      ...listServices({ social, postcards, friends }),
       ...parts.extraServices,
       presence.service,
     ],

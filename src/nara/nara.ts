@@ -8,6 +8,7 @@
  */
 
 import type { MemoryOwner } from "./backup/restore.ts";
+import type { DeviceStore } from "./base/device-store.ts";
 import { type Outcome, refuse } from "./base/outcome.ts";
 import type { Cancel, Ports } from "./base/ports.ts";
 import { alwaysEnglish, type CurrentTexts } from "./base/texts.ts";
@@ -33,7 +34,6 @@ import type { CheckpointSchedule, Checkpoints } from "./services/checkpoints/che
 import type { OwnClout } from "./services/own-clout/own-clout.ts";
 import type { EarlierLife } from "./services/presence/own-state.ts";
 import type { ServiceCommands } from "./services/service-list.ts";
-import type { NoteStore } from "./services/stash/note-store.ts";
 import type { Stash } from "./services/stash/stash.ts";
 import { meshView } from "./view/mesh-view.ts";
 import { createRecall, type Recall } from "./view/recall.ts";
@@ -68,8 +68,8 @@ export interface NaraParts {
    * true unless its soul is new.
    */
   readonly mayHaveNote?: boolean;
-  /** Keeps a sealed copy of the note. Without it, the note is lost if all confidants stop while the nara is away. */
-  readonly noteStore?: NoteStore | undefined;
+  /** Keeps friends, letters and a sealed copy of the note. Without it, they are in memory only. */
+  readonly device?: DeviceStore | undefined;
   /** Turns the web API on from the start. It is off by default. */
   readonly webApi?: WebApiFactory;
   /** From `Nara.life` of the same nara, if it lived elsewhere or was stopped for a while. */
@@ -184,7 +184,6 @@ export function createNara(parts: NaraParts): Nara {
     host: parts.host ?? unknownHost,
     checkpointSchedule: parts.checkpointSchedule ?? "daily",
     mayHaveNote: parts.mayHaveNote ?? !identity.isNewborn,
-    noteStore: parts.noteStore,
     earlierLife: parts.earlierLife,
     onReplaced: parts.onReplaced,
     extraServices: parts.extraServices ?? [],
@@ -196,6 +195,7 @@ export function createNara(parts: NaraParts): Nara {
   };
   const runtime = createRuntime({
     vault: createVault(identity.soul.seed, ports.random),
+    device: parts.device,
     ports,
     keyPair,
     identity,

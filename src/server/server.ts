@@ -2,6 +2,7 @@
  * The whole server, as a list of its parts (docs/explanation/server.md). They start from top to bottom, and
  * stop in the opposite order, also if one of them cannot start.
  */
+
 import type { Server as HttpsServer } from "node:https";
 import type { Server } from "node:net";
 import { createSystemClock } from "../adapters/clock.ts";
@@ -11,6 +12,7 @@ import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import type { Log, Plaza, Ports } from "../nara/base/ports.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { MemoryProfile } from "../nara/identity/memory-mode.ts";
+import type { Service } from "../nara/runtime/service.ts";
 import type { ServerContext } from "./base/context.ts";
 import { limits } from "./base/limits.ts";
 import { createWarn } from "./base/log.ts";
@@ -28,12 +30,18 @@ import { createPlaza } from "./plaza/plaza.ts";
 import { createTcpServer } from "./plaza/tcp-server.ts";
 import { openUplink } from "./plaza/uplink.ts";
 import { createVillages } from "./plaza/villages.ts";
+import { openInternetOf } from "./relay/open-internet.ts";
+import { createPushEgress } from "./relay/push-egress.ts";
 import { createRelay } from "./relay/relay.ts";
+import { resolveHost } from "./relay/resolve.ts";
 import { prepareResidents } from "./residents/main-residents.ts";
+import { openPostOffice } from "./residents/post-office.ts";
+import { openPushNotifier } from "./residents/push-notifier.ts";
 import { chooseResidents } from "./residents/resident-souls.ts";
 import type { Resident } from "./residents/residents.ts";
 import { startVillageResidents, villageMemory } from "./residents/village-residents.ts";
 import { openStore } from "./store/data-folder.ts";
+import { openPatCounter } from "./web/pats.ts";
 import { createStaticPages } from "./web/static-pages.ts";
 import { startWebApis } from "./web/web-apis.ts";
 import { createWebServer } from "./web/web-server.ts";
@@ -45,7 +53,12 @@ export interface ServerParts {
   readonly pageFolder: string;
   /** Benchmarks replace `limits.source`. */
   readonly sourceLimits?: SourceLimits;
-  createResident(identity: Identity, ports: Ports, memory: MemoryProfile): Resident;
+  createResident(
+    identity: Identity,
+    ports: Ports,
+    memory: MemoryProfile,
+    services: readonly Service[],
+  ): Resident;
 }
 
 export interface RunningServer {
@@ -108,10 +121,33 @@ async function startParts(
   const shared = { ...context, store, bus, blocklist, sources, rules };
 
   // Where naras meet.
-  const create = (memory: MemoryProfile) => (identity: Identity, ports: Ports) =>
-    createResident(identity, ports, memory);
+  const sendPush =
+    mesh &&
+    createPushEgress({
+      ...shared,
+      allowed: options.allowEgress,
+      openInternet: openInternetOf(context.clock, { ...options, addressing: mesh }),
+      resolve: resolveHost,
+    });
+  const notifier = sendPush && (await openPushNotifier({ ...shared, publicUrl, send: sendPush }));
+  const pats = openPatCounter(shared);
+  const postOffice = openPostOffice({ store, notifier, takePats: ({ key }) => pats.take(key) });
+  const create =
+    (memory: MemoryProfile, ...services: readonly (() => Service)[]) =>
+    (identity: Identity, ports: Ports) =>
+      createResident(
+        identity,
+        ports,
+        memory,
+        services.map((one) => one()),
+      );
   const residents = must(
-    await prepareResidents({ ...shared, options, souls, create: create(options.memoryMode) }),
+    await prepareResidents({
+      ...shared,
+      options,
+      souls,
+      create: create(options.memoryMode, postOffice),
+    }),
   );
   const remote = { urls: options.plaza, insecure: options.plazaInsecure };
   const uplink = remote.urls.length === 0 ? undefined : must(await openUplink(context, remote));
@@ -133,6 +169,7 @@ async function startParts(
   const web = createWebServer({
     ...shared,
     pages,
+    pats,
     tls: certificate?.secureContext,
     admitToPlaza: (village, client) =>
       village ? villages.admit(village, client) : plaza.admit(client),

@@ -13,6 +13,7 @@ import { unknownHost } from "../nara/identity/host.ts";
 import { createNara } from "../nara/nara.ts";
 import { createNaraWebApi } from "../nara/nara-web-api.ts";
 import { createBrowserMachine } from "./browser-machine.ts";
+import { createDeviceStore } from "./device-store.ts";
 import { eventsAboutItself } from "./guest-memories.ts";
 import { createHost, type Host } from "./host.ts";
 import { createHostLanguage } from "./host-language.ts";
@@ -26,7 +27,6 @@ import { createSoulStore } from "./soul-store.ts";
 import { fetchPlazaOfConfig } from "./static-config.ts";
 import { hasServer, plazaOfStaticPage } from "./static-host.ts";
 import { createHostStorage, type HostStorage } from "./storage.ts";
-import { createNoteStore } from "./stored-note.ts";
 import { createVisits } from "./visits.ts";
 
 /** The scope of a shared or a dedicated worker. */
@@ -115,7 +115,7 @@ async function createNaraMaker(
         texts,
         ...settings,
         ...continuation,
-        noteStore: createNoteStore(values, identity.id),
+        device: createDeviceStore(values),
         // The readers of a website learn nothing about the machines of others.
         host: isInVillage ? unknownHost : machine,
         // Checkpoints are kept for a long time, and most pages are soon closed.

@@ -1,10 +1,12 @@
 /** How the host carries out each command of a page (commands.ts). */
+
 import { msOf } from "../nara/base/nanoseconds.ts";
 import { accept, type Outcome, refuse } from "../nara/base/outcome.ts";
 import { auraOf } from "../nara/identity/aura.ts";
 import { identityOf, renamedIdentity } from "../nara/identity/given-identity.ts";
 import { type Identity, mintIdentity } from "../nara/identity/identity.ts";
 import type { Details } from "../nara/view/details.ts";
+import { packBelongings, unpackBelongings } from "./belongings.ts";
 import type {
   CommandInputs,
   CommandName,
@@ -119,9 +121,11 @@ export function createCommandHandler(
       const identity = identityOf({ soul: soul.trim(), name: name.trim() }, texts());
       return identity.ok ? accept(describeSoul(identity.value)) : identity;
     }),
-    "import-soul": inTurn(async ({ soul, name }) => {
+    "export-belongings": afterChanges(packBelongings),
+    "import-soul": inTurn(async ({ soul, name, belongings = "" }) => {
       const next = identityOf({ soul: soul.trim(), name: name.trim() }, texts());
-      return next.ok ? runner.changeIdentity(next.value) : next;
+      const changed = next.ok ? await runner.changeIdentity(next.value) : next;
+      return changed.ok ? unpackBelongings(runner.nara(), belongings, texts()) : changed;
     }),
     "start-anew": inTurn(() => runner.changeIdentity(mintIdentity(random.bytes(32)))),
     "replaced-naras": inTurn(async () =>

@@ -64,8 +64,12 @@ export const commands = {
   "store-again": takes(nothing).returns<void>(),
   /** Says what importing a soul would do, and changes nothing. */
   "inspect-soul": takes(soulWithName).returns<InspectedSoul>(),
-  /** Replaces the soul that is stored. */
-  "import-soul": takes(soulWithName).returns<void>(),
+  /** The note, the friends and their letters, as one line for a backup (belongings.ts). */
+  "export-belongings": takes(nothing).returns<string>(),
+  /** Replaces the soul that is stored, and adds the belongings of its backup. */
+  "import-soul": takes(
+    v.object({ ...soulWithName.entries, belongings: v.optional(v.string()) }),
+  ).returns<void>(),
   /** Mints a new soul in place of the one that is stored. */
   "start-anew": takes(nothing).returns<void>(),
   /** The naras that were replaced in the last day, the newest one first. */

@@ -14,7 +14,7 @@ type MethodsUsedByHost =
   | ("stopWithoutChau" | "life")
   | ("setMemory" | "setTransport" | "setManners")
   | ("memories" | "remember" | "recall" | "checkpoints")
-  | "stash";
+  | ("stash" | "packFriends" | "unpackFriends");
 
 export interface HostedNara extends Pick<Nara, MethodsUsedByHost> {
   readonly commands: Nara["runtime"]["commands"];

@@ -12,6 +12,7 @@ import {
 } from "workbox-precaching";
 import { viewAt } from "../shared/addresses.ts";
 import type { ToServiceWorker } from "./app-updates.ts";
+import { showNotifications } from "./show-notifications.ts";
 
 declare const self: ServiceWorkerGlobalScope & {
   /** The names and hashes of all files of the app. The build writes them here. */
@@ -33,6 +34,7 @@ precacheAndRoute(files, {
       : [],
 });
 cleanupOutdatedCaches();
+showNotifications(self);
 
 addPlugins([
   {

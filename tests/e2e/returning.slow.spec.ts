@@ -3,13 +3,7 @@
 import { expect, type Page, test } from "@playwright/test";
 import { scene as sceneTexts } from "../../src/locales/en/scene.ts";
 import { complaintsOf } from "./support/axe.ts";
-import {
-  firstNeighbourName,
-  navigateTo,
-  neighbourLink,
-  visit,
-  visitAfterBirth,
-} from "./support/nara-page.ts";
+import { visit } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { findSoul, storeSoul } from "./support/souls.ts";
 import { doubleTextSize } from "./support/text-size.ts";
@@ -121,15 +115,6 @@ test("the first screen promises a sprout for tomorrow, and shows it on the next 
   expect(await complaintsOf(page)).toEqual([]);
   await page.clock.setFixedTime(noon + 86_400_000);
   await expect(page.getByText("A sprout!")).toBeInViewport({ ratio: 1 });
-});
-
-test("a postcard that is begun on the page of a neighbour greets it", async ({ page }) => {
-  await visitAfterBirth(page, server.url);
-  await navigateTo(page, "Neighbours");
-  const name = await firstNeighbourName(page);
-  await neighbourLink(page, name).click();
-  await page.getByRole("dialog").getByRole("link", { name: "Write a postcard" }).click();
-  await expect(page.getByLabel("Message")).toHaveValue(`Dear ${name}, `);
 });
 
 test("with text of twice the size, the button for a stamp is above the navigation", async ({

@@ -32,7 +32,7 @@ async function startStaticHost(folder: string, base: string) {
   return { url: `http://127.0.0.1:${port}${base}`, stop: () => server.close() };
 }
 
-test("two pages on a static host meet at the broker, and a shared link opens there", async ({
+test("two pages on a static host meet at the broker, and shared links and invitations open there", async ({
   browser,
 }) => {
   const broker = await startBroker();
@@ -53,6 +53,13 @@ test("two pages on a static host meet at the broker, and a shared link opens the
   await expect(bob.getByRole("dialog", { name })).toBeVisible();
   // Other websites need a server for this.
   await expect(bob.getByText("Embed", { exact: true })).toHaveCount(0);
+
+  await alice.getByRole("link", { name: "Invite a friend" }).first().click();
+  await expect(alice.getByText("This site has no post office.")).toBeVisible();
+  await bob.goto(await alice.getByRole("textbox", { name: "Link of the invitation" }).inputValue());
+  await bob.getByRole("button", { name: "Accept" }).click();
+  await expect(bob).toHaveURL(`${host.url}letters/${name}`);
+  await expect(alice.getByText("One has accepted.")).toBeVisible();
 
   await Promise.all([alice.close(), bob.close()]);
   host.stop();

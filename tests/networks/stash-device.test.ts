@@ -1,8 +1,8 @@
 /** The sealed copy of the note on the device (docs/explanation/stash.md). */
 import { expect, test } from "vitest";
+import type { DeviceStore } from "../../src/nara/base/device-store.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import type { NoteStore } from "../../src/nara/services/stash/note-store.ts";
-import { createMemoryNoteStore } from "../../src/nara/testing/memory-note-store.ts";
+import { createMemoryDevice } from "../../src/nara/testing/memory-device.ts";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { createNetwork } from "../support/network.ts";
 
@@ -13,8 +13,8 @@ async function saveOnLaptop() {
   const { clock, join } = createNetwork({ crypto: createSimulatedCrypto() });
   const startFriends = () =>
     friends.map((name, at) => join(name, { meshIp: `100.64.0.${at + 2}` }));
-  const open = async (noteStore: NoteStore | undefined, seconds: number) => {
-    const nara = join("alice", { meshIp: "100.64.0.1", noteStore });
+  const open = async (deviceStore: DeviceStore | undefined, seconds: number) => {
+    const nara = join("alice", { meshIp: "100.64.0.1", deviceStore });
     await clock.pass({ seconds });
     return nara;
   };
@@ -22,7 +22,7 @@ async function saveOnLaptop() {
     Promise.all([...naras.map((nara) => nara.stop()), clock.pass({ minutes: 1 })]);
   const save = async (nara: Nara, text: string) =>
     (await Promise.all([nara.stash.write(text), clock.pass({ seconds: 15 })]))[0];
-  const laptop = createMemoryNoteStore();
+  const laptop = createMemoryDevice();
   const confidants = startFriends();
   const alice = await open(laptop, 30);
   await save(alice, "water the fern");
@@ -51,9 +51,9 @@ test("without any neighbour, a note is saved and is there at the next start", as
 });
 
 test("the device has only a sealed text, which another soul cannot read", async () => {
-  const { laptop, join, clock } = await saveOnLaptop();
-  expect(atob((await laptop.read()) ?? "")).not.toContain("fern");
-  const other = join("erin", { noteStore: laptop });
+  const { alice, laptop, join, clock } = await saveOnLaptop();
+  expect(atob((await laptop.read(`note of ${alice.runtime.me.id}`)) ?? "")).not.toContain("fern");
+  const other = join("erin", { deviceStore: laptop });
   await clock.pass({ seconds: 1 });
   expect(other.stash.note()).toBeUndefined();
 });
@@ -61,7 +61,7 @@ test("the device has only a sealed text, which another soul cannot read", async 
 test("an old copy on the device gives way to what another device has saved since", async () => {
   const { alice, laptop, open, stop, save } = await saveOnLaptop();
   await stop(alice);
-  const phone = await open(createMemoryNoteStore(), 15);
+  const phone = await open(createMemoryDevice(), 15);
   await save(phone, "feed the cat");
   await stop(phone);
   expect(textsOf(await open(laptop, 15))).toEqual(["feed the cat", undefined]);
@@ -70,7 +70,7 @@ test("an old copy on the device gives way to what another device has saved since
 test("if two devices have changed the note, both texts stay until the person saves again", async () => {
   const { alice, laptop, open, stop, save, join, clock } = await saveOnLaptop();
   await stop(alice);
-  const withoutMesh = join("alice", { noteStore: laptop });
+  const withoutMesh = join("alice", { deviceStore: laptop });
   await clock.pass({ seconds: 1 });
   await save(withoutMesh, "milk");
   await stop(withoutMesh);
@@ -87,7 +87,8 @@ test("if two devices have changed the note, both texts stay until the person sav
 test("a save before the device has answered does not destroy the stored note", async () => {
   const { alice, confidants, laptop, open, stop, save, clock } = await saveOnLaptop();
   await stop(alice, ...confidants);
-  const read = () => new Promise<void>((resolve) => clock.after(5000, resolve)).then(laptop.read);
+  const read = (key: string) =>
+    new Promise<void>((resolve) => clock.after(5000, resolve)).then(() => laptop.read(key));
   const hurried = await open({ ...laptop, read }, 1);
   await save(hurried, "milk");
   await stop(hurried);
@@ -108,7 +109,8 @@ test("if the device fails, confidants keep the note, and without them a save is 
 test("a damaged copy on the device is replaced by that of the confidants", async () => {
   const { alice, confidants, open, stop } = await saveOnLaptop();
   await stop(alice);
-  const damaged = createMemoryNoteStore("not a note");
+  const damaged = createMemoryDevice();
+  await damaged.write(`note of ${alice.runtime.me.id}`, "not a note");
   await stop(await open(damaged, 15), ...confidants);
   expect(textsOf(await open(damaged, 0.1))).toEqual(["water the fern", undefined]);
 });

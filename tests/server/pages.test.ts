@@ -193,6 +193,16 @@ test("a known nara has a card, and an unknown one a general picture", async () =
   expect(svg.text).toContain(`<title>${resident}`);
 });
 
+test("a frame without an origin can pat a nara, but only one that the residents know", async () => {
+  const news = await watch(server, `/embed/${resident}/news`);
+  await news.waitFor('"isOnline":true').finally(news.close);
+  const pat = { method: "POST", headers: { origin: "null" } };
+  const { status, headers } = await ask(server, `/embed/${resident}/pat`, pat);
+  expect([status, headers["access-control-allow-origin"]]).toEqual([204, "*"]);
+  expect(await statusAt(server, "/embed/nobody/pat", pat)).toBe(404);
+  expect(await statusAt(server, `/embed/${resident}/pat`)).toBe(404);
+});
+
 test("the news of an embedded nara tell any website when it comes and goes", async () => {
   const news = await watch(server, "/embed/carol/news", { headers: { origin: "null" } });
   expect(news.headers["content-type"]).toContain("text/event-stream");

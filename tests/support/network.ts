@@ -54,7 +54,8 @@ export interface Network {
       readonly checkpointSchedule?: CheckpointSchedule;
       readonly extraEndpoints?: readonly CreateEndpoint[];
       readonly mayHaveNote?: boolean;
-      readonly noteStore?: NaraParts["noteStore"];
+      readonly deviceStore?: NaraParts["device"];
+      readonly extraServices?: NonNullable<NaraParts["extraServices"]>;
       /** Its soul was made just now. */
       readonly isNewborn?: boolean;
       /** Tells the devices apart if the same nara runs on several. */
@@ -113,6 +114,7 @@ export function createNetwork(settings: NetworkSettings = {}): Network {
         startsLater = false,
         isNewborn = false,
         wrapMesh,
+        deviceStore,
         ...ways
       } = others;
       const plain = meshIp === undefined ? noMesh : mesh.join(meshIp);
@@ -121,6 +123,7 @@ export function createNetwork(settings: NetworkSettings = {}): Network {
         // Any nara of a test may be a guide.
         extraEndpoints: [acquaintancesEndpoint],
         ...ways,
+        device: deviceStore,
         identity: { ...createIdentity(bindSoul(seedOf(seed), name), name), isNewborn },
         ports: {
           clock,

@@ -347,7 +347,6 @@ function mineAmong(nara: ServiceContext, friendCount: number): OwnNote {
   const mine = createOwnNote({
     nara,
     mayHaveNote: false,
-    store: undefined,
     confidantClient: willing,
     candidates: () => friends(friendCount),
     askPlaza: () => {},

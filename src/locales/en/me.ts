@@ -40,8 +40,7 @@ export const notebook = {
   earlierIsNotKept: "Use it or copy it. It is removed when you save.",
   useEarlier: "Use this note",
   friendsTitle: "Friends who keep the note",
-  howSafe:
-    "This browser keeps an encrypted copy, which moves with your nara. A backup file does not contain the note.",
+  howSafe: "This browser keeps an encrypted copy, which moves with your nara and is in its backup.",
   keptForOthers: (owners: number) =>
     owners === 0
       ? ""

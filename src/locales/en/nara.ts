@@ -214,6 +214,33 @@ export const refusals = {
   invalidResult: "the agreed result is not valid",
 };
 
+/** Why a nara does not do something with a friend. */
+export const friends = {
+  noFriend: "This nara is not your friend. Invite it first.",
+  tooManyFriends: (most: number) =>
+    `You have ${most} friends, and there is no room for more. Remove one first.`,
+  tooManyInvitations: (most: number) => `You have ${most} open invitations. Withdraw one first.`,
+  tooManyMuted: (most: number) => `You have muted ${most} naras. Unmute one first.`,
+  asleep: (name: string) =>
+    `${name} is asleep. Ask when it is awake, or send its person an invitation.`,
+  noPerson: (name: string) =>
+    `${name} lives on a server, and cannot be asked. If it has a person, send an invitation.`,
+  damagedInvitation: "This invitation is incomplete. Ask your friend to send the whole link again.",
+  ownInvitation: "This is your own invitation. Send it to a friend.",
+  falseInvitation: (name: string) =>
+    `This invitation is not from the ${name} who lives here. Ask for a new one.`,
+  expiredInvitation: "This invitation has expired. Ask your friend for a new one.",
+  withdrawnInvitation: "This invitation was withdrawn. Ask your friend for a new one.",
+  emptyLetter: "The letter is empty. Write something first.",
+  longLetter: (most: number, over: number) =>
+    `A letter holds ${most} characters. Shorten yours by ${over}.`,
+  stillOnItsWay: "The last one is still on its way. Try again when it has arrived.",
+  theirTurn: "It is your friend's turn. Wait for the answer.",
+  unreadableFriends:
+    "This browser cannot read your friends now. Nothing is deleted. Load the page again.",
+  damagedFriends: "The friends in this backup are damaged. Try another backup.",
+};
+
 /** Why the host of a nara does not carry out a command of a page. */
 export const host = {
   error: "An error occurred. The browser's console has the details. Please try again.",

@@ -20,7 +20,7 @@ export const neighbours = {
     unknown: { title: "Not introduced yet", help: "They have not told your nara who they are." },
     resident: { title: "Residents", help: "Residents are programs. No person is behind them." },
   },
-  noPeople: "No other person is here now. Send a friend the link to your nara.",
+  noPeople: "No other person is here now.",
   lastVisit: (ago: string) => `Your last visit, ${ago}`,
   wereOnline: "These neighbours were online then.",
 };
@@ -45,7 +45,6 @@ export const profile = {
   tease: <Part>(name: string, hidden: (words: string) => Part) => ["Tease", hidden(` ${name}`)],
   teaseAgainIn: (minutes: number) => `again in ${minutes} min`,
   play: "Play a game",
-  writePostcard: "Write a postcard",
   youTwo: "You two",
   knownFor: (ms: number) => `Your nara has known it for at least ${common.age(ms)}.`,
   teasedMe: (count: number) => `It has teased your nara ${times(count)}.`,

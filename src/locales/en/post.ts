@@ -5,15 +5,11 @@ import { common } from "./common.ts";
 export const postcards = {
   title: "Postcards",
   introduction:
-    "A postcard travels from nara to nara. Each one signs and stamps it, and the last one brings it back to you.",
+    "A postcard is public, and is addressed to nobody. It travels from nara to nara. Each one signs and stamps it, and the last one brings it back to you.",
   message: "Message",
   messagePlaceholder: "Greetings from…",
   /** Two lines. The name of my nara is the third one. */
   address: ["Once round the village", "and back to"],
-  dear: (name: string) => `Dear ${name}, `,
-  notOnlyFor: (name: string) => `Every nara on the way can read it, not only ${name}.`,
-  readerIsAway: (name: string) =>
-    `${name} is away, and postcards only visit naras that are online.`,
   everybodyReads: "Every nara on the way can read it.",
   emptyMessage: "Write a message first.",
   tooLong: (over: number) =>

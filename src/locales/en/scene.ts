@@ -78,6 +78,7 @@ export const scene = {
     gameDrawn: ({ actor }) => `your nara and ${named(actor)} draw at rock-paper-scissors`,
     joinsTrend: ({ actor }) => `${says(actor, "follow")} a new trend`,
     leavesTrend: ({ actor }) => `${says(actor, "stop")} following a trend`,
+    sendsLetter: ({ actor }) => `${named(actor)} sends you a letter`,
     bringsZine: ({ actor }) => `${named(actor)} brings you news`,
   } satisfies Readonly<Record<string, (roles: SceneRoles) => string>>,
   /** Two or more neighbours do the same. */
@@ -204,6 +205,7 @@ export const scene = {
     parting: { calm: "chau.", shy: "…chau", proud: "you will miss me", lively: "chau! chau!" },
     /** Below the message of a postcard that my nara passes on. */
     writtenBy: (writer: string) => `from ${writer}`,
+    gotLetter: "a letter! for me!",
     waking: "…what day is it?",
     habits: {
       doze: "zzz",

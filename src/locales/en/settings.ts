@@ -10,7 +10,7 @@ export const settings = {
   manners: "What it does by itself",
   teasesOthers: { label: "Tease others" },
   followsTrends: { label: "Follow trends" },
-  quietHours: { label: "Quiet hours", meaning: "No teases and no new trends" },
+  quietHours: { label: "Quiet hours", meaning: "No teases, new trends or notifications" },
   fromMinute: "From",
   toMinute: "To",
   sameTimes: "Choose two different times.",
@@ -69,6 +69,9 @@ export const backup = {
   same: "This is your present nara. There is nothing to restore.",
   replaces: (name: string) =>
     `This replaces ${name}. You can bring it back for a day, but without its memories. After that, only its backup can.`,
+  onlySoul: "Your note, friends and letters could not be read, so they are not in it.",
+  friendsStay:
+    "Your friends and letters stay with your present nara. Save its backup to keep them.",
   savePresent: (name: string) => `Save a backup of ${name}`,
   confirm: (name: string) => `Restore ${name}`,
 };

@@ -40,7 +40,7 @@ export const notebook: typeof english.notebook = {
   useEarlier: "Usar esta nota",
   friendsTitle: "Amigos que guardan la nota",
   howSafe:
-    "Este navegador guarda una copia cifrada, que se muda con tu nara. La copia de seguridad no contiene la nota.",
+    "Este navegador guarda una copia cifrada, que se muda con tu nara y está en su copia de seguridad.",
   keptForOthers: (owners) =>
     owners === 0
       ? ""

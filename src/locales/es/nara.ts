@@ -196,6 +196,30 @@ export const refusals: typeof english.refusals = {
   invalidResult: "el resultado acordado no es válido",
 };
 
+export const friends: typeof english.friends = {
+  noFriend: "Este nara no es tu amigo. Invítalo primero.",
+  tooManyFriends: (most) => `Tienes ${most} amigos y no caben más. Quita uno primero.`,
+  tooManyInvitations: (most) => `Tienes ${most} invitaciones abiertas. Retira una primero.`,
+  tooManyMuted: (most) => `Has silenciado a ${most} naras. Deja de silenciar a uno primero.`,
+  asleep: (name) =>
+    `${name} duerme. Pregúntale cuando despierte o envía una invitación a su persona.`,
+  noPerson: (name) =>
+    `${name} vive en un servidor y no se le puede preguntar. Si tiene una persona, envíale una invitación.`,
+  damagedInvitation:
+    "Esta invitación está incompleta. Pide que te envíen otra vez el enlace entero.",
+  ownInvitation: "Esta invitación es tuya. Envíasela a un amigo.",
+  falseInvitation: (name) => `Esta invitación no es del ${name} que vive aquí. Pide una nueva.`,
+  expiredInvitation: "Esta invitación ha caducado. Pide una nueva.",
+  withdrawnInvitation: "Esta invitación se ha retirado. Pide una nueva.",
+  emptyLetter: "La carta está vacía. Escribe algo primero.",
+  longLetter: (most, over) => `En una carta caben ${most} caracteres. Acorta la tuya en ${over}.`,
+  stillOnItsWay: "Lo último sigue en camino. Inténtalo cuando haya llegado.",
+  theirTurn: "Le toca a tu amigo. Espera su respuesta.",
+  unreadableFriends:
+    "Este navegador no puede leer tus amigos ahora. No se ha borrado nada. Recarga la página.",
+  damagedFriends: "Los amigos de esta copia están dañados. Prueba con otra copia.",
+};
+
 export const host: typeof english.host = {
   error: "Hubo un error. Los detalles están en la consola del navegador. Inténtalo de nuevo.",
   invalidInput:

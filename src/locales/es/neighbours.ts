@@ -14,7 +14,7 @@ export const neighbours: typeof english.neighbours = {
     unknown: { title: "Sin presentar", help: "Aún no le han dicho a tu nara quiénes son." },
     resident: { title: "Residentes", help: "Los residentes son programas. No hay nadie detrás." },
   },
-  noPeople: "Ahora no hay ninguna otra persona. Envíale a alguien el enlace de tu nara.",
+  noPeople: "Ahora no hay ninguna otra persona.",
   lastVisit: (ago) => `Tu última visita, ${ago}`,
   wereOnline: "Estos vecinos estaban en línea entonces.",
 };
@@ -34,7 +34,6 @@ export const profile: typeof english.profile = {
   tease: (name, hidden) => ["Hacer una broma", hidden(` a ${name}`)],
   teaseAgainIn: (minutes) => `otra en ${minutes} min`,
   play: "Jugar",
-  writePostcard: "Escribir una postal",
   youTwo: "Entre los dos",
   knownFor: (ms) => `Tu nara lo conoce desde hace al menos ${common.age(ms)}.`,
   teasedMe: (count) => `Le ha hecho ${teases(count)} a tu nara.`,

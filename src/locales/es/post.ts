@@ -4,13 +4,10 @@ import { common } from "./common.ts";
 export const postcards: typeof english.postcards = {
   title: "Postales",
   introduction:
-    "Una postal viaja de nara en nara. Cada uno la firma y la sella, y el último te la trae de vuelta.",
+    "Una postal es pública y no tiene destinatario. Viaja de nara en nara. Cada uno la firma y la sella, y el último te la trae de vuelta.",
   message: "Mensaje",
   messagePlaceholder: "Saludos desde…",
   address: ["Una vuelta por la aldea", "y de regreso a"],
-  dear: (name) => `Hola, ${name}: `,
-  notOnlyFor: (name) => `Todos los naras del camino pueden leerla, no solo ${name}.`,
-  readerIsAway: (name) => `${name} no está, y las postales solo visitan a los naras en línea.`,
   everybodyReads: "Todos los naras del camino pueden leerla.",
   emptyMessage: "Escribe primero un mensaje.",
   tooLong: (over) =>

@@ -66,6 +66,7 @@ export const scene: typeof english.scene = {
     gameDrawn: ({ actor }) => `tu nara y ${actor ?? "otro"} empatan en piedra, papel o tijera`,
     joinsTrend: ({ actor }) => `${says(actor, "sigue")} una moda nueva`,
     leavesTrend: ({ actor }) => `${says(actor, "deja")} de seguir una moda`,
+    sendsLetter: ({ actor }) => `${says(actor, "te envía")} una carta`,
     bringsZine: ({ actor }) => `${says(actor, "te trae")} noticias`,
   },
   crowds: {
@@ -192,6 +193,7 @@ export const scene: typeof english.scene = {
     },
     parting: { calm: "chau.", shy: "…chau", proud: "me vas a extrañar", lively: "¡chau! ¡chau!" },
     writtenBy: (writer) => `de ${writer}`,
+    gotLetter: "¡una carta! ¡para mí!",
     waking: "…¿qué día es hoy?",
     habits: {
       doze: "zzz",

@@ -9,7 +9,7 @@ export const settings: typeof english.settings = {
   manners: "Lo que hace por su cuenta",
   teasesOthers: { label: "Hacer bromas" },
   followsTrends: { label: "Seguir modas" },
-  quietHours: { label: "Horas de silencio", meaning: "Sin bromas ni modas nuevas" },
+  quietHours: { label: "Horas de silencio", meaning: "Sin bromas, modas nuevas ni notificaciones" },
   fromMinute: "Desde",
   toMinute: "Hasta",
   sameTimes: "Elige dos horas distintas.",
@@ -67,6 +67,9 @@ export const backup: typeof english.backup = {
   same: "Este es tu nara actual. No hay nada que restaurar.",
   replaces: (name) =>
     `Esto reemplaza a ${name}. Puedes recuperarlo durante un día, pero sin sus recuerdos. Después, solo con su copia.`,
+  onlySoul: "No se pudieron leer tu nota, tus amigos ni tus cartas, así que no están en ella.",
+  friendsStay:
+    "Tus amigos y tus cartas se quedan con tu nara actual. Guarda su copia para conservarlos.",
   savePresent: (name) => `Guardar una copia de ${name}`,
   confirm: (name) => `Restaurar a ${name}`,
 };

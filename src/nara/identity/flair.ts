@@ -107,7 +107,7 @@ function hostFlair({ name, host }: FlairInput): string {
     host.raspberryPi ? "🍓" : "",
     host.nixOs ? "❄️" : "",
     host.kubernetes ? "🐳" : "",
-    host.browser ? "🪟" : "",
+    host.browser ? browserBadge : "",
     host.phone ? "📱" : "",
   ].join("");
 }
@@ -155,3 +155,6 @@ function moodFlair({ chattiness, loadAvg = Number.NaN, quiet, self }: FlairInput
 /** Whether the first nara is ahead. With equal values the smaller name wins (§4.3). */
 const leads = (lead: number, smaller: string, larger: string): boolean =>
   lead > 0 || (lead === 0 && compareUtf8(smaller, larger) < 0);
+
+/** In the flair of a nara that lives in a browser, and so belongs to a person. */
+export const browserBadge = "🪟";

@@ -33,7 +33,10 @@ export const openManners: Manners = {
 };
 
 /** @param minuteOfDay undefined if unknown; there are no quiet hours then */
-export function isQuiet({ quietHours }: Manners, minuteOfDay: number | undefined): boolean {
+export function isQuiet(
+  { quietHours }: Pick<Manners, "quietHours">,
+  minuteOfDay: number | undefined,
+): boolean {
   if (quietHours === null || minuteOfDay === undefined) return false;
   const { fromMinute, toMinute } = quietHours;
   if (fromMinute <= toMinute) return fromMinute <= minuteOfDay && minuteOfDay < toMinute;

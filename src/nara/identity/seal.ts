@@ -3,12 +3,14 @@
  * without associated data. The nonce is sent beside the ciphertext, which ends with a tag of 16
  * bytes (docs/reference/protocol/identity.md §1).
  */
+
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { sha256 } from "@noble/hashes/sha2.js";
 import { accept, type Outcome, refuse } from "../base/outcome.ts";
 import type { Random } from "../base/ports.ts";
 import { utf8 } from "../codec/utf8.ts";
+import { openWith } from "./hpke.ts";
 
 /** These are the exact error texts of the reference, because they are sent to other naras. */
 export type UnsealRefusal =
@@ -19,6 +21,8 @@ export type UnsealRefusal =
 export interface Vault {
   seal(plaintext: Uint8Array): Sealed;
   open(sealed: Sealed): Outcome<Uint8Array, UnsealRefusal>;
+  /** Decrypts what another nara has sealed for this one (hpke.ts). Undefined if it cannot. */
+  openFromOther(sealed: Uint8Array): Promise<Uint8Array | undefined>;
 }
 
 export interface Sealed {
@@ -36,6 +40,7 @@ export function createVault(seed: Uint8Array, random: Pick<Random, "bytes">): Va
       return { nonce, ciphertext: seal(key, nonce, plaintext) };
     },
     open: ({ nonce, ciphertext }) => unseal(key, nonce, ciphertext),
+    openFromOther: (sealed) => openWith(seed, sealed),
   };
 }
 

@@ -1,7 +1,7 @@
 /** Counts who teases whom (docs/reference/protocol/ui-and-api.md, profile: best friends; /social/teases). */
 import type { SyncEvent } from "../events/sync-event.ts";
 
-export interface Friend {
+export interface TeasingFriend {
   readonly name: string;
   /** Teases in the direction that `Friends` describes. */
   readonly count: number;
@@ -9,9 +9,9 @@ export interface Friend {
 
 export interface Friends {
   /** The nara that teases it most; undefined if there is none. */
-  readonly from: Friend | undefined;
+  readonly from: TeasingFriend | undefined;
   /** The nara that it teases most; undefined if there is none. */
-  readonly to: Friend | undefined;
+  readonly to: TeasingFriend | undefined;
 }
 
 export interface Teases {
@@ -49,14 +49,14 @@ export function createTeases(): Teases {
   };
 
   const friendsBy = (
-    choose: (ranked: readonly Friend[]) => Friend | undefined,
+    choose: (ranked: readonly TeasingFriend[]) => TeasingFriend | undefined,
     name: string,
   ): Friends => {
-    const teasing = [...teasers].map(([actor, { targets }]): Friend => {
+    const teasing = [...teasers].map(([actor, { targets }]): TeasingFriend => {
       return { name: actor, count: targets.get(name) ?? 0 };
     });
     const teased = [...(teasers.get(name)?.targets ?? [])].map(
-      ([target, count]): Friend => ({ name: target, count }),
+      ([target, count]): TeasingFriend => ({ name: target, count }),
     );
     return { from: choose(rank(teasing, name)), to: choose(rank(teased, name)) };
   };
@@ -79,13 +79,13 @@ function change(counts: Map<string, number>, name: string, by: 1 | -1): void {
 }
 
 /** The most teases first; equal ones by name. A nara is not its own friend. */
-function rank(friends: readonly Friend[], self: string): readonly Friend[] {
+function rank(friends: readonly TeasingFriend[], self: string): readonly TeasingFriend[] {
   return friends
     .filter(({ name, count }) => name !== self && count > 0)
     .sort((one, other) => other.count - one.count || (one.name < other.name ? -1 : 1));
 }
 
-function clearLeader([first, second]: readonly Friend[]): Friend | undefined {
+function clearLeader([first, second]: readonly TeasingFriend[]): TeasingFriend | undefined {
   const isTieOrSingleTease = first?.count === (second?.count ?? 1);
   return isTieOrSingleTease ? undefined : first;
 }

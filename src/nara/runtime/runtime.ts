@@ -5,6 +5,7 @@
 
 import { createBoundedMap } from "../base/bounded-map.ts";
 import { createBoundedSet } from "../base/bounded-set.ts";
+import type { DeviceStore } from "../base/device-store.ts";
 import { createDropCounters, type DropCounters, type DropReason } from "../base/drops.ts";
 import { maxFrameBytes } from "../base/limits.ts";
 import { accept, type Outcome } from "../base/outcome.ts";
@@ -29,6 +30,7 @@ import { createIntake, type Intake } from "../trust/intake.ts";
 import type { IntakeSource } from "../trust/judgement.ts";
 import { createKeyring, type KeyConflict, type Keyring } from "../trust/keyring.ts";
 import { createTrust, type Trust } from "../trust/trust.ts";
+import { createAirmail } from "./airmail.ts";
 import { proceed, type Self, type StageTools } from "./behaviour.ts";
 import { callId, createCalls } from "./calls.ts";
 import { createClockSkew } from "./clock-skew.ts";
@@ -112,6 +114,7 @@ export interface RuntimeParts {
   readonly ports: Ports;
   readonly keyPair: KeyPair;
   readonly vault: Vault;
+  readonly device?: DeviceStore | undefined;
   readonly me: Self;
   readonly texts?: CurrentTexts;
   /** The soul and personality of this nara. They decide its opinions and which events it keeps. */
@@ -228,7 +231,8 @@ export function createRuntime(parts: RuntimeParts): Runtime {
   const previews = new Map<string, Preview>();
   const registry = createRegistry([
     ...Object.values(eventKinds),
-    ...parts.services.flatMap(({ behaviours }) => behaviours),
+    // One service may send what another one answers.
+    ...new Set(parts.services.flatMap(({ behaviours }) => behaviours)),
   ]);
   const plazaFilters = [...registry.filters, peerTopic(me.name)];
   const openListeners: (() => void)[] = [];
@@ -360,7 +364,10 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     lives,
     listening,
     mesh,
-    ...parts.vault,
+    seal: parts.vault.seal,
+    open: parts.vault.open,
+    airmail: createAirmail(keyPair, parts.vault, verifier),
+    device: parts.device,
     take(events, source) {
       const taken = intake.take(events, source);
       ports.mesh.keepMemoryUntil?.(taken);
@@ -375,9 +382,13 @@ export function createRuntime(parts: RuntimeParts): Runtime {
     },
     answer({ kind, answer }, handler) {
       messageHandlers.add(kind, service.name, (message) => {
-        const payload = handler(message as never);
         const to = { name: message.from, id: message.fromId };
-        if (payload !== undefined) emitter.emit(answer, payload, { to, inReplyTo: message.id });
+        const send = (payload: unknown): void => {
+          if (payload !== undefined)
+            emitter.emit(answer, payload as never, { to, inReplyTo: message.id });
+        };
+        const result = handler(message as never);
+        return result instanceof Promise ? result.then(send) : send(result);
       });
     },
     refuseFalse: ({ kind }, rule) => void whyFalse.set(kind, rule),

@@ -3,6 +3,7 @@
  * connections and timers, and reads and writes JSON.
  */
 
+import type { DeviceStore } from "../base/device-store.ts";
 import type { DropReason } from "../base/drops.ts";
 import type { Outcome } from "../base/outcome.ts";
 import type { Cancel, Clock, Random } from "../base/ports.ts";
@@ -21,6 +22,7 @@ import type { Intake } from "../trust/intake.ts";
 import type { IntakeSource } from "../trust/judgement.ts";
 import type { Keyring } from "../trust/keyring.ts";
 import type { Trust } from "../trust/trust.ts";
+import type { Airmail } from "./airmail.ts";
 import type { Behaviour, BehaviourWithAnswer, Self } from "./behaviour.ts";
 import type { CallOutcome } from "./calls.ts";
 import type { EventBehaviour } from "./event-behaviour.ts";
@@ -93,7 +95,7 @@ export interface Surroundings {
  * What a service can use. In services, this object is called `nara`. `seal` and `open` encrypt and
  * decrypt data that others keep for this nara.
  */
-export interface ServiceContext extends Vault, Surroundings {
+export interface ServiceContext extends Pick<Vault, "seal" | "open">, Surroundings {
   readonly me: Self;
   readonly personality: Personality;
   readonly clock: Pick<Clock, "nowNs" | "monotonicMs">;
@@ -101,6 +103,10 @@ export interface ServiceContext extends Vault, Surroundings {
   readonly log: Logger;
   /** For the owner of the nara. Logs and answers to other naras do not use them. */
   readonly texts: CurrentTexts;
+  /** Signs and seals texts for one other nara. */
+  readonly airmail: Airmail;
+  /** Keeps what belongs to the person. Undefined if the nara has only its memory. */
+  readonly device: DeviceStore | undefined;
   readonly ledger: Ledger;
   /** What the events in the ledger say. It is always up to date. */
   readonly projections: Omit<Projections, "stop">;
@@ -178,7 +184,9 @@ export interface ServiceContext extends Vault, Surroundings {
   /** Registers a handler for calls. It returns the payload of the answer, or undefined for no answer. */
   answer<Payload, Answer>(
     behaviour: BehaviourWithAnswer<Payload, Answer>,
-    handler: (message: Message<Payload>) => NoInfer<Answer> | undefined,
+    handler: (
+      message: Message<Payload>,
+    ) => NoInfer<Answer> | undefined | Promise<NoInfer<Answer> | undefined>,
   ): void;
   /** Runs a task after a delay, unless the service stops before. */
   after(delayMs: number, task: () => void): Cancel;

@@ -2,16 +2,23 @@
  * The services that bring their own parts of the view and commands (runtime/service-api.ts). A new
  * service is one more line in this list. Pages import only its types.
  */
+
 import type { CommandsOf, ViewsOf } from "../runtime/service-api.ts";
+import type { FriendsService } from "./friends/friends.ts";
 import type { Postcards } from "./postcards/postcards.ts";
 import { createRockPaperScissors } from "./rock-paper-scissors/rock-paper-scissors.ts";
 import type { Social } from "./social/social.ts";
 
 /** @param connected services that need other services. nara-services.ts creates them */
-export const listServices = (connected: { social: Social; postcards: Postcards }) =>
+export const listServices = (connected: {
+  social: Social;
+  postcards: Postcards;
+  friends: FriendsService;
+}) =>
   [
     connected.social.service,
     connected.postcards.service,
+    connected.friends,
     // These need only their context.
     createRockPaperScissors(),
   ] as const;

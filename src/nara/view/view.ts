@@ -31,6 +31,16 @@ export type {
   FiguresView,
   VoterView,
 } from "../services/checkpoints/checkpoints-view.ts";
+export type {
+  FriendGame,
+  FriendsView,
+  FriendView,
+  InvitationView,
+  MailState,
+  MomentView,
+  NaraCard,
+  PostOfficeState,
+} from "../services/friends/friends-view.ts";
 export type { ZineCounts } from "../services/gossip/zine-counts.ts";
 export type { CloutCause, OwnCloutView } from "../services/own-clout/own-clout-view.ts";
 export type {
@@ -40,7 +50,6 @@ export type {
   PostcardsView,
   PostcardUnderWay,
 } from "../services/postcards/postcards-view.ts";
-
 export type { RecoveryView } from "../services/recovery/recovery-view.ts";
 export type { Score } from "../services/rock-paper-scissors/games-view.ts";
 export type { StashView } from "../services/stash/stash-view.ts";

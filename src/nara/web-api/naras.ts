@@ -8,7 +8,7 @@ import { encodeGo } from "../codec/go-types.ts";
 import { jsonText, notFound } from "../mesh/wire/answers.ts";
 import { encodeLifeRecord } from "../neighbours/life-record.ts";
 import { type NaraStatus, statusType } from "../neighbours/status.ts";
-import type { Friend } from "../projections/teases.ts";
+import type { TeasingFriend } from "../projections/teases.ts";
 import { type ListedNara, listedNara, listedNaras, recordsOf } from "./listed-naras.ts";
 import { nowS, type WebApiParts, type WebRoute } from "./parts.ts";
 import { listOf, listOrNull, mapOf, sortedKeys, structOf } from "./printed.ts";
@@ -165,7 +165,7 @@ function teasesOf(name: string, { ledger }: WebApiParts): readonly string[] {
     );
 }
 
-const friendShown = (friend: Friend | undefined): string =>
+const friendShown = (friend: TeasingFriend | undefined): string =>
   mapOf({ name: goString(friend?.name ?? ""), count: String(friend?.count ?? 0) });
 
 const countsOf = (counts: ReadonlyMap<string, number> | null): string =>

@@ -28,6 +28,8 @@ export const limits = {
     share: 0.75,
     /** Places of each kind that it may have, even if they are more than its share. */
     leastPlaces: 16,
+    /** Embedded naras that it can pat on one day. Each of them counts one pat. */
+    pattedNaras: 50,
     /** Requests that are answered for it in one turn of the event loop. */
     turnTasks: 16,
     /** Time for these requests. */
@@ -119,14 +121,44 @@ export const limits = {
     /** An address without a nara is not checked again for this time. */
     silentMs: 10 * secondMs,
   },
+  /** Sealed mail that waits for one nara. Receipts, waves and moves count like letters. */
+  post: {
+    /** From all senders. */
+    mailbox: 500,
+    /** From one sender. */
+    sender: 50,
+    /** From all who have an invitation, and whom the nara does not know yet. */
+    invited: 100,
+  },
+  /** Notifications, which go to the push services of browsers. */
+  push: {
+    /** Open requests. Further notifications are dropped. */
+    atOnce: 100,
+    /** Time for one request. */
+    deadlineMs: 10 * secondMs,
+    /** The body of an answer. */
+    answerBytes: 16 * kb,
+  },
   /** The tables of the store. A full table takes no new entries. */
   store: {
     /** The key that each name belongs to, after its nara was last here. */
     names: { keptMs: 7 * dayMs, maxEntries: 50_000 },
     /** The looks of naras, for embeds and pictures. The oldest make room. */
     looks: { keptMs: 365 * dayMs, maxEntries: 2000 },
+    /** The number of pats that wait for a nara, after the last one. */
+    pats: { keptMs: 365 * dayMs, maxEntries: 50_000 },
+    /** Hashes of the sources that have patted a nara today. */
+    patters: { keptMs: dayMs, maxEntries: 50_000 },
     /** Chunks of the residents' backup, with up to 1 MB each. They are deleted when the residents forget their content. */
     backup: { keptMs: 3650 * dayMs, maxEntries: 10_000 },
+    /** Who may write to a nara, after it was last here. Each has up to 16 KB. */
+    mailboxes: { keptMs: 365 * dayMs, maxEntries: 50_000 },
+    /** Sealed mail between friends, with up to 16 KB each. */
+    mail: { keptMs: 30 * dayMs, maxEntries: 50_000 },
+    /** Who was notified of which friend. There is no further notification while the entry lasts. */
+    notified: { keptMs: 60 * minuteMs, maxEntries: 50_000 },
+    /** The pair of keys with which the server signs notifications. */
+    pushKeys: { keptMs: 3650 * dayMs, maxEntries: 1 },
     /** Sealed naras that move to another device, with up to 1 MB each. */
     parcels: { keptMs: 5 * minuteMs, maxEntries: 256 },
     /** Chaus of naras that have just disappeared. */

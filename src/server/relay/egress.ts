@@ -23,7 +23,6 @@ import { streamLimits } from "../../tunnel/streams.ts";
 import type { WholeResponse } from "../../tunnel/whole-bodies.ts";
 import { type Authority, parseAuthority } from "../base/authority.ts";
 import type { ServerContext } from "../base/context.ts";
-import { isInRanges } from "../base/ip-ranges.ts";
 import { limits } from "../base/limits.ts";
 import type { Source } from "../entry/source.ts";
 import type { Sources } from "../entry/sources.ts";
@@ -31,7 +30,7 @@ import type { NaraKey } from "../plaza/introductions.ts";
 import type { Announcements } from "./announcements.ts";
 import { answerOf, type CallResult } from "./calls.ts";
 import type { EgressHint } from "./egress-hint.ts";
-import type { EgressList } from "./egress-list.ts";
+import { type EgressList, isOnList } from "./egress-list.ts";
 import { promisedLength } from "./fields.ts";
 import { requestOverHttp } from "./http-client.ts";
 import type { OpenInternet } from "./open-internet.ts";
@@ -76,8 +75,7 @@ export function createEgress(parts: EgressParts): Egress {
     metrics.refuse(`egress: ${why}`);
     return refuse(reason);
   };
-  const isListed = ({ text }: Authority, address: string): boolean =>
-    allowed.authorities.includes(text) || isInRanges(address, allowed.ranges);
+  const isListed = (target: Authority, address: string) => isOnList(allowed, target, address);
 
   /** Rules 1 and 2. */
   const targetOf = (head: RequestHead, body: Uint8Array): Outcome<Authority, CancelReason> => {

@@ -1,5 +1,6 @@
 /** Sends one HTTP request to a server that may be hostile, and reads its whole answer. It follows no redirect. */
 import { request } from "node:http";
+import { request as requestOverTls } from "node:https";
 import { accept, type Outcome, refuse } from "../../nara/base/outcome.ts";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
 import { type CancelReason, faultOfHead, type RequestHead } from "../../tunnel/frames.ts";
@@ -16,6 +17,10 @@ export interface OutgoingRequest extends Pick<RequestHead, "method" | "target" |
   /** The IP address that was checked. The name in `authority` is not looked up again. */
   readonly address: string;
   readonly localAddress?: string | undefined;
+  /** The certificate must be valid for the name in `authority`. */
+  readonly usesTls?: boolean;
+  /** Headers that the server itself has made. Unlike `fields`, they are not filtered. */
+  readonly ownHeaders?: Readonly<Record<string, string | number>>;
   readonly body: Uint8Array;
   readonly timeoutMs: number;
   readonly maxAnswerBytes: number;
@@ -27,7 +32,7 @@ export const requestOverHttp = (
   { caller, authority, address, localAddress, method, body, ...outgoing }: OutgoingRequest,
 ): Promise<Outcome<WholeResponse, CancelReason>> =>
   new Promise((resolve) => {
-    const sent = request({
+    const sent = (outgoing.usesTls ? requestOverTls : request)({
       // A new connection, because the checked address is valid for this request only.
       agent: false,
       host: address,
@@ -40,6 +45,7 @@ export const requestOverHttp = (
         ...(method !== "GET" && { "content-length": body.length }),
         host: authority.text,
         connection: "close",
+        ...outgoing.ownHeaders,
       },
     });
     const received = createByteQueue();

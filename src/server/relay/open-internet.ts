@@ -3,11 +3,12 @@
  * server's own addresses nor others in its networks. (docs/reference/server.md, Which addresses naras may call)
  */
 import { isIP } from "node:net";
+import type { Clock } from "../../nara/base/ports.ts";
 import { parseAuthority } from "../base/authority.ts";
 import { type IpRange, ipRangesOf, isInRanges, isPublic } from "../base/ip-ranges.ts";
 import { interfaceAddresses } from "../entry/own-hosts.ts";
 import type { Addressing } from "./addresses.ts";
-import type { Resolve } from "./resolve.ts";
+import { type Resolve, resolveHost } from "./resolve.ts";
 import { ipv4Text } from "./slots.ts";
 
 /** Resolves with a function that tells whether an address is allowed now. Never rejects. */
@@ -62,6 +63,18 @@ export function createOpenInternet(parts: OpenInternetParts): OpenInternet {
     return current;
   };
 }
+
+/** For a server with these settings, and the real DNS. */
+export const openInternetOf = (
+  clock: Clock,
+  settings: Parameters<typeof publicHostsOf>[0],
+): OpenInternet =>
+  createOpenInternet({
+    nowMs: clock.monotonicMs,
+    resolve: resolveHost,
+    publicHosts: publicHostsOf(settings),
+    addressing: settings.addressing,
+  });
 
 /** The names that lead to this server from outside. In host mode, every name in the domain does. */
 export function publicHostsOf({

@@ -29,10 +29,9 @@ import { createEgressHint } from "./egress-hint.ts";
 import type { EgressList } from "./egress-list.ts";
 import { createIngress } from "./ingress.ts";
 import { createNameOwners } from "./names.ts";
-import { createOpenInternet, publicHostsOf } from "./open-internet.ts";
+import { openInternetOf } from "./open-internet.ts";
 import { createPresentNaras } from "./present-naras.ts";
 import { createReadPermits, createResidentMesh } from "./resident-mesh.ts";
-import { resolveHost } from "./resolve.ts";
 import { createRoutes, type Routes } from "./routes.ts";
 import { createSlotAddresses } from "./slot-addresses.ts";
 import { portSlots, prefixSlots } from "./slots.ts";
@@ -97,12 +96,7 @@ export function createRelay(parts: RelayParts, settings: RelaySettings): Relay {
     allowed: settings.allowEgress,
     localAddressOf: addresses.localAddressOf,
     hint: createEgressHint(parts.log, addressing),
-    openInternet: createOpenInternet({
-      nowMs: clock.monotonicMs,
-      resolve: resolveHost,
-      publicHosts: publicHostsOf(settings),
-      addressing,
-    }),
+    openInternet: openInternetOf(clock, settings),
   });
   const routes = createRoutes({
     ...parts,

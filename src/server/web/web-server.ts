@@ -26,6 +26,7 @@ import type { Store } from "../store/store.ts";
 import { createCards } from "./cards.ts";
 import { createEmbedNews } from "./embed-news.ts";
 import { createMeetingPlaces } from "./meeting-places.ts";
+import { createPatRoute, type PatCounter } from "./pats.ts";
 import { errorPage, isForEmbeds } from "./static-pages.ts";
 import type { WebRoutes } from "./web-routes.ts";
 
@@ -34,6 +35,7 @@ export interface WebServerParts extends ServerContext {
   readonly rules: RequestRules;
   readonly store: Store;
   readonly pages: Hono;
+  readonly pats: PatCounter;
   /** With it, the server uses HTTPS. */
   readonly tls: SecureContextOptions | undefined;
   /** @param village "" for the main plaza */
@@ -106,6 +108,7 @@ function createRoutes(parts: WebServerParts): WebRoutes {
     return body(await metricsText(), 200, { "content-type": type });
   });
   routes.route("/", createEmbedNews(parts));
+  routes.route("/", createPatRoute(parts));
   routes.route("/", createMeetingPlaces(parts));
   routes.route("/", createCards(parts));
   routes.route("/", parts.pages);

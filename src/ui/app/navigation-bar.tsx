@@ -1,8 +1,9 @@
 /** Links to the four pages: at the bottom of a phone, at the top of a wide screen. */
-import { For } from "solid-js";
+import { For, Show } from "solid-js";
 import type { PageName } from "../../shared/addresses.ts";
 import { Link } from "../base/navigation.tsx";
-import { useTexts } from "../base/page-context.ts";
+import { usePage, useTexts } from "../base/page-context.ts";
+import { showOnAppIcon, UnreadCount } from "../features/post/letters/unread-letters.tsx";
 
 const destinations: readonly {
   readonly page: PageName;
@@ -30,6 +31,8 @@ const destinations: readonly {
 
 export const NavigationBar = (props: { readonly page: PageName }) => {
   const texts = useTexts("firstScreen");
+  const { view } = usePage().client;
+  showOnAppIcon(() => view.friends.unreadLetters);
   return (
     <nav class="navigation" aria-label={texts.navigation}>
       <For each={destinations}>
@@ -39,6 +42,9 @@ export const NavigationBar = (props: { readonly page: PageName }) => {
               <path d={picture} />
             </svg>
             {texts.pages[page]}
+            <Show when={page === "post"}>
+              <UnreadCount count={view.friends.unreadLetters} />
+            </Show>
           </Link>
         )}
       </For>

@@ -19,6 +19,7 @@ import {
   type ViewName,
 } from "../../shared/addresses.ts";
 import { basePath, isBehindHash, Link, putPageBelowSheet, useView } from "../base/navigation.tsx";
+import { followNotifications } from "../base/notifications.ts";
 import { usePage, useTexts } from "../base/page-context.ts";
 import { Dialog } from "../components/dialog.tsx";
 import { InTurn } from "../components/in-turn.tsx";
@@ -30,6 +31,8 @@ import { loadLater, preloadViews } from "./load-later.tsx";
 import { NavigationBar } from "./navigation-bar.tsx";
 
 const About = loadLater((views) => views.About);
+const Accept = loadLater((views) => views.Accept);
+const Invite = loadLater((views) => views.Invite);
 const Clout = loadLater((views) => views.Clout);
 const Event = loadLater((views) => views.Event);
 const Game = loadLater((views) => views.Game);
@@ -38,7 +41,8 @@ const Hood = loadLater((views) => views.Hood);
 const Neighbours = loadLater((views) => views.Neighbours);
 const Notebook = loadLater((views) => views.Notebook);
 const Postcard = loadLater((views) => views.Postcard);
-const Postcards = loadLater((views) => views.Postcards);
+const Post = loadLater((views) => views.Post);
+const Conversation = loadLater((views) => views.Conversation);
 const Profile = loadLater((views) => views.Profile);
 const Settings = loadLater((views) => views.Settings);
 const AlbumSheet = loadLater((views) => views.AlbumSheet);
@@ -53,17 +57,20 @@ type Sheet = Component<{ readonly subject: string }>;
 const pages: Readonly<Record<PageName, Component>> = {
   home: Home,
   neighbours: Neighbours,
-  post: Postcards,
+  post: Post,
   me: Me,
 };
 
 const sheets: Readonly<Record<Exclude<ViewName, PageName>, Sheet>> = {
   nara: (props) => <Profile name={props.subject} />,
   game: (props) => <Game name={props.subject} />,
+  invite: () => <Invite />,
+  accept: () => <Accept />,
   aura: () => <AuraSheet />,
   clout: () => <Clout />,
   event: (props) => <Event id={props.subject} />,
   postcard: (props) => <Postcard id={props.subject} />,
+  letters: (props) => <Conversation name={props.subject} />,
   album: () => <AlbumSheet />,
   notebook: () => <Notebook />,
   bring: () => <BringHere />,
@@ -106,6 +113,7 @@ const PageWithSheet = (props: RouteSectionProps) => {
     document.title = `${name === "home" ? shown : titles.views[name](shown)} · nara`;
   });
   onMount(() => window.setTimeout(() => startQueue.add("rest", preloadViews), preloadDelayMs));
+  followNotifications();
   let content!: HTMLElement;
   return (
     <>
@@ -115,6 +123,11 @@ const PageWithSheet = (props: RouteSectionProps) => {
         </button>
         <header class="bar">
           <p class="brand">nara</p>
+          <Show when={page() === "home"}>
+            <Link view="invite" class="button quiet invite">
+              {titles.views.invite()}
+            </Link>
+          </Show>
           <Link view="about" class="button quiet round" label={titles.views.about()}>
             ?
           </Link>

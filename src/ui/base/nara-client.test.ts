@@ -173,9 +173,9 @@ test("a part of a service that is a list without ids can become shorter", () => 
   const client = createNaraClient(host, clientTexts);
   host.say({ type: "welcome", protocol: protocolVersion, epoch: "a" });
   host.say(alive("a"));
-  [["ana", "bob"], ["bob"]].forEach((friends, at) => {
-    const delta: object = { friends };
+  [["ana", "bob"], ["bob"]].forEach((guests, at) => {
+    const delta: object = { guests };
     host.say({ type: "delta", epoch: "a", seq: at + 1, delta });
   });
-  expect(client.view).toMatchObject({ friends: ["bob"] });
+  expect(client.view).toMatchObject({ guests: ["bob"] });
 });

@@ -25,6 +25,7 @@ import {
 } from "../../worker/protocol.ts";
 import { applyMessage, emptyCopy, type HostCopy } from "./host-copy.ts";
 import type { WithKnownLooks } from "./known-looks.ts";
+import { withFriends, withoutMutedNicknames } from "./with-friends.ts";
 
 /** The connection to the host (src/worker/connect.ts). */
 export interface NaraConnection {
@@ -100,11 +101,15 @@ export const createNaraClient = (
     });
   };
 
+  const neighboursIn = ({ neighbours, friends }: NaraView) =>
+    withoutMutedNicknames(withKnownLooks(withFriends(neighbours, friends)), friends);
+
   const showView = (next: NaraView, before: NaraView | undefined): void => {
     for (const name of Object.keys(next) as ViewPartName[]) {
-      if (next[name] === before?.[name]) continue;
+      const hasOtherFriends = name === "neighbours" && next.friends !== before?.friends;
+      if (next[name] === before?.[name] && !hasOtherFriends) continue;
       const partBefore = name === "neighbours" ? before && shownNeighbours : before?.[name];
-      if (name === "neighbours") shownNeighbours = withKnownLooks(next.neighbours);
+      if (name === "neighbours") shownNeighbours = neighboursIn(next);
       const part = name === "neighbours" ? shownNeighbours : next[name];
       const { key } = viewPartOf(name);
       if (isList(part) && isList(partBefore)) showList(name, key, part, partBefore);

@@ -13,6 +13,10 @@ export const basePath = isBehindHash ? "" : import.meta.env.BASE_URL.slice(0, -1
 /** The link to the home page. */
 export const homeHref = isBehindHash ? "#/" : `${basePath}/`;
 
+/** The whole link to an address of the page, for other people. */
+export const linkTo = (address: string): string =>
+  new URL(isBehindHash ? `#${address}` : basePath + address, location.href).href;
+
 interface LinkProps {
   readonly view: ViewName;
   /** What the view is about: a name, an id or a tab. */
@@ -117,7 +121,7 @@ export const useViews = (): Views => {
 export const putPageBelowSheet = (): void => {
   const { history, location } = window;
   const address = isBehindHash ? location.hash.slice(1) : location.pathname.slice(basePath.length);
-  const view = viewAt(address.split("?")[0] ?? "")?.name ?? "home";
+  const view = viewAt(address.split(/[?#]/)[0] ?? "")?.name ?? "home";
   if (isPage(view) || sheetsOpen() > 0) return;
   const sheet = location.href;
   history.replaceState({ sheets: 0 }, "", homeHref);

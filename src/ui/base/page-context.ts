@@ -71,6 +71,7 @@ export type PageFlag =
   | "introduced"
   | "trend-explained"
   | "install-offer-closed"
+  | "notifications-offered"
   | "soul-reminder-closed"
   /** With the time at which the nara was replaced, so that the next replacement has its notice. */
   | `undo-notice-closed-${number}`

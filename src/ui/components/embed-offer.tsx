@@ -2,13 +2,13 @@
  * Shows how a nara looks on another website, and the line of HTML that shows it there. Static hosts cannot
  * answer other websites, so there it shows nothing.
  */
-import { Show } from "solid-js";
+import { type ParentProps, Show } from "solid-js";
 import { hasServer } from "../../worker/static-host.ts";
 import { usePage, useTexts } from "../base/page-context.ts";
 import { CopyButton } from "./copy-button.tsx";
 import { addressOfFrame, embedLine, villageLine, withLanguage } from "./embed-line.ts";
 
-export const EmbedOffer = (props: { readonly name: string }) => {
+export const EmbedOffer = (props: ParentProps<{ readonly name: string }>) => {
   const { language } = usePage().catalogue;
   const texts = useTexts("sharing");
   const lineOfVillage = villageLine(location.origin, texts.villageLink);
@@ -23,6 +23,7 @@ export const EmbedOffer = (props: { readonly name: string }) => {
           width="320"
           height="240"
         />
+        {props.children}
         <label>
           {texts.copyLine}
           <textarea

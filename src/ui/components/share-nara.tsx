@@ -1,17 +1,31 @@
-/** A button that shares the address of a nara. An installed app has no address bar. */
+/** Buttons that share a link. An installed app has no address bar. */
+import type { JSX } from "solid-js";
 import { addressOf } from "../../shared/addresses.ts";
-import { basePath, isBehindHash } from "../base/navigation.tsx";
+import { linkTo } from "../base/navigation.tsx";
 import { useTexts } from "../base/page-context.ts";
 import { Answer, createAnswer } from "./answer.tsx";
 
-export const ShareNara = (props: { readonly name: string }) => {
+export const ShareNara = (props: { readonly name: string }) => (
+  <ShareLink title={props.name} url={linkTo(addressOf("nara", props.name))}>
+    {useTexts("sharing").share}
+  </ShareLink>
+);
+
+interface ShareLinkProps extends Pick<ShareData, "title" | "text"> {
+  readonly url: string;
+  readonly class?: string;
+  readonly children: JSX.Element;
+}
+
+/** Opens the share sheet of the device. Without one, it copies the link. */
+export const ShareLink = (props: ShareLinkProps) => {
   const texts = useTexts("sharing");
   const answer = createAnswer();
   const share = async (): Promise<void> => {
-    const path = basePath + addressOf("nara", props.name);
-    const url = new URL(isBehindHash ? `#${path}` : path, location.href).href;
+    const { title, text, url } = props;
     try {
-      if (navigator.share !== undefined) return await navigator.share({ title: props.name, url });
+      if (navigator.share !== undefined)
+        return await navigator.share({ ...(title && { title }), ...(text && { text }), url });
       await navigator.clipboard.writeText(url);
       answer.show(texts.linkCopied);
     } catch (why) {
@@ -21,8 +35,8 @@ export const ShareNara = (props: { readonly name: string }) => {
   };
   return (
     <>
-      <button type="button" onClick={() => void share()}>
-        {texts.share}
+      <button type="button" class={props.class} onClick={() => void share()}>
+        {props.children}
       </button>
       <Answer answer={answer} />
     </>

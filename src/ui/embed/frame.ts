@@ -1,6 +1,7 @@
 /**
  * Shows one nara inside a frame on any website. It has no worker, no storage and no origin. It follows
- * the news of the server, and tells the host page only its height and these news (docs/explanation/embedding.md).
+ * the news of the server, reports a pat to it, and tells the host page only its height and these news
+ * (docs/explanation/embedding.md).
  */
 
 import { common as commonEn } from "../../locales/en/common.ts";
@@ -29,6 +30,13 @@ import { ownPartLastsMs, playOwnPart } from "./own-part.ts";
 
 /** How long it answers a touch. */
 const answerMs = 2800;
+const stillHeart = { visibility: ["visible", "visible"] };
+const risingHeart = {
+  ...stillHeart,
+  translate: ["0 60%", "20% -60%"],
+  scale: [0.4, 1.1, 1, 1, 1, 1, 1],
+  opacity: [1, 1, 1, 0],
+};
 
 const find = <Found extends HTMLElement>(selector: string) =>
   document.querySelector(selector) as Found;
@@ -66,6 +74,7 @@ function createPlayer() {
   /** Defined while the bubble shows an answer to the reader, and not `words`. */
   let answerTimer: number | undefined;
   let touches = 0;
+  let isPatReported = false;
   let toldNews = "";
   let leastHeight = 0;
   observeLeastHeight(main, main.children, (height) => {
@@ -130,8 +139,21 @@ function createPlayer() {
     answer(lines[touches++ % lines.length] ?? "");
   }
 
+  /** The server counts a reader once, so one report that arrives is enough. */
+  async function reportPat(): Promise<void> {
+    if (isPatReported) return;
+    isPatReported = true;
+    const request = fetch(`${location.pathname}/pat`, { method: "POST", keepalive: true });
+    isPatReported = (await request.catch(() => undefined))?.ok === true;
+  }
+
   return {
-    touch,
+    pat(): void {
+      touch();
+      if (latest === null) return;
+      find("#heart").animate(isReducedMotion ? stillHeart : risingHeart, answerMs);
+      void reportPat();
+    },
     /** A nara that is awake only watches the pointer. */
     pointAt(): void {
       if (!latest?.isOnline && answerTimer === undefined) touch();
@@ -162,7 +184,7 @@ button.addEventListener("pointerenter", ({ pointerType }) => {
 button.addEventListener("click", () => {
   // From now on, screen readers read the bubble. Before, it would interrupt those who read the website.
   bubble.role = "status";
-  player.touch();
+  player.pat();
 });
 
 /** Defined while somebody sees the frame. */

@@ -3,6 +3,7 @@
 import { quip } from "../../nara/events/quips.ts";
 import type { NaraView, NaraViewDelta } from "../../nara/view/view-parts.ts";
 import type { SceneName } from "../features/scene/scenes.ts";
+import { sampleFriend } from "./sample-friends.ts";
 import { sampleNeighbour } from "./sample-view.ts";
 
 const stamps = ["🌟", "🎉", "🚀", "💫", "🌈", "🌸"];
@@ -21,6 +22,10 @@ export const sampleNews = (
   const online = view.neighbours.filter((one) => one.online === "ONLINE");
   const [first, second] = [online[played % online.length], online[(played + 1) % online.length]];
   if (first === undefined || second === undefined) return {};
+  if (name === "letter") {
+    const letter = { type: "letter", id: `letter-${played}`, atMs: nowMs } as const;
+    return { friends: { ...view.friends, ...sampleFriend(first, [letter]) } };
+  }
   if (name === "zine") {
     // The tease is from before the start of my nara, so it has no scene of its own.
     const [tease] = sampleNews("social tease", view, me.lastStartAtMs - 1, false).timeline ?? [];

@@ -1,7 +1,9 @@
 /** The commands that move a nara to another device. command-handlers.ts decides when each one runs. */
+
 import { accept } from "../../nara/base/outcome.ts";
 import { identityOf } from "../../nara/identity/given-identity.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
+import { packBelongings, unpackBelongings } from "../belongings.ts";
 import type { CommandInputs, InspectedSoul } from "../commands.ts";
 import type { HostedNara } from "../hosted-nara.ts";
 import type { NaraRunner, NaraRunnerParts } from "../nara-runner.ts";
@@ -18,8 +20,10 @@ export const createMovingCommands = (
     if (!identity.ok) return identity;
     const { soulText: soul, name } = identity.value;
     const settings = await store.readSettings();
-    const sealedNote = nara.stash.exportSealed();
-    const moving = { soul, name, settings, life: nara.life(), sealedNote, ...ofPage };
+    const packed = await packBelongings(nara);
+    if (!packed.ok) return packed;
+    const belongings = packed.value;
+    const moving = { soul, name, settings, life: nara.life(), belongings, ...ofPage };
     return accept({ parcel: await packNara(moving, nara.memories(), code, { clock, random }) });
   },
   async inspect({ parcel, code }: CommandInputs["inspect-parcel"]) {
@@ -40,8 +44,7 @@ export const createMovingCommands = (
     const settings = { ...moving.value.settings, memory };
     const changed = await runner.changeIdentity(next.value, { ...moving.value, settings });
     if (!changed.ok) return changed;
-    const arrived = runner.nara();
-    if (arrived.ok) arrived.value.stash.importSealed(moving.value.sealedNote);
-    return accept(moving.value.souvenirs);
+    const unpacked = await unpackBelongings(runner.nara(), moving.value.belongings, texts());
+    return unpacked.ok ? accept(moving.value.souvenirs) : unpacked;
   },
 });

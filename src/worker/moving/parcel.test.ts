@@ -17,7 +17,7 @@ const alice = {
   settings: { ...parseSettings({}), plazaUrl: "wss://plaza.example/mqtt" },
   souvenirs: "[]",
   knownLooks: "[]",
-  sealedNote: "c2VhbGVk",
+  belongings: "c2VhbGVk",
   life: { startTimeS: 1_700_000_000, restarts: 2, lastRestartS: 1_750_000_000, totalUptimeS: 3600 },
 };
 const tease = (at: number, reason: string): SyncEvent =>

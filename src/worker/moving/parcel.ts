@@ -1,5 +1,5 @@
 /**
- * A parcel contains a nara that moves to another device: its soul, name, settings, life, note and
+ * A parcel contains a nara that moves to another device: its soul, name, settings, life, belongings and
  * newest memories. Everything is compressed and encrypted. The first line is a header, and each other line
  * is an event.
  */
@@ -27,7 +27,8 @@ export interface MovingNara extends NamedSoul {
   readonly souvenirs: string;
   /** Also of the page (src/ui/base/known-looks.ts). */
   readonly knownLooks: string;
-  readonly sealedNote: string;
+  /** See belongings.ts. */
+  readonly belongings: string;
   /** One event a line, as in a file with memories. */
   readonly memories: Blob;
 }
@@ -44,7 +45,7 @@ const header = v.object({
   life: earlierLife,
   souvenirs: v.optional(v.string(), ""),
   knownLooks: v.optional(v.string(), ""),
-  sealedNote: v.optional(v.string(), ""),
+  belongings: v.optional(v.string(), ""),
 });
 
 /** @param events if they do not all fit, the oldest ones are left out */
@@ -85,14 +86,14 @@ export async function unpackNara(
   if (content === undefined || firstLineEnd < 0) return refuse(texts.host.badParcel);
   const read = v.safeParse(header, parseJson(content.subarray(0, firstLineEnd)));
   if (!read.success) return refuse(texts.host.badParcel);
-  const { soul, name, settings, life, souvenirs, knownLooks, sealedNote } = read.output;
+  const { soul, name, settings, life, souvenirs, knownLooks, belongings } = read.output;
   return accept({
     soul,
     name,
     life,
     souvenirs,
     knownLooks,
-    sealedNote,
+    belongings,
     settings: parseSettings(settings),
     memories: new Blob([content.subarray(firstLineEnd + 1) as BlobPart]),
   });

@@ -138,6 +138,8 @@ function createFakeNara(
       onChange: () => () => {},
     },
     reachesOthers: async () => checksLeft-- > 0,
+    packFriends: async () => accept("{}"),
+    unpackFriends: async () => accept(undefined),
     stash: {
       write: (text) => {
         note = { text, savedAtMs: 1_767_225_600_000 };

@@ -67,7 +67,7 @@ test("no view throws, or lets names, keys and addresses be translated", async ({
   await visitAfterBirth(page, server.url);
   const neighbour = await firstNeighbourName(page);
   for (const address of [
-    ...["/", "/neighbours", `/post?to=${neighbour}`, "/me"],
+    ...["/", "/neighbours", "/post", "/me"],
     ...(["nara", "game", "clout", "settings", "album", "notebook", "about", "bring"] as const).map(
       (view) => addressOf(view, neighbour),
     ),

@@ -4,14 +4,6 @@ import { nonceLength } from "../../identity/seal.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { type Note, notePlaintext, type OwnNotes, readNote } from "./note.ts";
 
-/** Keeps one text for one nara, also while it does not run. */
-export interface NoteStore {
-  /** Undefined if nothing is stored. */
-  read(): Promise<string | undefined>;
-  /** Resolves with whether the text will last. */
-  write(sealed: string): Promise<boolean>;
-}
-
 type NoteOwner = Pick<ServiceContext, "me" | "seal" | "open">;
 
 /** One line for each note: its nonce and ciphertext in base64. */

@@ -54,7 +54,6 @@ function startAmong(...names: readonly string[]) {
       mayHaveNote: true,
       confidantClient,
       candidates,
-      store: undefined,
       askPlaza() {},
       onRecovered() {},
       onChange() {},

@@ -29,16 +29,15 @@ import {
   whyNotFound,
 } from "./note-plan.ts";
 import { maxNoteBytes } from "./note-size.ts";
-import { type NoteStore, sealNotes, unsealNotes } from "./note-store.ts";
+import { sealNotes, unsealNotes } from "./note-store.ts";
 
 export interface OwnNoteParts {
   readonly nara: Pick<
     ServiceContext,
-    "me" | "mesh" | "clock" | "random" | "log" | "after" | "open" | "seal"
+    "me" | "mesh" | "clock" | "device" | "random" | "log" | "after" | "open" | "seal"
   >;
   /** False if nobody can have a note from an earlier run. */
   readonly mayHaveNote: boolean;
-  readonly store: NoteStore | undefined;
   readonly confidantClient: ConfidantClient;
   /** Neighbours that are online and can be called. */
   candidates(): readonly Candidate[];
@@ -106,11 +105,12 @@ export function createOwnNote(parts: OwnNoteParts) {
     step();
   };
 
+  const deviceKey = `note of ${me.id}`;
   /** A stored copy that could not be read is never overwritten. */
-  const readableStore = parts.store?.read().then(
+  const readableStore = nara.device?.read(deviceKey).then(
     (text) => {
       importSealed(text ?? "");
-      return parts.store;
+      return nara.device;
     },
     (error) => void nara.log.error(`the stored note cannot be read: ${error}`),
   );
@@ -119,7 +119,7 @@ export function createOwnNote(parts: OwnNoteParts) {
   /** Resolves with whether the device keeps the note. Each write waits for the one before. */
   const storeOnDevice = (): Promise<boolean> => {
     lastWrite = lastWrite
-      .then(async () => (await readableStore)?.write(sealNotes(notes, nara)) ?? false)
+      .then(async () => (await readableStore)?.write(deviceKey, sealNotes(notes, nara)) ?? false)
       .catch(() => false);
     return lastWrite;
   };

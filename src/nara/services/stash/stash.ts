@@ -46,14 +46,12 @@ import {
 import type { Note } from "./note.ts";
 import { keepers } from "./note-plan.ts";
 import { createNoteReturns, responseOf } from "./note-returns.ts";
-import type { NoteStore } from "./note-store.ts";
 import { createOwnNote, type OwnNote } from "./own-note.ts";
 import type { StashView } from "./stash-view.ts";
 
 export interface StashParts {
   /** False if nobody can have a note of this nara. Then it does not ask for one. */
   readonly mayHaveNote: boolean;
-  readonly noteStore?: NoteStore | undefined;
   /** It can change at any time. */
   memory(): MemoryProfile;
   readonly neighbours: Neighbours;
@@ -113,7 +111,6 @@ export function createStash(parts: StashParts): Stash {
       mayHaveNote: parts.mayHaveNote,
       confidantClient: createConfidantClient(nara),
       candidates: () => candidatesOf(nara),
-      store: parts.noteStore,
       askPlaza() {
         if (nara.plazaIsOpen()) nara.emit(stashRefresh, { owner_id: me.id, owner: me.name });
       },

@@ -1,28 +1,44 @@
-/** A dialog to play rock-paper-scissors with a neighbour. */
+/** A dialog to play rock-paper-scissors. A neighbour's nara answers at once. A friend answers in person. */
 
-import { createSignal, For, Show } from "solid-js";
+import { createSignal, For, type JSX, Show } from "solid-js";
 import type { Hand } from "../../../nara/base/hands.ts";
 import type { GameResult } from "../../../nara/services/rock-paper-scissors/games-view.ts";
+import type { FriendView } from "../../../nara/view/view.ts";
 import type { Mood } from "../../../shared/creature/face.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
 import { Dialog } from "../../components/dialog.tsx";
+import { MailTrouble, markOthersRead } from "../../components/friend-mail.tsx";
 import { NamesIn, NaraName } from "../../components/nara-name.tsx";
 import { gameResult } from "./game-result.ts";
 import "./game.css";
 
 export const Game = (props: { readonly name: string }) => {
+  const { view } = usePage().client;
+  const texts = useTexts("games");
+  return (
+    <Dialog id="game" class="game" title={texts.title(<NaraName name={props.name} />)}>
+      <p class="story-line">{texts.rules}</p>
+      <Show
+        when={view.friends.all.find(({ name }) => name === props.name)}
+        fallback={<WithNeighbour name={props.name} />}
+      >
+        {(friend) => <WithFriend friend={friend()} />}
+      </Show>
+    </Dialog>
+  );
+};
+
+const WithNeighbour = (props: { readonly name: string }) => {
   const { client } = usePage();
   const texts = useTexts("games");
   const [mine, setMine] = createSignal<Hand | undefined>();
   const [played, setPlayed] = createSignal<GameResult | undefined>();
   const answer = createAnswer();
 
-  /** The buttons are not disabled while a game runs, because a disabled button loses the focus. */
   const play = async (hand: Hand): Promise<void> => {
-    if (answer.busy()) return;
     setMine(hand);
     setPlayed(undefined);
     const result = await answer.waitFor(client.ask("play", [props.name, hand]));
@@ -32,43 +48,132 @@ export const Game = (props: { readonly name: string }) => {
     } else setMine(undefined);
   };
 
+  return (
+    <>
+      <Table name={props.name} mine={mine()} hidden={answer.busy() ? "…" : "?"} result={played()} />
+      <Answer answer={answer} about={props.name} />
+      <Hands isWaiting={answer.busy()} onChoose={play}>
+        {answer.busy() ? (
+          <NamesIn text={texts.waitingFor(props.name)} among={[props.name]} />
+        ) : (
+          texts.choose
+        )}
+      </Hands>
+      <p class="help game-score">{texts.score(client.view.games)}</p>
+    </>
+  );
+};
+
+const WithFriend = (props: { readonly friend: FriendView }) => {
+  const { client } = usePage();
+  const games = useTexts("games");
+  const texts = useTexts("friendship");
+  const answer = createAnswer();
+  markOthersRead(() => props.friend);
+  const name = (): string => props.friend.name;
+  const state = () => props.friend.game?.is;
+  const isWaiting = (): boolean => state() === "their turn" || state() === "being revealed";
+  const mine = (): Hand | undefined => {
+    const { game } = props.friend;
+    return game === null || game.is === "my turn" ? undefined : game.mine;
+  };
+  const lastResult = (): GameResult | undefined => {
+    const result = props.friend.lastResult;
+    return result === null ? undefined : { ...result, name: name() };
+  };
+  const resultInWords = (): string => {
+    const result = lastResult();
+    return result === undefined ? "" : gameResult(games, result);
+  };
+  const stateInWords = (): string => {
+    const is = state();
+    return is === undefined || is === "over" ? resultInWords() : texts.game[is](name());
+  };
+  const legend = (): string => {
+    if (isWaiting()) return games.waitingFor(name());
+    return state() === "over" ? texts.playAgain : games.choose;
+  };
+  const play = (hand: Hand) =>
+    answer.waitFor(client.ask("playWithFriend", [props.friend.key, hand]));
+
+  return (
+    <>
+      <Table
+        name={name()}
+        mine={mine()}
+        hidden={state() === "my turn" || state() === "being revealed" ? "✉️" : "?"}
+        result={state() === "over" ? lastResult() : undefined}
+      />
+      <p class="answer" role="status">
+        <NamesIn text={answer.text() || stateInWords()} among={[name()]} />
+      </p>
+      <Hands isWaiting={answer.busy() || isWaiting()} onChoose={play}>
+        <NamesIn text={legend()} among={[name()]} />
+      </Hands>
+      <MailTrouble friend={props.friend} />
+      <Show when={lastResult()}>
+        {/* The friend may have begun the next game before I saw the end of this one. */}
+        <Show when={state() !== "over"}>
+          <p class="help">
+            <NamesIn text={texts.lastGame(resultInWords())} among={[name()]} />
+          </p>
+        </Show>
+        <p class="help game-score">{texts.score(props.friend.score)}</p>
+      </Show>
+    </>
+  );
+};
+
+interface GameTableProps {
+  /** Of the other player. */
+  readonly name: string;
+  readonly mine: Hand | undefined;
+  /** Stands for the other hand until there is a result. */
+  readonly hidden: string;
+  readonly result: GameResult | undefined;
+}
+
+const Table = (props: GameTableProps) => {
+  const { view } = usePage().client;
   const moodOf = (winsWith: "won" | "lost"): Mood => {
-    const { outcome = "drawn" } = played() ?? {};
+    const { outcome = "drawn" } = props.result ?? {};
     if (outcome === "drawn" || outcome === "forfeited") return "awake";
     return outcome === winsWith ? "laughing" : "sulking";
   };
-  const otherSide = (): string => {
-    if (answer.busy()) return "…";
-    const game = played();
-    return game === undefined ? "?" : iconOf(game.theirs) || "–";
-  };
-
+  const theirs = (): string => (props.result ? iconOf(props.result.theirs) || "–" : props.hidden);
   return (
-    <Dialog id="game" class="game" title={texts.title(<NaraName name={props.name} />)}>
-      <p class="story-line">{texts.rules}</p>
-      <div class="game-table" aria-hidden="true">
-        <Player name={client.view.me.name} hand={iconOf(mine()) || "?"} mood={moodOf("won")} />
-        <Player name={props.name} hand={otherSide()} mood={moodOf("lost")} />
-      </div>
-      <Answer answer={answer} about={props.name} />
-      <fieldset class="game-hands" aria-busy={answer.busy()}>
-        <legend>
-          {answer.busy() ? (
-            <NamesIn text={texts.waitingFor(props.name)} among={[props.name]} />
-          ) : (
-            texts.choose
-          )}
-        </legend>
-        <For each={hands}>
-          {(hand) => (
-            <button type="button" aria-disabled={answer.busy()} onClick={() => play(hand)}>
-              <span aria-hidden="true">{handIcons[hand]}</span> {texts.hands[hand]}
-            </button>
-          )}
-        </For>
-      </fieldset>
-      <p class="help game-score">{texts.score(client.view.games)}</p>
-    </Dialog>
+    <div class="game-table" aria-hidden="true">
+      <Player name={view.me.name} hand={iconOf(props.mine) || "?"} mood={moodOf("won")} />
+      <Player name={props.name} hand={theirs()} mood={moodOf("lost")} />
+    </div>
+  );
+};
+
+interface HandsProps {
+  readonly isWaiting: boolean;
+  readonly onChoose: (hand: Hand) => unknown;
+  /** The legend. */
+  readonly children: JSX.Element;
+}
+
+/** The buttons are not disabled while a game runs, because a disabled button loses the focus. */
+const Hands = (props: HandsProps) => {
+  const texts = useTexts("games");
+  return (
+    <fieldset class="game-hands" aria-busy={props.isWaiting}>
+      <legend>{props.children}</legend>
+      <For each={hands}>
+        {(hand) => (
+          <button
+            type="button"
+            aria-disabled={props.isWaiting}
+            onClick={() => props.isWaiting || props.onChoose(hand)}
+          >
+            <span aria-hidden="true">{handIcons[hand]}</span> {texts.hands[hand]}
+          </button>
+        )}
+      </For>
+    </fieldset>
   );
 };
 

@@ -3,17 +3,20 @@ import { createEffect, onCleanup } from "solid-js";
 import { useViews } from "../../base/navigation.tsx";
 import { usePage } from "../../base/page-context.ts";
 import { InTurn } from "../../components/in-turn.tsx";
+import { Requests } from "../friends/requests.tsx";
+import { LetterCard } from "../post/letters/unread-letters.tsx";
 import { AuraCard } from "./aura.tsx";
 import { createBirthSteps } from "./birth/birth-steps.ts";
 import { CloutCard } from "./clout-card.tsx";
 import { Diary } from "./diary/diary.tsx";
 import { Hero } from "./hero.tsx";
 import { InstallOffer } from "./install/install-offer.tsx";
+import { NotificationOffer } from "./notification-offer.tsx";
 import { PlazaNotice } from "./plaza-notice.tsx";
 import { UndoNotice } from "./undo-notice.tsx";
 
 export const Home = () => {
-  const { flags, reducedMotion, startQueue } = usePage();
+  const { client, flags, reducedMotion, startQueue } = usePage();
   const { isSheetOpen } = useViews();
   const isBirthShown = !flags.has("birth-shown") && !reducedMotion;
   const birth = createBirthSteps(window, isBirthShown, isSheetOpen);
@@ -38,8 +41,11 @@ export const Home = () => {
             <CloutCard />
           </div>
           <div class="notices">
+            <LetterCard />
             <PlazaNotice />
+            <Requests requests={client.view.friends.requests.slice(-1)} />
             <UndoNotice />
+            <NotificationOffer />
             <InstallOffer />
           </div>
         </InTurn>

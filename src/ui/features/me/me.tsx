@@ -27,7 +27,9 @@ export const Me = () => {
   const { client, installer } = usePage();
   const texts = useTexts("me");
   const common = useTexts("common");
+  const pats = useTexts("readerPats");
   const { me } = client.view;
+  const patCount = () => client.view.friends.patCount;
   return (
     <section class="view me" aria-labelledby="page-title">
       <header>
@@ -40,7 +42,9 @@ export const Me = () => {
         </p>
         <div class="buttons">
           <ShareNara name={me.name} />
-          <EmbedOffer name={me.name} />
+          <EmbedOffer name={me.name}>
+            <p class="story-line">{patCount() === 0 ? pats.none : pats.total(patCount())}</p>
+          </EmbedOffer>
         </div>
       </header>
       <div class="stack">

@@ -7,6 +7,7 @@ import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
 import { addressOfFrame } from "../../components/embed-line.ts";
+import { FriendsStayWarning } from "../../components/friends-stay-warning.tsx";
 import { GuardedButton } from "../../components/guarded-button.tsx";
 import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
 
@@ -87,6 +88,7 @@ export const ArrivedNara = (props: ArrivedNaraProps) => {
               <Show when={replacedName()}>
                 <p>{texts.arrived.replaces(replacedName())}</p>
                 <NoteLossWarning />
+                <FriendsStayWarning />
               </Show>
               <GuardedButton isBusy={answer.busy()} onClick={() => void accept()}>
                 {question.accept(nara().name)}

@@ -46,7 +46,7 @@ export const ShownCode = (props: ShownCodeProps) => {
   );
 };
 
-const qrCodeOf = (text: string): string =>
+export const qrCodeOf = (text: string): string =>
   `data:image/svg+xml,${encodeURIComponent(encodeQR(text, "svg", { border: 4 }))}`;
 
 interface CodeFormProps {

@@ -1,4 +1,4 @@
-/** The page with all neighbours: people first, then residents. */
+/** The page with all neighbours: friends first, then other people, then residents. */
 
 import { createMemo, createSignal, For, type JSX, Show } from "solid-js";
 import { hasWords } from "../../../nara/codec/written-text.ts";
@@ -11,8 +11,8 @@ import { Creature } from "../../components/creature/creature.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { Page } from "../../components/page.tsx";
 import { Rows } from "../../components/part.tsx";
-import { ShareNara } from "../../components/share-nara.tsx";
 import { isCutOff, shownOnline } from "../../components/shown-online.ts";
+import { Requests } from "../friends/requests.tsx";
 import { keepFocus } from "./keep-focus.ts";
 import { OnlineStatus } from "./online-status.tsx";
 import { sortNeighbours } from "./sort-neighbours.ts";
@@ -37,7 +37,16 @@ export const Neighbours = () => {
     if (isCutOff(view)) return texts.cutOff;
     return view.neighbours.length === 0 ? texts.none : texts.areOnline(online, found().length);
   };
-  const ofKind = (kind: string) => found().filter(({ name }) => names.kindOf(name) === kind);
+  const kindOf = (name: string) =>
+    view.friends.all.some((friend) => friend.name === name) ? "friend" : names.kindOf(name);
+  const ofKind = (kind: string) => found().filter(({ name }) => kindOf(name) === kind);
+  const InviteButton = () => (
+    <div class="buttons">
+      <Link view="invite" class="button">
+        {useTexts("inviting").invite}
+      </Link>
+    </div>
+  );
   return (
     <Page title={texts.title} class="neighbours">
       <div class="neighbours-head">
@@ -60,14 +69,25 @@ export const Neighbours = () => {
           />
         </Show>
       </div>
-      <Show when={view.plaza.state !== "open" && view.neighbours.length === 0}>
+      <Requests requests={view.friends.requests} />
+      <Show when={ofKind("friend").length > 0}>
+        <Section {...useTexts("friendship").friends}>
+          <Cards neighbours={ofKind("friend")} />
+          <InviteButton />
+        </Section>
+      </Show>
+      <Show
+        when={view.plaza.state !== "open" && view.neighbours.length === view.friends.all.length}
+      >
         <LastVisit />
       </Show>
-      <Show when={ofKind("person").length === 0 && words() === "" && !isCutOff(view)}>
+      <Show
+        when={
+          !found().some(({ name }) => names.isPerson(name)) && words() === "" && !isCutOff(view)
+        }
+      >
         <Section {...texts.kinds.person} help={texts.noPeople}>
-          <div class="buttons">
-            <ShareNara name={view.me.name} />
-          </div>
+          <InviteButton />
         </Section>
       </Show>
       <For each={["person", "unknown", "resident"] as const}>

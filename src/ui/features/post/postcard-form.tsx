@@ -7,8 +7,6 @@ import { useViews } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
-import { NamesIn } from "../../components/nara-name.tsx";
-import { shownOnline } from "../../components/shown-online.ts";
 import { createJustFocused, excessOf, lengthOf, messageError, sharedText } from "./draft.ts";
 
 export const PostcardForm = () => {
@@ -21,22 +19,8 @@ export const PostcardForm = () => {
   if (shared !== "") setMessage(shared);
   // Any website can fill in the form, so a person must have seen it before it is sent.
   const isTooEarly = shared === "" ? () => false : createJustFocused(window);
-  /** The neighbour from whose page the person came. A postcard has no addressee, so it only greets it. */
-  const reader = () =>
-    client.view.neighbours.find(
-      ({ name }) => name === new URLSearchParams(address.search).get("to"),
-    );
-  const greeting = createMemo(() => {
-    const name = reader()?.name;
-    return name === undefined ? "" : texts.dear(names.shownName(name));
-  });
-  createEffect(
-    on(greeting, (latest, before = "") => {
-      if (["", before].includes(message())) setMessage(latest);
-    }),
-  );
-  // A greeting alone is no draft, and shared text must be seen with its delay each time.
-  onCleanup(() => [greeting(), shared].includes(message()) && setMessage(""));
+  // Shared text must be seen with its delay each time.
+  onCleanup(() => message() === shared && setMessage(""));
   const [hasTriedToSend, setHasTriedToSend] = createSignal(false);
   const answer = createAnswer();
   const { failedPostcard } = useTexts("notices");
@@ -49,12 +33,8 @@ export const PostcardForm = () => {
 
   const hint = (): string => {
     const { view } = client;
-    if (view.mesh.address === "" && view.plaza.state === "open") return texts.cannotReturn;
-    const neighbour = reader();
-    if (neighbour === undefined) return texts.everybodyReads;
-    return shownOnline(neighbour, view) === "ONLINE"
-      ? texts.notOnlyFor(neighbour.name)
-      : texts.readerIsAway(neighbour.name);
+    const cannotReturn = view.mesh.address === "" && view.plaza.state === "open";
+    return cannotReturn ? texts.cannotReturn : texts.everybodyReads;
   };
 
   const submit = async (event: SubmitEvent): Promise<void> => {
@@ -103,7 +83,7 @@ export const PostcardForm = () => {
           classList={{ trouble: trouble() !== undefined }}
           aria-live="polite"
         >
-          {trouble() ?? <NamesIn text={hint()} among={[reader()?.name]} />}
+          {trouble() ?? hint()}
         </p>
         <span class="postcard-length" classList={{ over: isTooLong() }}>
           {lengthOf(message())}

@@ -1,9 +1,10 @@
-/** A page to write postcards, follow them, and look at those that returned; and a sheet with one of them. */
+/** The page Post: letters first, then postcards to write, follow and look at. And a sheet with one postcard. */
 
 import { useLocation } from "@solidjs/router";
-import { createEffect, createMemo, createResource, type JSX, on, Show } from "solid-js";
+import { createEffect, createMemo, createResource, type JSX, on, onMount, Show } from "solid-js";
 import type { PostcardUnderWay } from "../../../nara/view/view.ts";
 import type { KeptPostcard } from "../../../worker/protocol.ts";
+import { isMutedName } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
@@ -13,6 +14,7 @@ import { Page } from "../../components/page.tsx";
 import { Rows } from "../../components/part.tsx";
 import { CarriedPostcard } from "./carried-postcard.tsx";
 import { travelStatus } from "./journey.ts";
+import { LetterList } from "./letters/letter-list.tsx";
 import { PostcardForm } from "./postcard-form.tsx";
 import { ReturnedPostcard } from "./returned-postcard.tsx";
 import { postcardOf, returnedCards, souvenirsOf } from "./souvenir.ts";
@@ -23,10 +25,25 @@ const watchedForMs = 10_000;
 /** Home plays a journey until a minute after the return (`outdatedAfterMs`), and may play other news first. */
 const offersJourneyForMs = 30_000;
 
-export const Postcards = () => {
+export const Post = () => {
+  const { pages } = useTexts("firstScreen");
+  return (
+    <Page class="postcards" title={pages.post}>
+      <Section title={useTexts("letters").title}>
+        <LetterList />
+      </Section>
+      <Postcards />
+    </Page>
+  );
+};
+
+const Postcards = () => {
   const { client, names, now } = usePage();
   const texts = useTexts("postcards");
   const cards = () => client.view.postcards;
+  const carried = () =>
+    cards().carriedCards.filter(({ from }) => !isMutedName(client.view.friends, from));
+  let section!: HTMLElement;
   let returned!: HTMLUListElement;
   /** Most postcards return within seconds, while the person who sent them still looks at the form. */
   const showReturned = (): void => {
@@ -37,18 +54,21 @@ export const Postcards = () => {
   const latestId = createMemo(() => cards().home[0]?.id);
   createEffect(on(latestId, showReturned, { defer: true }));
   const address = useLocation();
+  // A link with a query is about a postcard. The router first scrolls to the top.
+  onMount(() => address.search && requestAnimationFrame(() => section.scrollIntoView()));
   /** The person came to answer the latest postcard of this nara (`answerLink`), so it stands above the form. */
   const toAnswer = createMemo(() => {
     const sender = new URLSearchParams(address.search).get("answer");
-    return cards().carriedCards.find(({ from }) => from === sender);
+    return carried().find(({ from }) => from === sender);
   });
   const otherCarried = () =>
-    cards()
-      .carriedCards.filter((card) => card !== toAnswer())
+    carried()
+      .filter((card) => card !== toAnswer())
       .sort((one, other) => Number(names.isPerson(other.from)) - Number(names.isPerson(one.from)));
 
   return (
-    <Page class="postcards" title={texts.title}>
+    <section class="postcard-part" aria-label={texts.title} ref={section}>
+      <h2>{texts.title}</h2>
       <p class="story-line">{texts.introduction}</p>
       <Show when={toAnswer()}>
         {(card) => (
@@ -90,7 +110,7 @@ export const Postcards = () => {
           </ul>
         </Section>
       </Show>
-    </Page>
+    </section>
   );
 };
 

@@ -73,6 +73,11 @@ export const isGoodbyeOfStranger = (
   isOnHill: (name: string) => boolean,
 ): boolean => name === "chau" && !isOnHill(actor);
 
+/** A friend does not leave the hill. It falls asleep there. */
+export const isDepartureOf = ({ name, actor, target }: News, friends: readonly string[]): boolean =>
+  (name === "chau" && friends.includes(actor)) ||
+  (name === "observation MISSING" && friends.includes(target));
+
 /** More names would cover each other. */
 const maxNames = 2;
 

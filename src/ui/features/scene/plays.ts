@@ -194,6 +194,18 @@ const plays: Readonly<Record<PlayName, Play>> = {
     stage.openPostcard(mine, card, { atMs: arrivalMs, lastsMs: 4300 });
   },
 
+  letter(stage, [{ actor }], { me, spoken }) {
+    const [writer, mine] = [stage.body(actor), stage.body(me)];
+    if (writer === undefined || mine === undefined) return;
+    const flight = { atMs: entranceMs, lastsMs: 1500 };
+    const path = arc(stage.centreOf(writer), stage.centreOf(mine), stage.scaled(110));
+    stage.add("sign", "✉️", path, flight);
+    const joy = { atMs: flight.atMs + flight.lastsMs, lastsMs: 3600 };
+    stage.move(mine, hop, { ...joy, lastsMs: 700 });
+    stage.feel(mine, "happy", joy);
+    stage.say(mine, spoken.gotLetter, joy);
+  },
+
   wave(stage, [{ actor, target }], players) {
     const [waving, wavedAt] = [stage.body(actor), stage.body(target)];
     if (waving === undefined) return;

@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
 import { jokes as jokeTexts } from "../../../locales/en/scene.ts";
 import { withDelta } from "../../../nara/view/view-parts.ts";
+import { sampleFriend } from "../../testing/sample-friends.ts";
 import { sampleNews } from "../../testing/sample-news.ts";
-import { sampleView } from "../../testing/sample-view.ts";
-import { createNewsReader } from "./read-news.ts";
+import { sampleNeighbour, sampleView } from "../../testing/sample-view.ts";
+import { createFriendNewsReader, createNewsReader } from "./read-news.ts";
 
 const nowMs = 1e12;
 
@@ -36,4 +37,19 @@ test("only my own checkpoint from while another page was open is news, for one m
   expect(namesAfter(59_000, view.me.name)).toEqual(["checkpoint"]);
   expect(namesAfter(60_000, view.me.name)).toEqual([]);
   expect(namesAfter(0, "fox")).toEqual([]);
+});
+
+test("what a friend did long ago is played once, unless the person has seen it", () => {
+  const friends = sampleFriend(sampleNeighbour(1, nowMs), [
+    { type: "wave", state: "read" },
+    { type: "letter" },
+    { type: "letter" },
+    { type: "tease", text: "singing" },
+  ]);
+  const read = createFriendNewsReader(jokeTexts, "me");
+  expect(read(friends, nowMs)).toMatchObject([
+    { name: "letter", target: "me", atMs: nowMs },
+    { name: "social tease", words: "lovely song. is it over?" },
+  ]);
+  expect(read(friends, nowMs)).toEqual([]);
 });

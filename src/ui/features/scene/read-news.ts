@@ -1,11 +1,11 @@
 /** Finds what is new in the view of a nara since the last look, as news for scenes. */
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
-import type { TimelineEntry } from "../../../nara/view/view.ts";
+import type { FriendsView, MomentView, TimelineEntry } from "../../../nara/view/view.ts";
 import type { NaraView } from "../../../nara/view/view-parts.ts";
 import { withJoke } from "../../components/with-joke.ts";
 import { outdatedAfterMs } from "./scene-queue.ts";
-import { type News, onePerActor, sceneNameOf, sceneOf } from "./scenes.ts";
+import { type News, onePerActor, type SceneName, sceneNameOf, sceneOf } from "./scenes.ts";
 
 type ReadView = Pick<NaraView, "me" | "neighbours" | "timeline" | "postcards" | "mesh">;
 
@@ -109,6 +109,32 @@ export const createNewsReader = (jokes: Catalogue["jokes"]) => {
       });
     if (fromZines.length > 0) toldZineAtMs = nowMs;
     return [...fromTimeline, ...fromPostcards, ...fromTrends, ...fromZines];
+  };
+};
+
+const friendScenes: Readonly<Partial<Record<MomentView["type"], SceneName>>> = {
+  letter: "letter",
+  wave: "social wave",
+  tease: "social tease",
+};
+
+/**
+ * The returned function gives each unread letter, wave and tease of friends once. They may have waited for
+ * days, so their time is that of the call. Several of one kind from one friend are one scene.
+ */
+export const createFriendNewsReader = (jokes: Catalogue["jokes"], myName: string) => {
+  const toldIds = new Set<string>();
+  return ({ all, news }: Pick<FriendsView, "all" | "news">, nowMs: number): readonly News[] => {
+    const found = new Map<string, News>();
+    for (const { id, key, type, state, text } of news) {
+      const name = friendScenes[type];
+      const actor = all.find((friend) => friend.key === key)?.name;
+      if (state !== "unread" || toldIds.has(id) || !name || !actor) continue;
+      toldIds.add(id);
+      const words = withJoke(jokes, { action: type, detail: text });
+      found.set(key + type, { ...newsDefaults, name, atMs: nowMs, actor, target: myName, words });
+    }
+    return [...found.values()];
   };
 };
 

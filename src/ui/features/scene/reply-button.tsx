@@ -1,6 +1,7 @@
 /** Replies to what a neighbour did. The next scene shows the result. */
 
 import { createSignal, Show } from "solid-js";
+import { friendWithName } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
@@ -36,7 +37,9 @@ export const ReplyButton = (props: ReplyButtonProps) => {
     if (isSent()) return;
     setClicked(true);
     props.onSend(name);
-    void answer.waitFor(client.ask(kind, [name]));
+    const friend = friendWithName(client.view.friends, name);
+    if (friend === undefined) void answer.waitFor(client.ask(kind, [name]));
+    else void answer.waitFor(client.ask("greetFriend", [friend.key, kind]));
   };
   return (
     <>

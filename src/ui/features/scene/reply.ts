@@ -2,6 +2,7 @@
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { NaraView } from "../../../nara/view/view-parts.ts";
+import { friendWithName } from "../../base/friend-names.ts";
 import { shownOnline } from "../../components/shown-online.ts";
 import type { News, SceneName } from "./scenes.ts";
 
@@ -22,7 +23,8 @@ const kinds: Readonly<Partial<Record<SceneName, Reply["kind"]>>> = {
 };
 
 /**
- * Only for what a neighbour did to my nara, and while that neighbour is online.
+ * Only for what a neighbour did to my nara, and while that neighbour is online. Waves and teases
+ * also reach a sleeping friend.
  *
  * @param nextTeaseAtMs when the person may tease the actor again
  */
@@ -33,6 +35,12 @@ export const replyTo = (
   nextTeaseAtMs = 0,
 ): Reply | undefined => {
   const { name, actor, isMine } = news;
+  if (
+    (name === "social tease" || name === "social wave") &&
+    isMine &&
+    friendWithName(view.friends, actor)
+  )
+    return { kind: name === "social tease" ? "tease" : "wave", name: actor };
   const mustWait = name === "social tease" && nowMs < nextTeaseAtMs;
   const kind = mustWait ? "wave" : kinds[name];
   const neighbour = view.neighbours.find((one) => one.name === actor);

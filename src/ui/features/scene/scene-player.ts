@@ -4,9 +4,11 @@
  */
 import { type Accessor, createEffect, createMemo, createSignal, onCleanup } from "solid-js";
 import type { NeighbourView } from "../../../nara/view/view.ts";
+import { isMutedName } from "../../base/friend-names.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { shownOnline } from "../../components/shown-online.ts";
 import {
+  isDepartureOf,
   isFarAway,
   isGoodbyeOfStranger,
   type PlacedNara,
@@ -30,6 +32,10 @@ export interface ScenePlayerParts {
   readonly actingPlaces?: number;
   /** These neighbours stand there also without a scene, if there is room. */
   regulars(): readonly NeighbourView[];
+  /** These stand there before all others, awake or asleep. */
+  friends?(): readonly string[];
+  /** Gives the news of friends since its last call. */
+  readFriendNews?(): readonly News[];
   /** Whether this regular only appears with its scene, if one waits in the queue. */
   waitsForOwnScene(name: string): boolean;
   /** This neighbour never makes room for others; "" for none. */
@@ -70,7 +76,9 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
   const me = view.me.name;
   const queue = createSceneQueue(me, places, parts.mayBePerson);
   const readNews = createNewsReader(jokes);
-  const regulars = createMemo(parts.regulars);
+  const isMuted = (name: string): boolean => isMutedName(view.friends, name);
+  const regulars = createMemo(() => parts.regulars().filter(({ name }) => !isMuted(name)));
+  const friends = createMemo(() => parts.friends?.().filter((name) => !isMuted(name)) ?? []);
   const [cast, setCast] = createSignal<readonly PlacedNara[]>([]);
   const [acting, setActing] = createSignal<readonly string[]>([]);
   /** Undefined between scenes. */
@@ -84,17 +92,21 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
   const isOnline = (one: NeighbourView | undefined): boolean =>
     one !== undefined && shownOnline(one, view) === "ONLINE";
 
-  /** Removes offline neighbours after their last scene, and gives the free places to regulars. */
+  /** Removes offline neighbours after their last scene, and gives the places to friends, then to regulars. */
   const updateCast = (): void => {
-    const here = cast().filter(({ name }) => isOnline(neighbour(name)) || queue.hasNewsOf(name));
-    const names = new Set(here.map(({ name }) => name));
+    const first = friends().slice(0, places());
+    const stays = (name: string): boolean =>
+      first.includes(name) || isOnline(neighbour(name)) || queue.hasNewsOf(name);
+    const here = cast().filter(({ name }) => stays(name) && !isMuted(name));
+    const names = new Set([...here.map(({ name }) => name), ...first]);
     const more = regulars()
       .filter((one) => !names.has(one.name) && isOnline(one))
       .map(({ name }) => name)
       .filter((name) => !(parts.waitsForOwnScene(name) && queue.hasNewsOf(name)))
-      .slice(0, Math.max(0, places() - here.length));
+      .slice(0, Math.max(0, places() - names.size));
     if (here.length < cast().length) castBefore = cast();
-    if (more.length > 0 || here.length < cast().length) setCast(withNaras(here, more, places()));
+    if (more.length > 0 || names.size > here.length || here.length < cast().length)
+      setCast(withNaras(here, [...first, ...more], places()));
   };
 
   const end = (): void => {
@@ -118,7 +130,9 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     const near = crowd.filter((news) => !isFarAway(news, cast(), places(), hasGreeted));
     const kept = cast().flatMap(({ name }) => (name === parts.keptName?.() ? name : []));
     const naras = near.flatMap(narasIn).filter((name) => name !== me && neighbour(name));
-    const all = withNaras(cast(), [...kept, ...naras], places());
+    // Friends make room only for those that act.
+    const staying = friends().slice(0, places() - (parts.actingPlaces ?? 0));
+    const all = withNaras(cast(), [...staying, ...kept, ...naras, ...friends()], places());
     setCast(withNarasFirst(all, naras, parts.actingPlaces ?? 0));
     // This comes first, because the new sentence may change the size of the stage.
     parts.onScene(crowd);
@@ -162,11 +176,13 @@ export const createScenePlayer = (parts: ScenePlayerParts): ScenePlayer => {
     const { me, timeline, postcards, mesh } = view;
     const seen = { me, timeline, postcards, mesh, neighbours: onStage() };
     const shown = readNews(seen, client.nowMs()).flatMap((news) => shownPartOf(news) ?? []);
-    for (const news of shown) {
+    for (const news of [...(parts.readFriendNews?.() ?? []), ...shown]) {
+      if (isMuted(news.actor) || isDepartureOf(news, friends())) continue;
       if (!isGoodbyeOfStranger(news, isOnHill)) queue.add(news, parts.isAwaited?.(news));
     }
     // Regulars also come and go without news.
     regulars();
+    friends();
     // Inside an effect, neighbours that come to the stage would not be drawn before the scene begins.
     queueMicrotask(continueQueue);
   });

@@ -4,15 +4,18 @@
  */
 import { createEffect, createMemo, createSignal, For, Show } from "solid-js";
 import { type Mood, temperOf } from "../../../shared/creature/face.ts";
+import { isMutedName } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Creature } from "../../components/creature/creature.tsx";
 import { NaraName, useNames } from "../../components/nara-name.tsx";
+import { shownOnline } from "../../components/shown-online.ts";
+import { byLatestLetter } from "../post/letters/unread-letters.tsx";
 import { namedOnHill } from "./cast.ts";
 import { habitAt, habitLastsMs, habitPauseMs, playHabit } from "./habits.ts";
 import { Hint } from "./hint.tsx";
 import type { LinePicker } from "./line-picker.ts";
-import { latestNews } from "./read-news.ts";
+import { createFriendNewsReader, latestNews } from "./read-news.ts";
 import { createScenePlayer } from "./scene-player.ts";
 import { isResultOfMyAction, type News } from "./scenes.ts";
 import { Sentence } from "./sentence.tsx";
@@ -45,7 +48,7 @@ export const Scene = (props: SceneProps) => {
   const [isNew, setNew] = createSignal(!flags.has("introduced"));
   const me = view.me.name;
   const [lastScene, setLastScene] = createSignal<readonly News[]>(
-    latestNews(view, useTexts("jokes")),
+    latestNews(view, useTexts("jokes")).filter(({ actor }) => !isMutedName(view.friends, actor)),
   );
   const [lastSceneAboutMe, setLastSceneAboutMe] = createSignal(lastScene());
   const [newsInSentence, setNewsInSentence] = createSignal(lastScene());
@@ -110,7 +113,9 @@ export const Scene = (props: SceneProps) => {
     if (hidden) newsWaitsUntilMs = habitAtMs + habitLastsMs;
   });
 
-  const { cast, neighbour } = createScenePlayer({
+  const readFriendNews = createFriendNewsReader(useTexts("jokes"), me);
+  const friends = createMemo(() => byLatestLetter(view.friends.all).map(({ name }) => name));
+  const { cast, neighbour, isActing } = createScenePlayer({
     stage: () => ({
       area: props.area,
       things,
@@ -119,11 +124,13 @@ export const Scene = (props: SceneProps) => {
     }),
     places,
     actingPlaces: 2,
+    friends,
+    readFriendNews: () => readFriendNews(view.friends, client.nowMs()),
     regulars: () =>
       peopleFirst(view.neighbours.filter(({ name, greetedMe }) => greetedMe || isPerson(name))),
     waitsForOwnScene: (name) => !isPerson(name),
-    // One person stays on the hill when it is full, and comes there without a greeting.
-    keptName: (): string => onHill().find(isPerson) ?? "",
+    // Without friends, one person stays on the hill when it is full, and comes there without a greeting.
+    keptName: (): string => (friends().length === 0 && onHill().find(isPerson)) || "",
     isAwaited,
     mayBePerson: isPerson,
     onScene,
@@ -163,7 +170,14 @@ export const Scene = (props: SceneProps) => {
                 >
                   <Link view="nara" subject={name} label={texts.onHill(shownName(name))}>
                     <span class="figure">
-                      <Creature looks={looks()} />
+                      <Creature
+                        looks={looks()}
+                        asleep={
+                          friends().includes(name) &&
+                          !isActing(name) &&
+                          shownOnline(looks(), view) !== "ONLINE"
+                        }
+                      />
                       <span class="name-tag" aria-hidden="true">
                         <NaraName name={name} />
                       </span>

@@ -35,7 +35,10 @@ test("every kind of event has a scene or is marked as having none", () => {
   expect(names.filter((name) => !Object.hasOwn(scenes, name))).toEqual([]);
 });
 
-const playable = Object.keys(scenes).flatMap((name) => sceneNameOf(name) ?? []);
+/** Letters have a reader of their own (read-news.test.ts). */
+const playable = Object.keys(scenes)
+  .filter((name) => name !== "letter")
+  .flatMap((name) => sceneNameOf(name) ?? []);
 
 test.each(playable)("%s is found in the view, and has a sentence of at most ten words", (name) => {
   const view = sampleView(8, nowMs);

@@ -19,6 +19,7 @@ export type PlayName =
   | "answer-postcard"
   | "postcard-home"
   | "postcard-passes"
+  | "letter"
   | "wave"
   | "wear"
   | "bring-zine"
@@ -179,6 +180,11 @@ export const scenes = {
     lastsMs: 7000,
     sentence: "postcardPassesMe",
   },
+  letter: {
+    play: "letter",
+    lastsMs: 6000,
+    sentence: "sendsLetter",
+  },
   zine: {
     play: "bring-zine",
     lastsMs: 5500,
@@ -206,9 +212,9 @@ export const sceneNameOf = (kind: string, action = ""): SceneName | undefined =>
     : undefined;
 };
 
-/** A neighbour teases my nara or waves at it. Its owner may be watching, so this is played at once. */
+/** A neighbour teases my nara, waves or writes to it. Its owner may be watching, so this is played at once. */
 export const isUrgent = ({ name, target }: News, myName: string): boolean =>
-  target === myName && (name === "social tease" || name === "social wave");
+  target === myName && (name === "social tease" || name === "social wave" || name === "letter");
 
 /** Whether it is a game with the chosen nara, or my wave or tease at it. The person waits to see these. */
 export const isResultOfMyAction = (news: News, myName: string, chosenName: string): boolean => {

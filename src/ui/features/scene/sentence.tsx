@@ -69,6 +69,7 @@ export const Sentence = (props: SentenceProps) => {
     const one = news();
     if (one === undefined || isOffline()) return undefined;
     if (shown().length > 1) return { view: "neighbours" } as const;
+    if (one.name === "letter") return { view: "letters", subject: one.actor } as const;
     const other = one.actor === client.view.me.name ? one.target : one.actor;
     return other === "" ? undefined : ({ view: "nara", subject: other } as const);
   };

@@ -31,6 +31,7 @@ export const createSpirits = (): Spirits => {
 
 const pleasant: ReadonlySet<SceneName> = new Set<SceneName>([
   "howdy",
+  "letter",
   "social wave",
   "social stamp",
   "checkpoint",

@@ -64,5 +64,5 @@ export const cueOf = (
   if (name === "howdy" && isMine) return "greeted";
   if (target !== myName) return undefined;
   if (name === "social tease") return "teased";
-  return name === "social wave" ? "greeted" : undefined;
+  return name === "social wave" || name === "letter" ? "greeted" : undefined;
 };

@@ -1,10 +1,12 @@
-/** A backup is a file with the soul of a nara. Restoring one first shows whose it is, and warns. */
+/** A backup is a file with the soul of a nara and its belongings. Restoring one first shows whose it is, and warns. */
+
 import { createSignal, Show } from "solid-js";
 import type { CommandResults } from "../../../worker/protocol.ts";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
 import { TextField } from "../../components/fields.tsx";
+import { FriendsStayWarning } from "../../components/friends-stay-warning.tsx";
 import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
 import { saveBackup } from "./save-backup.ts";
 import { largestSoulFileBytes, readSoulFile } from "./soul-file.ts";
@@ -18,17 +20,20 @@ interface ImportSoulProps {
 export const ImportSoul = (props: ImportSoulProps) => {
   const page = usePage();
   const texts = useTexts("backup");
-  const [entered, setEntered] = createSignal({ soul: "", name: "" });
+  const [entered, setEntered] = createSignal({ soul: "", name: "", belongings: "" });
   const [found, setFound] = createSignal<CommandResults["inspect-soul"]>();
   const answer = createAnswer();
   const edit = (some: Partial<ReturnType<typeof entered>>): void => {
     setEntered({ ...entered(), ...some });
     setFound(undefined);
   };
+  const isNothingNew = () => found()?.same === true && entered().belongings === "";
   const inspect = async (event?: SubmitEvent): Promise<void> => {
     event?.preventDefault();
     if (entered().soul.trim() === "") return answer.show(texts.nothingChosen);
-    const result = await answer.waitFor(page.client.ask("inspect-soul", entered()));
+    const result = await answer.waitFor(
+      page.client.ask("inspect-soul", { soul: entered().soul, name: entered().name }),
+    );
     if (result.ok) setFound(result.value);
   };
   const readFile = async (file: File | undefined): Promise<void> => {
@@ -49,7 +54,11 @@ export const ImportSoul = (props: ImportSoulProps) => {
         accept=".txt,text/plain"
         onChange={({ currentTarget }) => void readFile(currentTarget.files?.[0])}
       />
-      <TextField label={texts.pasted} value={entered().soul} onInput={(soul) => edit({ soul })} />
+      <TextField
+        label={texts.pasted}
+        value={entered().soul}
+        onInput={(text) => edit({ ...readSoulFile("", text), name: entered().name })}
+      />
       <TextField
         label={texts.name}
         hint={texts.nameHint}
@@ -63,13 +72,14 @@ export const ImportSoul = (props: ImportSoulProps) => {
           <div class="found">
             <Creature looks={nara()} />
             <p role="status">
-              {nara().same ? texts.same : texts.whose(nara().name)}{" "}
+              {isNothingNew() ? texts.same : texts.whose(nara().name)}{" "}
               {nara().bondValid || texts.brokenBond}
             </p>
-            <Show when={!nara().same}>
-              <Show when={props.presentName !== ""}>
+            <Show when={!isNothingNew()}>
+              <Show when={props.presentName !== "" && !nara().same}>
                 <p class="notice">{texts.replaces(props.presentName)}</p>
                 <NoteLossWarning />
+                <FriendsStayWarning />
                 <button type="button" class="primary" onClick={() => void saveBackup(page, answer)}>
                   {texts.savePresent(props.presentName)}
                 </button>

@@ -1,4 +1,4 @@
-/** Downloads the soul of the present nara as a file. */
+/** Downloads the present nara as a file: its soul, note, friends and letters. */
 import type { PageContext } from "../../base/page-context.ts";
 import type { CommandAnswer } from "../../components/answer.tsx";
 import { downloadFile } from "../../components/download-file.ts";
@@ -7,8 +7,12 @@ import { soulFileName } from "./soul-file.ts";
 export async function saveBackup(page: PageContext, answer: CommandAnswer): Promise<void> {
   const exported = await answer.waitFor(page.client.ask("export-soul", {}));
   if (!exported.ok) return;
+  // A nara that cannot run still has its soul saved.
+  const belongings = await page.client.ask("export-belongings", {});
+  const lines = [exported.value.soul, ...(belongings.ok ? [belongings.value] : [])];
   const file = soulFileName(exported.value.name);
-  downloadFile(file, new Blob([`${exported.value.soul}\n`], { type: "text/plain" }));
+  downloadFile(file, new Blob([`${lines.join("\n")}\n`], { type: "text/plain" }));
   page.flags.set("soul-reminder-closed", true);
-  answer.show(page.catalogue.backup.downloaded(file));
+  const { downloaded, onlySoul } = page.catalogue.backup;
+  answer.show(belongings.ok ? downloaded(file) : `${downloaded(file)} ${onlySoul}`);
 }

@@ -16,6 +16,8 @@ import { BringHere } from "../moving/bring-here.tsx";
 import { MoveAway } from "../moving/move-away.tsx";
 import { ImportSoul } from "./backup.tsx";
 import { formatMinute, parseMinute } from "./clock-time.ts";
+import { MutedNaras } from "./muted-naras.tsx";
+import { NotificationSwitch } from "./notification-switch.tsx";
 import { saveBackup } from "./save-backup.ts";
 import { ReplacedNaras, StartOver } from "./start-over.tsx";
 import { StorageNotice } from "./storage-notice.tsx";
@@ -33,6 +35,7 @@ export const Settings = () => {
       <ReplacedNaras onDone={() => open("home")} />
       <Nickname />
       <Manners />
+      <MutedNaras />
       <ThisDevice />
       <section class="group">
         <h3>{texts.keeping}</h3>
@@ -177,6 +180,7 @@ const ThisDevice = () => {
         chosen={catalogue.language}
         onChoose={chooseLanguage}
       />
+      <NotificationSwitch answer={answer} />
       <For each={offered}>
         {(flag) => (
           <Toggle

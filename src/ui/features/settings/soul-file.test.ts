@@ -2,7 +2,8 @@ import { expect, test } from "vitest";
 import { readSoulFile, soulFileName } from "./soul-file.ts";
 
 test("a soul file is read as it was written", () => {
-  expect(readSoulFile(soulFileName("noisy-bear-189"), "5Kd3soul\n")).toEqual({
+  expect(readSoulFile(soulFileName("noisy-bear-189"), '5Kd3soul\n{"a": 1}\n')).toEqual({
+    belongings: '{"a": 1}',
     soul: "5Kd3soul",
     name: "noisy-bear-189",
   });

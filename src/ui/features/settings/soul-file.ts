@@ -1,16 +1,17 @@
-/** Soul files contain the text of a soul. The name of the nara is in the name of the file. */
+/** The first line of a backup is the soul, and the second has its belongings. The name of the nara is in the name of the file. */
 
-/** A soul has about 54 characters (docs/reference/protocol/identity.md §1), so larger files are no soul files. */
-export const largestSoulFileBytes = 4096;
+/** Tens of thousands of long letters fit. */
+export const largestSoulFileBytes = 64 * 2 ** 20;
 
 export const soulFileName = (name: string): string => `${name}.soul.txt`;
 
-/** Returns the soul and the name in the file's name; "" if there is none. */
+/** Returns the soul, its belongings and the name in the file's name; "" for each that is missing. */
 export const readSoulFile = (
   fileName: string,
   text: string,
-): { readonly soul: string; readonly name: string } => ({
-  soul: text.trim(),
+): { readonly soul: string; readonly name: string; readonly belongings: string } => ({
+  soul: text.trim().split(/\s/, 1)[0] ?? "",
+  belongings: text.trim().replace(/^\S*\s*/, ""),
   // Browsers add " (1)" to a second download.
   name: /^([a-z0-9][a-z0-9-]{0,62})\.soul(?: ?\(\d+\))?\.txt$/.exec(fileName)?.[1] ?? "",
 });

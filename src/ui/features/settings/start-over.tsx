@@ -1,4 +1,5 @@
 /** Starts over under a new name, and offers the way back to naras that were replaced in the last day. */
+
 import { createSignal, For, onMount, Show } from "solid-js";
 import type { CommandResults } from "../../../worker/protocol.ts";
 import { useViews } from "../../base/navigation.tsx";
@@ -6,6 +7,7 @@ import { usePage, useTexts } from "../../base/page-context.ts";
 import { Answer, createAnswer } from "../../components/answer.tsx";
 import { Creature } from "../../components/creature/creature.tsx";
 import { TextField } from "../../components/fields.tsx";
+import { FriendsStayWarning } from "../../components/friends-stay-warning.tsx";
 import { NoteLossWarning } from "../notebook/note-loss-warning.tsx";
 import { fetchReplacedNaras } from "./fetch-replaced-naras.ts";
 import { nameError } from "./name-error.ts";
@@ -56,6 +58,7 @@ export const StartOver = () => {
             <Creature looks={after()} />
             <p>{texts.undoHint}</p>
             <NoteLossWarning />
+            <FriendsStayWarning />
             <button
               type="button"
               class="danger"
@@ -86,6 +89,7 @@ export const ReplacedNaras = (props: { readonly onDone?: () => void }) => {
       <section class="found" aria-label={texts.replacedNaras}>
         <p>{texts.aboutReplaced}</p>
         <NoteLossWarning />
+        <FriendsStayWarning />
         <For each={replaced()}>
           {(nara) => (
             <p class="replaced">

@@ -1,16 +1,20 @@
-/** The diary on Home: the three most important stories, and below them a few more for each day. */
+/** The diary on Home: the three most important stories, or all news of friends, and below them a few more for each day. */
 
-import { type Accessor, createMemo, createResource, For, Show } from "solid-js";
+import { type Accessor, createEffect, createMemo, createResource, For, Show } from "solid-js";
 import { roundedAgeMs } from "../../../../locales/formats.ts";
 import { minAbsenceMs } from "../../../../worker/protocol.ts";
 import { askNara } from "../../../base/ask-nara.ts";
-import { Link } from "../../../base/navigation.tsx";
+import { isMutedName } from "../../../base/friend-names.ts";
+import { Link, useViews } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
+import { createPageInSight } from "../../../base/page-in-sight.ts";
 import { Face } from "../../../components/creature/creature.tsx";
 import { NamesIn, PlainNamesIn } from "../../../components/nara-name.tsx";
 import { Rows } from "../../../components/part.tsx";
 import { Time } from "../../../components/time.tsx";
+import { writerOnCard } from "../../post/letters/unread-letters.tsx";
 import { souvenirsOf } from "../../post/souvenir.ts";
+import { friendStoriesOf, letterStoryId } from "./friend-stories.ts";
 import { byImportance, dayOf, type Story, storiesOf } from "./stories.ts";
 
 const latestCount = 3;
@@ -21,17 +25,38 @@ const souvenirsForMs = 7 * dayMs;
 
 export const Diary = () => {
   const texts = useTexts("diary");
-  const stories = useStories();
+  const { view } = usePage().client;
+  const all = useStories();
+  const stories = createMemo(() => {
+    const onCard = letterStoryId(writerOnCard(view.friends)?.name ?? "");
+    return all().filter(({ id }) => id !== onCard);
+  });
+  const topCount = () => Math.max(latestCount, stories().filter(({ isFirst }) => isFirst).length);
+  markNewsRead();
   return (
     <section class="diary" aria-label={texts.title}>
-      {/* It always has the height of three rows, so that nothing jumps. */}
+      {/* It has at least the height of three rows, so that nothing jumps. */}
       <div class="latest-events">
-        <Stories stories={stories().slice(0, latestCount)} label={texts.latest} />
+        <Stories stories={stories().slice(0, topCount())} label={texts.latest} />
       </div>
-      <Days stories={stories().slice(latestCount)} />
+      <Days stories={stories().slice(topCount())} />
     </section>
   );
 };
+
+/** Marks what friends and readers have done as read, while the person can see the diary. */
+function markNewsRead(): void {
+  const { view, ask } = usePage().client;
+  const { isSheetOpen } = useViews();
+  const isInSight = createPageInSight(document);
+  createEffect(() => {
+    if (!isInSight() || isSheetOpen()) return;
+    const { news, pats } = view.friends;
+    const unread = news.filter(({ type, state }) => state === "unread" && type !== "letter");
+    for (const key of new Set(unread.map((one) => one.key))) void ask("markRead", [key, "others"]);
+    if (pats.some(({ isRead }) => !isRead)) void ask("markPatsRead", []);
+  });
+}
 
 const Days = (props: { readonly stories: readonly ToldStory[] }) => {
   const { now } = usePage();
@@ -69,6 +94,8 @@ export const latestFirst = (stories: readonly Story[]): readonly Story[] =>
 export interface ToldStory extends Story {
   /** It happened while the person was away. */
   readonly isMissed?: boolean;
+  /** News of a friend or of readers. It stands before all other stories. */
+  readonly isFirst?: boolean;
 }
 
 /** All stories, the most important first. */
@@ -77,6 +104,9 @@ export const useStories = (): Accessor<readonly ToldStory[]> => {
   const { view } = client;
   const [album] = createResource(usePage().album.read, { initialValue: [] });
   const lastVisit = askNara("last-visit", () => ({})).value;
+  const isShown = (name?: string): boolean => !isMutedName(view.friends, name);
+  /** A story stays first after it is marked as read, so that no row moves while the person reads. */
+  const unreadIds = new Set<string>();
   return createMemo(() => {
     const { leftAtMs, returnedAtMs } = absence[0]() ?? {
       leftAtMs: lastVisit()?.endedAtMs ?? view.me.lastStartAtMs,
@@ -86,17 +116,27 @@ export const useStories = (): Accessor<readonly ToldStory[]> => {
     const stories = storiesOf(catalogue, {
       myName: view.me.name,
       startedAtMs: view.me.lastStartAtMs,
-      timeline: [...(lastVisit()?.news ?? []), ...view.timeline],
-      postcards: view.postcards,
+      timeline: [...(lastVisit()?.news ?? []), ...view.timeline].filter(({ actor, about }) =>
+        isShown(actor ?? about),
+      ),
+      postcards: {
+        home: view.postcards.home,
+        carriedCards: view.postcards.carriedCards.filter(({ from }) => isShown(from)),
+      },
       souvenirs: souvenirsOf(album.latest, view.me.id).filter(
         ({ atMs }) => client.nowMs() - atMs < souvenirsForMs,
       ),
       kindOf: names.kindOf,
     });
-    return byImportance(stories).map((story) => ({
-      ...story,
-      isMissed: wasAway && story.atMs > leftAtMs && story.atMs < returnedAtMs,
-    }));
+    const isWhileAway = ({ atMs }: Story) => wasAway && atMs > leftAtMs && atMs < returnedAtMs;
+    const ofFriends = friendStoriesOf(catalogue, view.friends, view.me.name);
+    for (const { id, isUnread } of ofFriends) if (isUnread) unreadIds.add(id);
+    const first = ofFriends.filter(({ id, isWaiting }) => isWaiting || unreadIds.has(id));
+    const others = [...stories, ...ofFriends.filter((story) => !first.includes(story))];
+    return [
+      ...latestFirst(first).map((story) => ({ ...story, isFirst: true })),
+      ...byImportance(others),
+    ].map((story) => ({ ...story, isMissed: isWhileAway(story) }));
   });
 };
 

@@ -1,4 +1,4 @@
-/** What my nara can do with a neighbour: wave, tease, play, and write a postcard. */
+/** What my nara can do with a neighbour: wave, tease and play. */
 
 import { Show } from "solid-js";
 import { Link } from "../../../base/navigation.tsx";
@@ -10,7 +10,6 @@ import { teaseResult, waveResult } from "./deed-results.ts";
 
 interface DeedsProps {
   readonly name: string;
-  /** While the neighbour is away, only a postcard can be written. */
   readonly isOnline: boolean;
   /** When the person may tease the neighbour again. */
   readonly mayTeaseAtMs: number;
@@ -62,9 +61,6 @@ export const Deeds = (props: DeedsProps) => {
         </button>
         <Link view="game" subject={props.name} class="button">
           {texts.play}
-        </Link>
-        <Link view="post" search={`?to=${encodeURIComponent(props.name)}`} class="button">
-          {texts.writePostcard}
         </Link>
       </Show>
       <Answer answer={answer} about={props.name} />

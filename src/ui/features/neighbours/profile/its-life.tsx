@@ -1,7 +1,7 @@
 /** The sections of a nara's page: what it did lately, what it shares with my nara, and how it lives. */
 
 import { createResource, For, Index, type JSX, Show } from "solid-js";
-import type { Barrio } from "../../../../nara/view/view.ts";
+import type { Barrio, FriendView } from "../../../../nara/view/view.ts";
 import { askNara } from "../../../base/ask-nara.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
@@ -52,6 +52,31 @@ export const YouTwo = (props: { readonly name: string; readonly knowsCharacter: 
   };
   return (
     <Section title={texts.youTwo}>
+      <ul class="life-facts">
+        <For each={lines()}>{(line) => <li>{line}</li>}</For>
+      </ul>
+    </Section>
+  );
+};
+
+/** From the history on the device, so it lasts across visits. */
+export const YouTwoFriends = (props: { readonly friend: FriendView }) => {
+  const texts = useTexts("friendship");
+  const dates = useTexts("dates");
+  const lines = (): readonly string[] => {
+    const { sinceMs, counts, score, lastResult } = props.friend;
+    const deeds = (["letter", "wave", "tease"] as const).flatMap((type) => {
+      const { mine, theirs } = counts[type];
+      return mine + theirs > 0 ? texts.counts[type](mine, theirs) : [];
+    });
+    return [
+      texts.since(dates.date(sinceMs)),
+      ...deeds,
+      ...(lastResult ? [texts.score(score)] : []),
+    ];
+  };
+  return (
+    <Section title={useTexts("profile").youTwo}>
       <ul class="life-facts">
         <For each={lines()}>{(line) => <li>{line}</li>}</For>
       </ul>

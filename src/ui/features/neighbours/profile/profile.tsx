@@ -11,10 +11,12 @@ import { EmbedOffer } from "../../../components/embed-offer.tsx";
 import { NamesIn, NaraName } from "../../../components/nara-name.tsx";
 import { ShareNara } from "../../../components/share-nara.tsx";
 import { shownOnline } from "../../../components/shown-online.ts";
+import { Requests } from "../../friends/requests.tsx";
 import { OnlineStatus } from "../online-status.tsx";
 import { Deeds } from "./deeds.tsx";
 import { findElsewhere } from "./find-elsewhere.ts";
-import { ItsLife, Lately, YouTwo } from "./its-life.tsx";
+import { AskToBeFriends, FriendDeeds, MuteAndRemove } from "./friendship.tsx";
+import { ItsLife, Lately, YouTwo, YouTwoFriends } from "./its-life.tsx";
 import "./profile.css";
 
 /**
@@ -28,9 +30,18 @@ export const Profile = (props: { readonly name: string }) => {
   const { view } = client;
   const texts = useTexts("profile");
   const common = useTexts("common");
+  const friendship = useTexts("friendship");
   let portrait!: HTMLDivElement;
   const isMe = (): boolean => props.name === view.me.name;
   const neighbour = () => view.neighbours.find(({ name }) => name === props.name);
+  const friend = () => view.friends.all.find(({ name }) => name === props.name);
+  const requests = () => view.friends.requests.filter(({ from }) => from.name === props.name);
+  const kindInWords = (): string => {
+    const standing = friend()?.standing;
+    if (standing === undefined) return texts.kinds[names.kindOf(props.name)];
+    return standing === "invited" ? friendship.isInvited : friendship.isFriend;
+  };
+  const pat = () => creatures.in(portrait)?.pat();
   const known = () => (isMe() ? view.me : neighbour());
   /** My nara lacks the looks of a nara that has not told it about itself yet. */
   const lacksLooks = (): boolean => {
@@ -90,21 +101,30 @@ export const Profile = (props: { readonly name: string }) => {
                     <NamesIn text={mood()} />
                   </Show>
                 </p>
-                <p class="help">{texts.kinds[names.kindOf(props.name)]}</p>
+                <p class="help">{kindInWords()}</p>
               </>
             )}
           </Match>
         </Switch>
       </div>
+      <Requests requests={requests()} />
       <Show when={neighbour()}>
         {(one) => (
           <>
-            <Deeds
-              name={props.name}
-              isOnline={isAwake()}
-              mayTeaseAtMs={one().ownerMayTeaseAtMs}
-              onReceived={() => creatures.in(portrait)?.pat()}
-            />
+            <Show when={friend()}>
+              {(its) => <FriendDeeds friend={its()} isAwake={isAwake()} onGreeted={pat} />}
+            </Show>
+            <Show when={!friend()}>
+              <Deeds
+                name={props.name}
+                isOnline={isAwake()}
+                mayTeaseAtMs={one().ownerMayTeaseAtMs}
+                onReceived={pat}
+              />
+              <Show when={requests().length === 0}>
+                <AskToBeFriends nara={one()} isAwake={isAwake()} />
+              </Show>
+            </Show>
             <Show when={one().keyConflicts > 0}>
               <p class="notice">{texts.impostor}</p>
             </Show>
@@ -119,8 +139,9 @@ export const Profile = (props: { readonly name: string }) => {
           ))}
         </p>
       </Show>
+      <Show when={friend()}>{(its) => <YouTwoFriends friend={its()} />}</Show>
       <Lately name={props.name} />
-      <Show when={neighbour()}>
+      <Show when={neighbour() && !friend()}>
         <YouTwo name={props.name} knowsCharacter={!lacksLooks()} />
       </Show>
       <Show when={known()}>
@@ -134,6 +155,9 @@ export const Profile = (props: { readonly name: string }) => {
             </div>
           </>
         )}
+      </Show>
+      <Show when={neighbour()?.publicKey !== "" && neighbour()}>
+        {(one) => <MuteAndRemove nara={one()} friend={friend()} />}
       </Show>
       <HoodLink name={props.name} />
     </Dialog>

@@ -1,0 +1,53 @@
+/**
+ * A text that one nara signs, and that only one other nara can read. Anybody may carry and keep it.
+ *
+ * | | |
+ * |---|---|
+ * | signed | `nara airmail v1`, the receiver's key in base64, and the text, joined by `\n` |
+ * | sealed | the sender's key (32 bytes), the signature (64 bytes), and the text in UTF-8 (identity/hpke.ts) |
+ *
+ * The signature covers the receiver, so a receiver cannot pass a text on as if it were for another nara.
+ */
+import { concatBytes } from "@noble/hashes/utils.js";
+import type { Crypto, KeyPair } from "../base/ports.ts";
+import { decodeBase64, encodeBase64 } from "../codec/base64.ts";
+import { fromUtf8, utf8 } from "../codec/utf8.ts";
+import { sealFor } from "../identity/hpke.ts";
+import type { Vault } from "../identity/seal.ts";
+
+/** Keys and sealed texts are base64. */
+export interface Airmail {
+  /** Undefined if the key is invalid. */
+  seal(toKey: string, text: string): Promise<string | undefined>;
+  /** Undefined if it is damaged, forged, or for another nara. */
+  open(sealed: string): Promise<{ readonly fromKey: string; readonly text: string } | undefined>;
+}
+
+const keyBytes = 32;
+const headBytes = keyBytes + 64;
+
+const signedBytes = (toKey: string, text: string): Uint8Array =>
+  utf8(`nara airmail v1\n${toKey}\n${text}`);
+
+export const createAirmail = (
+  keyPair: KeyPair,
+  vault: Pick<Vault, "openFromOther">,
+  crypto: Pick<Crypto, "verify">,
+): Airmail => ({
+  async seal(toKey, text) {
+    const signature = keyPair.sign(signedBytes(toKey, text));
+    const plaintext = concatBytes(keyPair.publicKey, signature, utf8(text));
+    const sealed = await sealFor(decodeBase64(toKey) ?? new Uint8Array(), plaintext);
+    return sealed && encodeBase64(sealed);
+  },
+  async open(sealed) {
+    const plaintext = await vault.openFromOther(decodeBase64(sealed) ?? new Uint8Array());
+    if (plaintext === undefined) return undefined;
+    const publicKey = plaintext.slice(0, keyBytes);
+    const text = fromUtf8(plaintext.subarray(headBytes));
+    const message = signedBytes(encodeBase64(keyPair.publicKey), text);
+    const signature = plaintext.slice(keyBytes, headBytes);
+    const [isValid] = await crypto.verify([{ publicKey, message, signature }]);
+    return isValid ? { fromKey: encodeBase64(publicKey), text } : undefined;
+  },
+});

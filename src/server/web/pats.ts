@@ -1,0 +1,101 @@
+/**
+ * Counts the pats that readers give to embedded naras, until their owners collect them at the post office
+ * (docs/explanation/embedding.md).
+ *
+ * `POST /embed/NAME/pat` answers 204, or 404 if no resident has met the nara. The answer does not wait for
+ * the count. Otherwise a website could find out which naras its reader has patted elsewhere.
+ *
+ * | table | key | value |
+ * |---|---|---|
+ * | `pats` | the key of a nara | the number of pats that wait for it |
+ * | `patters` | `secret DAY` | random bytes for the hashes of this day (UTC) |
+ * | `patters` | the hash of a source | a hash for each nara that it has patted on that day |
+ */
+
+import { createHmac } from "node:crypto";
+import { Hono } from "hono";
+import pLimit from "p-limit";
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import type { Clock, Random } from "../../nara/base/ports.ts";
+import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import type { EmbeddedNara } from "../../nara/view/view.ts";
+import { limits } from "../base/limits.ts";
+import type { Store, Table } from "../store/store.ts";
+import type { WebRoutes } from "./web-routes.ts";
+
+/** Each `key` is the public key of a nara, in Base64. No promise rejects. */
+export interface PatCounter {
+  /** Counts a pat, unless the source has patted this nara or too many others today. */
+  add(key: string, network: string): Promise<void>;
+  /** The number of pats since the last call for this key. */
+  take(key: string): Promise<number>;
+}
+
+export interface PatCounterParts {
+  readonly clock: Pick<Clock, "nowNs">;
+  readonly random: Pick<Random, "bytes">;
+  readonly store: Store;
+}
+
+export interface PatRouteParts {
+  readonly pats: PatCounter;
+  findNara(name: string): EmbeddedNara | undefined;
+}
+
+export function openPatCounter({ clock, random, store }: PatCounterParts): PatCounter {
+  const counts = store.table({ name: "pats", ...limits.store.pats });
+  const patters = store.table({ name: "patters", ...limits.store.patters });
+  const countOf = async (key: string): Promise<number> => Number(await textAt(counts, key)) || 0;
+
+  /** Undefined if the store cannot keep it. */
+  const secretOfToday = async (): Promise<Uint8Array | undefined> => {
+    const key = `secret ${Math.floor(msOf(clock.nowNs()) / limits.store.patters.keptMs)}`;
+    await patters.create(key, random.bytes(32));
+    return patters.get(key);
+  };
+
+  const add: PatCounter["add"] = async (key, network) => {
+    const secret = await secretOfToday();
+    if (secret === undefined) return;
+    const [source, pat] = [hashOf(secret, network), hashOf(secret, `${network} ${key}`)];
+    const earlier = (await textAt(patters, source))?.split(" ") ?? [];
+    if (earlier.includes(pat) || earlier.length >= limits.source.pattedNaras) return;
+    if ((await patters.put(source, utf8([...earlier, pat].join(" ")))) !== "stored") return;
+    await counts.put(key, utf8(String((await countOf(key)) + 1)));
+  };
+
+  const take: PatCounter["take"] = async (key) => {
+    const count = await countOf(key);
+    return count > 0 && (await counts.delete(key)) ? count : 0;
+  };
+
+  /** Each change reads before it writes, so one runs at a time. */
+  const inTurn = pLimit(1);
+  return {
+    add: (key, network) => inTurn(() => add(key, network)),
+    take: (key) => inTurn(() => take(key)),
+  };
+}
+
+export function createPatRoute({ pats, findNara }: PatRouteParts): WebRoutes {
+  // The frame has no origin, so it can read the status only if all origins can.
+  const headers = { "access-control-allow-origin": "*" };
+  const routes: WebRoutes = new Hono();
+  return routes.post("/embed/:name/pat", ({ req, env: { source }, body }) => {
+    const key = findNara(req.param("name"))?.publicKey;
+    if (!key) return body(null, 404, headers);
+    // Only a few pats of one source may wait for the disk (`limits.source.leastPlaces`).
+    const leavePlace = source.takePlace("pats", 0);
+    if (leavePlace === undefined) return body(null, 429, headers);
+    void pats.add(key, source.network).then(leavePlace);
+    return body(null, 204, headers);
+  });
+}
+
+const hashOf = (secret: Uint8Array, text: string): string =>
+  createHmac("sha256", secret).update(text).digest("hex").slice(0, 16);
+
+async function textAt(table: Table, key: string): Promise<string | undefined> {
+  const bytes = await table.get(key);
+  return bytes && fromUtf8(bytes);
+}

@@ -1,0 +1,40 @@
+/** Friends are always among the neighbours, also if my nara has forgotten them. Muted naras have no nickname. */
+import type { FriendsView, FriendView, NeighbourView } from "../../nara/view/view.ts";
+import { isCharacterKnown } from "./known-looks.ts";
+import { browserBadge } from "./names.ts";
+
+const asleep: Omit<
+  NeighbourView,
+  "name" | "publicKey" | "id" | "aura" | "personality" | "nickname"
+> = {
+  ...{ online: "OFFLINE", flair: browserBadge, barrio: { name: "", emoji: "" } },
+  ...{ trend: "", trendEmoji: "", buzz: 0, chattiness: 0, version: "", memoryMode: "" },
+  ...{ lastSeenAtMs: 0, firstSeenAtMs: 0, lastRestartAtMs: 0, restarts: 0 },
+  ...{ greetedMe: false, ownerMayTeaseAtMs: 0, isGuide: false, keyConflicts: 0 },
+};
+
+/** A friend is known by key. If another nara has its name now, the friend is shown instead. */
+function asNeighbour(friend: FriendView, named: NeighbourView | undefined): NeighbourView {
+  const { key: publicKey, name, id, aura, personality, nickname } = friend;
+  const known = named?.publicKey === publicKey ? named : undefined;
+  if (known !== undefined && isCharacterKnown(known)) return known;
+  const looks = { id, aura: { ...aura }, personality: { ...personality }, nickname };
+  return { ...asleep, ...known, name, publicKey, flair: browserBadge, ...looks };
+}
+
+export function withFriends(
+  neighbours: readonly NeighbourView[],
+  { all }: Pick<FriendsView, "all">,
+): readonly NeighbourView[] {
+  const byName = new Map(neighbours.map((one) => [one.name, one]));
+  for (const friend of all) byName.set(friend.name, asNeighbour(friend, byName.get(friend.name)));
+  return [...byName.values()];
+}
+
+export const withoutMutedNicknames = (
+  neighbours: readonly NeighbourView[],
+  { muted }: Pick<FriendsView, "muted">,
+): readonly NeighbourView[] =>
+  neighbours.map((one) =>
+    muted.some(({ key }) => key === one.publicKey) ? { ...one, nickname: "" } : one,
+  );

@@ -1,0 +1,105 @@
+/** The sheet that the link of an invitation opens. Without a code in the address, it asks for the link. */
+import { useLocation } from "@solidjs/router";
+import { createSignal, onCleanup, Show } from "solid-js";
+import type { InvitationView } from "../../../nara/view/view.ts";
+import { askNara } from "../../base/ask-nara.ts";
+import { useViews } from "../../base/navigation.tsx";
+import { usePage, useTexts } from "../../base/page-context.ts";
+import { Answer, createAnswer } from "../../components/answer.tsx";
+import { CopyButton } from "../../components/copy-button.tsx";
+import { Creature } from "../../components/creature/creature.tsx";
+import { Dialog } from "../../components/dialog.tsx";
+import { createSettingChanges, TextField } from "../../components/fields.tsx";
+import { CardName } from "./card-name.tsx";
+import { codeIn, linkOfInvitation } from "./invitation-link.ts";
+import "./friends.css";
+
+export const Accept = () => {
+  const texts = useTexts("inviting");
+  const location = useLocation();
+  const [pasted, setPasted] = createSignal("");
+  const code = (): string => codeIn(location.hash || pasted());
+  return (
+    <Dialog id="accept" class="invitation" title={texts.invitation}>
+      <Show when={location.hash === ""}>
+        <TextField label={texts.link} hint={texts.paste} value={pasted()} onInput={setPasted} />
+      </Show>
+      <Show when={code()} keyed>
+        {(code) => <Inspected code={code} />}
+      </Show>
+    </Dialog>
+  );
+};
+
+const Inspected = (props: { readonly code: string }) => {
+  const { value, trouble } = askNara("inspectInvitation", () => [props.code] as [string]);
+  return (
+    <>
+      <Show when={trouble()}>
+        <p class="notice" role="alert">
+          {trouble()}
+        </p>
+      </Show>
+      <Show when={value()}>{(invitation) => <Offer invitation={invitation()} />}</Show>
+    </>
+  );
+};
+
+const Offer = (props: { readonly invitation: InvitationView }) => {
+  const { client, flags } = usePage();
+  const texts = useTexts("inviting");
+  const { replace } = useViews();
+  const answer = createAnswer();
+  const naming = createSettingChanges();
+  const lacksNickname = client.settings().manners.nickname === "";
+  const [nickname, setNickname] = createSignal("");
+  /** Without a connection, the person would not learn that the invitation was withdrawn. */
+  const isConnected = (): boolean => client.view.plaza.state === "open";
+  let isOpen = true;
+  onCleanup(() => {
+    isOpen = false;
+  });
+
+  const accept = async (event: SubmitEvent): Promise<void> => {
+    event.preventDefault();
+    if (!isConnected() || answer.busy() || naming.answer.busy()) return;
+    if (nickname() !== "" && !(await naming.changeManners({ nickname: nickname() }))) return;
+    const asked = client.ask("acceptInvitation", [props.invitation.code]);
+    const friend = await answer.waitFor(asked, texts.accepting);
+    // This also removes the secret from the address and from the history.
+    if (friend.ok && isOpen) replace("letters", friend.value.name);
+  };
+
+  return (
+    <>
+      <div class="inviter">
+        <Creature looks={props.invitation.from} mood="happy" />
+        <p class="character">{texts.wantsToBeFriends(<CardName card={props.invitation.from} />)}</p>
+      </div>
+      <form onSubmit={accept}>
+        <Show when={lacksNickname}>
+          <TextField
+            label={useTexts("settings").nickname}
+            hint={texts.nicknameHint}
+            value={nickname()}
+            onInput={setNickname}
+          />
+        </Show>
+        <button type="submit" class="primary" aria-disabled={answer.busy() || !isConnected()}>
+          {isConnected() ? texts.accept : texts.connecting}
+        </button>
+        <Answer answer={naming.answer.refused() ? naming.answer : answer} />
+      </form>
+      <p>
+        {!flags.has("birth-shown") && `${texts.whatIsThis} `}
+        {client.view.friends.postOffice === "none" ? texts.bothOnline : texts.whatFriendsDo}
+      </p>
+      {/* A phone may open a link in another browser than the one in which the person's nara lives. */}
+      <Show when={!flags.has("birth-shown")}>
+        <p class="help">
+          {texts.haveNaraElsewhere} <CopyButton text={linkOfInvitation(props.invitation.code)} />
+        </p>
+      </Show>
+    </>
+  );
+};

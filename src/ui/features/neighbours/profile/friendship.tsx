@@ -1,0 +1,178 @@
+/** The parts of a nara's page that are about friendship: how it begins, what friends do, and how it ends. */
+
+import { createSignal, Match, Show, Switch } from "solid-js";
+import type { FriendView, NeighbourView } from "../../../../nara/view/view.ts";
+import { Link } from "../../../base/navigation.tsx";
+import { usePage, useTexts } from "../../../base/page-context.ts";
+import { Answer, createAnswer } from "../../../components/answer.tsx";
+import { MailTrouble, markOthersRead } from "../../../components/friend-mail.tsx";
+import { hiddenWords } from "../../../components/hidden-words.tsx";
+import { withJoke } from "../../../components/with-joke.ts";
+
+interface FriendDeedsProps {
+  readonly friend: FriendView;
+  readonly isAwake: boolean;
+  /** A wave or a tease is on its way. */
+  readonly onGreeted: () => void;
+}
+
+/** All of this is mail, so the friend may be asleep. */
+export const FriendDeeds = (props: FriendDeedsProps) => {
+  const { client, names } = usePage();
+  const texts = useTexts("friendship");
+  const profile = useTexts("profile");
+  const results = useTexts("deedResults");
+  const jokes = useTexts("jokes");
+  const answer = createAnswer();
+  const shownName = (): string => names.shownName(props.friend.name);
+  markOthersRead(() => props.friend);
+
+  const greet = async (type: "wave" | "tease"): Promise<void> => {
+    const { key, name } = props.friend;
+    const sent = await answer.send(
+      () => client.ask("greetFriend", [key, type]),
+      ({ text }) => {
+        const joke = withJoke(jokes, { action: type, detail: text });
+        const done = type === "wave" ? results.waved(name) : results.whispered(joke, name);
+        return props.isAwake ? done : `${done} ${texts.isAsleep}`;
+      },
+    );
+    if (sent !== undefined) props.onGreeted();
+  };
+  const gameNote = (): string => {
+    const is = props.friend.game?.is ?? "over";
+    return is === "over" ? "" : texts.gameNotes[is];
+  };
+
+  return (
+    <>
+      <div class="deeds with-friend">
+        <Link view="letters" subject={props.friend.name} class="button primary">
+          {texts.writeLetter}
+          <Show when={props.friend.unreadLetters > 0}>
+            <small>{texts.unread(props.friend.unreadLetters)}</small>
+          </Show>
+        </Link>
+        <button type="button" aria-disabled={answer.busy()} onClick={() => greet("wave")}>
+          <span>{profile.wave(shownName(), hiddenWords)}</span>
+        </button>
+        <button type="button" aria-disabled={answer.busy()} onClick={() => greet("tease")}>
+          <span>{profile.tease(shownName(), hiddenWords)}</span>
+        </button>
+        <Link view="game" subject={props.friend.name} class="button">
+          {profile.play} <small>{gameNote()}</small>
+        </Link>
+        <Answer answer={answer} about={props.friend.name} />
+      </div>
+      <MailTrouble friend={props.friend} />
+    </>
+  );
+};
+
+/** For a nara that is not a friend and has not asked to be one. */
+export const AskToBeFriends = (props: {
+  readonly nara: NeighbourView;
+  readonly isAwake: boolean;
+}) => {
+  const { client, names } = usePage();
+  const texts = useTexts("friendship");
+  const inviting = useTexts("inviting");
+  const answer = createAnswer();
+  const asked = () =>
+    client.view.friends.invitations.find(
+      ({ askedKey }) => askedKey !== "" && askedKey === props.nara.publicKey,
+    );
+  // One button does both, so that it keeps the focus.
+  const askOrWithdraw = () => {
+    const code = asked()?.code;
+    return answer.send(
+      () =>
+        code === undefined
+          ? client.ask("askToBeFriends", [props.nara.name])
+          : client.ask("dismissInvitation", [code]),
+      () => (code === undefined ? texts.asked : ""),
+    );
+  };
+  return (
+    <Switch>
+      <Match when={names.kindOf(props.nara.name) === "resident"}>
+        <p class="help">{texts.noPerson}</p>
+      </Match>
+      <Match when={names.isPerson(props.nara.name) && (props.isAwake || asked())}>
+        <div class="deeds">
+          <button type="button" aria-disabled={answer.busy()} onClick={askOrWithdraw}>
+            {asked() ? texts.withdrawRequest : texts.ask}
+          </button>
+          <Answer answer={answer} about={props.nara.name} />
+        </div>
+      </Match>
+      <Match when={names.isPerson(props.nara.name)}>
+        <p class="help">
+          {texts.askWhenAwake} <Link view="invite">{inviting.invite}</Link>
+        </p>
+      </Match>
+    </Switch>
+  );
+};
+
+export const MuteAndRemove = (props: {
+  readonly nara: NeighbourView;
+  readonly friend: FriendView | undefined;
+}) => {
+  const { client, names } = usePage();
+  const texts = useTexts("friendship");
+  const common = useTexts("common");
+  const answer = createAnswer();
+  const [isConfirming, setConfirming] = createSignal(false);
+  let muteButton!: HTMLButtonElement;
+  const isMuted = (): boolean =>
+    client.view.friends.muted.some(({ key }) => key === props.nara.publicKey);
+  const toggleMute = () =>
+    answer.waitFor(client.ask("mute", [props.nara.publicKey, props.nara.name, !isMuted()]));
+  const stopConfirming = (): void => {
+    setConfirming(false);
+    muteButton.focus();
+  };
+  const remove = (): void => {
+    stopConfirming();
+    void answer.send(
+      () => client.ask("removeFriend", [props.nara.publicKey]),
+      () => texts.removed,
+    );
+  };
+  return (
+    <div class="stack parting">
+      <div class="buttons">
+        <button type="button" ref={muteButton} onClick={toggleMute}>
+          {isMuted() ? texts.unmute : texts.mute}
+        </button>
+        <Show when={props.friend}>
+          <button
+            type="button"
+            aria-expanded={isConfirming()}
+            onClick={() => setConfirming(!isConfirming())}
+          >
+            {texts.remove}
+          </button>
+        </Show>
+      </div>
+      <Show when={isConfirming()}>
+        <div class="found" ref={(box) => queueMicrotask(() => box.scrollIntoView(false))}>
+          <p role="alert">{texts.removeWarning(names.shownName(props.nara.name))}</p>
+          <div class="buttons">
+            <button type="button" onClick={stopConfirming}>
+              {common.cancel}
+            </button>
+            <button type="button" class="danger" onClick={remove}>
+              {texts.confirmRemove}
+            </button>
+          </div>
+        </div>
+      </Show>
+      <p class="help" role="status">
+        {isMuted() && (props.friend ? texts.friendIsMuted : texts.isMuted)}
+      </p>
+      <Answer answer={answer} />
+    </div>
+  );
+};

@@ -1,0 +1,112 @@
+/** How two people become friends in the page, what they do together, and how they part. */
+import { type Browser, expect, type Page, test } from "@playwright/test";
+import decodeQR from "qr/decode.js";
+import { complaintsOf } from "./support/axe.ts";
+import { navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
+import { pixelsOf } from "./support/qr-codes.ts";
+import { startServer, type TestServer } from "./support/server.ts";
+
+let server: TestServer;
+
+test.beforeEach(async () => {
+  server = await startServer("--residents", "1", "--calm-residents");
+});
+test.afterEach(() => server.stop());
+
+const newPhone = async (browser: Browser, motion: "reduce" | "no-preference" = "reduce") =>
+  (
+    await browser.newContext({ viewport: { width: 390, height: 844 }, reducedMotion: motion })
+  ).newPage();
+
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+const linkField = (page: Page) => page.getByRole("textbox", { name: "Link of the invitation" });
+
+test("a newcomer accepts a link, and the two play a game", async ({ browser }) => {
+  const ana = await newPhone(browser);
+  const anaName = await visitAfterBirth(ana, server.url);
+  await ana.getByRole("link", { name: "Invite a friend" }).click();
+  const withoutNickname = await linkField(ana).inputValue();
+  await ana.getByLabel("Nickname").fill("Ana");
+  await expect(linkField(ana)).not.toHaveValue(withoutNickname);
+  const link = await linkField(ana).inputValue();
+  expect(decodeQR(await pixelsOf(ana.getByRole("img", { name: "QR code" })))).toBe(link);
+  expect(await complaintsOf(ana)).toEqual([]);
+  await ana.reload();
+  // The code begins with the secret. Its end has the aura, which changes with age.
+  const beginning = link.slice(0, link.indexOf("#") + 40);
+  await expect.poll(() => linkField(ana).inputValue()).toContain(beginning);
+  await expect(ana.getByText("Earlier invitations")).toHaveCount(0);
+
+  const ben = await newPhone(browser, "no-preference");
+  await ben.goto(link);
+  await expect(ben.getByText(`Ana ${anaName} would like to be your friend.`)).toBeVisible();
+  await ben.emulateMedia({ reducedMotion: "reduce", colorScheme: "dark" });
+  await ben.getByLabel("Nickname").fill("Ben");
+  expect(await complaintsOf(ben)).toEqual([]);
+  await button(ben, "Accept").click();
+  await expect(ben).toHaveURL(`${server.url}/letters/${anaName}`);
+  await expect(ben.getByRole("textbox", { name: "Your letter" })).toBeVisible();
+  await expect(ana.getByText("One has accepted.")).toBeVisible();
+
+  await ana.keyboard.press("Escape");
+  await navigateTo(ana, "Neighbours");
+  await expect(ana.getByRole("heading", { level: 2 })).toHaveText(["Friends", "Residents"]);
+  await ana.getByRole("region", { name: "Friends" }).getByRole("link", { name: "Ben" }).click();
+  await button(ana, "Wave at Ben").click();
+  await expect(ana.getByRole("region", { name: "You two" })).toContainText("Waves: 1 from you");
+  expect(await complaintsOf(ana)).toEqual([]);
+  await ana.getByRole("link", { name: "Play a game" }).click();
+  await button(ana, "Rock").click();
+  await expect(ana.getByText("Now it is the turn of Ben.")).toBeVisible();
+
+  await openView(ben, `/nara/${anaName}/game`);
+  await expect(ben.getByText("Ana has chosen a hand. It is your turn.")).toBeVisible();
+  await button(ben, "Paper").click();
+  await expect(ana.getByText("Games: you won 0, lost 1, 0 drawn.")).toBeVisible();
+  await button(ana, "Rock").click();
+  await expect(ben.getByText("Last game: your paper wraps the rock of Ana.")).toBeVisible();
+});
+
+test("a link that was withdrawn makes no friend", async ({ browser }) => {
+  const ana = await newPhone(browser);
+  await ana.goto(`${server.url}/invite`);
+  const link = await linkField(ana).inputValue();
+  await button(ana, "Withdraw").click();
+  await expect(ana.getByText("The invitation is withdrawn.")).toBeVisible();
+  await ana.close();
+
+  const ben = await newPhone(browser);
+  await ben.goto(`${server.url}/accept`);
+  await linkField(ben).fill(link.slice(0, -30));
+  await expect(ben.getByText("This invitation is incomplete.")).toBeVisible();
+  await linkField(ben).fill(link);
+  await button(ben, "Accept").click();
+  await expect(ben.getByText("This invitation was withdrawn.")).toBeVisible();
+});
+
+test("a neighbour asks, is accepted, muted and removed", async ({ browser }) => {
+  const [ana, ben] = [await newPhone(browser), await newPhone(browser)];
+  const anaName = await visitAfterBirth(ana, server.url);
+  const benName = await visitAfterBirth(ben, server.url);
+  await openView(ben, `/nara/${anaName}`);
+  await button(ben, "Ask to be friends").click({ timeout: 60_000 });
+  await expect(ana.getByText(`${benName} would like to be your friend.`)).toBeVisible();
+  expect(await complaintsOf(ana)).toEqual([]);
+  await button(ana, "Accept").click();
+  await expect(ben.getByRole("link", { name: "Write a letter" })).toBeVisible();
+
+  await button(ben, "Mute").click();
+  await openView(ben, "/settings");
+  await button(ben, `Unmute ${anaName}`).click();
+  await expect(ben.getByRole("region", { name: "Muted naras" })).toHaveCount(0);
+
+  await openView(ben, `/nara/${anaName}`);
+  await button(ben, "Remove friend").click();
+  await expect(ben.getByText("This deletes all your letters")).toBeVisible();
+  await button(ben, "Remove and delete letters").click();
+  await expect(button(ben, "Ask to be friends")).toBeVisible();
+
+  await openView(ana, `/nara/${benName}`);
+  await button(ana, `Tease ${benName}`).click();
+  await expect(ana.getByText(`${benName} does not take your mail.`)).toBeVisible();
+});

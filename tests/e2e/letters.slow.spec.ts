@@ -1,0 +1,117 @@
+/** Two friends write to each other, and the page shows where each letter is. */
+import { type Browser, expect, type Page, test } from "@playwright/test";
+import type { CommandInputs, CommandName, CommandResults } from "../../src/worker/protocol.ts";
+import { complaintsOf } from "./support/axe.ts";
+import { navigateTo, visit, visitAfterBirth } from "./support/nara-page.ts";
+import { startServer, type TestServer } from "./support/server.ts";
+
+let server: TestServer;
+
+test.beforeEach(async () => {
+  server = await startServer("--residents", "1", "--calm-residents");
+});
+test.afterEach(() => server.stop());
+
+/** A phone whose page keeps its port to the worker, and the number on the icon of the app. */
+async function newPhone(browser: Browser): Promise<Page> {
+  const context = await browser.newContext({ viewport: { width: 390, height: 844 } });
+  await context.addInitScript(() => {
+    const post = MessagePort.prototype.postMessage;
+    MessagePort.prototype.postMessage = function (...args: unknown[]) {
+      if (Object(args[0]).type === "hello") Object.assign(window, { workerPort: this });
+      Reflect.apply(post, this, args);
+    };
+    navigator.setAppBadge = async (count) => {
+      document.documentElement.dataset.badge = String(count);
+    };
+  });
+  return context.newPage();
+}
+
+/** Gives a command for which other tests use the page. */
+const ask = <Name extends CommandName>(page: Page, name: Name, input: CommandInputs[Name]) =>
+  page.evaluate(
+    (call) =>
+      new Promise((resolve, reject) => {
+        const port: MessagePort = Reflect.get(window, "workerPort");
+        const id = Date.now();
+        port.addEventListener("message", ({ data }) => {
+          if (data.id !== id) return;
+          if (data.result.ok) resolve(data.result.value);
+          else reject(new Error(data.result.refusal));
+        });
+        port.postMessage({ type: "command", id, ...JSON.parse(call) });
+      }),
+    JSON.stringify({ name, input }),
+  ) as Promise<CommandResults[Name]>;
+
+test("a letter waits for a friend who is away, and comes first when she returns", async ({
+  browser,
+}) => {
+  const ana = await newPhone(browser);
+  const anaName = await visitAfterBirth(ana, server.url);
+  await expect(ana.locator(".hill > li")).toHaveCount(1);
+  await navigateTo(ana, "Post");
+  await expect(ana.getByRole("region", { name: "Letters" }).getByRole("link")).toHaveText(
+    "Invite a friend",
+  );
+  const { code, from } = await ask(ana, "invite", []);
+  await ana.close();
+
+  const ben = await newPhone(browser);
+  const benName = await visitAfterBirth(ben, server.url);
+  await ask(ben, "acceptInvitation", [code]);
+  await ask(ben, "greetFriend", [from.key, "tease"]);
+  await expect(ben.getByRole("link", { name: `${anaName}, on the hill` })).toBeVisible();
+  await navigateTo(ben, "Post");
+  await ben.getByRole("link", { name: "Write the first letter" }).click();
+  const paper = ben.getByLabel("Your letter");
+  await paper.fill("a".repeat(1002));
+  await expect(ben.getByText("2 characters too long")).toBeVisible();
+  await paper.fill("Dear Ana,\nthe worm wants a rematch.");
+  await ben.reload();
+  await expect(paper).toHaveValue("Dear Ana,\nthe worm wants a rematch.");
+  await ben.getByRole("button", { name: "Send letter" }).click();
+  await expect(paper).toHaveValue("");
+  const bensLetters = ben.getByRole("list", { name: "Letters" }).getByRole("listitem");
+  await expect(bensLetters).toHaveText([/rematch.*At the post office/]);
+
+  const back = await ana.context().newPage();
+  await visit(back, server.url);
+  await expect(back.getByText("a letter! for me!")).toBeVisible();
+  await expect(back.getByRole("link", { name: "Post 1 unread letter" })).toBeVisible();
+  await expect(back.locator("html")).toHaveAttribute("data-badge", "1");
+  await expect(
+    back.getByRole("list", { name: "Latest events" }).getByRole("listitem"),
+  ).toContainText([`${benName} teases you`, `${benName} has accepted`]);
+  expect(await complaintsOf(back)).toEqual([]);
+  await expect(bensLetters).toHaveText([/Delivered/]);
+  await ben.keyboard.press("Escape");
+
+  await back.getByRole("link", { name: `A letter from ${benName}` }).click();
+  await expect(back.getByRole("dialog")).toContainText("the worm wants a rematch.");
+  await expect(back.locator("html")).toHaveAttribute("data-badge", "0");
+  await back.getByLabel("Your letter").fill("Any time.");
+  await back.getByRole("button", { name: "Send letter" }).click();
+  await expect(ben.getByRole("region", { name: "Letters" })).toContainText("1 unread letter");
+  expect(await complaintsOf(back)).toEqual([]);
+});
+
+test("the postcard of a muted nara is hidden in Post and in the diary", async ({ browser }) => {
+  const [ana, ben] = [await newPhone(browser), await newPhone(browser)];
+  const anaName = await visitAfterBirth(ana, server.url);
+  const benName = await visitAfterBirth(ben, server.url);
+  await expect(ben.getByRole("link", { name: `${anaName}, on the hill` })).toBeVisible();
+  await expect(ana.getByRole("link", { name: `${benName}, on the hill` })).toBeVisible();
+  const { from } = await ask(ben, "invite", []);
+  await ask(ben, "send-postcard", { message: "buy my pebbles" });
+  const diary = ana.getByRole("region", { name: "Diary" });
+  await expect(diary).toContainText("buy my pebbles");
+  await ask(ana, "mute", [from.key, benName, true]);
+  await expect(diary).not.toContainText(benName);
+  await expect(ana.getByRole("link", { name: `${benName}, on the hill` })).toBeHidden();
+  await navigateTo(ana, "Post");
+  await expect(ana.getByRole("main")).not.toContainText("buy my pebbles");
+  await ask(ana, "mute", [from.key, benName, false]);
+  await expect(ana.getByRole("main")).toContainText("buy my pebbles");
+});

@@ -1,0 +1,102 @@
+/** From the offer to a notification on the screen. Only the push service is a stand-in. */
+import { chromium, expect, type Page, test } from "@playwright/test";
+import { createNara } from "../../src/index.ts";
+import { startPushService } from "../support/push-service.ts";
+import { visitAfterBirth } from "./support/nara-page.ts";
+import { startServer } from "./support/server.ts";
+
+declare const registration: ServiceWorkerRegistration;
+
+const offerOn = (page: Page) => page.getByRole("button", { name: "Yes, notify me" });
+
+test("a person turns notifications on, leaves, and hears of a letter", async ({
+  launchOptions,
+}, testInfo) => {
+  const service = await startPushService();
+  const server = await startServer("--residents", "1", "--allow-egress", service.host);
+  const friend = await createNara({ server: server.url });
+  // Chromium shows no notifications in private windows.
+  const browser = await chromium.launchPersistentContext("", {
+    ...launchOptions,
+    serviceWorkers: "allow",
+    permissions: ["notifications"],
+    viewport: { width: 390, height: 844 },
+  });
+  try {
+    friend.start();
+    await browser.addInitScript((subscription) => {
+      if (!("PushManager" in window)) return;
+      PushManager.prototype.subscribe = async () =>
+        ({ toJSON: (): PushSubscriptionJSON => subscription }) as PushSubscription;
+    }, service.subscription);
+    const page = await browser.newPage();
+    await visitAfterBirth(page, server.url);
+    await expect(offerOn(page)).toHaveCount(0);
+
+    await expect.poll(() => friend.view().friends.postOffice).toBe("open");
+    const invitation = await friend.invite();
+    if (!invitation.ok) throw new Error(invitation.refusal);
+    await page.goto(`${server.url}/accept#${invitation.value.code}`);
+    await page.getByRole("button", { name: "Accept" }).click();
+    await expect.poll(() => friend.view().friends.all).toHaveLength(1);
+
+    await page.goto(server.url);
+    await expect(offerOn(page)).toBeVisible();
+    await page.screenshot({ path: testInfo.outputPath("offer.png") });
+    await offerOn(page).click();
+    await expect(offerOn(page)).toHaveCount(0);
+    await page.goto(`${server.url}/settings`);
+    const toggle = page.getByRole("checkbox", { name: /^Notifications/ });
+    await expect(toggle).toBeChecked();
+    await page.screenshot({ path: testInfo.outputPath("settings.png") });
+
+    const key = friend.view().friends.all[0]?.key ?? "";
+    const lastLetter = () => friend.view().friends.all[0]?.lastLetter?.state;
+    await friend.writeLetter(key, "Are you there?");
+    await expect.poll(lastLetter).toBe("delivered");
+    expect(service.received).toEqual([]);
+
+    const devTools = await browser.newCDPSession(page);
+    const registered = new Promise<string>((resolve) =>
+      devTools.on("ServiceWorker.workerRegistrationUpdated", ({ registrations: [first] }) => {
+        if (first !== undefined) resolve(first.registrationId);
+      }),
+    );
+    await devTools.send("ServiceWorker.enable");
+    const registrationId = await registered;
+    const push = (data: string) =>
+      devTools.send("ServiceWorker.deliverPushMessage", {
+        origin: server.url,
+        registrationId,
+        data,
+      });
+    await page.goto("about:blank");
+    await friend.writeLetter(key, "The worm wants a rematch.");
+    await expect.poll(() => service.received).toHaveLength(1);
+    const pushed = service.received[0]?.text ?? "";
+    expect(pushed).not.toContain("worm");
+
+    await push(pushed);
+    const [worker] = browser.serviceWorkers();
+    const titles = () =>
+      worker?.evaluate(async () => (await registration.getNotifications()).map((one) => one.title));
+    await expect.poll(titles).toEqual([`A letter from ${friend.name}`]);
+
+    // A test cannot tap a notification, so it sends the event.
+    const shown = await worker?.evaluateHandle(() => registration.getNotifications());
+    await page.goto(`${server.url}/settings`);
+    await expect.poll(titles).toEqual([]);
+    await toggle.uncheck();
+    await shown?.evaluate(([notification]) => {
+      if (notification) dispatchEvent(new NotificationEvent("notificationclick", { notification }));
+    });
+    await expect(page).toHaveURL(`${server.url}/letters/${friend.name}`);
+    await page.goto(`${server.url}/settings`);
+    await expect(toggle).not.toBeChecked();
+  } finally {
+    await browser.close();
+    await friend.stop();
+    await server.stop();
+    service.stop();
+  }
+});

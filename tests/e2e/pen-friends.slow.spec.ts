@@ -1,0 +1,155 @@
+/** Two people whose pages are never open at the same time (docs/explanation/friends.md). */
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type Browser, expect, type Page, test } from "@playwright/test";
+import { openView, visitAfterBirth } from "./support/nara-page.ts";
+import { startServer, type TestServer } from "./support/server.ts";
+
+const phone = { viewport: { width: 375, height: 600 }, reducedMotion: "reduce" } as const;
+const question = "Do you still have my umbrella?";
+const answer = "Yes, and a snail lives in it now.";
+
+let folder: string;
+let server: TestServer;
+
+async function start(...options: string[]): Promise<void> {
+  const souls = join(folder, "souls");
+  server = await startServer("--residents", "2", "--calm-residents", "--souls", souls, ...options);
+}
+
+test.beforeEach(async () => {
+  folder = mkdtempSync(join(tmpdir(), "nara-pen-friends-"));
+  await start();
+});
+test.afterEach(async () => {
+  await server.stop();
+  rmSync(folder, { recursive: true });
+});
+
+/** Each visit is a new browser with the storage of the last one. */
+function person(browser: Browser) {
+  let storageState: Awaited<ReturnType<ReturnType<Page["context"]>["storageState"]>> | undefined;
+  return async <Result>(visit: (page: Page) => Promise<Result>): Promise<Result> => {
+    const context = await browser.newContext({ ...phone, ...(storageState && { storageState }) });
+    const result = await visit(await context.newPage());
+    storageState = await context.storageState({ indexedDB: true });
+    await context.close();
+    return result;
+  };
+}
+
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+
+async function write(page: Page, text: string): Promise<void> {
+  await page.getByLabel("Your letter").fill(text);
+  await button(page, "Send letter").click();
+  await expect(page.getByText("At the post office").last()).toBeVisible();
+}
+
+const allFiles = (): string =>
+  readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => readFileSync(join(entry.parentPath, entry.name), "utf8"))
+    .join();
+
+test("they become friends, write across a restart, play, and take their letters along", async ({
+  browser,
+}, info) => {
+  test.setTimeout(360_000);
+  const [asAna, asBen] = [person(browser), person(browser)];
+  const screenshot = (page: Page, name: string) =>
+    page.screenshot({ path: info.outputPath(`${name}.png`) });
+
+  const [ana, link] = await asAna(async (page) => {
+    const name = await visitAfterBirth(page, server.url);
+    await page.getByRole("link", { name: "Invite a friend" }).click();
+    const field = page.getByRole("textbox", { name: "Link of the invitation" });
+    await expect(field).toHaveValue(/#/);
+    await expect(button(page, "Share the link")).toBeInViewport({ ratio: 1 });
+    await screenshot(page, "invite");
+    return [name, await field.inputValue()] as const;
+  });
+
+  await asBen(async (page) => {
+    await page.goto(link);
+    await expect(button(page, "Accept")).toBeInViewport({ ratio: 1 });
+    await page.getByLabel("Nickname").fill("Ben");
+    await screenshot(page, "accept");
+    await button(page, "Accept").click();
+    await write(page, question);
+  });
+
+  expect(allFiles()).toContain('"sealed"');
+  expect(allFiles() + server.output()).not.toContain("umbrella");
+  await server.stop();
+  await start("--port", new URL(server.url).port);
+
+  const ben = await asAna(async (page) => {
+    await page.goto(server.url);
+    await expect(page.getByText("A letter from Ben")).toBeVisible();
+    await screenshot(page, "home");
+    await page.getByText("A letter from Ben").click();
+    await expect(page.getByText(question)).toBeVisible();
+    const name = new URL(page.url()).pathname.split("/").at(-1);
+    await openView(page, `/nara/${name}/game`);
+    await button(page, "Rock").click();
+    await expect(page.getByText("Now it is the turn of Ben.")).toBeVisible();
+    await openView(page, `/letters/${name}`);
+    await write(page, answer);
+    return name;
+  });
+
+  await asBen(async (page) => {
+    await page.goto(`${server.url}/letters/${ana}`);
+    await expect(page.getByText(answer)).toBeVisible();
+    await expect(page.getByText("Delivered")).toBeVisible();
+    await screenshot(page, "letters");
+    await openView(page, `/nara/${ana}/game`);
+    await button(page, "Paper").click();
+    await expect(page.getByText("You have both chosen.")).toBeVisible();
+    // Mail goes out in order, so the move is there when this letter is.
+    await openView(page, `/letters/${ana}`);
+    await write(page, "Your move.");
+  });
+
+  const moved = await browser.newPage(phone);
+  await asAna(async (page) => {
+    await page.goto(`${server.url}/nara/${ben}/game`);
+    await expect(page.getByText("Games: you won 0, lost 1, 0 drawn.")).toBeVisible();
+    await openView(page, "/settings");
+    await page.getByText("Move to another device", { exact: true }).click();
+    const code = await page.locator(".moving-code code").textContent();
+    await moved.goto(`${server.url}/bring#${code?.replaceAll(" ", "")}`);
+    await button(moved, `Bring ${ana} here`).click();
+    await expect(moved.locator("[data-me]").first()).toHaveText(ana);
+  });
+  await openView(moved, `/letters/${ben}`);
+  for (const text of [question, answer]) await expect(moved.getByText(text)).toHaveCount(1);
+  await openView(moved, "/settings");
+  const download = moved.waitForEvent("download");
+  await button(moved, "Save a backup").first().click();
+  const backup = info.outputPath((await download).suggestedFilename());
+  await (await download).saveAs(backup);
+  await moved.context().close();
+
+  await person(browser)(async (page) => {
+    await visitAfterBirth(page, server.url);
+    await openView(page, "/settings");
+    await page.getByText("Restore a backup", { exact: true }).click();
+    await page.getByLabel("Backup file").setInputFiles(backup);
+    await button(page, `Restore ${ana}`).click();
+    await expect(page.getByRole("dialog")).toHaveCount(0);
+    await expect(page.locator("[data-me]").first()).toHaveText(ana);
+    await openView(page, `/letters/${ben}`);
+    await expect(page.getByText(question)).toBeVisible();
+    await write(page, "You won.");
+  });
+
+  await asBen(async (page) => {
+    await page.goto(`${server.url}/nara/${ana}/game`);
+    await expect(page.getByText("Games: you won 1, lost 0, 0 drawn.")).toBeVisible();
+    await openView(page, `/nara/${ana}`);
+    await screenshot(page, "friend");
+  });
+});
