@@ -76,7 +76,7 @@ test("no view throws, or lets names, keys and addresses be translated", async ({
     ),
   ]) {
     await openView(page, address);
-    const isSheet = !/^\/(neighbours|post\?.*|me)?$/.test(address);
+    const isSheet = !/^\/(neighbours|post|me)?$/.test(address);
     await expect(page.locator(isSheet ? "dialog font" : "main font").first()).toBeAttached();
     await page.evaluate(async () => {
       for (const fold of document.querySelectorAll("details")) fold.open = true;
